@@ -180,15 +180,16 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "what a stream has no room for is dropped",
     file: "systems/etcd/core/watch/watchable.ts",
-    find: "if (!this.#tell(watcher, its, revision, told)) this.#makeVictim(watcher, its);",
-    replace: "this.#tell(watcher, its, revision, told);",
+    find: "if (!this.#send(watcher, its, revision, deliveries)) this.#makeVictim(watcher, its);",
+    replace: "this.#send(watcher, its, revision, deliveries);",
     meant: "slow watches",
   },
   {
     name: "a victim is told what it kept and forgets what happened since",
     file: "systems/etcd/core/watch/watchable.ts",
-    find: 'watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";\n      this.#keep(watcher);\n    }\n    return told;\n  }\n\n  /** Lets',
-    replace: 'watcher.state = "synced";\n      this.#keep(watcher);\n    }\n    return told;\n  }\n\n  /** Lets',
+    find: 'watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";\n      this.#keep(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
+    replace:
+      'watcher.state = "synced";\n      this.#keep(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
     meant: "slow watches",
   },
   {

@@ -497,8 +497,8 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "after a snapshot events come twice",
     file: "systems/etcd/core/watch/watchable.ts",
-    find: "watcher.minRevision = revision + 1;\n      if (!this.#tell",
-    replace: "if (!this.#tell",
+    find: "watcher.minRevision = revision + 1;\n      if (!this.#send",
+    replace: "if (!this.#send",
     meant: "watch-restored",
   },
   {

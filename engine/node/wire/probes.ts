@@ -92,7 +92,7 @@ async function healthFailure(request: ProbeRequest): Promise<string | null> {
 async function version({ connection }: ProbeRequest): ReturnType<Probe> {
   await new Promise<void>((resolve) => connection.ping(resolve));
   const etcdcluster = connection.release.replace(/\d+$/, "0");
-  const storage = rulesOf(connection.release).statusTellsMore ? etcdcluster : undefined;
+  const storage = rulesOf(connection.release).extendedStatus ? etcdcluster : undefined;
   return { status: 200, body: JSON.stringify({ etcdserver: connection.release, etcdcluster, storage }) };
 }
 

@@ -11,7 +11,7 @@ export const RELEASES = ["3.7.4", "3.4.23"] as const;
 export type Release = (typeof RELEASES)[number];
 export const NEWEST: Release = RELEASES[0];
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   // ── calls ──
   /** MemberList asks the leader first, when its request says so. */
   linearizableMemberList: ["3.5.0"],
@@ -23,12 +23,12 @@ const BROUGHT_BY = {
   rangeStreamCall: ["3.7.0"],
   /** An unknown sort order is rejected. */
   sortOrderChecked: ["3.6.0"],
-  /** A time limit that ended within the server has gRPC's code for that. */
+  /** A deadline that expires inside the server has the code DeadlineExceeded. */
   deadlineCoded: ["3.5.0"],
-  /** What a learner does not do is a failed precondition; before, it called itself unavailable. */
+  /** A learner rejects unsupported calls with FailedPrecondition; before, with Unavailable. */
   learnerRefusesForGood: ["3.6.0"],
   /** Status also reports the quota, the storage version and downgrade info. */
-  statusTellsMore: ["3.6.0"],
+  extendedStatus: ["3.6.0"],
   /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
   statusErrorsTrimmed: ["3.7.0"],
   /** A member may be added while others are down, if a quorum is left with the new one; before, all had to run. */
@@ -53,8 +53,8 @@ const BROUGHT_BY = {
   // ── store ──
   /** HashKV answers at the compacted revision itself. */
   hashAtCompacted: ["3.5.10"],
-  /** HashKV says which revision it was made at. */
-  hashRevisionTold: ["3.6.0"],
+  /** HashKV reports the revision that it hashed. */
+  hashRevisionReported: ["3.6.0"],
   /** What HashKV was at a compaction, before it, is remembered and given again, for the last ten. */
   hashOfCompactionKept: ["3.5.5"],
   /** Keys without their values are read from the index, which knows no leases. */
@@ -69,8 +69,8 @@ const BROUGHT_BY = {
   tombstoneAtCompactedKept: ["3.4.34", "3.5.16"],
   /** Sorting ties fall as Go 1.21 and newer leave them. */
   sortsLikeGo121: ["3.4.28", "3.5.10"],
-  /** A backup says which release made it. */
-  snapshotVersionTold: ["3.6.0"],
+  /** A snapshot reports its storage version. */
+  snapshotVersionReported: ["3.6.0"],
   /** An answer to an alarm has a header. */
   alarmHeader: ["3.5.0"],
 
@@ -90,20 +90,20 @@ const BROUGHT_BY = {
 
   // ── users ──
   /** Lease, member, alarm and status calls need an authenticated user, and compaction needs root. */
-  nobodyRefused: ["3.5.30", "3.6.9"],
-  /** Whoever asks for the keys of a lease must be allowed to read them. */
+  anonymousRefused: ["3.5.30", "3.6.9"],
+  /** Listing a lease's keys needs read permission for them. */
   leaseKeysGuarded: ["3.5.9"],
-  /** A put in a transaction that takes over a lease needs what it needs outside of one. */
+  /** A put with a lease needs the same permissions inside a transaction as outside. */
   txnLeasesGuarded: ["3.5.30", "3.6.11"],
-  /** So does one that asks for the value before it. */
+  /** A put with `prevKv` needs the same permissions inside a transaction as outside. */
   txnPrevKvGuarded: ["3.5.30", "3.6.11"],
-  /** What stands in a nested transaction needs the rights that it needs outside of one. */
+  /** Operations in a nested transaction are checked for permissions. */
   nestedTxnGuarded: ["3.5.28", "3.6.9"],
   /** MoveLeader and Downgrade need root, and Maintenance converts auth errors as the other services do. */
   maintenanceGuarded: ["3.6.0"],
   /** A deleted user gets UserNotFound instead of PermissionDenied. */
-  missingUserTold: ["3.5.0"],
-  /** Role root says that it may do everything. */
+  missingUserReported: ["3.5.0"],
+  /** RoleGet lists full permissions for the root role. */
   rootPermissionShown: ["3.5.0"],
   /** A permission for a span that ends before it begins is refused. */
   permissionRangeChecked: ["3.5.0"],
@@ -111,13 +111,13 @@ const BROUGHT_BY = {
   // ── clients ──
   /** A token is asked for once, wherever the balancer says, instead of one endpoint after another. */
   tokenFromBalancer: ["3.5.0"],
-  /** Whoever waited for a lock reads its own key again before it takes it for its own. */
+  /** A lock waiter rereads its own key before it considers the lock acquired. */
   lockReadsOwnKey: ["3.5.0"],
   /** A mutex can be unlocked once. */
   secondUnlockRefused: ["3.6.0"],
 } as const satisfies BroughtBy;
 
-export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type Rules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 /** Which rules a release keeps. */
-export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);
+export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

@@ -44,7 +44,7 @@ export interface EtcdStateConfig {
 }
 
 /** The result of applying an entry. */
-export interface Outcome {
+export interface ApplyResult {
   /** A response, whose header knows the revision at most; or etcd's error. */
   readonly response: object | EtcdError;
   /** The keys that it changed, for the watches. */
@@ -130,10 +130,7 @@ export class EtcdState {
     return txn(this.mvcc, this.lessor, request);
   }
 
-  /**
-   * Whether the quota leaves room for what the request would add; one that adds nothing needs none. What the backend has
-   * not committed counts for nothing: a burst can go beyond the quota.
-   */
+  /** Whether the request fits in the quota. Uncommitted backend changes are not counted, so a burst can exceed it. */
   hasRoom(request: Partial<InternalRaftRequest>): boolean {
     const cost = this.#costOf(request);
     return cost === 0 || this.#quotaBytes < 0 || this.mvcc.size.total + cost < this.#quotaBytes;
@@ -145,7 +142,7 @@ export class EtcdState {
    * @param index of the entry: it completes a token
    * @param now the member's own clock, by which a leader counts leases
    */
-  apply(request: InternalRaftRequest, index: number, now: Micros): Outcome {
+  apply(request: InternalRaftRequest, index: number, now: Micros): ApplyResult {
     const info: AuthInfo | null =
       request.header === null ? null : { username: request.header.username, revision: request.header.authRevision };
     const refused = this.#capped(request) ?? this.#unpermitted(request, info);
@@ -157,7 +154,7 @@ export class EtcdState {
     return outcome;
   }
 
-  /** What alarms forbid. */
+  /** Rejects the requests that an active alarm forbids. */
   #capped(request: InternalRaftRequest): EtcdError | null {
     const { range, put: asked, deleteRange: deleted, txn: asTxn, compaction, leaseGrant, leaseRevoke } = request;
     if (
@@ -191,7 +188,7 @@ export class EtcdState {
     return null;
   }
 
-  #change(request: InternalRaftRequest, info: AuthInfo | null, index: number, now: Micros): Outcome {
+  #change(request: InternalRaftRequest, info: AuthInfo | null, index: number, now: Micros): ApplyResult {
     const { mvcc, lessor } = this;
     const r = request;
     if (r.put !== null) {
@@ -248,7 +245,7 @@ export class EtcdState {
   }
 
   /** The keys go with their lease, in one revision, in the order of their bytes. */
-  #revoke(id: LeaseId): Outcome {
+  #revoke(id: LeaseId): ApplyResult {
     const keys = this.lessor.revoke(id);
     if (isError(keys)) return { response: keys, changes: NONE };
     const { changes } = this.mvcc.write(() => {
@@ -358,7 +355,7 @@ export class EtcdState {
 const NONE: readonly Change[] = [];
 const EVERYTHING = { key: "\0", rangeEnd: "\0" };
 
-function only(response: object): Outcome {
+function only(response: object): ApplyResult {
   return { response, changes: NONE };
 }
 

@@ -18,7 +18,7 @@ import {
 } from "./api/messages.ts";
 import { create } from "./api/proto.ts";
 import { isError } from "./mvcc/txn.ts";
-import { EtcdState, type EtcdStateConfig, type Outcome } from "./state.ts";
+import { EtcdState, type EtcdStateConfig, type ApplyResult } from "./state.ts";
 import { NEWEST, rulesOf } from "./releases.ts";
 
 /** Of the newest release. */
@@ -53,7 +53,7 @@ export class Bench {
     this.state = new EtcdState({ release: NEWEST, minLeaseTtl: 2, quotaBytes: 2 ** 31, members: [], ...given });
   }
 
-  apply(request: Partial<InternalRaftRequest>): Outcome {
+  apply(request: Partial<InternalRaftRequest>): ApplyResult {
     this.#index += 1;
     return this.state.apply(create(InternalRaftRequest, request), this.#index, this.now);
   }
@@ -82,7 +82,7 @@ export class Bench {
     return this.apply({ leaseGrant: { id: lease(id), ttl } }).response;
   }
 
-  revoke(id: number | string): Outcome {
+  revoke(id: number | string): ApplyResult {
     return this.apply({ leaseRevoke: { id: lease(id) } });
   }
 

@@ -12,13 +12,13 @@ export interface LeaseSpec {
 }
 
 /** Identifies an object and its version. The resource version is the mod revision of its etcd key. */
-export interface Version {
+export interface ObjectVersion {
   readonly uid?: string;
   readonly resourceVersion?: string;
 }
 
 export interface Lease {
-  readonly metadata: Version & { readonly name?: string; readonly namespace?: string };
+  readonly metadata: ObjectVersion & { readonly name?: string; readonly namespace?: string };
   readonly spec: LeaseSpec;
 }
 
@@ -27,7 +27,7 @@ export type ApiRequest =
   | { readonly method: "GET"; readonly name: string }
   | { readonly method: "POST"; readonly lease: Lease }
   | { readonly method: "PUT"; readonly name: string; readonly lease: Lease }
-  | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: Version };
+  | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: ObjectVersion };
 
 /** The object, or what a Status says of a failure; a deletion has neither. */
 export interface ApiResponse {

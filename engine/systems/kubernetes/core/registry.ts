@@ -12,7 +12,7 @@ import {
   type Lease,
   type LeaseSpec,
   NAMESPACE,
-  type Version,
+  type ObjectVersion,
 } from "./api.ts";
 import { faultsOfNew, faultsOfSpec, invalidValue } from "./validation.ts";
 
@@ -76,7 +76,7 @@ const PRECONDITIONS = [
   ["resourceVersion", "ResourceVersion", "modified"],
 ] as const;
 
-function remove(name: string, wanted: Version, { metadata }: Lease): ApiResponse | Write {
+function remove(name: string, wanted: ObjectVersion, { metadata }: Lease): ApiResponse | Write {
   for (const [field, called, fate] of PRECONDITIONS) {
     if (wanted[field] === undefined || wanted[field] === metadata[field]) continue;
     const why = `the ${called} in the precondition (${wanted[field]}) does not match the ${called} in record (${metadata[field]}). The object might have been ${fate}`;

@@ -1,18 +1,22 @@
 /** Aggregates over all rows of a query. There is no GROUP BY. */
-import { cast, type Typed } from "./casts.ts";
+import { cast, type TypedExpression } from "./casts.ts";
 import { unsupported } from "./errors.ts";
 import { calculate } from "./numeric.ts";
-import type { Expression } from "./sql/ast.ts";
-import { compare, isString, isTimestamp, type Row, type Value } from "./values.ts";
+import type { SqlExpression } from "./sql/ast.ts";
+import { compare, isString, isTimestamp, type SqlRow, type SqlValue } from "./values.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["count", "min", "max", "sum"]);
 
-export const isAggregate = (one: Expression): boolean =>
+export const isAggregate = (one: SqlExpression): boolean =>
   one.is === "count" || (one.is === "call" && NAMES.has(one.name));
 
-export function aggregate(name: string, [argument, another]: readonly Typed[], rows: () => readonly Row[]): Typed {
+export function aggregate(
+  name: string,
+  [argument, another]: readonly TypedExpression[],
+  rows: () => readonly SqlRow[],
+): TypedExpression {
   if (argument === undefined || another !== undefined) return unsupported(`${name} without exactly one argument`);
-  const values = ({ of }: Typed): Value[] =>
+  const values = ({ of }: TypedExpression): SqlValue[] =>
     rows()
       .map(of)
       .filter((value) => value !== null);
@@ -21,7 +25,7 @@ export function aggregate(name: string, [argument, another]: readonly Typed[], r
   const isNumber = type === "integer" || type === "bigint" || type === "numeric";
   if (name === "sum" && isNumber) {
     const terms = cast(argument, "numeric");
-    const of = (): Value =>
+    const of = (): SqlValue =>
       values(terms).reduce((sum, term) => calculate("+", (sum ?? "0") as string, term as string), null);
     return cast({ type: "numeric", of }, type === "integer" ? "bigint" : "numeric");
   }
@@ -31,7 +35,7 @@ export function aggregate(name: string, [argument, another]: readonly Typed[], r
 }
 
 /** Ignores nulls. */
-export function extreme(values: readonly Value[], type: Typed["type"], isGreatest: boolean): Value {
+export function extreme(values: readonly SqlValue[], type: TypedExpression["type"], isGreatest: boolean): SqlValue {
   const sorted = values.filter((value) => value !== null).sort((a, b) => compare(a, b, type) * (isGreatest ? -1 : 1));
   return sorted[0] ?? null;
 }

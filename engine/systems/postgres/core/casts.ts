@@ -9,26 +9,30 @@ import {
   isInteger,
   isString,
   isTimestamp,
-  type Row,
+  type SqlRow,
   TIMESTAMP,
   toText,
-  type Type,
-  type Value,
+  type SqlType,
+  type SqlValue,
   VARCHAR,
 } from "./values.ts";
 
-export interface Typed {
-  readonly type: Type;
-  readonly of: (row: Row) => Value;
+export interface TypedExpression {
+  readonly type: SqlType;
+  readonly of: (row: SqlRow) => SqlValue;
 }
 
 /** 2000-01-01, from which PostgreSQL counts, and away from which it rounds. */
 const POSTGRES_EPOCH = 946_684_800_000_000n;
 
-export const constant = (type: Type, value: Value): Typed => ({ type, of: () => value });
+export const constant = (type: SqlType, value: SqlValue): TypedExpression => ({ type, of: () => value });
 
 /** Null if any operand is. */
-export function strict(type: Type, operands: readonly Typed[], calculate: (...values: never[]) => Value): Typed {
+export function strict(
+  type: SqlType,
+  operands: readonly TypedExpression[],
+  calculate: (...values: never[]) => SqlValue,
+): TypedExpression {
   return {
     type,
     of: (row) => {
@@ -38,20 +42,20 @@ export function strict(type: Type, operands: readonly Typed[], calculate: (...va
   };
 }
 
-export function isImplicit(from: Type, to: Type): boolean {
+export function isImplicit(from: SqlType, to: SqlType): boolean {
   if (from === "name" && to === VARCHAR) return false;
   if (from === to || from === "unknown" || (isString(from) && isString(to))) return true;
   if (from === "regclass") return to === "bigint";
   return (isInteger(from) && (to === "bigint" || to === "numeric")) || (from === TIMESTAMP && to === INSTANT);
 }
 
-export function commonType(all: readonly Typed[]): Type | undefined {
+export function commonType(all: readonly TypedExpression[]): SqlType | undefined {
   const known = all.map(({ type }) => type).filter((type) => type !== "unknown");
   return known.length === 0 ? "text" : known.find((to) => known.every((from) => isImplicit(from, to)));
 }
 
 /** The conversions that an assignment allows. Null for any other. */
-export function converted(from: Typed, to: Type): Typed | null {
+export function converted(from: TypedExpression, to: SqlType): TypedExpression | null {
   if (from.type === to) return from;
   if (from.type === "unknown") return constant(to, fromText(from.of([]) as string | null, to));
   if (from.type === "regclass" && !isInteger(to)) unsupported("this use of the type regclass");
@@ -63,26 +67,28 @@ export function converted(from: Typed, to: Type): Typed | null {
   }
   if (isTimestamp(from.type) && isTimestamp(to)) return { ...from, type: to };
   if (!isString(to) && !isImplicit(from.type, to)) return null;
-  return strict(to, [from], (value: Value) => (typeof value === "boolean" ? String(value) : toText(value, from.type)));
+  return strict(to, [from], (value: SqlValue) =>
+    typeof value === "boolean" ? String(value) : toText(value, from.type),
+  );
 }
 
-export function cast(from: Typed, to: Type): Typed {
+export function cast(from: TypedExpression, to: SqlType): TypedExpression {
   if (isString(from.type)) return strict(to, [from], (text: string) => fromText(text, to));
   if (from.type === "boolean" && to === "integer") return strict(to, [from], BigInt);
   if (from.type === "integer" && to === "boolean") return strict(to, [from], Boolean);
   return converted(from, to) ?? fail("42846", `cannot cast type ${from.type} to ${to}`);
 }
 
-export function argumentOf(what: string, given: Typed, type: Type): Typed {
+export function argumentOf(what: string, given: TypedExpression, type: SqlType): TypedExpression {
   return converted(given, type) ?? fail("42804", `argument of ${what} must be type ${type}, not type ${given.type}`);
 }
 
 /** Applies the length or precision of `varchar(64)`, `timestamp(3)` or `numeric(10, 2)`. */
 export function withModifiers(
-  value: Typed,
+  value: TypedExpression,
   modifiers: readonly number[] | undefined,
   by: "cast" | "assignment",
-): Typed {
+): TypedExpression {
   if (modifiers === undefined) return value;
   const { type } = value;
   const [size = 0, scale = 0] = modifiers;

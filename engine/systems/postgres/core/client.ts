@@ -39,7 +39,7 @@ export interface ClientState {
   phase: "connecting" | "idle" | "busy";
   connectBy: Micros;
   /** Why there is no connection. */
-  lastWords: string;
+  disconnectReason: string;
   calls: readonly Call[];
   came: readonly Came[];
 }
@@ -58,7 +58,7 @@ export class PostgresClient {
     connection: null,
     phase: "idle",
     connectBy: 0,
-    lastWords: NO_CONNECTION,
+    disconnectReason: NO_CONNECTION,
     calls: [],
     came: [],
   };
@@ -158,9 +158,9 @@ export class PostgresClient {
     if (call !== undefined) this.#finish({ n: call.n, failure, wasSent: phase === "busy" });
   }
 
-  #hangUp(lastWords: string): void {
+  #hangUp(disconnectReason: string): void {
     if (this.state.connection !== null) this.#env.out.close(this.state.connection);
-    Object.assign(this.state, { connection: null, phase: "idle", lastWords });
+    Object.assign(this.state, { connection: null, phase: "idle", disconnectReason });
   }
 
   #finish(came: Came): void {
@@ -176,7 +176,7 @@ export class PostgresClient {
       if (state.connection !== null) {
         state.phase = "busy";
         this.#send({ type: "pg-query", n: call.n, sql: call.sql });
-      } else if (call.login === undefined) this.#finish({ n: call.n, failure: state.lastWords, wasSent: false });
+      } else if (call.login === undefined) this.#finish({ n: call.n, failure: state.disconnectReason, wasSent: false });
       else {
         state.phase = "connecting";
         state.connectBy = state.now + CONNECT_TIMEOUT;

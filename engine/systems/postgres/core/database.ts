@@ -11,13 +11,13 @@ import { Execution, SUSPENDED } from "./execution.ts";
 import { commit, type Redo, redoOf, rollBack, vacuum } from "./heap.ts";
 import { type Pid, release, waitOf } from "./locks.ts";
 import type { Answer, Notice } from "./protocol.ts";
-import type { Settings } from "./settings.ts";
+import type { PgSettings } from "./settings.ts";
 import { parse } from "./sql/parser.ts";
-import type { DatabaseState, Query, Session, Transaction, Wait } from "./state.ts";
+import type { DatabaseState, Query, PgSession, Transaction, Wait } from "./state.ts";
 import { execute } from "./statements.ts";
 import { CLIENT_LOST, timeoutsOf } from "./timeouts.ts";
 
-export interface Surroundings {
+export interface DatabaseHost {
   readonly now: Stamp;
   /** Whether `synchronous_standby_names` is set. */
   readonly isSynchronous: boolean;
@@ -44,14 +44,14 @@ const ENDED_NOT_REPLICATED: Notice = {
 
 export class Database {
   state: DatabaseState;
-  readonly #around: Surroundings;
+  readonly #around: DatabaseHost;
 
-  constructor(state: DatabaseState, around: Surroundings) {
+  constructor(state: DatabaseState, around: DatabaseHost) {
     this.state = state;
     this.#around = around;
   }
 
-  connect(settings: Settings): Pid {
+  connect(settings: PgSettings): Pid {
     const pid = this.state.nextPid++;
     const idleSince = this.#around.now.mono;
     this.state.sessions.push({
@@ -69,7 +69,7 @@ export class Database {
     return pid;
   }
 
-  session(pid: Pid): Session {
+  session(pid: Pid): PgSession {
     return present(
       this.state.sessions.find((one) => one.pid === pid),
       `session ${pid}`,
@@ -105,7 +105,7 @@ export class Database {
 
   /** Advances sessions until all are waiting. The oldest runnable query goes first; on a real server they race. */
   settle(): void {
-    const age = ({ query }: Session): Micros => query?.cameAt ?? 0;
+    const age = ({ query }: PgSession): Micros => query?.cameAt ?? 0;
     while (this.state.sessions.toSorted((a, b) => age(a) - age(b)).some((session) => this.#advance(session)));
     const { heap, sessions } = this.state;
     vacuum(heap, Math.min(heap.commits, ...sessions.map(({ transaction }) => transaction?.snapshot ?? heap.commits)));
@@ -119,7 +119,7 @@ export class Database {
   }
 
   /** @returns whether anything happened */
-  #advance(session: Session): boolean {
+  #advance(session: PgSession): boolean {
     const { query, signal, pid } = session;
     const wait = query?.wait ?? null;
     if (query !== null && wait?.on === "commit") return this.#awaitCommit(session, query, wait);
@@ -139,7 +139,7 @@ export class Database {
     return true;
   }
 
-  #attempt(session: Session, work: () => void): void {
+  #attempt(session: PgSession, work: () => void): void {
     try {
       work();
     } catch (thrown) {
@@ -148,7 +148,7 @@ export class Database {
     }
   }
 
-  #runNext(session: Session, query: Query): void {
+  #runNext(session: PgSession, query: Query): void {
     const [statement, ...rest] = query.statements;
     if (statement === undefined) return this.#answer(session, query);
     const { now } = this.#around;
@@ -173,7 +173,7 @@ export class Database {
       this.#commit(session, query, transaction);
   }
 
-  #commit(session: Session, query: Query, { xid }: Transaction): void {
+  #commit(session: PgSession, query: Query, { xid }: Transaction): void {
     const level = session.settings.synchronous_commit;
     const lsn = xid === null ? null : this.#around.log(redoOf(this.state.heap, xid));
     if (lsn === null || level === "off") this.#end(session, true);
@@ -181,7 +181,7 @@ export class Database {
   }
 
   /** Until the commit is durable it keeps its locks and its writes are invisible. A cancel ends only the wait. */
-  #awaitCommit(session: Session, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
+  #awaitCommit(session: PgSession, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
     if (this.#around.flushed() < lsn) return false;
     const { signal } = session;
     const isUnconfirmed = needsReplica && this.#around.replicated() < lsn;
@@ -194,7 +194,7 @@ export class Database {
     return true;
   }
 
-  #end(session: Session, commits: boolean): void {
+  #end(session: PgSession, commits: boolean): void {
     const { transaction, pid } = session;
     if (transaction === null) return;
     if (transaction.xid !== null) (commits ? commit : rollBack)(this.state.heap, transaction.xid);
@@ -204,7 +204,7 @@ export class Database {
   }
 
   /** Transaction-level locks are released at the error, not at the later ROLLBACK. Session-level locks stay. */
-  #fail(session: Session, notice: Notice): void {
+  #fail(session: PgSession, notice: Notice): void {
     const { transaction, query } = session;
     this.#end(session, false);
     if (query === null || notice.severity === "FATAL") return this.#close(session, [...(query?.said ?? []), notice]);
@@ -215,13 +215,13 @@ export class Database {
     query.wait = null;
   }
 
-  #close({ pid }: Session, said: Answer["said"]): void {
+  #close({ pid }: PgSession, said: Answer["said"]): void {
     release(this.state.locks, pid, () => true);
     this.state.sessions = this.state.sessions.filter((one) => one.pid !== pid);
     this.#around.answer(pid, { said, status: null });
   }
 
-  #answer(session: Session, { said }: Query): void {
+  #answer(session: PgSession, { said }: Query): void {
     const { pid, transaction } = session;
     session.query = null;
     session.idleSince = this.#around.now.mono;

@@ -3,61 +3,71 @@
  * of the wait-for graph. A cycle that depends on queue order (a soft edge) is resolved by reordering the wait queue.
  */
 import { error } from "./errors.ts";
-import { blockersOf, clash, type LockRequest, type Locks, moveUp, overtaken, type Pid, waitOf } from "./locks.ts";
+import {
+  blockersOf,
+  locksConflict,
+  type PgLockRequest,
+  type Locks,
+  grantWaiters,
+  overtaken,
+  type Pid,
+  waitOf,
+} from "./locks.ts";
 import type { Notice } from "./protocol.ts";
 
-type Edge = readonly [waiter: LockRequest, blocker: LockRequest];
+type Edge = readonly [waiter: PgLockRequest, blocker: PgLockRequest];
 
 /** Bounds the search, which is exponential. */
 const MOVES_MAX = 4;
 
 export function checkDeadlock(locks: Locks, pid: Pid): Notice | null {
-  const circle = circleFrom(locks, pid);
-  if (circle === null) return null;
-  const waiting = untangled(locks, [pid], MOVES_MAX);
-  if (waiting === null) return report(circle);
+  const cycle = cycleFrom(locks, pid);
+  if (cycle === null) return null;
+  const waiting = reorderQueues(locks, [pid], MOVES_MAX);
+  if (waiting === null) return report(cycle);
   locks.waiting = waiting;
-  moveUp(locks);
+  grantWaiters(locks);
   return null;
 }
 
 /** Two sessions that share a lock and both try to upgrade it deadlock at once, without the timeout. */
-export function deadlockAtOnce(locks: Locks, request: LockRequest): Notice | null {
+export function deadlockAtOnce(locks: Locks, request: PgLockRequest): Notice | null {
   const other = overtaken(locks, request);
-  if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && clash(lock, request))) return null;
+  if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && locksConflict(lock, request)))
+    return null;
   return report([
     [request, other],
     [other, request],
   ]);
 }
 
-function circleFrom(locks: Locks, start: Pid, pid = start, seen = new Set<Pid>()): readonly Edge[] | null {
+function cycleFrom(locks: Locks, start: Pid, pid = start, seen = new Set<Pid>()): readonly Edge[] | null {
   const waiter = waitOf(locks, pid);
   if (waiter === undefined || seen.has(pid)) return null;
   seen.add(pid);
   for (const blocker of blockersOf(locks, waiter)) {
-    const rest = blocker.pid === start ? [] : circleFrom(locks, start, blocker.pid, seen);
+    const rest = blocker.pid === start ? [] : cycleFrom(locks, start, blocker.pid, seen);
     if (rest !== null) return [[waiter, blocker], ...rest];
   }
   return null;
 }
 
 /** Finds an order of the wait queues in which none of `concerned` is in a cycle. */
-function untangled(locks: Locks, concerned: readonly Pid[], moves: number): Locks["waiting"] | null {
-  const circle = concerned.map((pid) => circleFrom(locks, pid)).find((found) => found !== null);
-  if (circle === undefined) return locks.waiting;
-  for (const [waiter, blocker] of circle.toReversed()) {
+function reorderQueues(locks: Locks, concerned: readonly Pid[], moves: number): Locks["waiting"] | null {
+  const cycle = concerned.map((pid) => cycleFrom(locks, pid)).find((found) => found !== null);
+  if (cycle === undefined) return locks.waiting;
+  for (const [waiter, blocker] of cycle.toReversed()) {
     const place = locks.waiting.indexOf(blocker);
     if (place < 0 || moves === 0) continue;
     const waiting = locks.waiting.filter((one) => one !== waiter).toSpliced(place, 0, waiter);
-    const found = untangled({ ...locks, waiting }, [...concerned, waiter.pid, blocker.pid], moves - 1);
+    const found = reorderQueues({ ...locks, waiting }, [...concerned, waiter.pid, blocker.pid], moves - 1);
     if (found !== null) return found;
   }
   return null;
 }
 
-function report(circle: readonly Edge[]): Notice {
-  const lines = circle.map(
+function report(cycle: readonly Edge[]): Notice {
+  const lines = cycle.map(
     ([{ pid, mode, tag }, blocker]) =>
       `Process ${pid} waits for ${mode}Lock on ${tag}; blocked by process ${blocker.pid}.`,
   );

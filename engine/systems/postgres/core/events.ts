@@ -4,7 +4,7 @@ import type { ConnectionId } from "../../../sim/process.ts";
 import type { Pid } from "./locks.ts";
 import type { TextRow } from "./protocol.ts";
 
-export interface ToldLock {
+export interface ReportedLock {
   /** An advisory lock's tag, or `rowName`. */
   readonly lock: string;
   /** The application_name that requested the lock. */
@@ -19,13 +19,13 @@ export interface ToldSession {
   readonly isPooled: boolean;
   /** As pg_stat_activity has it. */
   readonly state: string;
-  readonly holds: readonly ToldLock[];
-  readonly waits: (ToldLock & { readonly since: Micros }) | null;
+  readonly holds: readonly ReportedLock[];
+  readonly waits: (ReportedLock & { readonly since: Micros }) | null;
   /** The timeout that will end it, by the server's monotonic clock. */
   readonly timeout: { readonly at: Micros; readonly span: Micros } | null;
 }
 
-export interface ToldRow {
+export interface ReportedRow {
   /** `rowName`. */
   readonly row: string;
   readonly values: TextRow;
@@ -37,7 +37,7 @@ export const rowName = (table: string, key: string): string => `${table}/${key}`
 export type PostgresEvent =
   | { readonly type: "pg-role"; readonly role: "primary" | "replica"; readonly timeline: number }
   | { readonly type: "pg-sessions"; readonly changed: readonly ToldSession[]; readonly gone: readonly Pid[] }
-  | { readonly type: "pg-rows"; readonly changed: readonly ToldRow[]; readonly gone: readonly string[] };
+  | { readonly type: "pg-rows"; readonly changed: readonly ReportedRow[]; readonly gone: readonly string[] };
 
 declare module "../../../sim/events.ts" {
   interface Events {

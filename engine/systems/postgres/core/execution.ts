@@ -10,21 +10,21 @@ import type { Stamp } from "../../../sim/process.ts";
 import { deadlockAtOnce } from "./deadlock.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";
-import { isVisible, type Table, type Xid } from "./heap.ts";
-import { DATABASE, enqueue, holds, type LockRequest, tryLock } from "./locks.ts";
+import { isVisible, type PgTable, type Xid } from "./heap.ts";
+import { DATABASE, enqueue, holds, type PgLockRequest, tryLock } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
 import type { Notice } from "./protocol.ts";
-import type { DatabaseState, Query, Session, Transaction, Wait } from "./state.ts";
+import type { DatabaseState, Query, PgSession, Transaction, Wait } from "./state.ts";
 
 export const SUSPENDED = new Error("the statement waits");
 
-export type Wanted = Omit<LockRequest, "pid" | "by">;
+export type LockSpec = Omit<PgLockRequest, "pid" | "by">;
 
-export const relationTag = ({ id }: Table): string => `relation ${id} of database ${DATABASE}`;
+export const relationTag = ({ id }: PgTable): string => `relation ${id} of database ${DATABASE}`;
 
 export class Execution {
   readonly db: DatabaseState;
-  readonly session: Session;
+  readonly session: PgSession;
   readonly query: Query;
   readonly transaction: Transaction;
   readonly now: Stamp;
@@ -32,7 +32,7 @@ export class Execution {
   readonly scans: (() => unknown)[] = [];
   #read = 0;
 
-  constructor(db: DatabaseState, session: Session, now: Stamp) {
+  constructor(db: DatabaseState, session: PgSession, now: Stamp) {
     this.db = db;
     this.session = session;
     this.query = present(session.query, "a query that runs");
@@ -43,11 +43,11 @@ export class Execution {
   /**
    * @param action returns plain data and must not call `once`. After a wait it is called again with `hasWaited` set.
    */
-  once<Outcome>(deed: (hasWaited: boolean) => Outcome): Outcome {
+  once<Outcome>(action: (hasWaited: boolean) => Outcome): Outcome {
     const { journal, wait } = this.query;
     if (this.#read === journal.length) {
       this.query.wait = null;
-      journal.push(deed(wait !== null));
+      journal.push(action(wait !== null));
     }
     return journal[this.#read++] as Outcome;
   }
@@ -104,13 +104,13 @@ export class Execution {
     return this.queueFor({ kind: "transactionid", tag: `transaction ${xid}`, mode: "Share", scope: "instant" }, row);
   }
 
-  tryLock(wanted: Wanted): boolean {
+  tryLock(wanted: LockSpec): boolean {
     const request = this.#request(wanted);
     // Only advisory locks count repeated acquisitions.
     return (wanted.kind !== "advisory" && holds(this.db.locks, request)) || tryLock(this.db.locks, request);
   }
 
-  queueFor(wanted: Wanted, row: number | null = null): never {
+  queueFor(wanted: LockSpec, row: number | null = null): never {
     const request = this.#request(wanted);
     const deadlock = deadlockAtOnce(this.db.locks, request);
     if (deadlock !== null) throw new SqlError(deadlock);
@@ -119,24 +119,24 @@ export class Execution {
   }
 
   /** Finds a table, and locks it for the rest of the transaction. */
-  find(name: string, mode: LockMode, nowait = false): Table | undefined {
+  find(name: string, mode: LockMode, nowait = false): PgTable | undefined {
     const { tables, commits } = this.db.heap;
     const found = this.once(() => {
       const table = tables.find((one) => one.name === name && isVisible(one, this.transaction.xid, commits));
       if (table === undefined)
         return !isEngine8() && /^pg_|_seq$/.test(name) ? unsupported(`the relation "${name}"`) : null;
-      const wanted: Wanted = { kind: "relation", tag: relationTag(table), mode, scope: "transaction" };
+      const wanted: LockSpec = { kind: "relation", tag: relationTag(table), mode, scope: "transaction" };
       if (this.tryLock(wanted)) return table.id;
       return nowait ? fail("55P03", `could not obtain lock on relation "${name}"`) : this.queueFor(wanted);
     });
     return tables.find(({ id }) => id === found);
   }
 
-  open(name: string, mode: LockMode, nowait = false): Table {
+  open(name: string, mode: LockMode, nowait = false): PgTable {
     return this.find(name, mode, nowait) ?? fail("42P01", `relation "${name}" does not exist`);
   }
 
-  #request(wanted: Wanted): LockRequest {
+  #request(wanted: LockSpec): PgLockRequest {
     return { ...wanted, pid: this.session.pid, by: this.session.settings.application_name };
   }
 }

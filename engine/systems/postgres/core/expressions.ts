@@ -1,26 +1,26 @@
 /** Resolves the names and types of an expression, and compiles it to a function. */
 import { aggregate, isAggregate } from "./aggregates.ts";
-import { argumentOf, cast, constant, strict, type Typed, withModifiers } from "./casts.ts";
+import { argumentOf, cast, constant, strict, type TypedExpression, withModifiers } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { call, unified } from "./functions.ts";
 import { operate } from "./operators.ts";
 import { regclass, regclassName } from "./regclass.ts";
-import { columnIn, type Plan, type Scope } from "./scope.ts";
-import type { Expression, Select } from "./sql/ast.ts";
-import { fromText, type Row, typeNamed, type Value } from "./values.ts";
+import { columnIn, type Plan, type SqlScope } from "./scope.ts";
+import type { SqlExpression, Select } from "./sql/ast.ts";
+import { fromText, type SqlRow, typeNamed, type SqlValue } from "./values.ts";
 
 export interface Context {
   readonly run: Execution;
-  readonly scope: Scope;
+  readonly scope: SqlScope;
   /** @param needed the maximum number of rows that the caller needs */
-  readonly subquery: (select: Select, scope: Scope, needed?: number) => Plan;
+  readonly subquery: (select: Select, scope: SqlScope, needed?: number) => Plan;
 }
 
-export function typeOf(context: Context, expression: Expression): Typed {
+export function typeOf(context: Context, expression: SqlExpression): TypedExpression {
   const { run, scope, subquery } = context;
-  const inner = (one: Expression): Typed => typeOf(context, one);
+  const inner = (one: SqlExpression): TypedExpression => typeOf(context, one);
   if (isAggregate(expression) && (expression.is === "count" || !isEngine8())) return aggregated(context, expression);
   switch (expression.is) {
     case "literal":
@@ -65,8 +65,8 @@ export function typeOf(context: Context, expression: Expression): Typed {
 }
 
 /** Whether the expression or a part of it passes the test, not counting its subqueries. */
-export function contains(expression: Expression, test: (part: Expression) => boolean): boolean {
-  const isExpression = (part: unknown): part is Expression =>
+export function contains(expression: SqlExpression, test: (part: SqlExpression) => boolean): boolean {
+  const isExpression = (part: unknown): part is SqlExpression =>
     typeof part === "object" && part !== null && "is" in part && part.is !== "SELECT";
   return (
     test(expression) ||
@@ -76,7 +76,7 @@ export function contains(expression: Expression, test: (part: Expression) => boo
   );
 }
 
-function aggregated(context: Context, expression: Expression): Typed {
+function aggregated(context: Context, expression: SqlExpression): TypedExpression {
   const { aggregated: rows, ...scope } = context.scope;
   if (rows === undefined)
     unsupported(isEngine8() ? "count(*) beside or inside anything else" : "an aggregate in this place");
@@ -88,17 +88,20 @@ function aggregated(context: Context, expression: Expression): Typed {
   );
 }
 
-function conditional({ whens, otherwise }: Expression & { is: "case" }, inner: (one: Expression) => Typed): Typed {
+function conditional(
+  { whens, otherwise }: SqlExpression & { is: "case" },
+  inner: (one: SqlExpression) => TypedExpression,
+): TypedExpression {
   const tests = whens.map(([test]) => argumentOf("CASE/WHEN", inner(test), "boolean"));
   // PostgreSQL resolves the type with ELSE first.
   const results = unified("CASE", [otherwise, ...whens.map(([, result]) => result)].map(inner));
-  const of = (row: Row): Value => results[tests.findIndex((test) => test.of(row) === true) + 1]?.of(row) ?? null;
-  return { type: (results[0] as Typed).type, of };
+  const of = (row: SqlRow): SqlValue => results[tests.findIndex((test) => test.of(row) === true) + 1]?.of(row) ?? null;
+  return { type: (results[0] as TypedExpression).type, of };
 }
 
-function scalar({ columns: [column, another], rows }: Plan): Typed {
+function scalar({ columns: [column, another], rows }: Plan): TypedExpression {
   if (column === undefined || another !== undefined) return fail("42601", "subquery must return only one column");
-  const of = (): Value => {
+  const of = (): SqlValue => {
     const [first, second] = [...rows()];
     return second
       ? fail("21000", "more than one row returned by a subquery used as an expression")
@@ -107,11 +110,11 @@ function scalar({ columns: [column, another], rows }: Plan): Typed {
   return { type: column.type, of };
 }
 
-function inQuery(sought: Typed, { columns: [column, another], rows }: Plan): Typed {
+function inQuery(sought: TypedExpression, { columns: [column, another], rows }: Plan): TypedExpression {
   if (column === undefined || another !== undefined)
     return fail("42601", `subquery has too ${column ? "many" : "few"} columns`);
   const equal = operate("=", sought, { type: column.type, of: (row) => row.at(-1) ?? null });
-  const of = (row: Row): Value => {
+  const of = (row: SqlRow): SqlValue => {
     const tests = [...rows()].map((other) => equal.of([...row, ...other]));
     return tests.includes(true) || (tests.includes(null) ? null : false);
   };
@@ -119,9 +122,9 @@ function inQuery(sought: Typed, { columns: [column, another], rows }: Plan): Typ
 }
 
 /** The only arrays are those of `pg_blocking_pids`. */
-function inArray(sought: Typed, array: Typed): Typed {
+function inArray(sought: TypedExpression, array: TypedExpression): TypedExpression {
   if (array.type !== "integer[]" || sought.type !== "integer") unsupported(`${sought.type} = ANY (${array.type})`);
-  const of = (row: Row): Value => {
+  const of = (row: SqlRow): SqlValue => {
     const [value, list] = [sought.of(row), array.of(row) as string | null];
     if (list === null || list === "{}") return list && false;
     return value === null ? null : list.slice(1, -1).split(",").includes(String(value));

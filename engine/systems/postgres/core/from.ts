@@ -2,18 +2,18 @@
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
-import type { Table } from "./heap.ts";
-import { lockRow, scanner, type Seen } from "./rows.ts";
-import { type Plan, queryNamed, type Scope, type ScopeTable } from "./scope.ts";
-import type { Expression, FromItem, Join, Select } from "./sql/ast.ts";
-import type { Row } from "./values.ts";
+import type { PgTable } from "./heap.ts";
+import { lockRow, scanner, type RowSnapshot } from "./rows.ts";
+import { type Plan, queryNamed, type SqlScope, type ScopeTable } from "./scope.ts";
+import type { SqlExpression, FromItem, Join, Select } from "./sql/ast.ts";
+import type { SqlRow } from "./values.ts";
 import { viewNamed } from "./views.ts";
 
 /** One row of each item. */
-export type Tuple = readonly Seen[];
+export type Tuple = readonly RowSnapshot[];
 
 export interface Source {
-  readonly scope: Scope;
+  readonly scope: SqlScope;
   readonly tuples: () => Iterable<Tuple>;
   /** Locks the tuple's rows. Returns it, its newer versions if rows changed meanwhile, or null if it no longer joins. */
   readonly lock: (tuple: Tuple) => Tuple | null;
@@ -22,29 +22,29 @@ export interface Source {
 /** The parts of `select.ts` that a FROM clause needs in turn. */
 export interface Planner {
   readonly query: (select: Select) => Plan;
-  readonly condition: (scope: Scope, on: Expression) => (row: Row) => boolean;
+  readonly condition: (scope: SqlScope, on: SqlExpression) => (row: SqlRow) => boolean;
 }
 
 interface Item extends ScopeTable {
-  /** Set if its rows are locked. */
-  readonly locked?: Table;
-  readonly read: () => Iterable<Seen>;
+  /** Set if the query locks this table's rows. */
+  readonly locked?: PgTable;
+  readonly read: () => Iterable<RowSnapshot>;
 }
 
 const TUPLES_MAX = 100_000;
 
-const derived = (values: Row): Seen => ({ id: 0, row: 0, values });
-export const valuesOf = (tuple: Tuple): Row => tuple.flatMap(({ values }) => values);
+const derived = (values: SqlRow): RowSnapshot => ({ id: 0, row: 0, values });
+export const valuesOf = (tuple: Tuple): SqlRow => tuple.flatMap(({ values }) => values);
 
 export function sourceOf(
   run: Execution,
   joins: readonly Join[],
   locking: Select["locking"],
-  outer: Scope | undefined,
+  outer: SqlScope | undefined,
   planner: Planner,
 ): Source {
   const items: Item[] = [];
-  const scope = (): Scope => ({ tables: [...items], ...(outer && { outer }) });
+  const scope = (): SqlScope => ({ tables: [...items], ...(outer && { outer }) });
   const steps = joins.map(({ item: given, on, isLeft }) => {
     const item = itemOf(run, given, locking?.of?.includes(given.as) === false ? null : locking, outer, planner);
     if (items.some(({ as }) => as === item.as)) fail("42712", `table name "${item.as}" specified more than once`);
@@ -73,7 +73,7 @@ export function sourceOf(
   }
 
   function lock(tuple: Tuple): Tuple | null {
-    const newest: Seen[] = [];
+    const newest: RowSnapshot[] = [];
     for (const [i, seen] of tuple.entries()) {
       const table = steps[i]?.locked;
       const locked = table && locking ? lockRow(run, table, seen, { ...locking, by: "select" }) : seen;
@@ -97,7 +97,7 @@ function itemOf(
   run: Execution,
   item: FromItem,
   locking: Select["locking"],
-  outer: Scope | undefined,
+  outer: SqlScope | undefined,
   planner: Planner,
 ): Item {
   const { as } = item;
@@ -117,7 +117,7 @@ function itemOf(
   const view = viewNamed(item.name);
   if (view !== undefined) {
     if (locking !== null && !isEngine8()) unsupported(`${clauseOf(locking)} on a view`);
-    let rows: readonly Seen[] | undefined;
+    let rows: readonly RowSnapshot[] | undefined;
     return {
       as,
       view: item.name,

@@ -1,32 +1,32 @@
 /** Built-in SQL functions: advisory locks, clocks, and the administrative functions that find and end a lock holder. */
 import { SECOND } from "../../../base/units.ts";
 import { extreme } from "./aggregates.ts";
-import { cast, commonType, isImplicit, strict, type Typed } from "./casts.ts";
+import { cast, commonType, isImplicit, strict, type TypedExpression } from "./casts.ts";
 import { isInCatalog } from "./catalog.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
-import type { Execution, Wanted } from "./execution.ts";
+import type { Execution, LockSpec } from "./execution.ts";
 import { hashtext } from "./hashtext.ts";
 import { intervalOf, microsOf } from "./interval.ts";
 import { advisoryTag, blockersOf, release, waitOf } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
 import { numericText, scaled } from "./numeric.ts";
 import { RELEASE } from "./protocol.ts";
-import type { Session } from "./state.ts";
+import type { PgSession } from "./state.ts";
 import { setSetting, shownSetting } from "./utility.ts";
-import { INSTANT, TIMESTAMP, type Type, type Value } from "./values.ts";
+import { INSTANT, TIMESTAMP, type SqlType, type SqlValue } from "./values.ts";
 
-type Body = (run: Execution, args: never, hasWaited: boolean) => Value;
-type Builtin = readonly [name: string, takes: readonly Type[], gives: Type, body: Body];
+type Body = (run: Execution, args: never, hasWaited: boolean) => SqlValue;
+type Builtin = readonly [name: string, takes: readonly SqlType[], gives: SqlType, body: Body];
 
 const VOID = "";
 const SLEEP_SECONDS_MAX = 1e9;
-const KEYS: readonly (readonly Type[])[] = [["bigint"], ["integer", "integer"]];
+const KEYS: readonly (readonly SqlType[])[] = [["bigint"], ["integer", "integer"]];
 
-function advisory(takes: readonly Type[], mode: LockMode, suffix: string): Builtin[] {
+function advisory(takes: readonly SqlType[], mode: LockMode, suffix: string): Builtin[] {
   const locks = (["session", "transaction"] as const).flatMap((scope): Builtin[] => {
     const name = `advisory_${scope === "session" ? "" : "xact_"}lock${suffix}`;
-    const wanted = (key: bigint[]): Wanted => ({ kind: "advisory", tag: advisoryTag(key), mode, scope });
+    const wanted = (key: bigint[]): LockSpec => ({ kind: "advisory", tag: advisoryTag(key), mode, scope });
     return [
       [
         `pg_${name}`,
@@ -55,12 +55,12 @@ function unlock(run: Execution, tag: string, mode: LockMode): boolean {
   return one !== undefined;
 }
 
-function unlockAll({ db, session }: Execution): Value {
+function unlockAll({ db, session }: Execution): SqlValue {
   release(db.locks, session.pid, ({ scope }) => scope === "session");
   return VOID;
 }
 
-function signalling(signal: Session["signal"]): Body {
+function signalling(signal: PgSession["signal"]): Body {
   return (run, [pid]: [bigint]) => {
     const session = run.db.sessions.find((one) => one.pid === Number(pid));
     if (session === undefined) run.say("WARNING", "01000", `PID ${pid} is not a PostgreSQL backend process`);
@@ -71,17 +71,17 @@ function signalling(signal: Session["signal"]): Body {
   };
 }
 
-function sleep(run: Execution, [seconds]: [string], hasWaited: boolean): Value {
+function sleep(run: Execution, [seconds]: [string], hasWaited: boolean): SqlValue {
   const span = Math.round(Math.min(Number(seconds), SLEEP_SECONDS_MAX) * SECOND);
   return hasWaited || span <= 0 ? VOID : run.suspend({ on: "sleep", until: run.now.mono + span });
 }
 
-function blockingPids({ db }: Execution, [pid]: [bigint]): Value {
+function blockingPids({ db }: Execution, [pid]: [bigint]): SqlValue {
   const waiter = waitOf(db.locks, Number(pid));
   return `{${[...new Set(waiter && blockersOf(db.locks, waiter).map((lock) => lock.pid))].join(",")}}`;
 }
 
-function setConfig(run: Execution, [name, value, isLocal]: [string, string, boolean]): Value {
+function setConfig(run: Execution, [name, value, isLocal]: [string, string, boolean]): SqlValue {
   setSetting(run, name, value, isLocal);
   return shownSetting(run, name);
 }
@@ -105,11 +105,11 @@ const BUILTINS: readonly Builtin[] = [
   ["set_config", ["text", "text", "boolean"], "text", setConfig],
 ];
 
-function atTimeZone(_: Execution, [zone, at]: [string, bigint]): Value {
+function atTimeZone(_: Execution, [zone, at]: [string, bigint]): SqlValue {
   return /^(utc|gmt|etc\/utc)$/i.test(zone) ? at : unsupported(`the time zone "${zone}"`);
 }
 
-function makeInterval(_: Execution, [days, hours, minutes, seconds]: [bigint, bigint, bigint, string]): Value {
+function makeInterval(_: Execution, [days, hours, minutes, seconds]: [bigint, bigint, bigint, string]): SqlValue {
   return intervalOf(((days * 24n + hours) * 60n + minutes) * 60_000_000n + scaled(seconds, 6), days);
 }
 
@@ -133,11 +133,11 @@ const NEW_BUILTINS: readonly Builtin[] = [
   ["current_schema", [], "name", () => "public"],
 ];
 
-export function call(run: Execution, name: string, args: readonly Typed[]): Typed {
+export function call(run: Execution, name: string, args: readonly TypedExpression[]): TypedExpression {
   if (name === "coalesce" && args.length > 0) return coalesce(unified("COALESCE", args));
   if ((name === "greatest" || name === "least") && args.length > 0 && !isEngine8()) {
     const alike = unified(name.toUpperCase(), args);
-    const { type } = alike[0] as Typed;
+    const { type } = alike[0] as TypedExpression;
     return {
       type,
       of: (row) =>
@@ -149,17 +149,19 @@ export function call(run: Execution, name: string, args: readonly Typed[]): Type
     };
   }
   const fits = ([called, takes]: Builtin): boolean =>
-    called === name && takes.length === args.length && args.every(({ type }, i) => isImplicit(type, takes[i] as Type));
+    called === name &&
+    takes.length === args.length &&
+    args.every(({ type }, i) => isImplicit(type, takes[i] as SqlType));
   // A quoted constant could be of several types where a function has several forms.
   const isAmbiguous = (name === "timezone" || name === "extract") && args.at(-1)?.type === "unknown";
   const [, takes, gives, body] =
     BUILTINS.find(fits) ?? (isEngine8() || isAmbiguous ? undefined : NEW_BUILTINS.find(fits)) ?? missing(name, args);
-  const operands = args.map((arg, i) => cast(arg, takes[i] as Type));
+  const operands = args.map((arg, i) => cast(arg, takes[i] as SqlType));
   return strict(gives, operands, (...values) => run.once((hasWaited) => body(run, values as never, hasWaited)));
 }
 
 /** Every form of the advisory lock functions is simulated, so a call that fits none is the user's mistake. */
-function missing(name: string, args: readonly Typed[]): never {
+function missing(name: string, args: readonly TypedExpression[]): never {
   const signature = `${name}(${args.map(({ type }) => type).join(", ")})`;
   const isReal = isInCatalog("function", name) || isInCatalog("keyword", name);
   if (isReal && !name.includes("advisory") && !isEngine8()) unsupported(`the function ${signature}`);
@@ -169,19 +171,19 @@ function missing(name: string, args: readonly Typed[]): never {
 }
 
 /** The values, all cast to their common type. */
-export function unified(what: string, values: readonly Typed[]): Typed[] {
+export function unified(what: string, values: readonly TypedExpression[]): TypedExpression[] {
   const known = isEngine8() ? values : values.filter(({ type }) => type !== "unknown");
   const other = isEngine8()
     ? known.at(-1)
-    : known.find((value) => commonType([known[0] as Typed, value]) === undefined);
+    : known.find((value) => commonType([known[0] as TypedExpression, value]) === undefined);
   const type =
     commonType(values) ?? fail("42804", `${what} types ${known[0]?.type} and ${other?.type} cannot be matched`);
   return values.map((value) => cast(value, type));
 }
 
-function coalesce(alike: readonly Typed[]): Typed {
+function coalesce(alike: readonly TypedExpression[]): TypedExpression {
   return {
-    type: (alike[0] as Typed).type,
-    of: (row) => alike.reduce<Value>((found, { of }) => found ?? of(row), null),
+    type: (alike[0] as TypedExpression).type,
+    of: (row) => alike.reduce<SqlValue>((found, { of }) => found ?? of(row), null),
   };
 }

@@ -7,10 +7,10 @@ import { FIRST_OID } from "./locks.ts";
 import type { RowMode } from "./modes.ts";
 import type { TextRow } from "./protocol.ts";
 import type { ColumnDefinition, IndexDefinition } from "./sql/ast.ts";
-import { fromText, type Row, rowText, type Type } from "./values.ts";
+import { fromText, type SqlRow, rowText, type SqlType } from "./values.ts";
 
 export type Xid = number;
-export type Column = ColumnDefinition & { readonly type: Type };
+export type Column = ColumnDefinition & { readonly type: SqlType };
 
 /** A version's xmin or xmax: the transaction, and its commit number (null while it is running). */
 export interface RowChange {
@@ -20,14 +20,14 @@ export interface RowChange {
 
 export interface Versioned {
   readonly id: number;
-  readonly made: RowChange;
-  removed: RowChange | null;
+  readonly xmin: RowChange;
+  xmax: RowChange | null;
 }
 
-export interface Version extends Versioned {
+export interface RowVersion extends Versioned {
   /** The same in all versions of a row. */
   readonly row: number;
-  readonly values: Row;
+  readonly values: SqlRow;
   /** The deleting transaction held the row FOR UPDATE, as a DELETE or a change of a key does. */
   keyGone: boolean;
 }
@@ -41,7 +41,7 @@ export interface RowLock {
 }
 
 /** A named or multi-column key, or an index without one. */
-export interface Index extends Versioned, Pick<IndexDefinition, "kind"> {
+export interface PgIndex extends Versioned, Pick<IndexDefinition, "kind"> {
   readonly name: string;
   /** Positions in a row. */
   readonly columns: readonly number[];
@@ -53,19 +53,19 @@ export interface Sequence {
   logged: number;
 }
 
-export interface Table extends Versioned {
+export interface PgTable extends Versioned {
   readonly name: string;
   readonly columns: readonly Column[];
   /** Oldest first. */
-  versions: Version[];
+  versions: RowVersion[];
   rowLocks: RowLock[];
-  indexes: Index[];
+  indexes: PgIndex[];
   /** By the name of a serial column. A rollback does not reset them. */
   sequences: Record<string, Sequence>;
 }
 
 export interface Heap {
-  tables: Table[];
+  tables: PgTable[];
   commits: number;
   nextId: number;
 }
@@ -74,58 +74,58 @@ export interface Heap {
 export type Redo =
   | { readonly table: number; readonly name: string; readonly columns: readonly Column[] | null }
   | { readonly table: number; readonly row: number; readonly values: TextRow | null }
-  | { readonly table: number; readonly index: Omit<Index, "made" | "removed"> }
+  | { readonly table: number; readonly index: Omit<PgIndex, "xmin" | "xmax"> }
   | { readonly table: number; readonly sequence: string; readonly logged: number };
 
 export const newHeap = (): Heap => ({ tables: [], commits: 0, nextId: FIRST_OID });
 
-export function newTable(id: number, name: string, columns: readonly Column[], made: RowChange): Table {
-  return { id, name, columns, versions: [], rowLocks: [], indexes: [], sequences: {}, made, removed: null };
+export function newTable(id: number, name: string, columns: readonly Column[], xmin: RowChange): PgTable {
+  return { id, name, columns, versions: [], rowLocks: [], indexes: [], sequences: {}, xmin, xmax: null };
 }
 
-export function isVisible({ made, removed }: Versioned, xid: Xid | null, snapshot: number): boolean {
-  const sees = (deed: RowChange): boolean => deed.xid === xid || (deed.commit !== null && deed.commit <= snapshot);
-  return sees(made) && (removed === null || !sees(removed));
+export function isVisible({ xmin, xmax }: Versioned, xid: Xid | null, snapshot: number): boolean {
+  const sees = (stamp: RowChange): boolean => stamp.xid === xid || (stamp.commit !== null && stamp.commit <= snapshot);
+  return sees(xmin) && (xmax === null || !sees(xmax));
 }
 
 export function redoOf({ tables }: Heap, xid: Xid): Redo[] {
-  return tables.flatMap(({ id: table, name, columns, versions, indexes, sequences, made, removed }) => [
-    ...(made.xid === xid ? [{ table, name, columns }] : []),
+  return tables.flatMap(({ id: table, name, columns, versions, indexes, sequences, xmin, xmax }) => [
+    ...(xmin.xid === xid ? [{ table, name, columns }] : []),
     ...indexes.flatMap((index) =>
-      index.made.xid === xid
+      index.xmin.xid === xid
         ? [{ table, index: { id: index.id, name: index.name, kind: index.kind, columns: index.columns } }]
         : [],
     ),
-    ...(versions.some((version) => version.made.xid === xid)
+    ...(versions.some((version) => version.xmin.xid === xid)
       ? Object.entries(sequences).map(([sequence, { logged }]) => ({ table, sequence, logged }))
       : []),
     ...versions.flatMap(({ row, values, ...version }): Redo[] => {
-      if (version.removed?.xid === xid) return [{ table, row, values: null }];
-      return version.made.xid === xid ? [{ table, row, values: rowText(values, columns) }] : [];
+      if (version.xmax?.xid === xid) return [{ table, row, values: null }];
+      return version.xmin.xid === xid ? [{ table, row, values: rowText(values, columns) }] : [];
     }),
-    ...(removed?.xid === xid ? [{ table, name, columns: null }] : []),
+    ...(xmax?.xid === xid ? [{ table, name, columns: null }] : []),
   ]);
 }
 
 /** One commit of the log. */
 export function replay(heap: Heap, changes: readonly Redo[]): void {
-  const deed = { xid: 0, commit: ++heap.commits };
-  const fresh = { made: deed, removed: null };
+  const stamp = { xid: 0, commit: ++heap.commits };
+  const fresh = { xmin: stamp, xmax: null };
   for (const change of changes) {
     heap.nextId = Math.max(heap.nextId, ("row" in change ? change.row : change.table) + 1);
     if ("columns" in change && change.columns !== null) {
-      heap.tables.push(newTable(change.table, change.name, change.columns, deed));
+      heap.tables.push(newTable(change.table, change.name, change.columns, stamp));
       continue;
     }
     const table = present(
       heap.tables.find(({ id }) => id === change.table),
       "a table that the log has made",
     );
-    if ("columns" in change) table.removed = deed;
+    if ("columns" in change) table.xmax = stamp;
     else if ("index" in change) table.indexes.push({ ...change.index, ...fresh });
     else if ("sequence" in change) table.sequences[change.sequence] = { last: change.logged, logged: change.logged };
     else {
-      for (const version of table.versions) if (version.row === change.row) version.removed ??= deed;
+      for (const version of table.versions) if (version.row === change.row) version.xmax ??= stamp;
       const values = change.values?.map((text, i) => fromText(text, (table.columns[i] as Column).type));
       if (values !== undefined)
         table.versions.push({ ...fresh, id: heap.nextId++, row: change.row, values, keyGone: false });
@@ -135,20 +135,20 @@ export function replay(heap: Heap, changes: readonly Redo[]): void {
 
 export function commit(heap: Heap, xid: Xid): void {
   heap.commits += 1;
-  for (const { made, removed } of everything(heap))
-    for (const deed of [made, removed]) if (deed?.xid === xid) deed.commit = heap.commits;
+  for (const { xmin, xmax } of everything(heap))
+    for (const stamp of [xmin, xmax]) if (stamp?.xid === xid) stamp.commit = heap.commits;
   unlockRows(heap, xid);
 }
 
 export function rollBack(heap: Heap, xid: Xid): void {
-  keepOnly(heap, ({ made }) => made.xid !== xid);
-  for (const one of everything(heap)) if (one.removed?.xid === xid) one.removed = null;
+  keepOnly(heap, ({ xmin }) => xmin.xid !== xid);
+  for (const one of everything(heap)) if (one.xmax?.xid === xid) one.xmax = null;
   unlockRows(heap, xid);
 }
 
 /** @param oldest of the snapshots in use */
 export function vacuum(heap: Heap, oldest: number): void {
-  keepOnly(heap, ({ removed }) => (removed?.commit ?? Number.POSITIVE_INFINITY) > oldest);
+  keepOnly(heap, ({ xmax }) => (xmax?.commit ?? Number.POSITIVE_INFINITY) > oldest);
 }
 
 const everything = ({ tables }: Heap): Versioned[] =>

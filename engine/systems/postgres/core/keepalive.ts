@@ -1,8 +1,8 @@
 /** Linux's TCP keepalive and retransmission timeouts. They detect a dead host, but never a hung process. */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import type { Settings } from "./settings.ts";
+import type { PgSettings } from "./settings.ts";
 
-export interface Liveness {
+export interface TcpKeepalive {
   readonly heardAt: Micros;
   readonly probes: number;
   readonly probedAt: Micros;
@@ -13,10 +13,13 @@ export interface Liveness {
 /** What `tcp_retries2 = 15` comes to. */
 const RETRANSMITS_FOR: Micros = 924_600 * MS;
 
-export const heardAt = (now: Micros): Liveness => ({ heardAt: now, probes: 0, probedAt: now, unackedSince: null });
+export const heardAt = (now: Micros): TcpKeepalive => ({ heardAt: now, probes: 0, probedAt: now, unackedSince: null });
 
-/** When the kernel next sends a keep-alive, or gives the connection up. */
-export function nextLook(liveness: Liveness, settings: Settings): { readonly at: Micros; readonly givesUp: boolean } {
+/** When the kernel next sends a keepalive probe, or drops the connection. */
+export function nextProbe(
+  liveness: TcpKeepalive,
+  settings: PgSettings,
+): { readonly at: Micros; readonly givesUp: boolean } {
   const { probes, probedAt, unackedSince } = liveness;
   const limit = settings.tcp_user_timeout * MS;
   if (unackedSince !== null) return { at: unackedSince + (limit || RETRANSMITS_FOR), givesUp: true };

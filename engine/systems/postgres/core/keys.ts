@@ -1,7 +1,7 @@
 /** The primary and unique keys of a table, however they were declared. */
-import type { Table } from "./heap.ts";
+import type { PgTable } from "./heap.ts";
 import { quotedName } from "./sql/keywords.ts";
-import { compare, type Row, rowText } from "./values.ts";
+import { compare, type SqlRow, rowText } from "./values.ts";
 
 export interface Key {
   readonly name: string;
@@ -11,7 +11,7 @@ export interface Key {
 }
 
 /** In the order in which PostgreSQL creates and checks them. */
-export function keysOf({ name: table, columns, indexes }: Table): Key[] {
+export function keysOf({ name: table, columns, indexes }: PgTable): Key[] {
   const ofColumns = columns.flatMap(({ name, key }, i): Key[] => {
     const isPrimary = key === "primary";
     return key === null ? [] : [{ name: `${table}_${isPrimary ? "pkey" : `${name}_key`}`, isPrimary, columns: [i] }];
@@ -23,13 +23,13 @@ export function keysOf({ name: table, columns, indexes }: Table): Key[] {
 }
 
 /** A null equals nothing. */
-export function isSameKey(table: Table, { columns }: Pick<Key, "columns">, a: Row, b: Row): boolean {
+export function isSameKey(table: PgTable, { columns }: Pick<Key, "columns">, a: SqlRow, b: SqlRow): boolean {
   return columns.every(
     (at) => a[at] !== null && compare(a[at] ?? null, b[at] ?? null, table.columns[at]?.type ?? "text") === 0,
   );
 }
 
-export function isNotNull(table: Table, at: number): boolean {
+export function isNotNull(table: PgTable, at: number): boolean {
   return (
     table.columns[at]?.notNull === true ||
     keysOf(table).some(({ isPrimary, columns }) => isPrimary && columns.includes(at))
@@ -37,7 +37,7 @@ export function isNotNull(table: Table, at: number): boolean {
 }
 
 /** As in an error's detail: `Key (a, b)=(1, 2)`. */
-export function keyText(table: Table, { columns }: Pick<Key, "columns">, values: Row): string {
+export function keyText(table: PgTable, { columns }: Pick<Key, "columns">, values: SqlRow): string {
   const texts = rowText(values, table.columns);
   const names = columns.map((at) => quotedName(table.columns[at]?.name ?? ""));
   return `Key (${names.join(", ")})=(${columns.map((at) => texts[at]).join(", ")})`;

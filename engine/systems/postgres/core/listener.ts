@@ -3,13 +3,13 @@ import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
 import type { Database } from "./database.ts";
 import { fatal } from "./errors.ts";
-import { heardAt, type Liveness, nextLook } from "./keepalive.ts";
+import { heardAt, type TcpKeepalive, nextProbe } from "./keepalive.ts";
 import type { Pid } from "./locks.ts";
 import { type Pool, QUERY_WAIT_TIMEOUT } from "./pool.ts";
 import type { Answer, ClientMessage, Login, Notice, ServerMessage } from "./protocol.ts";
-import type { Settings } from "./settings.ts";
+import type { PgSettings } from "./settings.ts";
 
-export interface Client {
+export interface PgClientConnection {
   readonly connection: ConnectionId;
   readonly name: string;
   readonly isPooled: boolean;
@@ -21,23 +21,23 @@ export interface Client {
   queued: string | null;
   /** The client has disconnected. The pool notices only when the client's turn comes. */
   isGone?: true;
-  liveness: Liveness;
+  liveness: TcpKeepalive;
 }
 
 const MAX_CONNECTIONS = 100;
 /** The simulated network has no TCP ACKs. A response this late requests one, since its client may be gone. */
 const LATE: Micros = 100_000;
 
-export class Listener {
+export class PgListener {
   /** In the order of their last queries. */
-  state: Client[] = [];
+  state: PgClientConnection[] = [];
   readonly #database: Database;
   readonly #pool: Pool | null;
-  readonly #settings: Settings;
+  readonly #settings: PgSettings;
   readonly #out: Out;
   readonly #now: Stamp;
 
-  constructor(database: Database, pool: Pool | null, settings: Settings, out: Out, now: Stamp) {
+  constructor(database: Database, pool: Pool | null, settings: PgSettings, out: Out, now: Stamp) {
     this.#database = database;
     this.#pool = pool;
     this.#settings = settings;
@@ -55,7 +55,7 @@ export class Listener {
     } else if (client.pid !== null) this.#database.session(client.pid).signal ??= "cancel";
   }
 
-  heardOf(connection: ConnectionId): Client | undefined {
+  heardOf(connection: ConnectionId): PgClientConnection | undefined {
     const client = this.state.find((one) => one.connection === connection);
     if (client !== undefined) client.liveness = heardAt(this.#now.mono);
     return client;
@@ -134,7 +134,7 @@ export class Listener {
     this.#send(connection, { type: "pg-ready", standby: isStandby });
   }
 
-  #passOn(client: Client): boolean {
+  #passOn(client: PgClientConnection): boolean {
     if (client.queued === null) return false;
     client.pid ??= this.#pool?.lend(client.name) ?? null;
     if (client.pid === null) return false;
@@ -145,11 +145,11 @@ export class Listener {
   }
 
   /** A pooled client's settings apply to the pool's server connection, not to its own socket. */
-  #nextLook({ liveness, isPooled, pid }: Client): ReturnType<typeof nextLook> {
-    return nextLook(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
+  #nextLook({ liveness, isPooled, pid }: PgClientConnection): ReturnType<typeof nextProbe> {
+    return nextProbe(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
   }
 
-  #lookAfter(client: Client): void {
+  #lookAfter(client: PgClientConnection): void {
     const { connection, queued, askedAt, liveness } = client;
     const { mono } = this.#now;
     if (queued !== null && askedAt + QUERY_WAIT_TIMEOUT <= mono)

@@ -6,7 +6,7 @@ import { conflicts, type LockMode } from "./modes.ts";
 
 export type Pid = number;
 
-export interface LockRequest {
+export interface PgLockRequest {
   readonly kind: "relation" | "tuple" | "transactionid" | "advisory";
   /** As a deadlock's report names it: `transaction 731`. */
   readonly tag: string;
@@ -20,64 +20,66 @@ export interface LockRequest {
 
 export interface Locks {
   /** Once for each time that it was taken. */
-  held: LockRequest[];
+  held: PgLockRequest[];
   /** All queues in one list, each in its order. */
-  waiting: readonly LockRequest[];
+  waiting: readonly PgLockRequest[];
 }
 
-export function clash(a: LockRequest, b: LockRequest): boolean {
+export function locksConflict(a: PgLockRequest, b: PgLockRequest): boolean {
   return a.pid !== b.pid && a.tag === b.tag && conflicts(a.mode, b.mode);
 }
 
-export function holds({ held }: Locks, { pid, tag, mode }: LockRequest): boolean {
+export function holds({ held }: Locks, { pid, tag, mode }: PgLockRequest): boolean {
   return held.some((one) => one.pid === pid && one.tag === tag && one.mode === mode);
 }
 
 /** The first waiter that conflicts with a lock the requester already holds. The requester is queued ahead of it. */
-export function overtaken({ held, waiting }: Locks, { pid, tag }: LockRequest): LockRequest | undefined {
-  return waiting.find((waiter) => waiter.tag === tag && held.some((own) => own.pid === pid && clash(own, waiter)));
+export function overtaken({ held, waiting }: Locks, { pid, tag }: PgLockRequest): PgLockRequest | undefined {
+  return waiting.find(
+    (waiter) => waiter.tag === tag && held.some((own) => own.pid === pid && locksConflict(own, waiter)),
+  );
 }
 
-function placeOf(locks: Locks, request: LockRequest): number {
+function placeOf(locks: Locks, request: PgLockRequest): number {
   const behind = overtaken(locks, request);
   return behind === undefined ? locks.waiting.length : locks.waiting.indexOf(behind);
 }
 
-export function tryLock(locks: Locks, request: LockRequest): boolean {
+export function tryLock(locks: Locks, request: PgLockRequest): boolean {
   return grant(locks, request, holds(locks, request) ? [] : locks.waiting.slice(0, placeOf(locks, request)));
 }
 
-function grant({ held }: Locks, request: LockRequest, ahead: readonly LockRequest[]): boolean {
-  const isInTheWay = (other: LockRequest): boolean => clash(other, request);
+function grant({ held }: Locks, request: PgLockRequest, ahead: readonly PgLockRequest[]): boolean {
+  const isInTheWay = (other: PgLockRequest): boolean => locksConflict(other, request);
   if (ahead.some(isInTheWay) || held.some(isInTheWay)) return false;
   if (request.scope !== "instant") held.push(request);
   return true;
 }
 
-export function enqueue(locks: Locks, request: LockRequest): void {
+export function enqueue(locks: Locks, request: PgLockRequest): void {
   locks.waiting = locks.waiting.toSpliced(placeOf(locks, request), 0, request);
 }
 
 /** Releases the matching locks of one session, and removes it from any wait queue. */
-export function release(locks: Locks, pid: Pid, which: (lock: LockRequest) => boolean): void {
+export function release(locks: Locks, pid: Pid, which: (lock: PgLockRequest) => boolean): void {
   locks.held = locks.held.filter((lock) => lock.pid !== pid || !which(lock));
   locks.waiting = locks.waiting.filter((waiter) => waiter.pid !== pid);
-  moveUp(locks);
+  grantWaiters(locks);
 }
 
-export function moveUp(locks: Locks): void {
-  const still: LockRequest[] = [];
+export function grantWaiters(locks: Locks): void {
+  const still: PgLockRequest[] = [];
   for (const waiter of locks.waiting) if (!grant(locks, waiter, still)) still.push(waiter);
   locks.waiting = still;
 }
 
-export function waitOf({ waiting }: Locks, pid: Pid): LockRequest | undefined {
+export function waitOf({ waiting }: Locks, pid: Pid): PgLockRequest | undefined {
   return waiting.find((waiter) => waiter.pid === pid);
 }
 
 /** Conflicting holders first, then conflicting waiters ahead in the queue. */
-export function blockersOf({ held, waiting }: Locks, waiter: LockRequest): readonly LockRequest[] {
-  return [...held, ...waiting.slice(0, waiting.indexOf(waiter))].filter((other) => clash(other, waiter));
+export function blockersOf({ held, waiting }: Locks, waiter: PgLockRequest): readonly PgLockRequest[] {
+  return [...held, ...waiting.slice(0, waiting.indexOf(waiter))].filter((other) => locksConflict(other, waiter));
 }
 
 /** Oids of the one database, and of its first table. */

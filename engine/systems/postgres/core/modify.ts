@@ -1,18 +1,31 @@
 /** INSERT, UPDATE and DELETE, in the two stages of `select.ts`. */
-import { constant, converted, type Typed, withModifiers } from "./casts.ts";
+import { constant, converted, type TypedExpression, withModifiers } from "./casts.ts";
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { type Tuple, valuesOf } from "./from.ts";
-import type { Column, Table } from "./heap.ts";
+import type { Column, PgTable } from "./heap.ts";
 import { isNotNull, type Key, keysOf } from "./keys.ts";
 import type { Result } from "./protocol.ts";
-import { addVersion, findRival, lockRow, mustSee, nextValue, removeVersion, scanner, type Seen } from "./rows.ts";
-import { columnsOf, NO_TABLES, type Scope } from "./scope.ts";
+import {
+  addVersion,
+  findConflictingRow,
+  lockRow,
+  mustSee,
+  nextValue,
+  removeVersion,
+  scanner,
+  type RowSnapshot,
+} from "./rows.ts";
+import { columnsOf, NO_TABLES, type SqlScope } from "./scope.ts";
 import { condition, type Output, outputs, plan, resultOf, source, typed, withQueries } from "./select.ts";
-import type { Assignment, Change, Insert, OnConflict } from "./sql/ast.ts";
-import { type Row, rowText } from "./values.ts";
+import type { Assignment, SqlUpdateOrDelete, Insert, OnConflict } from "./sql/ast.ts";
+import { type SqlRow, rowText } from "./values.ts";
 
-export function assigned(given: Typed, { name, type, modifiers }: Column, what = "expression"): Typed {
+export function assigned(
+  given: TypedExpression,
+  { name, type, modifiers }: Column,
+  what = "expression",
+): TypedExpression {
   const value =
     converted(given, type) ??
     fail("42804", `column "${name}" is of type ${type} but ${what} is of type ${given.type}`, {
@@ -21,7 +34,7 @@ export function assigned(given: Typed, { name, type, modifiers }: Column, what =
   return withModifiers(value, modifiers, "assignment");
 }
 
-function columnOf(table: Table, name: string): Column {
+function columnOf(table: PgTable, name: string): Column {
   return (
     table.columns.find((one) => one.name === name) ??
     fail("42703", `column "${name}" of relation "${table.name}" does not exist`)
@@ -31,20 +44,20 @@ function columnOf(table: Table, name: string): Column {
 export const firstTwice = (names: readonly string[]): string | undefined =>
   names.find((name, i) => names.indexOf(name) < i);
 
-function defaultOf(run: Execution, table: Table, column: Column): Typed {
+function defaultOf(run: Execution, table: PgTable, column: Column): TypedExpression {
   if (column.isSerial) return { type: column.type, of: () => nextValue(run, table, column.name) };
   return column.default === null
     ? constant(column.type, null)
     : assigned(typed(run, NO_TABLES, column.default), column);
 }
 
-function valueOf(run: Execution, table: Table, scope: Scope, [name, value]: Assignment): Typed {
+function valueOf(run: Execution, table: PgTable, scope: SqlScope, [name, value]: Assignment): TypedExpression {
   if (value.is === "default") return defaultOf(run, table, columnOf(table, name));
   return assigned(typed(run, scope, value), columnOf(table, name));
 }
 
 /** Returns the function that computes the new row from the old one. */
-function setter(run: Execution, table: Table, scope: Scope, set: readonly Assignment[]): (old: Row) => Row {
+function setter(run: Execution, table: PgTable, scope: SqlScope, set: readonly Assignment[]): (old: SqlRow) => SqlRow {
   const given = new Map(set.map((assignment) => [assignment[0], valueOf(run, table, scope, assignment)]));
   const twice = firstTwice(set.map(([name]) => name));
   if (twice !== undefined) fail("42601", `multiple assignments to same column "${twice}"`);
@@ -55,7 +68,7 @@ function setter(run: Execution, table: Table, scope: Scope, set: readonly Assign
     );
 }
 
-function checked(table: Table, values: Row): Row {
+function checked(table: PgTable, values: SqlRow): SqlRow {
   const texts = rowText(values, table.columns);
   const empty = table.columns.find((_, i) => values[i] === null && isNotNull(table, i));
   if (empty === undefined) return values;
@@ -68,7 +81,7 @@ function checked(table: Table, values: Row): Row {
   );
 }
 
-export function planChange(run: Execution, change: Change): () => Result {
+export function planChange(run: Execution, change: SqlUpdateOrDelete): () => Result {
   const outer = withQueries(run, change);
   const { name, as } = change.table;
   const table = run.open(name, "RowExclusive");
@@ -82,14 +95,14 @@ export function planChange(run: Execution, change: Change): () => Result {
   const scan = scanner(run, table);
   run.mustBeWritable(change.is);
   /** The row has passed the condition together with `joined`. */
-  const changed = (seen: Seen, joined: Row): Row[] => {
+  const changed = (seen: RowSnapshot, joined: SqlRow): SqlRow[] => {
     const values = renew?.([...seen.values, ...joined]);
     const keepsKeys =
       values !== undefined &&
       keysOf(table).every(({ columns }) => columns.every((at) => values[at] === seen.values[at]));
     const locked = lockRow(run, table, seen, {
       mode: keepsKeys ? "no key update" : "update",
-      patience: "wait",
+      waitPolicy: "wait",
       by: "change",
     });
     // EvalPlanQual: a concurrent update won, so the condition is rechecked on its version. Optimistic locking with a
@@ -120,7 +133,7 @@ export function planInsert(run: Execution, insert: Insert): () => Result {
   const newRows = rowsOf(run, table, insert, { tables: [], ...around });
   const add =
     insert.conflict === null
-      ? (values: Row) => addVersion(run, table, values, null)
+      ? (values: SqlRow) => addVersion(run, table, values, null)
       : upserter(
           run,
           table,
@@ -130,7 +143,7 @@ export function planInsert(run: Execution, insert: Insert): () => Result {
   const returning = outputs(run, { tables: [{ as, columns: table.columns }], ...around }, insert.returning);
   run.mustBeWritable("INSERT");
   return () => {
-    const rows: Row[] = [];
+    const rows: SqlRow[] = [];
     for (const values of newRows()) {
       const added = add(checked(table, values));
       if (added !== null) rows.push(returning.map(({ of }) => of(added.values)));
@@ -139,9 +152,13 @@ export function planInsert(run: Execution, insert: Insert): () => Result {
   };
 }
 
-function rowsOf(run: Execution, table: Table, { columns, rows }: Insert, scope: Scope): () => Iterable<Row> {
+function rowsOf(run: Execution, table: PgTable, { columns, rows }: Insert, scope: SqlScope): () => Iterable<SqlRow> {
   /** @param given settles the value at this position of a row with `width` values */
-  const filled = (width: number, firstWidth: number, given: (at: number, column: Column) => Typed): Typed[] => {
+  const filled = (
+    width: number,
+    firstWidth: number,
+    given: (at: number, column: Column) => TypedExpression,
+  ): TypedExpression[] => {
     const names = (columns?.map((name) => columnOf(table, name)) ?? table.columns.slice(0, width)).map(
       ({ name }) => name,
     );
@@ -174,7 +191,7 @@ function rowsOf(run: Execution, table: Table, { columns, rows }: Insert, scope: 
   };
 }
 
-function arbiters(table: Table, key: OnConflict["key"]): readonly Key[] {
+function arbiters(table: PgTable, key: OnConflict["key"]): readonly Key[] {
   const keys = keysOf(table);
   if (key === null) return keys;
   if (typeof key === "string")
@@ -197,29 +214,29 @@ function arbiters(table: Table, key: OnConflict["key"]): readonly Key[] {
 /** DO UPDATE locks the conflicting row even if its WHERE clause is false. */
 function upserter(
   run: Execution,
-  table: Table,
-  scope: Scope,
+  table: PgTable,
+  scope: SqlScope,
   { key, set, where }: OnConflict,
-): (values: Row) => Seen | null {
+): (values: SqlRow) => RowSnapshot | null {
   const renew = set && setter(run, table, scope, set);
   const passes = condition(run, scope, where);
   const keys = arbiters(table, key);
   const keyColumns = keysOf(table).flatMap(({ columns }) => columns.map((at) => table.columns[at]?.name));
   const mode = set?.some(([name]) => keyColumns.includes(name)) ? "update" : "no key update";
   const written = new Set<number>();
-  const write = (values: Row, row: number | null): Seen => {
+  const write = (values: SqlRow, row: number | null): RowSnapshot => {
     const added = addVersion(run, table, values, row);
     written.add(added.id);
     return added;
   };
-  return function upsert(values): Seen | null {
-    const rival = findRival(run, table, values, keys);
+  return function upsert(values): RowSnapshot | null {
+    const rival = findConflictingRow(run, table, values, keys);
     if (rival === null) return write(values, null);
     if (renew !== null && written.has(rival.id))
       fail("21000", "ON CONFLICT DO UPDATE command cannot affect row a second time", {
         hint: "Ensure that no rows proposed for insertion within the same command have duplicate constrained values.",
       });
-    if (renew !== null && lockRow(run, table, rival, { mode, patience: "wait", by: "upsert" }) === null)
+    if (renew !== null && lockRow(run, table, rival, { mode, waitPolicy: "wait", by: "upsert" }) === null)
       return upsert(values);
     mustSee(run, table, rival);
     const both = [...rival.values, ...values];

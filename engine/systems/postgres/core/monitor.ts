@@ -35,7 +35,7 @@ interface State {
   readonly checksAt: Micros;
   /** Checks since the primary last answered. */
   readonly missed: number;
-  /** Answers to the last check. */
+  /** Responses to the last health check. */
   readonly heard: ReadonlyMap<ProcessId, Health>;
 }
 

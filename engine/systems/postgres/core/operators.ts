@@ -1,11 +1,11 @@
 /** Binary operators, chosen by the types of their operands. */
-import { argumentOf, cast, commonType, isImplicit, strict, type Typed } from "./casts.ts";
+import { argumentOf, cast, commonType, isImplicit, strict, type TypedExpression } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import { daysOf, intervalOf, microsOf } from "./interval.ts";
 import { matchesLike } from "./like.ts";
 import { calculate } from "./numeric.ts";
-import { compare, inRange, INSTANT, isInteger, isString, TIMESTAMP, type Type, type Value } from "./values.ts";
+import { compare, inRange, INSTANT, isInteger, isString, TIMESTAMP, type SqlType, type SqlValue } from "./values.ts";
 
 const TEXT_MAX = 100_000;
 
@@ -36,7 +36,7 @@ const BITWISE: Readonly<Record<string, (a: bigint, b: bigint, bits: bigint) => b
   "#": (a, b) => a ^ b,
 };
 
-type Signature = readonly [left: Type, operators: string, right: Type, result: Type];
+type Signature = readonly [left: SqlType, operators: string, right: SqlType, result: SqlType];
 
 /** The first that fits is taken. */
 const SIGNATURES: readonly Signature[] = [
@@ -54,7 +54,7 @@ const SIGNATURES: readonly Signature[] = [
   ["bigint", "*", "interval", "interval"],
 ];
 
-export function operate(operator: string, left: Typed, right: Typed): Typed {
+export function operate(operator: string, left: TypedExpression, right: TypedExpression): TypedExpression {
   if (operator === "and" || operator === "or") return logic(operator, left, right);
   const types = [left.type, right.type];
   if (isEngine8() && types.includes("numeric")) unsupported("arithmetic with the type numeric");
@@ -71,7 +71,7 @@ export function operate(operator: string, left: Typed, right: Typed): Typed {
 }
 
 /** PostgreSQL resolves these through types that are not simulated, such as double precision and arrays. */
-function isBeyond(operator: string, types: readonly Type[]): boolean {
+function isBeyond(operator: string, types: readonly SqlType[]): boolean {
   if (types.includes("integer[]") || (types.includes("regclass") && !(operator in COMPARISONS))) return true;
   if (operator === "-" && types[0] === "unknown" && types.some(isString)) return true;
   if (operator in BITWISE) return !types.every(isInteger);
@@ -79,9 +79,9 @@ function isBeyond(operator: string, types: readonly Type[]): boolean {
   return (operator === "*" || operator === "/") && types.includes("interval") && isScaled;
 }
 
-function onText(operator: string, both: readonly Typed[]): Typed | null {
-  const isText = ({ type }: Typed): boolean => isImplicit(type, "text");
-  const texts = (): Typed[] => both.map((one) => cast(one, "text"));
+function onText(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
+  const isText = ({ type }: TypedExpression): boolean => isImplicit(type, "text");
+  const texts = (): TypedExpression[] => both.map((one) => cast(one, "text"));
   if (operator === "||" && both.some(isText))
     return strict("text", texts(), (a: string, b: string) =>
       a.length + b.length > TEXT_MAX ? unsupported(`texts of more than ${TEXT_MAX} characters`) : a + b,
@@ -94,18 +94,18 @@ function onText(operator: string, both: readonly Typed[]): Typed | null {
   );
 }
 
-function compared(operator: string, both: readonly Typed[]): Typed | null {
+function compared(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
   const [orders, common] = [COMPARISONS[operator], commonType(both)];
   if (orders === undefined || common === undefined || common === "void") return null;
   const type = isString(common) ? "text" : common;
   return strict(
     "boolean",
     both.map((one) => cast(one, type)),
-    (a: Value, b: Value) => orders.includes(compare(a, b, type)),
+    (a: SqlValue, b: SqlValue) => orders.includes(compare(a, b, type)),
   );
 }
 
-function calculated(operator: string, left: Typed, right: Typed): Typed | null {
+function calculated(operator: string, left: TypedExpression, right: TypedExpression): TypedExpression | null {
   const found = SIGNATURES.find(
     ([a, operators, b]) =>
       operators.split(" ").includes(operator) &&
@@ -139,10 +139,10 @@ function arithmeticOf(operator: string, [first, , second, type]: Signature): Ari
   };
 }
 
-function logic(operator: "and" | "or", left: Typed, right: Typed): Typed {
+function logic(operator: "and" | "or", left: TypedExpression, right: TypedExpression): TypedExpression {
   const [first, second] = [left, right].map((one) => argumentOf(operator.toUpperCase(), one, "boolean")) as [
-    Typed,
-    Typed,
+    TypedExpression,
+    TypedExpression,
   ];
   const decisive = operator === "or";
   return {

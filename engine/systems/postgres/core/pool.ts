@@ -6,7 +6,7 @@ import { type Micros, SECOND } from "../../../base/units.ts";
 import type { Stamp } from "../../../sim/process.ts";
 import type { Database } from "./database.ts";
 import type { Pid } from "./locks.ts";
-import type { Settings } from "./settings.ts";
+import type { PgSettings } from "./settings.ts";
 
 export interface PoolConfig {
   /** `no-reset`: session mode with an empty `server_reset_query`, as the pools inside applications behave. */
@@ -33,10 +33,10 @@ export class Pool {
   state: readonly Pooled[] = [];
   readonly config: PoolConfig;
   readonly #database: Database;
-  readonly #settings: Settings;
+  readonly #settings: PgSettings;
   readonly #now: Stamp;
 
-  constructor(config: PoolConfig, database: Database, settings: Settings, now: Stamp) {
+  constructor(config: PoolConfig, database: Database, settings: PgSettings, now: Stamp) {
     this.config = config;
     this.#database = database;
     this.#settings = settings;

@@ -1,16 +1,16 @@
 /** `relation::regclass` and `'jobs'::regclass`, by which queries of `pg_locks` name a table. */
-import { strict, type Typed } from "./casts.ts";
+import { strict, type TypedExpression } from "./casts.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
-import { isVisible, type Table } from "./heap.ts";
+import { isVisible, type PgTable } from "./heap.ts";
 import { quotedName } from "./sql/keywords.ts";
 import { isInteger } from "./values.ts";
 
-function tablesOf({ db: { heap }, transaction }: Execution): Table[] {
+function tablesOf({ db: { heap }, transaction }: Execution): PgTable[] {
   return heap.tables.filter((table) => isVisible(table, transaction.xid, heap.commits));
 }
 
-export function regclass(run: Execution, value: Typed): Typed {
+export function regclass(run: Execution, value: TypedExpression): TypedExpression {
   if (isInteger(value.type)) return { ...value, type: "regclass" };
   if (value.type !== "unknown") unsupported(`casting ${value.type} to regclass`);
   return strict("regclass", [value], (name: string) => {
@@ -20,7 +20,7 @@ export function regclass(run: Execution, value: Typed): Typed {
   });
 }
 
-export function regclassName(run: Execution, value: Typed): Typed {
+export function regclassName(run: Execution, value: TypedExpression): TypedExpression {
   return strict("text", [value], (id: bigint) => {
     const name = run.once(() => tablesOf(run).find((table) => table.id === Number(id))?.name);
     return name === undefined ? unsupported(`the name of relation ${id}`) : quotedName(name);

@@ -1,22 +1,22 @@
 /** Derives a server's trace events from its state. */
-import { rowName, type ToldRow, type ToldSession } from "./events.ts";
-import { isVisible, type Table } from "./heap.ts";
+import { rowName, type ReportedRow, type ToldSession } from "./events.ts";
+import { isVisible, type PgTable } from "./heap.ts";
 import { microsOf } from "./interval.ts";
-import type { Client } from "./listener.ts";
+import type { PgClientConnection } from "./listener.ts";
 import { waitOf } from "./locks.ts";
 import type { Pooled } from "./pool.ts";
-import type { DatabaseState, Session } from "./state.ts";
+import type { DatabaseState, PgSession } from "./state.ts";
 import { timeoutsOf } from "./timeouts.ts";
-import { type Row, rowText } from "./values.ts";
+import { type SqlRow, rowText } from "./values.ts";
 import { stateOf } from "./views.ts";
 
-const nameOf = (table: Table, values: Row): string =>
+const nameOf = (table: PgTable, values: SqlRow): string =>
   rowName(
     table.name,
     String(table.columns[0]?.type === "interval" && values[0] !== null ? microsOf(values[0] as bigint) : values[0]),
   );
 
-export function rowsOf({ heap }: DatabaseState): ToldRow[] {
+export function rowsOf({ heap }: DatabaseState): ReportedRow[] {
   const tables = heap.tables.filter((table) => isVisible(table, null, heap.commits));
   return tables.flatMap((table) =>
     table.versions
@@ -25,7 +25,11 @@ export function rowsOf({ heap }: DatabaseState): ToldRow[] {
   );
 }
 
-export function sessionsOf(db: DatabaseState, clients: readonly Client[], pooled: readonly Pooled[]): ToldSession[] {
+export function sessionsOf(
+  db: DatabaseState,
+  clients: readonly PgClientConnection[],
+  pooled: readonly Pooled[],
+): ToldSession[] {
   return db.sessions.map((session) => {
     const { pid } = session;
     const timeout = timeoutsOf(session).find(({ notice }) => notice?.severity === "FATAL");
@@ -43,7 +47,7 @@ export function sessionsOf(db: DatabaseState, clients: readonly Client[], pooled
 }
 
 /** Row locks are reported only if taken FOR UPDATE, so that a plain UPDATE does not look like holding a lock. */
-function heldBy(db: DatabaseState, { pid, transaction, settings }: Session): ToldSession["holds"] {
+function heldBy(db: DatabaseState, { pid, transaction, settings }: PgSession): ToldSession["holds"] {
   const advisory = db.locks.held.filter((lock) => lock.pid === pid && lock.kind === "advisory");
   const rows = db.heap.tables.flatMap(({ rowLocks }) =>
     rowLocks.filter(({ xid, mode }) => xid === transaction?.xid && mode === "update"),
@@ -54,7 +58,7 @@ function heldBy(db: DatabaseState, { pid, transaction, settings }: Session): Tol
   ];
 }
 
-function awaitedBy(db: DatabaseState, { pid, query }: Session): ToldSession["waits"] {
+function awaitedBy(db: DatabaseState, { pid, query }: PgSession): ToldSession["waits"] {
   const request = waitOf(db.locks, pid);
   if (request === undefined || query?.wait?.on !== "lock") return null;
   const { row } = query.wait;

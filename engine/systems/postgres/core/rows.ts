@@ -2,29 +2,29 @@
 import { present } from "../../../base/assert.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail } from "./errors.ts";
-import { type Execution, relationTag, type Wanted } from "./execution.ts";
-import { isVisible, type Table, type Version } from "./heap.ts";
+import { type Execution, relationTag, type LockSpec } from "./execution.ts";
+import { isVisible, type PgTable, type RowVersion } from "./heap.ts";
 import { isSameKey, type Key, keysOf, keyText } from "./keys.ts";
 import { release } from "./locks.ts";
 import { conflicts, ROW_MODES, type RowMode } from "./modes.ts";
-import type { Patience } from "./sql/ast.ts";
-import type { Row } from "./values.ts";
+import type { LockWaitPolicy } from "./sql/ast.ts";
+import type { SqlRow } from "./values.ts";
 
 /** The immutable part of a row version. */
-export type Seen = Pick<Version, "id" | "row" | "values">;
+export type RowSnapshot = Pick<RowVersion, "id" | "row" | "values">;
 
-export interface Claim {
+export interface RowLockRequest {
   readonly mode: RowMode;
-  readonly patience: Patience;
+  readonly waitPolicy: LockWaitPolicy;
   /** `upsert` does not go on to a newer version: it looks for its key again. */
   readonly by: "select" | "change" | "upsert";
 }
 
-const seen = ({ id, row, values }: Version): Seen => ({ id, row, values });
-const isOutdated = ({ removed }: Version): boolean => removed !== null && removed.commit !== null;
-const sees = ({ transaction }: Execution, version: Version): boolean =>
+const seen = ({ id, row, values }: RowVersion): RowSnapshot => ({ id, row, values });
+const isOutdated = ({ xmax }: RowVersion): boolean => xmax !== null && xmax.commit !== null;
+const sees = ({ transaction }: Execution, version: RowVersion): boolean =>
   isVisible(version, transaction.xid, transaction.snapshot ?? 0);
-const versionOf = (table: Table, { id }: Seen): Version =>
+const versionOf = (table: PgTable, { id }: RowSnapshot): RowVersion =>
   present(
     table.versions.find((one) => one.id === id),
     "a version that a snapshot keeps",
@@ -35,9 +35,9 @@ function cannotSerialize(what: "update" | "delete"): never {
 }
 
 /** Returns the function that reads the table's rows, as they were when the statement began to run. */
-export function scanner(run: Execution, table: Table): () => readonly Seen[] {
-  let rows: readonly Seen[] | undefined;
-  const scan = (): readonly Seen[] =>
+export function scanner(run: Execution, table: PgTable): () => readonly RowSnapshot[] {
+  let rows: readonly RowSnapshot[] | undefined;
+  const scan = (): readonly RowSnapshot[] =>
     (rows ??= run.once(() => table.versions.filter((version) => sees(run, version)).map(seen)));
   if (!isEngine8()) run.scans.push(scan);
   return scan;
@@ -46,7 +46,7 @@ export function scanner(run: Execution, table: Table): () => readonly Seen[] {
 /** A sequence logs so many values ahead (SEQ_LOG_VALS). */
 const LOGGED_AHEAD = 32;
 
-export function nextValue(run: Execution, table: Table, column: string): bigint {
+export function nextValue(run: Execution, table: PgTable, column: string): bigint {
   return run.once(() => {
     const before = Object.hasOwn(table.sequences, column) ? table.sequences[column] : undefined;
     const last = (before?.last ?? 0) + 1;
@@ -57,7 +57,7 @@ export function nextValue(run: Execution, table: Table, column: string): bigint 
 }
 
 /** @returns the locked version, which is newer if the row was updated meanwhile; null if it was deleted or skipped */
-export function lockRow(run: Execution, table: Table, from: Seen, claim: Claim): Seen | null {
+export function lockRow(run: Execution, table: PgTable, from: RowSnapshot, claim: RowLockRequest): RowSnapshot | null {
   return run.once(() => {
     const version = newest(run, table, from, claim);
     const isLocked = version !== null && take(run, table, version, claim, version.id !== from.id);
@@ -66,7 +66,7 @@ export function lockRow(run: Execution, table: Table, from: Seen, claim: Claim):
   });
 }
 
-function newest(run: Execution, table: Table, from: Seen, { mode, by }: Claim): Version | null {
+function newest(run: Execution, table: PgTable, from: RowSnapshot, { mode, by }: RowLockRequest): RowVersion | null {
   const chain = table.versions.filter(({ row, id }) => row === from.row && id >= from.id);
   const matters = chain.some((version) => isOutdated(version) && (mode !== "key share" || version.keyGone));
   // A lock FOR KEY SHARE outlasts an update, and is met first.
@@ -84,26 +84,27 @@ function newest(run: Execution, table: Table, from: Seen, { mode, by }: Claim): 
  */
 function take(
   run: Execution,
-  table: Table,
-  version: Version,
-  { mode, patience }: Claim,
+  table: PgTable,
+  version: RowVersion,
+  { mode, waitPolicy }: RowLockRequest,
   hasFollowed: boolean,
 ): boolean {
-  const { row, id, removed } = version;
+  const { row, id, xmax } = version;
   const onRow = table.rowLocks.filter((lock) => lock.row === row);
   const own = onRow.filter(({ xid }) => xid === run.transaction.xid);
-  const writer = hasFollowed && removed?.xid !== run.transaction.xid ? removed : null;
+  const writer = hasFollowed && xmax?.xid !== run.transaction.xid ? xmax : null;
   const blocker =
     writer ?? onRow.find((lock) => !own.includes(lock) && conflicts(ROW_MODES[lock.mode], ROW_MODES[mode]));
   if (blocker === undefined) {
     if (!own.some((lock) => lock.mode === mode)) table.rowLocks.push({ row, since: id, xid: run.xid(), mode });
     return true;
   }
-  // It passes an update that keeps the key. On its way through the newer versions, PostgreSQL forgets NOWAIT.
-  if (mode === "key share" && writer === null && removed !== null && !version.keyGone) run.awaitEndOf(blocker.xid, row);
-  if (patience === "skip") return false;
-  if (patience === "nowait") fail("55P03", `could not obtain lock on row in relation "${table.name}"`);
-  const place: Wanted = {
+  // FOR KEY SHARE does not conflict with an update that keeps the key. While following the update chain, PostgreSQL
+  // ignores NOWAIT.
+  if (mode === "key share" && writer === null && xmax !== null && !version.keyGone) run.awaitEndOf(blocker.xid, row);
+  if (waitPolicy === "skip") return false;
+  if (waitPolicy === "nowait") fail("55P03", `could not obtain lock on row in relation "${table.name}"`);
+  const place: LockSpec = {
     kind: "tuple",
     tag: `tuple (0,${id - table.id}) of ${relationTag(table)}`,
     mode: ROW_MODES[mode],
@@ -115,19 +116,24 @@ function take(
 }
 
 /** The row with the same key, regardless of the snapshot. Waits for a transaction that is inserting or deleting one. */
-function rival(run: Execution, table: Table, values: Row, key: Key): Version | undefined {
+function conflictingRow(run: Execution, table: PgTable, values: SqlRow, key: Key): RowVersion | undefined {
   const { xid } = run.transaction;
   const found = table.versions.find(
-    (version) => isSameKey(table, key, values, version.values) && !isOutdated(version) && version.removed?.xid !== xid,
+    (version) => isSameKey(table, key, values, version.values) && !isOutdated(version) && version.xmax?.xid !== xid,
   );
-  const open = [found?.made, found?.removed].find((deed) => deed?.commit === null && deed.xid !== xid);
+  const open = [found?.xmin, found?.xmax].find((stamp) => stamp?.commit === null && stamp.xid !== xid);
   return found && open ? run.awaitEndOf(open.xid, found.row) : found;
 }
 
-export function findRival(run: Execution, table: Table, values: Row, keys: readonly Key[]): Seen | null {
+export function findConflictingRow(
+  run: Execution,
+  table: PgTable,
+  values: SqlRow,
+  keys: readonly Key[],
+): RowSnapshot | null {
   return run.once(() => {
     for (const key of keys) {
-      const found = rival(run, table, values, key);
+      const found = conflictingRow(run, table, values, key);
       if (found !== undefined) return seen(found);
     }
     return null;
@@ -135,32 +141,32 @@ export function findRival(run: Execution, table: Table, values: Row, keys: reado
 }
 
 /** ON CONFLICT may act on a row that its snapshot does not see only under READ COMMITTED. */
-export function mustSee(run: Execution, table: Table, version: Seen): void {
+export function mustSee(run: Execution, table: PgTable, version: RowSnapshot): void {
   run.once(() => {
     if (run.keepsSnapshot && !sees(run, versionOf(table, version))) cannotSerialize("update");
   });
 }
 
 /** Of a row that it has locked. */
-export function removeVersion(run: Execution, table: Table, old: Seen): void {
+export function removeVersion(run: Execution, table: PgTable, old: RowSnapshot): void {
   run.once(() => {
     const version = versionOf(table, old);
-    version.removed = { xid: run.xid(), commit: null };
+    version.xmax = { xid: run.xid(), commit: null };
     version.keyGone = table.rowLocks.some(({ row, mode }) => row === old.row && mode === "update");
   });
 }
 
 /** @param row null: a new one */
-export function addVersion(run: Execution, table: Table, values: Row, row: number | null): Seen {
+export function addVersion(run: Execution, table: PgTable, values: SqlRow, row: number | null): RowSnapshot {
   return run.once(() => {
-    const made = { xid: run.xid(), commit: null };
-    const taken = keysOf(table).find((key) => rival(run, table, values, key) !== undefined);
+    const xmin = { xid: run.xid(), commit: null };
+    const taken = keysOf(table).find((key) => conflictingRow(run, table, values, key) !== undefined);
     if (taken !== undefined)
       fail("23505", `duplicate key value violates unique constraint "${taken.name}"`, {
         detail: `${keyText(table, taken, values)} already exists.`,
       });
     const id = run.db.heap.nextId++;
-    const version = { id, row: row ?? id, values, made, removed: null, keyGone: false };
+    const version = { id, row: row ?? id, values, xmin, xmax: null, keyGone: false };
     table.versions.push(version);
     return seen(version);
   });

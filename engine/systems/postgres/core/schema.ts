@@ -3,7 +3,7 @@ import { withModifiers } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
-import { isVisible, newTable, type Table } from "./heap.ts";
+import { isVisible, newTable, type PgTable } from "./heap.ts";
 import { isSameKey, keysOf, keyText } from "./keys.ts";
 import { assigned, firstTwice } from "./modify.ts";
 import { NO_TABLES } from "./scope.ts";
@@ -21,7 +21,7 @@ export function createTable(
   run.takeSnapshot();
   if (exists(run, name, lenient)) return;
   const { heap } = run.db;
-  if (heap.tables.some((table) => table.name === name && table.removed === null))
+  if (heap.tables.some((table) => table.name === name && table.xmax === null))
     unsupported("two transactions that create the same table");
   const columns = given.map((column) => ({ ...column, type: typeNamed(column.type) }));
   const twice = firstTwice(columns.map((column) => column.name));
@@ -41,7 +41,7 @@ export function dropTable(run: Execution, { is, name, lenient }: StatementOf<"DR
   run.mustBeWritable(is);
   run.takeSnapshot();
   const table = run.find(name, "AccessExclusive");
-  if (table !== undefined) table.removed = { xid: run.xid(), commit: null };
+  if (table !== undefined) table.xmax = { xid: run.xid(), commit: null };
   else if (lenient) run.say("NOTICE", "00000", `table "${name}" does not exist, skipping`);
   else fail("42P01", `table "${name}" does not exist`);
 }
@@ -59,7 +59,7 @@ export function createIndex(
 
 function addIndex(
   run: Execution,
-  table: Table,
+  table: PgTable,
   { name: given, kind, columns: names }: IndexDefinition,
   by: string,
 ): void {
@@ -94,14 +94,14 @@ function addIndex(
     name,
     kind,
     columns,
-    made: { xid: run.xid(), commit: null },
-    removed: null,
+    xmin: { xid: run.xid(), commit: null },
+    xmax: null,
   });
 }
 
 /** Tables and indexes share their names. */
 function isTaken({ db: { heap }, transaction }: Execution, name: string): boolean {
-  const hasIndex = (table: Table): boolean =>
+  const hasIndex = (table: PgTable): boolean =>
     !isEngine8() && [...table.indexes, ...keysOf(table)].some((index) => index.name === name);
   return heap.tables.some(
     (table) => isVisible(table, transaction.xid, heap.commits) && (table.name === name || hasIndex(table)),

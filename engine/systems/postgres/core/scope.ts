@@ -1,19 +1,19 @@
 /** Name resolution for expressions. A row in a scope is the concatenation of its tables' rows. */
-import type { Typed } from "./casts.ts";
+import type { TypedExpression } from "./casts.ts";
 import { isInCatalog } from "./catalog.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
-import type { Row, Type } from "./values.ts";
+import type { SqlRow, SqlType } from "./values.ts";
 
 export interface Named {
   readonly name: string;
-  readonly type: Type;
+  readonly type: SqlType;
 }
 
 export interface Plan {
   readonly columns: readonly Named[];
   /** Each row is computed once, when it is first needed. */
-  readonly rows: () => Iterable<Row>;
+  readonly rows: () => Iterable<SqlRow>;
 }
 
 export interface ScopeTable {
@@ -23,23 +23,23 @@ export interface ScopeTable {
   readonly view?: string;
 }
 
-export interface Scope {
+export interface SqlScope {
   readonly tables: readonly ScopeTable[];
   /** The queries of a WITH clause. */
   readonly queries?: ReadonlyMap<string, Plan>;
   /** Set where rows are aggregated, so that columns may appear only inside an aggregate. */
-  readonly aggregated?: () => readonly Row[];
+  readonly aggregated?: () => readonly SqlRow[];
   /** Of the query around a subquery. */
-  readonly outer?: Scope;
+  readonly outer?: SqlScope;
 }
 
-export const NO_TABLES: Scope = { tables: [] };
+export const NO_TABLES: SqlScope = { tables: [] };
 
-export function queryNamed(scope: Scope | undefined, name: string): Plan | undefined {
+export function queryNamed(scope: SqlScope | undefined, name: string): Plan | undefined {
   return scope && (scope.queries?.get(name) ?? queryNamed(scope.outer, name));
 }
 
-export function columnsOf({ tables }: Scope): (Named & Typed & { readonly as: string })[] {
+export function columnsOf({ tables }: SqlScope): (Named & TypedExpression & { readonly as: string })[] {
   return tables
     .flatMap(({ as, columns }) => columns.map(({ name, type }) => ({ name, type, as })))
     .map((column, at) => ({ ...column, of: (row) => row[at] ?? null }));
@@ -49,7 +49,7 @@ export function ungrouped({ as, name }: { readonly as: string; readonly name: st
   return fail("42803", `column "${as}.${name}" must appear in the GROUP BY clause or be used in an aggregate function`);
 }
 
-export function columnIn(scope: Scope, table: string | null, name: string): Typed {
+export function columnIn(scope: SqlScope, table: string | null, name: string): TypedExpression {
   const { tables, outer, aggregated } = scope;
   const [found, another] = columnsOf(scope).filter(
     (column) => column.name === name && (table ?? column.as) === column.as,
@@ -68,7 +68,7 @@ export function columnIn(scope: Scope, table: string | null, name: string): Type
     : fail("42P01", `missing FROM-clause entry for table "${table}"`);
 }
 
-function refuseUnsupported(tables: Scope["tables"], table: string | null, name: string): void {
+function refuseUnsupported(tables: SqlScope["tables"], table: string | null, name: string): void {
   if (/^(cmin|cmax|tableoid)$/.test(name)) unsupported("system columns");
   if ((table === "old" || table === "new") && tables.every(({ as }) => as !== table)) unsupported("OLD and NEW");
   if (table === null && tables.some(({ as }) => as === name)) unsupported("a whole row as a value");

@@ -4,7 +4,7 @@
  * when another plan could give a different result.
  */
 import { isAggregate } from "./aggregates.ts";
-import { argumentOf, cast, type Typed } from "./casts.ts";
+import { argumentOf, cast, type TypedExpression } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, SqlError, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
@@ -12,11 +12,11 @@ import { contains, typeOf } from "./expressions.ts";
 import { clauseOf, type Source, sourceOf, type Tuple, valuesOf } from "./from.ts";
 import type { Result } from "./protocol.ts";
 import { regclassName } from "./regclass.ts";
-import { columnsOf, type Named, type Plan, type Scope, ungrouped } from "./scope.ts";
-import type { Expression, Join, Select, Target, With } from "./sql/ast.ts";
-import { catalogName, compare, type Row, rowText, type Value } from "./values.ts";
+import { columnsOf, type Named, type Plan, type SqlScope, ungrouped } from "./scope.ts";
+import type { SqlExpression, Join, Select, SqlTarget, With } from "./sql/ast.ts";
+import { catalogName, compare, type SqlRow, rowText, type SqlValue } from "./values.ts";
 
-export type Output = Typed & Named;
+export type Output = TypedExpression & Named;
 
 const LOCKS_BY_PLAN =
   "the result depends on PostgreSQL's plan: it may call the lock function for other rows than this simulation did, and keep those locks";
@@ -24,20 +24,20 @@ const ROWS_BY_PLAN =
   "the result depends on PostgreSQL's plan: without ORDER BY, LIMIT and OFFSET may choose other rows";
 const FEWER_COLUMNS = "this simulation has only the main columns and rows of this view";
 
-export function typed(run: Execution, scope: Scope, expression: Expression): Typed {
+export function typed(run: Execution, scope: SqlScope, expression: SqlExpression): TypedExpression {
   return typeOf({ run, scope, subquery: (select, outer, needed) => plan(run, select, outer, needed) }, expression);
 }
 
-const isCall = (pattern: RegExp) => (part: Expression) => part.is === "call" && pattern.test(part.name);
+const isCall = (pattern: RegExp) => (part: SqlExpression) => part.is === "call" && pattern.test(part.name);
 const takesLock = isCall(/advisory/);
 const hasEffect = isCall(/advisory|^pg_(sleep|cancel|terminate)|^set_config/);
 
 export function condition(
   run: Execution,
-  scope: Scope,
-  where: Expression | null,
+  scope: SqlScope,
+  where: SqlExpression | null,
   clause = "WHERE",
-): (row: Row) => boolean {
+): (row: SqlRow) => boolean {
   if (where === null) return () => true;
   const { of } = argumentOf(clause, typed(run, scope, where), "boolean");
   if (scope.tables.length > 0 && contains(where, takesLock)) run.remark(LOCKS_BY_PLAN);
@@ -45,7 +45,12 @@ export function condition(
 }
 
 /** @param keepsUnknown leaves the type of a quoted constant to the column that receives it */
-export function outputs(run: Execution, scope: Scope, targets: readonly Target[], keepsUnknown = false): Output[] {
+export function outputs(
+  run: Execution,
+  scope: SqlScope,
+  targets: readonly SqlTarget[],
+  keepsUnknown = false,
+): Output[] {
   return targets.flatMap((target) => {
     if (target === "*" || "allOf" in target) return allColumns(run, scope, target === "*" ? null : target.allOf);
     const value = typed(run, scope, target.value);
@@ -56,7 +61,7 @@ export function outputs(run: Execution, scope: Scope, targets: readonly Target[]
   });
 }
 
-function allColumns(run: Execution, scope: Scope, table: string | null): Output[] {
+function allColumns(run: Execution, scope: SqlScope, table: string | null): Output[] {
   const tables = scope.tables.filter(({ as }) => as === (table ?? as));
   if (tables.length === 0 && table === null) fail("42601", "SELECT * with no tables specified is not valid");
   if (tables.length === 0) unsupported(`${table}.* outside the query whose FROM clause has ${table}`);
@@ -66,7 +71,7 @@ function allColumns(run: Execution, scope: Scope, table: string | null): Output[
 }
 
 /** @param isNested a name from a type or from CASE gives way to that of the expression around it */
-function nameOf(value: Expression, isNested = false): string | null {
+function nameOf(value: SqlExpression, isNested = false): string | null {
   if (value.is === "cast") return nameOf(value.of, true) ?? (isNested ? null : catalogName(value.type));
   if (value.is === "case") return nameOf(value.otherwise, true) ?? (isNested ? null : "case");
   if (value.is === "exists" || value.is === "count") return value.is;
@@ -76,9 +81,9 @@ function nameOf(value: Expression, isNested = false): string | null {
 }
 
 /** The scope with the queries of a WITH clause, each of which sees those before it. */
-export function withQueries(run: Execution, { with: queries = [] }: With, outer?: Scope): Scope | undefined {
+export function withQueries(run: Execution, { with: queries = [] }: With, outer?: SqlScope): SqlScope | undefined {
   if (new Set(queries.map(({ name }) => name)).size < queries.length) unsupported("two WITH queries of one name");
-  return queries.reduce<Scope | undefined>(
+  return queries.reduce<SqlScope | undefined>(
     (before, { name, select }) => ({
       tables: [],
       queries: new Map([[name, plan(run, select, before)]]),
@@ -92,7 +97,7 @@ export function source(
   run: Execution,
   joins: readonly Join[],
   locking: Select["locking"],
-  outer: Scope | undefined,
+  outer: SqlScope | undefined,
 ): Source {
   return sourceOf(run, joins, locking, outer, {
     query: (select) => plan(run, select, outer),
@@ -103,7 +108,7 @@ export function source(
 export function plan(
   run: Execution,
   select: Select,
-  around?: Scope,
+  around?: SqlScope,
   needed = Number.POSITIVE_INFINITY,
   keepsUnknown = false,
 ): Plan & { readonly columns: readonly Output[] } {
@@ -112,19 +117,19 @@ export function plan(
   const items = from === null ? [] : [{ item: from, on: null, isLeft: false }, ...joins];
   const { scope, tuples, lock } = source(run, items, locking, outer);
   const isAggregated = aggregates(select);
-  let all: readonly Row[] | undefined;
-  const aggregated = (): readonly Row[] => (all ??= Array.from(passing(), valuesOf));
+  let all: readonly SqlRow[] | undefined;
+  const aggregated = (): readonly SqlRow[] => (all ??= Array.from(passing(), valuesOf));
   const columns = outputs(run, isAggregated ? { ...scope, aggregated } : scope, targets, keepsUnknown);
   const passes = condition(run, scope, where);
   const [offset, limit] = (["offset", "limit"] as const).map((clause) => count(run, select, clause, outer));
   const sort = isAggregated ? null : sorter(run, scope, select, columns);
-  const project = (row: Row): Row => columns.map(({ of }) => of(row));
+  const project = (row: SqlRow): SqlRow => columns.map(({ of }) => of(row));
 
   function* passing(): Generator<Tuple, void> {
     for (const tuple of tuples()) if (passes(valuesOf(tuple))) yield tuple;
   }
 
-  function* rows(): Generator<Row, void> {
+  function* rows(): Generator<SqlRow, void> {
     const [skipped, given] = [offset?.() ?? 0, limit?.() ?? Number.POSITIVE_INFINITY];
     const end = skipped + Math.min(given, needed);
     // Engine 8 evaluated the condition for a sorted or counted query even under LIMIT 0.
@@ -162,14 +167,14 @@ function hasMore(candidates: Iterator<Tuple>): boolean {
 
 /** Whether reading one more row than the query returns can have no effect. */
 function isHarmless({ from, joins, where, with: queries }: Select): boolean {
-  const isSubquery = (part: Expression): boolean => "select" in part;
+  const isSubquery = (part: SqlExpression): boolean => "select" in part;
   const isPlain = where === null || !contains(where, (part) => hasEffect(part) || isSubquery(part));
   return isPlain && from !== null && "name" in from && joins === undefined && queries === undefined;
 }
 
 /** A subquery runs once in a statement, however often it is read. */
-function memoized(rows: Iterator<Row, void>): Plan["rows"] {
-  const found: Row[] = [];
+function memoized(rows: Iterator<SqlRow, void>): Plan["rows"] {
+  const found: SqlRow[] = [];
   return function* () {
     for (let i = 0; ; i += 1) {
       const row = found[i] ?? rows.next().value;
@@ -194,7 +199,7 @@ function count(
   run: Execution,
   select: Select,
   clause: "limit" | "offset",
-  outer: Scope | undefined,
+  outer: SqlScope | undefined,
 ): (() => number | undefined) | null {
   const [expression, name] = [select[clause], clause.toUpperCase()];
   if (!expression) return null;
@@ -212,7 +217,7 @@ function count(
 
 function sorter(
   run: Execution,
-  scope: Scope,
+  scope: SqlScope,
   { order }: Select,
   columns: readonly Output[],
 ): ((tuples: Tuple[]) => Tuple[]) | null {
@@ -225,10 +230,10 @@ function sorter(
     if (another !== undefined && !isEngine8()) unsupported("ORDER BY a name that several output columns have");
     return named ?? typed(run, scope, by);
   });
-  const byKey = (a: Value, b: Value, i: number): number => {
+  const byKey = (a: SqlValue, b: SqlValue, i: number): number => {
     const { descending, nulls } = order[i] as Select["order"][number];
     const isReversed = nulls !== undefined && (a === null || b === null) ? nulls === "first" : descending;
-    return compare(a, b, (keys[i] as Typed).type) * (isReversed ? -1 : 1);
+    return compare(a, b, (keys[i] as TypedExpression).type) * (isReversed ? -1 : 1);
   };
   return (tuples) =>
     tuples
@@ -237,7 +242,7 @@ function sorter(
       .map(({ tuple }) => tuple);
 }
 
-export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly Row[]): Result {
+export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly SqlRow[]): Result {
   const tag = `${verb} ${rows.length}`;
   if (verb !== "SELECT" && columns.length === 0) return { tag };
   const shown = columnsOf({ tables: [{ as: "", columns }] }).map((column) =>

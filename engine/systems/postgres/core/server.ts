@@ -5,16 +5,16 @@ import { withEngine8 } from "./engine8.ts";
 import { nearest, running } from "../../../sim/timers.ts";
 import { Database } from "./database.ts";
 import { fatal, TERMINATED } from "./errors.ts";
-import type { ToldRow, ToldSession } from "./events.ts";
+import type { ReportedRow, ToldSession } from "./events.ts";
 import { replay } from "./heap.ts";
-import { Listener } from "./listener.ts";
+import { PgListener } from "./listener.ts";
 import { Log } from "./log.ts";
 import { type Check, datagram, isNewer, type Regime } from "./monitor.ts";
 import { Pool, type PoolConfig } from "./pool.ts";
 import type { ClientMessage } from "./protocol.ts";
 import { Replication, type StreamMessage } from "./replication.ts";
 import { difference, rowsOf, sessionsOf } from "./report.ts";
-import { DEFAULTS, type Settings } from "./settings.ts";
+import { DEFAULTS, type PgSettings } from "./settings.ts";
 import { copyOf, newDatabase } from "./state.ts";
 
 export interface ServerConfig {
@@ -23,7 +23,7 @@ export interface ServerConfig {
   /** `synchronous_standby_names = 'ANY 1 (*)'`. */
   readonly synchronous: boolean;
   /** postgresql.conf. The pool has the same keep-alives. */
-  readonly settings: Partial<Settings>;
+  readonly settings: Partial<PgSettings>;
   readonly pool: PoolConfig | null;
   /** Run by a primary whose log is empty. */
   readonly prepared: readonly string[];
@@ -34,9 +34,9 @@ interface Own {
   incarnation: number;
   connections: number;
   regime: Regime;
-  toldSessions: readonly ToldSession[];
-  toldRows: readonly ToldRow[];
-  toldCommits: number;
+  reportedSessions: readonly ToldSession[];
+  reportedRows: readonly ReportedRow[];
+  reportedCommits: number;
 }
 
 export class PostgresServer implements Process {
@@ -47,14 +47,14 @@ export class PostgresServer implements Process {
   readonly #replication: Replication;
   readonly #database: Database;
   readonly #pool: Pool | null;
-  readonly #listener: Listener;
+  readonly #listener: PgListener;
   #own: Own = {
     incarnation: 0,
     connections: 0,
     regime: { timeline: 0, primary: null },
-    toldSessions: [],
-    toldRows: [],
-    toldCommits: 0,
+    reportedSessions: [],
+    reportedRows: [],
+    reportedCommits: 0,
   };
 
   constructor(config: ServerConfig, env: Env) {
@@ -72,7 +72,7 @@ export class PostgresServer implements Process {
       replicated: () => this.#replication.state.confirmed,
     });
     this.#pool = config.pool && new Pool(config.pool, this.#database, settings, this.#now);
-    this.#listener = new Listener(this.#database, this.#pool, settings, env.out, this.#now);
+    this.#listener = new PgListener(this.#database, this.#pool, settings, env.out, this.#now);
   }
 
   step(input: Input, stamp: Stamp): void {
@@ -116,8 +116,8 @@ export class PostgresServer implements Process {
       case "boot":
         this.#own.incarnation = input.incarnation;
         this.#log.recover(input.files);
-        this.#startAnew();
-        return this.#config.isAlone ? this.#obey({ timeline: 1, primary: this.#env.id }) : this.#tellRole();
+        this.#restart();
+        return this.#config.isAlone ? this.#assumeRole({ timeline: 1, primary: this.#env.id }) : this.#emitRole();
       case "message":
         return this.#checked(input.from, (input.message as { data: Check }).data);
       case "synced":
@@ -157,7 +157,7 @@ export class PostgresServer implements Process {
     if (after > length) return this.#replication.stop();
     if (after < length) {
       this.#log.rewind(after);
-      this.#startAnew();
+      this.#restart();
     }
     this.#replication.state.isInStep = true;
     this.#log.append(commits);
@@ -165,7 +165,7 @@ export class PostgresServer implements Process {
   }
 
   #checked(monitor: ProcessId, check: Check): void {
-    if (isNewer(check.regime, this.#own.regime)) this.#obey(check.regime);
+    if (isNewer(check.regime, this.#own.regime)) this.#assumeRole(check.regime);
     const { regime, incarnation } = this.#own;
     const { id, out } = this.#env;
     if (regime.primary !== null && regime.primary !== id && this.#replication.state.upstream === null)
@@ -183,23 +183,23 @@ export class PostgresServer implements Process {
   }
 
   /** Sessions survive a promotion. A demotion needs a restart. */
-  #obey(regime: Regime): void {
+  #assumeRole(regime: Regime): void {
     const [was, is] = [!this.#database.state.isStandby, regime.primary === this.#env.id];
     this.#own.regime = regime;
     this.#replication.stop();
-    if (was) this.#startAnew();
+    if (was) this.#restart();
     this.#database.state.isStandby = !is;
-    if (was || is) this.#tellRole();
+    if (was || is) this.#emitRole();
     if (is && this.#log.state.commits.length === 0) this.#prepare();
   }
 
   /** Restarts the database from its WAL. */
-  #startAnew(): void {
+  #restart(): void {
     for (const { connection } of this.#listener.state) this.#listener.turnAway(connection, TERMINATED);
     if (this.#pool !== null) this.#pool.state = [];
     this.#database.state = newDatabase(this.#database.state.nextPid);
     for (const { changes } of this.#log.state.commits) replay(this.#database.state.heap, changes);
-    this.#own.toldCommits = -1;
+    this.#own.reportedCommits = -1;
   }
 
   #prepare(): void {
@@ -211,7 +211,7 @@ export class PostgresServer implements Process {
     this.#database.abandon(pid);
   }
 
-  #tellRole(): void {
+  #emitRole(): void {
     const role = this.#database.state.isStandby ? "replica" : "primary";
     this.#env.out.emit?.({ type: "pg-role", role, timeline: this.#own.regime.timeline });
   }
@@ -219,14 +219,14 @@ export class PostgresServer implements Process {
   #report(): void {
     const [own, db] = [this.#own, this.#database.state];
     const sessions = sessionsOf(db, this.#listener.state, this.#pool?.state ?? []);
-    const ofSessions = difference(own.toldSessions, sessions, ({ pid }) => pid);
-    own.toldSessions = sessions;
+    const ofSessions = difference(own.reportedSessions, sessions, ({ pid }) => pid);
+    own.reportedSessions = sessions;
     if (ofSessions !== null) this.#env.out.emit?.({ type: "pg-sessions", ...ofSessions });
-    if (own.toldCommits === db.heap.commits) return;
+    if (own.reportedCommits === db.heap.commits) return;
     const rows = rowsOf(db);
-    const ofRows = difference(own.toldRows, rows, ({ row }) => row);
-    own.toldRows = rows;
-    own.toldCommits = db.heap.commits;
+    const ofRows = difference(own.reportedRows, rows, ({ row }) => row);
+    own.reportedRows = rows;
+    own.reportedCommits = db.heap.commits;
     if (ofRows !== null) this.#env.out.emit?.({ type: "pg-rows", ...ofRows });
   }
 }

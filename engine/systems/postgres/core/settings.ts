@@ -17,11 +17,13 @@ const UNITS = {
   tcp_keepalives_count: "",
 } as const;
 
-export type Figure = keyof typeof UNITS;
-export type Settings = Readonly<Record<Figure, number> & Record<"application_name" | "synchronous_commit", string>>;
+export type NumericSetting = keyof typeof UNITS;
+export type PgSettings = Readonly<
+  Record<NumericSetting, number> & Record<"application_name" | "synchronous_commit", string>
+>;
 
 /** The keep-alives are Linux's. */
-export const DEFAULTS: Settings = {
+export const DEFAULTS: PgSettings = {
   lock_timeout: 0,
   statement_timeout: 0,
   transaction_timeout: 0,
@@ -48,9 +50,9 @@ const IN_MS = new Map([
 ]);
 const COMMIT_LEVELS = ["local", "remote_write", "remote_apply", "on", "off"];
 
-export function settingNamed(given: string): keyof Settings {
+export function settingNamed(given: string): keyof PgSettings {
   const name = isEngine8() ? given : given.toLowerCase();
-  if (Object.hasOwn(DEFAULTS, name)) return name as keyof Settings;
+  if (Object.hasOwn(DEFAULTS, name)) return name as keyof PgSettings;
   if (!isEngine8() && (name.includes(".") || isInCatalog("setting", name))) unsupported(`the setting "${given}"`);
   return fail("42704", `unrecognized configuration parameter "${given}"`);
 }
@@ -59,7 +61,7 @@ function invalid(name: string, text: string, hint?: string): never {
   return fail("22023", `invalid value for parameter "${name}": "${text}"`, hint === undefined ? {} : { hint });
 }
 
-export function settingFrom(name: keyof Settings, text: string): string | number {
+export function settingFrom(name: keyof PgSettings, text: string): string | number {
   if (name === "application_name") return text;
   if (name !== "synchronous_commit") return figureFrom(name, text) || DEFAULTS[name];
   const level = text
@@ -69,7 +71,7 @@ export function settingFrom(name: keyof Settings, text: string): string | number
   return COMMIT_LEVELS.includes(level) ? level : invalid(name, text, `Available values: ${COMMIT_LEVELS.join(", ")}.`);
 }
 
-function figureFrom(name: Figure, text: string): number {
+function figureFrom(name: NumericSetting, text: string): number {
   const own = UNITS[name];
   if (!isEngine8() && /^\s*[-+]?(0[\dx]|[\d.]+e[-+]?\d)/i.test(text)) unsupported(`the number "${text}" in this form`);
   const [, digits, unit = ""] = /^([-+]?(?:\d+\.?\d*|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);
@@ -88,7 +90,7 @@ function figureFrom(name: Figure, text: string): number {
 }
 
 /** In the greatest unit that leaves no rest. Those of TCP are read back from the socket, without one. */
-export function settingText(settings: Settings, name: keyof Settings): string {
+export function settingText(settings: PgSettings, name: keyof PgSettings): string {
   const value = settings[name];
   if (typeof value === "string" || value === 0 || name.startsWith("tcp_")) return String(value);
   const [unit, ms] = [...IN_MS].find(([, size]) => value % size === 0) ?? ["ms", 1];

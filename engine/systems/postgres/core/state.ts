@@ -3,13 +3,13 @@ import type { Micros } from "../../../base/units.ts";
 import { type Heap, newHeap, type Xid } from "./heap.ts";
 import type { Locks, Pid } from "./locks.ts";
 import type { Notice, Result } from "./protocol.ts";
-import type { Settings } from "./settings.ts";
-import type { Isolation, Statement } from "./sql/ast.ts";
+import type { PgSettings } from "./settings.ts";
+import type { SqlIsolation, Statement } from "./sql/ast.ts";
 
 export interface Transaction {
   /** `implicit`: ends with its query. `failed`: aborted, with its locks released, and waiting for ROLLBACK. */
   block: "implicit" | "explicit" | "failed";
-  isolation: Isolation;
+  isolation: SqlIsolation;
   /** From its first write or row lock on. */
   xid: Xid | null;
   /** Of its last statement that read; under REPEATABLE READ, of its first. */
@@ -17,12 +17,12 @@ export interface Transaction {
   /** The value of `now()`, which is fixed for the whole transaction. */
   readonly beganAtWall: Micros;
   timedFrom: Micros;
-  readonly ifRolledBack: Settings;
-  ifCommitted: Settings;
+  readonly ifRolledBack: PgSettings;
+  ifCommitted: PgSettings;
 }
 
 export type Wait =
-  /** `row`: the one that it is after, if any. */
+  /** `row`: the row that it is waiting for, if any. */
   | { readonly on: "lock"; readonly since: Micros; readonly row: number | null; checked: boolean }
   | { readonly on: "sleep"; readonly until: Micros }
   | { readonly on: "commit"; readonly lsn: number; needsReplica: boolean };
@@ -40,11 +40,11 @@ export interface Query {
   readonly said: (Result | Notice)[];
 }
 
-export interface Session {
+export interface PgSession {
   readonly pid: Pid;
   /** What RESET goes back to. */
-  readonly atLogin: Settings;
-  settings: Settings;
+  readonly atLogin: PgSettings;
+  settings: PgSettings;
   transaction: Transaction | null;
   query: Query | null;
   lastSql: string;
@@ -60,7 +60,7 @@ export interface Session {
 export interface DatabaseState {
   readonly heap: Heap;
   readonly locks: Locks;
-  sessions: Session[];
+  sessions: PgSession[];
   isStandby: boolean;
   nextPid: Pid;
   nextXid: Xid;

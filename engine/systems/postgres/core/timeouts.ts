@@ -2,13 +2,13 @@
 import { type Micros, MS } from "../../../base/units.ts";
 import { error, fatal } from "./errors.ts";
 import type { Notice } from "./protocol.ts";
-import type { Figure } from "./settings.ts";
-import type { Session } from "./state.ts";
+import type { NumericSetting } from "./settings.ts";
+import type { PgSession } from "./state.ts";
 
 export interface Timeout {
   readonly at: Micros;
   readonly span: Micros;
-  /** Null: it is time to look for a deadlock. */
+  /** Null for `deadlock_timeout`, which starts a deadlock check instead. */
   readonly notice: Notice | null;
 }
 
@@ -22,10 +22,10 @@ const NOTICES = {
   idle_in_transaction_session_timeout: fatal("25P03", "terminating connection due to idle-in-transaction timeout"),
   idle_session_timeout: fatal("57P05", "terminating connection due to idle-session timeout"),
   client_connection_check_interval: CLIENT_LOST,
-} satisfies Partial<Record<Figure, Notice | null>>;
+} satisfies Partial<Record<NumericSetting, Notice | null>>;
 
-/** The nearest first. A commit that waits has none, however long its replica is away. */
-export function timeoutsOf({ settings, query, transaction, idleSince, abandonedAt }: Session): Timeout[] {
+/** Sorted by time. A commit that waits has no timeout, however long its replica is unavailable. */
+export function timeoutsOf({ settings, query, transaction, idleSince, abandonedAt }: PgSession): Timeout[] {
   if (query?.wait?.on === "commit") return [];
   const timeouts: Timeout[] = [];
   const runs = (name: keyof typeof NOTICES, since: Micros): void => {

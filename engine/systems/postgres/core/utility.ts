@@ -3,10 +3,10 @@ import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { release } from "./locks.ts";
 import { RELEASE } from "./protocol.ts";
-import { settingFrom, settingNamed, type Settings, settingText } from "./settings.ts";
+import { settingFrom, settingNamed, type PgSettings, settingText } from "./settings.ts";
 import type { StatementOf } from "./sql/ast.ts";
 
-function change({ session, transaction, now }: Execution, part: Partial<Settings>, isLocal: boolean): void {
+function change({ session, transaction, now }: Execution, part: Partial<PgSettings>, isLocal: boolean): void {
   if (session.settings.transaction_timeout === 0) transaction.timedFrom = now.mono;
   session.settings = { ...session.settings, ...part };
   if (!isLocal) transaction.ifCommitted = { ...transaction.ifCommitted, ...part };

@@ -10,7 +10,7 @@ export const INSTANT = "timestamp with time zone";
 export const TIMESTAMP = "timestamp without time zone";
 export const VARCHAR = "character varying";
 /** `unknown`: a quoted constant, until its place says what it is. `regclass` is the id of a table. */
-export type Type =
+export type SqlType =
   | "integer"
   | "bigint"
   | "numeric"
@@ -25,10 +25,10 @@ export type Type =
   | "unknown"
   | "regclass"
   | "integer[]";
-export type Value = bigint | string | boolean | null;
-export type Row = readonly Value[];
+export type SqlValue = bigint | string | boolean | null;
+export type SqlRow = readonly SqlValue[];
 
-type Names = readonly (readonly [Type, ...string[]])[];
+type Names = readonly (readonly [SqlType, ...string[]])[];
 
 /** The catalog's own name first. */
 const ENGINE_8_NAMES: Names = [
@@ -46,7 +46,7 @@ const NAMES: Names = [
   ["numeric", "numeric", "decimal"],
 ];
 
-export function typeNamed(name: string): Type {
+export function typeNamed(name: string): SqlType {
   const [names, hint] = isEngine8()
     ? [ENGINE_8_NAMES, ": it has integer, bigint, text, boolean, timestamptz and interval"]
     : [NAMES, ""];
@@ -54,17 +54,17 @@ export function typeNamed(name: string): Type {
 }
 
 export const catalogName = (name: string): string => NAMES.find((names) => names.includes(name))?.[1] ?? name;
-export const isInteger = (type: Type): boolean => type === "integer" || type === "bigint";
-export const isString = (type: Type): boolean => type === "text" || type === VARCHAR || type === "name";
-export const isTimestamp = (type: Type): boolean => type === INSTANT || type === TIMESTAMP;
-const fits = (value: bigint, type: Type): boolean => BigInt.asIntN(type === "integer" ? 32 : 64, value) === value;
+export const isInteger = (type: SqlType): boolean => type === "integer" || type === "bigint";
+export const isString = (type: SqlType): boolean => type === "text" || type === VARCHAR || type === "name";
+export const isTimestamp = (type: SqlType): boolean => type === INSTANT || type === TIMESTAMP;
+const fits = (value: bigint, type: SqlType): boolean => BigInt.asIntN(type === "integer" ? 32 : 64, value) === value;
 
-export function typeOfNumber(text: string): Type {
+export function typeOfNumber(text: string): SqlType {
   if (text.includes(".")) return "numeric";
   return (["integer", "bigint"] as const).find((type) => fits(BigInt(text), type)) ?? "numeric";
 }
 
-export function inRange(value: bigint, type: Type): bigint {
+export function inRange(value: bigint, type: SqlType): bigint {
   if (fits(value, type)) return value;
   return fail(isInteger(type) ? "22003" : "22008", `${isTimestamp(type) ? "timestamp" : type} out of range`);
 }
@@ -74,7 +74,7 @@ const OTHER_INTEGER = /^[-+]?(0[xob]\w+|\d[\d_]*)$/;
 const OTHER_NUMERIC = /^[-+]?(\.?\d[\w.+-]*|nan|inf(inity)?)$/;
 const OTHER_TIME = /\d|infinity|now|today|tomorrow|yesterday|epoch/;
 
-export function fromText(text: string | null, type: Type): Value {
+export function fromText(text: string | null, type: SqlType): SqlValue {
   if (text === null) return null;
   const word = text.trim().toLowerCase();
   const invalid = (code: string, otherForms?: RegExp): never =>
@@ -107,25 +107,25 @@ export function fromText(text: string | null, type: Type): Value {
   }
 }
 
-export function toText(value: Value, type: Type): string | null {
+export function toText(value: SqlValue, type: SqlType): string | null {
   if (typeof value === "boolean") return value ? "t" : "f";
   if (typeof value !== "bigint") return value;
   if (isTimestamp(type)) return instantText(value) + (type === INSTANT ? "+00" : "");
   return type === "interval" ? intervalText(value) : String(value);
 }
 
-export function rowText(row: Row, columns: readonly { readonly type: Type }[]): (string | null)[] {
+export function rowText(row: SqlRow, columns: readonly { readonly type: SqlType }[]): (string | null)[] {
   return columns.map(({ type }, i) => toText(row[i] ?? null, type));
 }
 
 /** Null comes last, and text is in the order of the locale C. */
-export function compare(a: Value, b: Value, type: Type): number {
+export function compare(a: SqlValue, b: SqlValue, type: SqlType): number {
   if (a === null || b === null) return Number(a === null) - Number(b === null);
   const [first, second] = [keyOf(a, type), keyOf(b, type)];
   return first === second ? 0 : first < second ? -1 : 1;
 }
 
-function keyOf(value: NonNullable<Value>, type: Type): NonNullable<Value> {
+function keyOf(value: NonNullable<SqlValue>, type: SqlType): NonNullable<SqlValue> {
   if (type === "interval") return microsOf(value as bigint);
   if (isEngine8()) return value;
   if (type === "integer[]") unsupported("comparing arrays");

@@ -1,19 +1,19 @@
 /** The views `pg_locks` and `pg_stat_activity`, with the columns needed to find a lock holder. */
 import { isEngine8 } from "./engine8.ts";
-import { DATABASE, type LockRequest, waitOf } from "./locks.ts";
+import { DATABASE, type PgLockRequest, waitOf } from "./locks.ts";
 import type { Named } from "./scope.ts";
-import type { DatabaseState, Session } from "./state.ts";
-import { INSTANT, type Row, type Type } from "./values.ts";
+import type { DatabaseState, PgSession } from "./state.ts";
+import { INSTANT, type SqlRow, type SqlType } from "./values.ts";
 
-export interface View {
+export interface SystemView {
   readonly columns: readonly Named[];
-  readonly rows: (db: DatabaseState) => readonly Row[];
+  readonly rows: (db: DatabaseState) => readonly SqlRow[];
 }
 
-const named = (types: Readonly<Record<string, Type>>): Named[] =>
+const named = (types: Readonly<Record<string, SqlType>>): Named[] =>
   Object.entries(types).map(([name, type]) => ({ name, type }));
 
-const LOCKS: View = {
+const LOCKS: SystemView = {
   columns: named({
     locktype: "text",
     database: "bigint",
@@ -31,14 +31,14 @@ const LOCKS: View = {
   ],
 };
 
-function lockRow({ kind, tag, pid, mode }: LockRequest, granted: boolean): Row {
+function lockRow({ kind, tag, pid, mode }: PgLockRequest, granted: boolean): SqlRow {
   const key = kind === "advisory" ? tag.slice(0, -1).split(",").slice(1).map(BigInt) : [null, null, null];
   const [, relation] = /relation (\d+)/.exec(tag) ?? [];
   const place = [kind === "transactionid" ? null : BigInt(DATABASE), relation === undefined ? null : BigInt(relation)];
   return [kind, ...place, ...key, BigInt(pid), `${mode}Lock`, granted];
 }
 
-const ACTIVITY: View = {
+const ACTIVITY: SystemView = {
   columns: named({
     datname: "name",
     pid: "integer",
@@ -67,13 +67,13 @@ const ACTIVITY: View = {
     ]),
 };
 
-export function stateOf({ query, transaction }: Session): string {
+export function stateOf({ query, transaction }: PgSession): string {
   if (query !== null) return "active";
   if (transaction === null) return "idle";
   return transaction.block === "failed" ? "idle in transaction (aborted)" : "idle in transaction";
 }
 
-function waitEvent({ locks }: DatabaseState, { query, pid }: Session): Row {
+function waitEvent({ locks }: DatabaseState, { query, pid }: PgSession): SqlRow {
   if (query === null) return ["Client", "ClientRead"];
   const { wait } = query;
   if (wait === null) return [null, null];
@@ -81,14 +81,14 @@ function waitEvent({ locks }: DatabaseState, { query, pid }: Session): Row {
   return wait.on === "sleep" ? ["Timeout", "PgSleep"] : ["Lock", waitOf(locks, pid)?.kind ?? null];
 }
 
-const VIEWS: ReadonlyMap<string, View> = new Map([
+const VIEWS: ReadonlyMap<string, SystemView> = new Map([
   ["pg_locks", LOCKS],
   ["pg_stat_activity", ACTIVITY],
 ]);
 
 const NOT_IN_ENGINE_8 = /^(database|relation|datname|usename|xact_start|query_start|state_change)$/;
 
-export function viewNamed(name: string): View | undefined {
+export function viewNamed(name: string): SystemView | undefined {
   const view = VIEWS.get(name);
   if (view === undefined || !isEngine8()) return view;
   const isOld = (_: unknown, i: number): boolean => !NOT_IN_ENGINE_8.test(view.columns[i]?.name ?? "");

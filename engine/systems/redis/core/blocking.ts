@@ -7,16 +7,16 @@ import { endOf, moveOne, popOne } from "./commands/lists.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { formatDouble, toDouble } from "./numbers.ts";
 import { popOneOf } from "./commands/sorted-sets.ts";
-import { bulk, bulks, Refused, type Reply } from "./reply.ts";
-import type { Rules } from "./releases.ts";
+import { bulk, bulks, RedisCommandError, type Reply } from "./reply.ts";
+import type { RedisRules } from "./releases.ts";
 
 /** Seconds; 0: for ever. */
-export function blockingTimeout(args: readonly string[], rules: Rules): number {
+export function blockingTimeout(args: readonly string[], rules: RedisRules): number {
   const seconds = toDouble(args.at(-1) ?? "");
-  if (seconds === null) throw new Refused("ERR timeout is not a float or out of range");
-  if (rules.overflowsRefused && seconds * 1_000 >= 2 ** 63) throw new Refused("ERR timeout is out of range");
+  if (seconds === null) throw new RedisCommandError("ERR timeout is not a float or out of range");
+  if (rules.overflowsRefused && seconds * 1_000 >= 2 ** 63) throw new RedisCommandError("ERR timeout is out of range");
   // What 64 bits of milliseconds cannot hold comes out negative.
-  if (seconds < 0 || seconds * 1_000 >= 2 ** 63) throw new Refused("ERR timeout is negative");
+  if (seconds < 0 || seconds * 1_000 >= 2 ** 63) throw new RedisCommandError("ERR timeout is negative");
   return seconds;
 }
 
@@ -26,7 +26,7 @@ export interface Popped {
   readonly done: readonly string[];
 }
 
-/** Null when there is nothing to take. @throws Refused for a key of another kind */
+/** Null when there is nothing to take. @throws RedisCommandError for a key of another kind */
 export function popFrom(keys: Keyspace, args: readonly string[]): Popped | null {
   const name = lower(args[0] ?? "");
   const [, first = "", second = "", third = "", fourth = ""] = args;

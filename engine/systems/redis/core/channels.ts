@@ -2,28 +2,28 @@
 import { lower } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import type { NotifyClass } from "./keyspace.ts";
-import type { Options } from "./options.ts";
+import type { RedisOptions } from "./options.ts";
 import { array, bulk, bulks, int, type Reply } from "./reply.ts";
-import { type Session, subscriptions } from "./session.ts";
+import { type RedisSession, subscriptions } from "./session.ts";
 
 interface Surroundings {
-  readonly options: Options;
-  push(session: Session, message: readonly string[]): void;
+  readonly options: RedisOptions;
+  push(session: RedisSession, message: readonly string[]): void;
 }
 
 export class Channels {
-  readonly #sessions: ReadonlyMap<unknown, Session>;
+  readonly #sessions: ReadonlyMap<unknown, RedisSession>;
   readonly #around: Surroundings;
   /** Messages to send after the current command's reply. */
   readonly #afterAnswer: (() => void)[] = [];
 
-  constructor(sessions: ReadonlyMap<unknown, Session>, around: Surroundings) {
+  constructor(sessions: ReadonlyMap<unknown, RedisSession>, around: Surroundings) {
     this.#sessions = sessions;
     this.#around = around;
   }
 
   /** The (P)SUBSCRIBE and (P)UNSUBSCRIBE commands. The first channel is the reply, and each further one is a push. */
-  subscription(session: Session, name: string, names: readonly string[]): Reply {
+  subscription(session: RedisSession, name: string, names: readonly string[]): Reply {
     const kind = name.startsWith("p") ? "patterns" : "channels";
     const isLeaving = name.includes("unsub");
     const all = isLeaving && names.length === 0 ? session[kind] : names;

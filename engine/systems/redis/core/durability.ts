@@ -1,7 +1,7 @@
 /** Tracks how much of the append-only file has been fsynced, for WAITAOF. */
 
 /** A position in the AOF: the number of writes before it, and the replication offset at that point. */
-export interface Mark {
+export interface AofPosition {
   readonly writes: number;
   readonly offset: number;
 }
@@ -9,8 +9,8 @@ export interface Mark {
 export interface Durability {
   readonly writes: number;
   /** Fsyncs on their way, and what each covers. */
-  readonly syncing: readonly (Mark & { readonly token: number })[];
-  readonly synced: Mark;
+  readonly syncing: readonly (AofPosition & { readonly token: number })[];
+  readonly synced: AofPosition;
 }
 
 export const NOTHING_WRITTEN: Durability = { writes: 0, syncing: [], synced: { writes: 0, offset: 0 } };
@@ -33,7 +33,10 @@ export function afterSyncEnded(old: Durability, token: number): Durability {
   return { ...old, synced, syncing: old.syncing.filter((one) => one.token > token) };
 }
 
-/** The stream also carries what no file holds, pings for one: with all writes on the disk, all of it counts. */
+/**
+ * The stream also carries commands that are never written to the AOF, such as pings. So once all writes are synced, the
+ * whole offset counts.
+ */
 export function syncedOffset({ writes, synced }: Durability, offset: number): number {
   return synced.writes === writes ? offset : synced.offset;
 }

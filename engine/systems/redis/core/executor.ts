@@ -10,13 +10,13 @@ import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
 import { blockingTimeout, popFrom } from "./blocking.ts";
 import { lower } from "./bytes.ts";
-import type { CommandSpec } from "./call.ts";
+import type { RedisCommandSpec } from "./call.ts";
 import { Channels } from "./channels.ts";
 import { readDb } from "./commands/keys.ts";
 import type { RedisEvent } from "./events.ts";
 import { shown } from "./events.ts";
 import { Keyspace, type KeyspaceCheckpoint } from "./keyspace.ts";
-import type { Options } from "./options.ts";
+import type { RedisOptions } from "./options.ts";
 import {
   array,
   bulk,
@@ -28,26 +28,26 @@ import {
   QUEUED,
   PRIMARY_DOWN,
   READ_ONLY,
-  Refused,
+  RedisCommandError,
   type Reply,
   status,
   wrongArity,
 } from "./reply.ts";
-import { Scripts, type ScriptsCheckpoint } from "./scripts.ts";
-import { type Blocked, newSession, type Session, subscriptions } from "./session.ts";
+import { ScriptCommands, type ScriptsCheckpoint } from "./scripts.ts";
+import { type Blocked, newSession, type RedisSession, subscriptions } from "./session.ts";
 import { auth, hello } from "./greeting.ts";
-import { type Commands, commandsOf } from "./table.ts";
+import { type RedisCommandTable, commandsOf } from "./table.ts";
 import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./wording.ts";
 import { rulesOf } from "./releases.ts";
-import type { Mark } from "./durability.ts";
+import type { AofPosition } from "./durability.ts";
 import type { Push } from "./protocol.ts";
 import { endCaching, type Readers, Tracking } from "./tracking.ts";
 
 /** The services that the server provides to the executor. */
-export interface Surroundings {
+export interface ExecutorHost {
   readonly release: string;
   rng(): Rng;
-  readonly options: Options;
+  readonly options: RedisOptions;
   readonly emit: ((event: RedisEvent) => void) | null;
   /** Awake time of the current input. */
   now(): Micros;
@@ -55,19 +55,25 @@ export interface Surroundings {
   /** Whether this is a disconnected replica that must not serve stale data (replica-serve-stale-data). */
   isStale(): boolean;
   /** Answers a command that is the server's; null: it answers later, by `answer`. */
-  serverCommand(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null;
-  answer(session: Session, n: number, reply: Reply): void;
-  push(session: Session, message: Push): void;
+  serverCommand(
+    session: RedisSession,
+    name: string,
+    args: readonly string[],
+    n: number,
+    mayBlock: boolean,
+  ): Reply | null;
+  answer(session: RedisSession, n: number, reply: Reply): void;
+  push(session: RedisSession, message: Push): void;
   /** Commands for the stream and, if `file`, the append-only file. @returns the place after them */
-  propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark;
-  closeAfterAnswer(session: Session): void;
+  propagate(db: number, commands: readonly (readonly string[])[], file: boolean): AofPosition;
+  closeAfterAnswer(session: RedisSession): void;
   /** Whether enough replicas are near for a write to be taken (min-replicas-to-write). */
   enoughReplicas(): boolean;
 }
 
 export interface ExecutorCheckpoint {
   readonly keyspace: KeyspaceCheckpoint;
-  readonly sessions: readonly Session[];
+  readonly sessions: readonly RedisSession[];
   readonly scripts: ScriptsCheckpoint;
   readonly readers: Readers;
   readonly numbers: number;
@@ -77,21 +83,21 @@ const UNRESTRICTED_IN_MULTI = new Set(["exec", "discard", "multi", "watch", "qui
 
 export class Executor {
   readonly keys: Keyspace;
-  readonly commands: Commands;
-  readonly #around: Surroundings;
-  readonly #sessions = new Map<ConnectionId, Session>();
-  readonly #scripts: Scripts;
+  readonly commands: RedisCommandTable;
+  readonly #around: ExecutorHost;
+  readonly #sessions = new Map<ConnectionId, RedisSession>();
+  readonly #scripts: ScriptCommands;
   readonly #channels: Channels;
   readonly #tracking: Tracking;
   /** The last client ID. The server uses some IDs itself before any client connects. */
   #numbers: number;
   /** What the current command propagates to replicas and the AOF. */
-  #passOn: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
+  #toPropagate: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
   /** The keys that the current command changed, for trace events. */
   readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
   readonly #expired = new Set<string>();
 
-  constructor(around: Surroundings) {
+  constructor(around: ExecutorHost) {
     this.#around = around;
     const rules = rulesOf(around.release);
     this.#numbers = rules.vectorSetModule ? 3 : 2;
@@ -102,12 +108,12 @@ export class Executor {
       invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && this.#scripts.givenKeys === null),
       notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
       expired: (db, key) => {
-        this.#passOn.push({ db, args: ["DEL", key], file: true });
+        this.#toPropagate.push({ db, args: ["DEL", key], file: true });
         this.#expired.add(`${db} ${key}`);
       },
     });
     this.#channels = new Channels(this.#sessions, around);
-    this.#scripts = new Scripts({
+    this.#scripts = new ScriptCommands({
       release: around.release,
       commands: this.commands,
       keys: this.keys,
@@ -153,16 +159,16 @@ export class Executor {
     this.#sessions.delete(id);
   }
 
-  session(id: ConnectionId): Session | null {
+  session(id: ConnectionId): RedisSession | null {
     return this.#sessions.get(id) ?? null;
   }
 
-  get sessions(): readonly Session[] {
+  get sessions(): readonly RedisSession[] {
     return [...this.#sessions.values()];
   }
 
   /** Takes one command of a client and answers it, now or when it can. */
-  take(session: Session, n: number, args: readonly string[]): void {
+  take(session: RedisSession, n: number, args: readonly string[]): void {
     if (session.blocked !== null) {
       session.pending = [...session.pending, { n, args }];
       return;
@@ -182,7 +188,7 @@ export class Executor {
   }
 
   /** Answers a blocked connection, and takes what it has sent since. */
-  unblock(session: Session, reply: Reply): void {
+  unblock(session: RedisSession, reply: Reply): void {
     const { blocked } = session;
     if (blocked === null) return;
     session.blocked = null;
@@ -237,7 +243,7 @@ export class Executor {
       else if (name === "function") this.#scripts.functions.manage(args);
       else if (spec?.handler) this.#handle(spec, args);
     }
-    this.#passOn = [];
+    this.#toPropagate = [];
     this.keys.expiry = expiry;
     this.#record();
     this.#tracking.end();
@@ -246,7 +252,7 @@ export class Executor {
 
   // ── one command ──
 
-  #process(session: Session, n: number, args: readonly string[]): Reply | null {
+  #process(session: RedisSession, n: number, args: readonly string[]): Reply | null {
     const name = lower(args[0] ?? "");
     if (name === "quit") {
       this.#around.closeAfterAnswer(session);
@@ -269,7 +275,7 @@ export class Executor {
   }
 
   /** The error that rejects a command before execution, or null. */
-  #refusal(session: Session, name: string, args: readonly string[]): string | null {
+  #refusal(session: RedisSession, name: string, args: readonly string[]): string | null {
     const spec = this.commands.get(name);
     if (spec === undefined) return unknownCommand(args, this.keys.rules);
     const arity = arityError(spec, args);
@@ -290,7 +296,7 @@ export class Executor {
   }
 
   /** Runs a command that nothing forbids. Null: the answer comes later. */
-  #run(session: Session, n: number, args: readonly string[], mayBlock: boolean): Reply | null {
+  #run(session: RedisSession, n: number, args: readonly string[], mayBlock: boolean): Reply | null {
     const name = lower(args[0] ?? "");
     try {
       const spec = present(this.commands.get(name), "a command that was checked");
@@ -301,12 +307,12 @@ export class Executor {
         this.#tracking.read(session, args, this.keys.rules.scriptReadsTracked ? null : this.#scripts.givenKeys);
       return reply;
     } catch (failure) {
-      if (failure instanceof Refused) return error(failure.message);
+      if (failure instanceof RedisCommandError) return error(failure.message);
       throw failure;
     }
   }
 
-  #handle(spec: CommandSpec, args: readonly string[]): Reply {
+  #handle(spec: RedisCommandSpec, args: readonly string[]): Reply {
     const { keys } = this;
     const dirty = keys.dirty;
     const db = keys.selected;
@@ -325,15 +331,15 @@ export class Executor {
         },
       });
     } catch (failure) {
-      if (!(failure instanceof Refused)) throw failure;
+      if (!(failure instanceof RedisCommandError)) throw failure;
       reply = error(failure.message);
     }
     if (keys.dirty > dirty)
-      for (const command of rewritten ?? [args]) this.#passOn.push({ db, args: command, file: true });
+      for (const command of rewritten ?? [args]) this.#toPropagate.push({ db, args: command, file: true });
     return reply;
   }
 
-  #special(session: Session, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+  #special(session: RedisSession, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
     const [, first = "", second = ""] = args;
     switch (name) {
       case "ping":
@@ -385,7 +391,7 @@ export class Executor {
       case "fcall_ro":
         return this.#scripts.callFunction(session, name, args);
       case "function":
-        return this.#scripts.functions.manage(args, () => this.#passOn.push({ db: session.db, args, file: true }));
+        return this.#scripts.functions.manage(args, () => this.#toPropagate.push({ db: session.db, args, file: true }));
       case "script":
         return this.#scripts.manage(args);
       case "subscribe":
@@ -395,7 +401,7 @@ export class Executor {
         return this.#channels.subscription(session, name, args.slice(1));
       case "publish": {
         const receivers = this.#channels.publish(first, second);
-        this.#passOn.push({ db: session.db, args, file: false });
+        this.#toPropagate.push({ db: session.db, args, file: false });
         return int(receivers);
       }
       case "pubsub":
@@ -414,23 +420,23 @@ export class Executor {
 
   // ── transactions ──
 
-  #watch(session: Session, key: string): void {
+  #watch(session: RedisSession, key: string): void {
     const { db } = session;
     if (session.watched.some((one) => one.db === db && one.key === key)) return;
-    session.watched = [...session.watched, { db, key, wasOver: this.keys.isOver(db, key) }];
+    session.watched = [...session.watched, { db, key, wasExpired: this.keys.isExpired(db, key) }];
   }
 
-  #leaveMulti(session: Session): void {
+  #leaveMulti(session: RedisSession): void {
     session.queue = null;
     session.aborted = false;
     session.watched = [];
     session.broken = false;
   }
 
-  #exec(session: Session): Reply {
+  #exec(session: RedisSession): Reply {
     const { queue, aborted, broken, watched } = session;
     if (queue === null) return error("ERR EXEC without MULTI");
-    const isOver = watched.some(({ db, key, wasOver }) => !wasOver && this.keys.isOver(db, key));
+    const isOver = watched.some(({ db, key, wasExpired }) => !wasExpired && this.keys.isExpired(db, key));
     this.#leaveMulti(session);
     if (aborted) return error("EXECABORT Transaction discarded because of previous errors.");
     if (broken || isOver) return NIL_ARRAY;
@@ -446,16 +452,16 @@ export class Executor {
     for (const session of this.#sessions.values()) {
       const found = session.watched.find((one) => one.db === db && one.key === key);
       if (found === undefined) continue;
-      if (!found.wasOver || this.keys.exists(db, key)) session.broken = true;
+      if (!found.wasExpired || this.keys.exists(db, key)) session.broken = true;
       // The key had already expired at WATCH, so its removal is not a change.
-      else session.watched = session.watched.map((one) => (one === found ? { ...one, wasOver: false } : one));
+      else session.watched = session.watched.map((one) => (one === found ? { ...one, wasExpired: false } : one));
     }
     if (this.#around.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
   }
 
   // ── blocking pops ──
 
-  #blockingPop(session: Session, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+  #blockingPop(session: RedisSession, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
     const seconds = blockingTimeout(args, this.keys.rules);
     const popped = this.#pop(args);
     if (popped !== null) return popped;
@@ -470,7 +476,7 @@ export class Executor {
     const dirty = this.keys.dirty;
     const db = this.keys.selected;
     const popped = popFrom(this.keys, args);
-    if (popped !== null && this.keys.dirty > dirty) this.#passOn.push({ db, args: popped.done, file: true });
+    if (popped !== null && this.keys.dirty > dirty) this.#toPropagate.push({ db, args: popped.done, file: true });
     return popped?.reply ?? null;
   }
 
@@ -485,7 +491,7 @@ export class Executor {
         reply = this.#pop(session.blocked.args);
       } catch (failure) {
         // A key of the wrong type leaves the client blocked.
-        if (!(failure instanceof Refused)) throw failure;
+        if (!(failure instanceof RedisCommandError)) throw failure;
         continue;
       }
       if (reply === null) continue;
@@ -497,9 +503,9 @@ export class Executor {
   // ── propagation ──
 
   /** Propagates a command's effects to replicas and the AOF. Several effects are wrapped in a transaction. */
-  #settle(session: Session | null): void {
-    const all = this.#passOn;
-    this.#passOn = [];
+  #settle(session: RedisSession | null): void {
+    const all = this.#toPropagate;
+    this.#toPropagate = [];
     this.#record();
     this.#tracking.end();
     if (all.length === 0) return;
@@ -510,7 +516,9 @@ export class Executor {
     session.filed = writes;
   }
 
-  #passAll(all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[]): Mark {
+  #passAll(
+    all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[],
+  ): AofPosition {
     const [first] = all;
     const file = all.some((one) => one.file);
     if (all.length === 1 && first !== undefined) return this.#around.propagate(first.db, [first.args], file);

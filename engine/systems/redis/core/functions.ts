@@ -2,7 +2,7 @@
 import { lower, untilNul } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import { BAD_NAME, NAME, type Registered } from "./registration.ts";
-import { array, bulk, error, int, NIL, OK, Refused, type Reply, status } from "./reply.ts";
+import { array, bulk, error, int, NIL, OK, RedisCommandError, type Reply, status } from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState } from "./script-engine.ts";
 
 export interface StoredFunction extends Omit<Registered, "callback"> {
@@ -62,7 +62,7 @@ export class Functions {
       if (this.#libraries !== before) changed?.();
       return reply;
     } catch (failure) {
-      if (failure instanceof Refused) return error(failure.message.replaceAll(/[\r\n]/g, " "));
+      if (failure instanceof RedisCommandError) return error(failure.message.replaceAll(/[\r\n]/g, " "));
       throw failure;
     }
   }
@@ -101,7 +101,7 @@ export class Functions {
 
   #load(options: readonly string[], code: string): Reply {
     const unknown = options.find((word) => lower(word) !== "replace");
-    if (unknown !== undefined) throw new Refused(`ERR Unknown option given: ${untilNul(unknown)}`);
+    if (unknown !== undefined) throw new RedisCommandError(`ERR Unknown option given: ${untilNul(unknown)}`);
     const { name, body } = readHead(code);
     const others = this.#libraries.filter((one) => one.name !== name);
     if (others.length < this.#libraries.length && options.length === 0)
@@ -124,19 +124,20 @@ function findIn(libraries: readonly Library[], name: string): StoredFunction | u
 
 /** `#!lua name=…`. The line's end stays, so that lines keep their numbers. */
 function readHead(code: string): { readonly name: string; readonly body: string } {
-  if (!code.startsWith("#!")) throw new Refused("ERR Missing library metadata");
+  if (!code.startsWith("#!")) throw new RedisCommandError("ERR Missing library metadata");
   const end = code.indexOf("\n");
-  if (end < 0) throw new Refused("ERR Invalid library metadata");
+  if (end < 0) throw new RedisCommandError("ERR Invalid library metadata");
   const [engine = "", ...words] = code.slice(2, end).trimEnd().split(/\s+/);
   let name: string | null = null;
   for (const word of words) {
-    if (!lower(word).startsWith("name=")) throw new Refused(`ERR Invalid metadata value given: ${word}`);
-    if (name !== null) throw new Refused("ERR Invalid metadata value, name argument was given multiple times");
+    if (!lower(word).startsWith("name=")) throw new RedisCommandError(`ERR Invalid metadata value given: ${word}`);
+    if (name !== null)
+      throw new RedisCommandError("ERR Invalid metadata value, name argument was given multiple times");
     name = word.slice("name=".length).replace(/^(["'])(.*)\1$/, "$2");
   }
-  if (name === null) throw new Refused("ERR Library name was not given");
-  if (!NAME.test(name)) throw new Refused(`ERR ${BAD_NAME}`);
-  if (lower(engine) !== "lua") throw new Refused(`ERR Engine '${engine}' not found`);
+  if (name === null) throw new RedisCommandError("ERR Library name was not given");
+  if (!NAME.test(name)) throw new RedisCommandError(`ERR ${BAD_NAME}`);
+  if (lower(engine) !== "lua") throw new RedisCommandError(`ERR Engine '${engine}' not found`);
   return { name, body: code.slice(end) };
 }
 

@@ -2,7 +2,7 @@
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
 import { array, bulk, error, int, OK, type Reply, SYNTAX } from "./reply.ts";
-import type { Session } from "./session.ts";
+import type { RedisSession } from "./session.ts";
 import { rulesOf } from "./releases.ts";
 
 const VECTOR_SETS = array([
@@ -23,7 +23,7 @@ export function auth(args: readonly string[]): Reply {
   return args[0] === "default" ? OK : error("WRONGPASS invalid username-password pair or user is disabled.");
 }
 
-export function hello(session: Session, args: readonly string[], release: string, isReplica: boolean): Reply {
+export function hello(session: RedisSession, args: readonly string[], release: string, isReplica: boolean): Reply {
   if (args.length > 1) {
     const version = toInt64(args[1] as string);
     if (version === null) return error("ERR Protocol version is not an integer or out of range");

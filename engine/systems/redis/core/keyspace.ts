@@ -5,9 +5,9 @@
  * Only then is `expired` published (trace 06 to 08). A replica deletes nothing until the primary does, and the
  * primary's commands still see expired keys. WATCH, notifications and replication attach through `KeyspaceHooks`.
  */
-import { NO_SUCH_KEY, Refused, WRONG_TYPE } from "./reply.ts";
-import { type Collection, copyOf, emptyValue, sizeOf, type Value, type ValueType } from "./values.ts";
-import type { Rules } from "./releases.ts";
+import { NO_SUCH_KEY, RedisCommandError, WRONG_TYPE } from "./reply.ts";
+import { type Collection, copyOf, emptyValue, sizeOf, type RedisValue, type ValueType } from "./values.ts";
+import type { RedisRules } from "./releases.ts";
 
 export const DATABASES = 16;
 
@@ -17,7 +17,7 @@ export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | 
 export interface KeyspaceHooks {
   /** A key's value or expiry changed, which WATCH must notice. */
   touched(db: number, key: string): void;
-  /** What clients have cached of a key is out of date; null: of all keys. */
+  /** Client-side caches of the key are invalid; null means all keys. */
   invalidated(key: string | null, hasExpired: boolean): void;
   notify(kind: NotifyClass, event: string, key: string, db: number): void;
   /** A key expired, and its deletion must be propagated. */
@@ -25,7 +25,7 @@ export interface KeyspaceHooks {
 }
 
 interface Entry {
-  readonly value: Value;
+  readonly value: RedisValue;
   /** Wall time in ms; null: none. */
   readonly expireAt: number | null;
 }
@@ -37,7 +37,7 @@ export interface KeyspaceCheckpoint {
 
 export class Keyspace {
   /** Those of the server's release. */
-  readonly rules: Rules;
+  readonly rules: RedisRules;
   readonly #hooks: KeyspaceHooks;
   #databases = new Map<number, Map<string, Entry>>();
   #epoch = 0;
@@ -51,7 +51,7 @@ export class Keyspace {
   /** How expired keys are treated: a primary removes them, a replica hides them, and replicated commands see them. */
   expiry: "remove" | "hide" | "ignore" = "remove";
 
-  constructor(rules: Rules, hooks: KeyspaceHooks) {
+  constructor(rules: RedisRules, hooks: KeyspaceHooks) {
     this.rules = rules;
     this.#hooks = hooks;
   }
@@ -73,25 +73,25 @@ export class Keyspace {
   // ── reading ──
 
   /** The value, or null if the key is missing or expired. A miss sends `keymiss`. */
-  read(key: string): Value | null {
+  read(key: string): RedisValue | null {
     const value = this.peek(key);
     if (value === null) this.notify("m", "keymiss", key);
     return value;
   }
 
   /** Like `read`, without `keymiss`. For commands that are about to write. */
-  peek(key: string): Value | null {
-    this.#expireIfOver(key);
+  peek(key: string): RedisValue | null {
+    this.#expireIfNeeded(key);
     const entry = this.#keys().get(key);
-    return entry === undefined || (this.expiry !== "ignore" && isOver(entry, this.now)) ? null : entry.value;
+    return entry === undefined || (this.expiry !== "ignore" && isExpired(entry, this.now)) ? null : entry.value;
   }
 
-  /** @throws Refused WRONGTYPE when it is of another kind */
-  readAs<T extends ValueType>(key: string, type: T): Extract<Value, { type: T }> | null {
+  /** @throws RedisCommandError WRONGTYPE when it is of another kind */
+  readAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
     return typed(this.read(key), type);
   }
 
-  peekAs<T extends ValueType>(key: string, type: T): Extract<Value, { type: T }> | null {
+  peekAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
     return typed(this.peek(key), type);
   }
 
@@ -104,9 +104,9 @@ export class Keyspace {
     return this.#keys().size;
   }
 
-  /** The keys that can be seen. Looking removes none. */
+  /** The unexpired keys. This does not remove expired ones. */
   visibleKeys(): string[] {
-    return [...this.#keys()].filter(([, entry]) => !isOver(entry, this.now)).map(([key]) => key);
+    return [...this.#keys()].filter(([, entry]) => !isExpired(entry, this.now)).map(([key]) => key);
   }
 
   /** Includes expired keys. */
@@ -115,9 +115,9 @@ export class Keyspace {
   }
 
   /** Whether the key has expired but has not been removed yet. */
-  isOver(db: number, key: string): boolean {
+  isExpired(db: number, key: string): boolean {
     const entry = this.#databases.get(db)?.get(key);
-    return entry !== undefined && isOver(entry, this.now);
+    return entry !== undefined && isExpired(entry, this.now);
   }
 
   exists(db: number, key: string): boolean {
@@ -127,7 +127,7 @@ export class Keyspace {
   // ── writing ──
 
   /** Returns a mutable value, creating it if needed. The caller must then call `changed`. */
-  edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<Value, { type: T }> {
+  edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<RedisValue, { type: T }> {
     const old = this.peekAs(key, type);
     if (old === null) {
       const made = emptyValue(type, this.#epoch);
@@ -136,7 +136,7 @@ export class Keyspace {
       return made;
     }
     if ((old as Collection).epoch === this.#epoch) return old;
-    const copy = copyOf(old, this.#epoch) as Extract<Value, { type: T }>;
+    const copy = copyOf(old, this.#epoch) as Extract<RedisValue, { type: T }>;
     this.#put(key, { value: copy, expireAt: this.expireAt(key) });
     return copy;
   }
@@ -151,7 +151,7 @@ export class Keyspace {
   }
 
   /** Puts a value in place of whatever there was. */
-  put(key: string, value: Value, expireAt: number | null): void {
+  put(key: string, value: RedisValue, expireAt: number | null): void {
     const isNew = this.peek(key) === null;
     this.#put(key, { value, expireAt });
     if (isNew) this.notify("n", "new", key);
@@ -159,12 +159,12 @@ export class Keyspace {
   }
 
   /** The same for commands whose value owes nothing to the old one: that has events of its own. */
-  replace(key: string, value: Value, expireAt: number | null = null): void {
+  replace(key: string, value: RedisValue, expireAt: number | null = null): void {
     this.overwritten(key, this.peek(key), value);
     this.put(key, value, expireAt);
   }
 
-  overwritten(key: string, old: Value | null, value: Value): void {
+  overwritten(key: string, old: RedisValue | null, value: RedisValue): void {
     if (old === null) return;
     this.notify("o", "overwritten", key);
     if (old.type !== value.type) this.notify("c", "type_changed", key);
@@ -233,10 +233,10 @@ export class Keyspace {
     this.#hooks.notify(kind, event, key, this.selected);
   }
 
-  /** @throws Refused ERR no such key */
-  mustExist(key: string): Value {
+  /** @throws RedisCommandError ERR no such key */
+  mustExist(key: string): RedisValue {
     const value = this.peek(key);
-    if (value === null) throw new Refused(NO_SUCH_KEY);
+    if (value === null) throw new RedisCommandError(NO_SUCH_KEY);
     return value;
   }
 
@@ -255,7 +255,7 @@ export class Keyspace {
     const over: { readonly db: number; readonly key: string; readonly at: number }[] = [];
     for (const [db, keys] of this.#databases)
       for (const [key, entry] of keys)
-        if (entry.expireAt !== null && isOver(entry, this.now)) over.push({ db, key, at: entry.expireAt });
+        if (entry.expireAt !== null && isExpired(entry, this.now)) over.push({ db, key, at: entry.expireAt });
     over.sort((a, b) => a.at - b.at);
     for (const { db, key } of over) this.#expire(db, key);
   }
@@ -265,10 +265,10 @@ export class Keyspace {
     for (const [db, keys] of this.#databases) for (const [key, entry] of keys) yield { db, key, ...entry };
   }
 
-  #expireIfOver(key: string): void {
+  #expireIfNeeded(key: string): void {
     if (this.expiry !== "remove") return;
     const entry = this.#keys().get(key);
-    if (entry !== undefined && isOver(entry, this.now)) this.#expire(this.selected, key);
+    if (entry !== undefined && isExpired(entry, this.now)) this.#expire(this.selected, key);
   }
 
   #expire(db: number, key: string): void {
@@ -303,11 +303,11 @@ export class Keyspace {
 }
 
 /** As in Redis, a key expires strictly after its expiry time. */
-function isOver({ expireAt }: Entry, now: number): boolean {
+function isExpired({ expireAt }: Entry, now: number): boolean {
   return expireAt !== null && now > expireAt;
 }
 
-function typed<T extends ValueType>(value: Value | null, type: T): Extract<Value, { type: T }> | null {
-  if (value !== null && value.type !== type) throw new Refused(WRONG_TYPE);
-  return value as Extract<Value, { type: T }> | null;
+function typed<T extends ValueType>(value: RedisValue | null, type: T): Extract<RedisValue, { type: T }> | null {
+  if (value !== null && value.type !== type) throw new RedisCommandError(WRONG_TYPE);
+  return value as Extract<RedisValue, { type: T }> | null;
 }

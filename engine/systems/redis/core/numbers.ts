@@ -1,6 +1,6 @@
 /** Numbers in and out of byte strings, as strict as Redis is: 64-bit integers, doubles, `%.17g`. */
-import { NOT_A_FLOAT, NOT_AN_INTEGER, Refused } from "./reply.ts";
-import type { Rules } from "./releases.ts";
+import { NOT_A_FLOAT, NOT_AN_INTEGER, RedisCommandError } from "./reply.ts";
+import type { RedisRules } from "./releases.ts";
 
 export const INT64_MAX = 9_223_372_036_854_775_807n;
 export const INT64_MIN = -9_223_372_036_854_775_808n;
@@ -14,7 +14,7 @@ export function toInt64(text: string): bigint | null {
 
 export function int64(text: string, message = NOT_AN_INTEGER): bigint {
   const value = toInt64(text);
-  if (value === null) throw new Refused(message);
+  if (value === null) throw new RedisCommandError(message);
   return value;
 }
 
@@ -38,7 +38,7 @@ export function toDouble(text: string): number | null {
 /** For scores: a number too large or too small for a double is none, though infinity is. */
 export function double(text: string, message = NOT_A_FLOAT): number {
   const value = toDouble(text);
-  if (value === null || (DECIMAL.test(text) && isBeyond(text, value))) throw new Refused(message);
+  if (value === null || (DECIMAL.test(text) && isBeyond(text, value))) throw new RedisCommandError(message);
   return value;
 }
 
@@ -92,7 +92,7 @@ function trimmed(text: string, value: number): string {
 }
 
 /** How a score is answered. */
-export function formatDouble(value: number, rules: Rules): string {
+export function formatDouble(value: number, rules: RedisRules): string {
   if (!rules.shortestDoubles || !Number.isFinite(value) || value === 0) return formatG(value, 17);
   if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
   // Where fpconv, which Redis uses, goes over to an exponent.

@@ -3,7 +3,7 @@ import { globMatches } from "./glob.ts";
 import { lower } from "./bytes.ts";
 import { toInt64 } from "./numbers.ts";
 import { OK, type Reply, bulks, error } from "./reply.ts";
-import type { Rules } from "./releases.ts";
+import type { RedisRules } from "./releases.ts";
 
 type Checked = { readonly value: string } | { readonly why: string };
 type Kind = "flag" | "events" | "text" | "fsync" | readonly [least: number, most: number];
@@ -51,7 +51,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 };
 
 /** The canonical form of `notify-keyspace-events`. */
-function eventFlags(text: string, rules: Rules): Checked {
+function eventFlags(text: string, rules: RedisRules): Checked {
   const overwrites = rules.overwriteEvents ? "oc" : "";
   const [arrays, fields] = rules.subkeyEventLetters ? ["a", "STIV"] : ["", ""];
   const first = "Ag$lshzxeKEtmdn";
@@ -67,12 +67,12 @@ function eventFlags(text: string, rules: Rules): Checked {
   return { value: (text.includes("A") || among(all) === all ? "A" : among(all)) + among("nocKEmSTIV") };
 }
 
-export class Options {
+export class RedisOptions {
   #values: ReadonlyMap<string, string> = new Map(Object.entries(OPTIONS).map(([name, { value }]) => [name, value]));
   #events = "";
-  readonly #rules: Rules;
+  readonly #rules: RedisRules;
 
-  constructor(rules: Rules) {
+  constructor(rules: RedisRules) {
     this.#rules = rules;
   }
 
@@ -158,7 +158,7 @@ export class Options {
   }
 }
 
-function canonical(kind: Kind, text: string, rules: Rules): Checked {
+function canonical(kind: Kind, text: string, rules: RedisRules): Checked {
   if (kind === "text") return { value: text };
   if (kind === "flag") {
     const value = lower(text);

@@ -5,7 +5,7 @@
  */
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Reply } from "./reply.ts";
-import type { Value } from "./values.ts";
+import type { RedisValue } from "./values.ts";
 
 /** From a client. `n` comes back with the answer. Args are byte strings. */
 export interface ClientCommand {
@@ -34,7 +34,7 @@ export interface StreamPart {
 export interface SnapshotEntry {
   readonly db: number;
   readonly key: string;
-  readonly value: Value;
+  readonly value: RedisValue;
   readonly expireAt: number | null;
 }
 

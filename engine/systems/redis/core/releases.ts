@@ -3,10 +3,10 @@ import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
 
 /** Each is exactly one release. The newest is the default. */
 export const RELEASES = ["8.8.0", "7.0.15"] as const;
-export type Release = (typeof RELEASES)[number];
-export const NEWEST: Release = RELEASES[0];
+export type RedisRelease = (typeof RELEASES)[number];
+export const NEWEST: RedisRelease = RELEASES[0];
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   // ── commands ──
   /** SET and DELEX compare the value first when asked to (IFEQ, IFNE, IFDEQ, IFDNE); DIGEST gives what the last two take. */
   valueConditions: ["8.4.0"],
@@ -30,7 +30,7 @@ const BROUGHT_BY = {
   // ── data ──
   /** SET with an expiry in the past deletes the key; before, it wrote an expired key. */
   pastSetDeletes: ["8.8.0"],
-  /** Doubles have as few digits as tell them apart: 0.1, not 0.10000000000000001. */
+  /** Doubles use the shortest form that round-trips: 0.1, not 0.10000000000000001. */
   shortestDoubles: ["7.2.0"],
   /** Small lists and sets are listpacks. LSET then reads only the low 32 bits of its index. */
   smallCollectionsPacked: ["7.2.0"],
@@ -70,7 +70,7 @@ const BROUGHT_BY = {
   sanitizePayloadShown: ["7.2.0"],
 } as const satisfies BroughtBy;
 
-export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type RedisRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 /** Which rules a release keeps. */
-export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);
+export const rulesOf: (release: string) => RedisRules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

@@ -52,7 +52,7 @@ export function newReplid(rng: Rng): string {
 }
 
 /** The stream of writes that a server sends on, and who follows it. */
-export class Stream {
+export class ReplicationStream {
   #replid: string;
   /** The id under which the stream went before this server was promoted, and how far. */
   #former: StreamCheckpoint["former"] = null;

@@ -39,8 +39,8 @@ export function error(value: string): Reply {
 }
 
 /** A command that cannot be carried out; it is answered with the text. Thrown before anything was changed. */
-export class Refused extends Error {
-  override readonly name = "Refused";
+export class RedisCommandError extends Error {
+  override readonly name = "RedisCommandError";
 }
 
 export const WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";

@@ -9,7 +9,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { present } from "../../../base/assert.ts";
 import { bytesToArray, lower } from "./bytes.ts";
 import { formatDouble } from "./numbers.ts";
-import { error, Refused, type Reply } from "./reply.ts";
+import { error, RedisCommandError, type Reply } from "./reply.ts";
 import { library } from "./lua/arguments.ts";
 import { installBit } from "./lua/bit.ts";
 import { installCjson } from "./lua/cjson.ts";
@@ -23,7 +23,7 @@ import { installStruct } from "./lua/struct.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue } from "./lua/value.ts";
 import { type Micros, SECOND } from "../../../base/units.ts";
 import { FLAGS, type Registered, registeredBy, seal } from "./registration.ts";
-import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import { NEWEST, type RedisRules, rulesOf } from "./releases.ts";
 import { errorTable, toLua, toLua3, toReply, withoutLines } from "./script-values.ts";
 
 const CHUNK = "user_script";
@@ -32,7 +32,7 @@ const FUNCTION_CHUNK = "user_function";
 export interface ScriptHost {
   /** For `os.clock`. */
   readonly now: Micros;
-  /** Carries out a command for the script; one that says of itself that it does not write may not. */
+  /** Runs a command for the script. Writes are rejected if the script declared itself read-only. */
   call(args: readonly string[], isReadOnly: boolean): Reply;
   /** Whether a command is known and has as many arguments as it needs; the error otherwise. */
   checkCommand(args: readonly string[]): string | null;
@@ -44,7 +44,7 @@ type Program =
   /** The error's whole text. */
   | { readonly failure: string };
 
-/** What lasts from script to script, and so is the server's. */
+/** The state that lasts between scripts, which the server checkpoints. */
 export interface ScriptState {
   /** Where `math.random` stands. */
   readonly random: RandomState;
@@ -54,7 +54,7 @@ export interface ScriptState {
 
 export const SCRIPT_START: ScriptState = { random: RANDOM_START, json: jsonSettings() };
 
-/** More than any lab has; then those that were read first are read again. */
+/** The size of the compiled script cache, more than any lab needs. The oldest entries are evicted. */
 const PROGRAMS_MAX = 500;
 
 /**
@@ -66,7 +66,7 @@ export class ScriptEngine {
   readonly #programs = new Map<string, Program>();
   readonly #running: Running = { host: null, isReadOnly: false, resp: 2 };
 
-  readonly #rules: Rules;
+  readonly #rules: RedisRules;
 
   constructor(release: string = NEWEST) {
     this.#rules = rulesOf(release);
@@ -111,16 +111,17 @@ export class ScriptEngine {
     return this.#answer(program.main, [], () => `${sha1Hex(source)}, on @${CHUNK}`);
   }
 
-  /** The functions that a library's code registers. @throws Refused */
+  /** The functions that a library's code registers. @throws RedisCommandError */
   register(body: string): readonly Registered[] {
     const machine = this.#machine;
     machine.begin(FUNCTION_CHUNK);
     try {
       return registeredBy(compile(body, FUNCTION_CHUNK, machine), machine);
     } catch (failure) {
-      if (failure instanceof LuaSyntaxError) throw new Refused(`ERR Error compiling function: ${failure.message}`);
+      if (failure instanceof LuaSyntaxError)
+        throw new RedisCommandError(`ERR Error compiling function: ${failure.message}`);
       const why = machine.steps < 0 ? "ERR FUNCTION LOAD timeout" : failureText(this.#luaError(failure));
-      throw new Refused(`ERR Error registering functions: ${why}`);
+      throw new RedisCommandError(`ERR Error registering functions: ${why}`);
     }
   }
 
@@ -335,7 +336,7 @@ function withCode(text: string): string {
   return text.includes(" ") ? text : `ERR ${text}`;
 }
 
-function argument(value: LuaValue, rules: Rules): string | undefined {
+function argument(value: LuaValue, rules: RedisRules): string | undefined {
   if (value === 0 && rules.shortestDoubles) return "0";
   return typeof value === "number" ? formatDouble(value, rules) : typeof value === "string" ? value : undefined;
 }

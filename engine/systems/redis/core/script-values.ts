@@ -3,7 +3,7 @@ import { lower } from "./bytes.ts";
 import { toInt64 } from "./lua/strings.ts";
 import { LuaTable, type LuaValue } from "./lua/value.ts";
 import { formatDouble } from "./numbers.ts";
-import type { Rules } from "./releases.ts";
+import type { RedisRules } from "./releases.ts";
 import { array, bulk, error, int, NIL, type Reply, status } from "./reply.ts";
 
 const NESTED_MAX = 100;
@@ -82,7 +82,7 @@ export function toLua3(name: string, args: readonly string[], reply: Reply): Lua
 }
 
 /** What a script returns as a reply: numbers lose their fraction, a list ends at its first nil. */
-export function toReply(value: LuaValue, rules: Rules, depth = 0): Reply {
+export function toReply(value: LuaValue, rules: RedisRules, depth = 0): Reply {
   if (typeof value === "string") return bulk(value);
   if (typeof value === "number") return int(toInt64(value));
   if (typeof value === "boolean") return value ? int(1) : NIL;

@@ -3,17 +3,17 @@ import { lower } from "./bytes.ts";
 import type { RedisEvent } from "./events.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { integer } from "./numbers.ts";
-import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, Refused, type Reply } from "./reply.ts";
+import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, RedisCommandError, type Reply } from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState, sha1Hex } from "./script-engine.ts";
-import type { Session } from "./session.ts";
-import type { Commands } from "./table.ts";
+import type { RedisSession } from "./session.ts";
+import type { RedisCommandTable } from "./table.ts";
 import { arityError, hasFlag } from "./wording.ts";
 import type { Micros } from "../../../base/units.ts";
 import { Functions, type FunctionsCheckpoint } from "./functions.ts";
 
 interface Surroundings {
   readonly release: string;
-  readonly commands: Commands;
+  readonly commands: RedisCommandTable;
   readonly keys: Keyspace;
   readonly emit: ((event: RedisEvent) => void) | null;
   /** The error that currently rejects every write, or null. */
@@ -21,7 +21,7 @@ interface Surroundings {
   /** Whether this is a disconnected replica that must not serve stale data. */
   isStale(): boolean;
   now(): Micros;
-  run(session: Session, args: readonly string[]): Reply;
+  run(session: RedisSession, args: readonly string[]): Reply;
 }
 
 export interface ScriptsCheckpoint {
@@ -33,7 +33,7 @@ export interface ScriptsCheckpoint {
 const SHA_DIGITS = 40;
 const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
-export class Scripts {
+export class ScriptCommands {
   readonly functions: Functions;
   /** Those that the running script was given; null: none runs. */
   givenKeys: readonly string[] | null = null;
@@ -63,7 +63,7 @@ export class Scripts {
   }
 
   /** EVAL, EVALSHA, and their like that only read. */
-  evaluate(session: Session, name: string, args: readonly string[]): Reply {
+  evaluate(session: RedisSession, name: string, args: readonly string[]): Reply {
     const bySha = name.startsWith("evalsha");
     const source = bySha ? this.#known.get(lower(args[1] ?? "")) : args[1];
     if (bySha && args[1]?.length !== SHA_DIGITS) return error(NO_SCRIPT);
@@ -81,7 +81,7 @@ export class Scripts {
   }
 
   /** FCALL and FCALL_RO. */
-  callFunction(session: Session, name: string, args: readonly string[]): Reply {
+  callFunction(session: RedisSession, name: string, args: readonly string[]): Reply {
     const found = this.functions.find(args[1] ?? "");
     if (found === undefined) return error("ERR Function not found");
     const [keys, rest] = split(args, "ERR Bad number of keys provided");
@@ -90,16 +90,17 @@ export class Scripts {
     return this.#hosting(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
   }
 
-  /** What does not promise `no-writes` counts as a write before it has made any. @throws Refused */
+  /** What does not promise `no-writes` counts as a write before it has made any. @throws RedisCommandError */
   #admitWriter(command: string): void {
     const unwritable = this.#around.whyNoWrite();
-    if (unwritable !== null) throw new Refused(unwritable);
-    if (command.endsWith("_ro")) throw new Refused("ERR Can not execute a script with write flag using *_ro command.");
+    if (unwritable !== null) throw new RedisCommandError(unwritable);
+    if (command.endsWith("_ro"))
+      throw new RedisCommandError("ERR Can not execute a script with write flag using *_ro command.");
   }
 
   /** @param sha of a script; of a function its name */
   #hosting(
-    session: Session,
+    session: RedisSession,
     command: string,
     sha: string,
     keys: readonly string[],
@@ -161,7 +162,7 @@ export class Scripts {
     return failure;
   }
 
-  #call(session: Session, args: readonly string[], isReadOnly: boolean): Reply {
+  #call(session: RedisSession, args: readonly string[], isReadOnly: boolean): Reply {
     this.#calls += 1;
     const spec = this.#around.commands.get(lower(args[0] ?? ""));
     if (spec === undefined) return error("ERR Unknown Redis command called from script");
@@ -189,7 +190,7 @@ export class Scripts {
 /** The keys of a call, and its other arguments. */
 function split([, , given = "", ...words]: readonly string[], noNumber: string): readonly [string[], string[]] {
   const count = integer(given, noNumber);
-  if (count > words.length) throw new Refused("ERR Number of keys can't be greater than number of args");
-  if (count < 0) throw new Refused("ERR Number of keys can't be negative");
+  if (count > words.length) throw new RedisCommandError("ERR Number of keys can't be greater than number of args");
+  if (count < 0) throw new RedisCommandError("ERR Number of keys can't be negative");
   return [words.slice(0, count), words.slice(count)];
 }

@@ -6,12 +6,12 @@ import type { RedisServerConfig } from "./config.ts";
 import type { RoleReason } from "./events.ts";
 import { toDouble, toInt64 } from "./numbers.ts";
 import { array, bulk, bulks, error, int, NIL, NIL_ARRAY, OK, type Reply, status, SYNTAX } from "./reply.ts";
-import { type Session, subscriptions } from "./session.ts";
+import { type RedisSession, subscriptions } from "./session.ts";
 import { setCaching, setTracking, trackingInfo } from "./tracking-commands.ts";
 import { progress, wait, type WaitView } from "./waits.ts";
 
-/** What these commands see of the server, and what they may have it do. */
-export interface ServerView extends WaitView {
+/** The part of the server that these commands can read and control. */
+export interface RedisServerView extends WaitView {
   readonly release: string;
   readonly config: RedisServerConfig;
   readonly startedAt: Micros;
@@ -22,14 +22,14 @@ export interface ServerView extends WaitView {
   removeFile(): void;
   setActiveExpire(on: boolean): void;
   sleepUntil(until: Micros): void;
-  /** Closes a client's connection; that of the one who asks for it only after the answer. */
-  hangUp(session: Session, asker: Session): void;
+  /** Closes a client's connection. The caller's own is closed after the reply. */
+  hangUp(session: RedisSession, asker: RedisSession): void;
 }
 
 /** Null: the answer comes later. */
 export function serverCommand(
-  server: ServerView,
-  session: Session,
+  server: RedisServerView,
+  session: RedisSession,
   name: string,
   args: readonly string[],
   n: number,
@@ -80,7 +80,7 @@ export function serverCommand(
   }
 }
 
-function config(server: ServerView, args: readonly string[]): Reply {
+function config(server: RedisServerView, args: readonly string[]): Reply {
   switch (lower(args[1] ?? "")) {
     case "get":
       return server.options.get(args.slice(2));
@@ -100,8 +100,8 @@ function config(server: ServerView, args: readonly string[]): Reply {
   }
 }
 
-function client(server: ServerView, session: Session, args: readonly string[]): Reply {
-  const line = (one: Session): string =>
+function client(server: RedisServerView, session: RedisSession, args: readonly string[]): Reply {
+  const line = (one: RedisSession): string =>
     `id=${one.number} addr=${one.id} name=${one.name} db=${one.db} sub=${one.channels.length} psub=${one.patterns.length} multi=${one.queue === null ? -1 : one.queue.length} watch=${one.watched.length}\n`;
   switch (lower(args[1] ?? "")) {
     case "id":
@@ -140,14 +140,14 @@ function client(server: ServerView, session: Session, args: readonly string[]): 
   }
 }
 
-/** What a library says of itself is not kept: CLIENT LIST has no such columns here. */
+/** Only validates: the values are not stored, because CLIENT LIST has no such columns here. */
 function checkInfo([name = "", value = ""]: readonly string[]): Reply {
   if (!["lib-name", "lib-ver"].includes(lower(name))) return error(`ERR Unrecognized option '${name}'`);
   return /[^!-~]/.test(value) ? error(`ERR ${name} cannot contain spaces, newlines or special characters.`) : OK;
 }
 
-/** By number or by address, the latter in the old form too; who asks is spared unless SKIPME says otherwise. */
-function kill(server: ServerView, own: Session, args: readonly string[]): Reply {
+/** CLIENT KILL by ID or address, including the old syntax. The caller is skipped unless SKIPME is no. */
+function kill(server: RedisServerView, own: RedisSession, args: readonly string[]): Reply {
   const { sessions } = server.executor;
   if (args.length === 1) {
     const found = sessions.find(({ id }) => id === args[0]);
@@ -156,7 +156,7 @@ function kill(server: ServerView, own: Session, args: readonly string[]): Reply 
     return OK;
   }
   let skipsOwn = true;
-  const tests: ((one: Session) => boolean)[] = [];
+  const tests: ((one: RedisSession) => boolean)[] = [];
   for (let i = 0; i < args.length; i += 2) {
     const value = args[i + 1];
     if (value === undefined) return error(SYNTAX);
@@ -191,7 +191,7 @@ function kill(server: ServerView, own: Session, args: readonly string[]): Reply 
   return int(doomed.length);
 }
 
-function unblock(server: ServerView, [number = "", how = "timeout", ...more]: readonly string[]): Reply {
+function unblock(server: RedisServerView, [number = "", how = "timeout", ...more]: readonly string[]): Reply {
   const word = lower(how);
   if (more.length > 0) return error(SYNTAX);
   if (word !== "timeout" && word !== "error") return error("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
@@ -205,7 +205,7 @@ function unblock(server: ServerView, [number = "", how = "timeout", ...more]: re
   return int(1);
 }
 
-function debug(server: ServerView, args: readonly string[]): Reply {
+function debug(server: RedisServerView, args: readonly string[]): Reply {
   const [, sub = "", value = ""] = args;
   switch (lower(sub)) {
     case "set-active-expire":
@@ -222,7 +222,7 @@ function debug(server: ServerView, args: readonly string[]): Reply {
   return error(`ERR unknown subcommand or wrong number of arguments for '${sub}'. Try DEBUG HELP.`);
 }
 
-function replicaOf(server: ServerView, session: Session, args: readonly string[]): Reply {
+function replicaOf(server: RedisServerView, session: RedisSession, args: readonly string[]): Reply {
   const [, host = "", port = ""] = args;
   const why = { rule: "replicaof", by: session.id } as const;
   if (lower(host) === "no" && lower(port) === "one") {
@@ -232,21 +232,21 @@ function replicaOf(server: ServerView, session: Session, args: readonly string[]
   const number = toInt64(port);
   if (number === null || number < 0n || number > 65_535n) return error("ERR Invalid master port");
   const peer = server.config.peers.find((one) => one.port === Number(number) && (one.host === host || one.id === host));
-  // Whoever is not known cannot be reached: the link stays down, as with a wrong address.
+  // An unknown host is unreachable, so the link stays down, as with a wrong address.
   const primary = peer?.id ?? (`${host}:${port}` as ProcessId);
   if (server.link?.primary === primary) return status("OK Already connected to specified master");
   server.follow(primary, why);
   return OK;
 }
 
-function addressOf(server: ServerView, id: ProcessId): { readonly host: string; readonly port: number } {
+function addressOf(server: RedisServerView, id: ProcessId): { readonly host: string; readonly port: number } {
   const peer = server.config.peers.find((one) => one.id === id);
   if (peer !== undefined) return peer;
   const [host = "", port = "0"] = id.split(":");
   return { host, port: Number(port) };
 }
 
-function role(server: ServerView): Reply {
+function role(server: RedisServerView): Reply {
   const { link, stream } = server;
   if (link === null)
     return array([
@@ -264,7 +264,7 @@ function role(server: ServerView): Reply {
   return array([bulk("slave"), bulk(host), int(port), bulk(link.state), int(offset)]);
 }
 
-type Section = (server: ServerView) => readonly string[];
+type Section = (server: RedisServerView) => readonly string[];
 
 const SECTIONS: Readonly<Record<string, Section>> = {
   server: ({ release, now, startedAt, options }) => [
@@ -297,7 +297,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
   },
 };
 
-function replication(server: ServerView): readonly string[] {
+function replication(server: RedisServerView): readonly string[] {
   const { link, stream, now } = server;
   const lines = [`role:${link === null ? "master" : "slave"}`];
   if (link !== null) {
@@ -335,7 +335,7 @@ function replication(server: ServerView): readonly string[] {
   return lines;
 }
 
-function info(server: ServerView, wanted: readonly string[]): string {
+function info(server: RedisServerView, wanted: readonly string[]): string {
   const all = wanted.length === 0 || wanted.some((name) => ["all", "default", "everything"].includes(name));
   return Object.entries(SECTIONS)
     .filter(([name]) => all || wanted.includes(name))

@@ -14,12 +14,12 @@ import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
 import type { RedisEvent, RoleReason } from "./events.ts";
 import { Executor, type ExecutorCheckpoint } from "./executor.ts";
-import { Options } from "./options.ts";
+import { RedisOptions } from "./options.ts";
 import type { ClientCommand, PrimaryMessage, ReplicaMessage, ServerMessage } from "./protocol.ts";
-import { type Link, newReplid, Stream, type StreamCheckpoint } from "./replication.ts";
+import { type Link, newReplid, ReplicationStream, type StreamCheckpoint } from "./replication.ts";
 import type { Reply } from "./reply.ts";
-import { serverCommand, type ServerView } from "./server-commands.ts";
-import type { Session } from "./session.ts";
+import { serverCommand, type RedisServerView } from "./server-commands.ts";
+import type { RedisSession } from "./session.ts";
 import { copyOf } from "./values.ts";
 import { NEWEST, rulesOf } from "./releases.ts";
 import {
@@ -28,7 +28,7 @@ import {
   afterSyncEnded,
   afterWrite,
   type Durability,
-  type Mark,
+  type AofPosition,
   NOTHING_WRITTEN,
   syncedOffset,
 } from "./durability.ts";
@@ -78,16 +78,16 @@ interface State {
 const CRON: Micros = SECOND;
 const NO_LINK_HEARD = 0;
 
-export class RedisServer implements Process, ServerView {
+export class RedisServer implements Process, RedisServerView {
   readonly id: ProcessId;
   readonly config: RedisServerConfig;
   readonly release: string;
-  readonly options: Options;
+  readonly options: RedisOptions;
   readonly executor: Executor;
   readonly #out: Out;
   readonly #emit: ((event: RedisEvent) => void) | null;
   readonly #file: AppendOnlyFile;
-  readonly #stream: Stream;
+  readonly #stream: ReplicationStream;
   #rng: Rng;
   #now: Micros = 0;
   #outbox: Held[] = [];
@@ -119,8 +119,8 @@ export class RedisServer implements Process, ServerView {
     this.#emit = env.out.emit;
     this.#rng = env.rng;
     this.#file = new AppendOnlyFile(env.out);
-    this.#stream = new Stream("");
-    this.options = new Options(rulesOf(this.release));
+    this.#stream = new ReplicationStream("");
+    this.options = new RedisOptions(rulesOf(this.release));
     this.options.read(config.options);
     this.executor = new Executor({
       release: this.release,
@@ -199,7 +199,7 @@ export class RedisServer implements Process, ServerView {
     }
     this.#emit?.({ type: "redis-started", keys: keys.size, tornBytes });
     const { replicaOf } = this.config;
-    if (replicaOf === null) this.#tellRole({ rule: "configured" });
+    if (replicaOf === null) this.#emitRole({ rule: "configured" });
     else this.follow(replicaOf, { rule: "configured" });
   }
 
@@ -324,7 +324,7 @@ export class RedisServer implements Process, ServerView {
 
   // ── answers and the disk ──
 
-  #answer(session: Session, n: number, reply: Reply): void {
+  #answer(session: RedisSession, n: number, reply: Reply): void {
     this.#send(session.id, { type: "reply", n, reply } satisfies ServerMessage);
     this.executor.answered();
     const closing = this.#state.closing.indexOf(session.id);
@@ -334,7 +334,7 @@ export class RedisServer implements Process, ServerView {
     this.executor.closed(session.id);
   }
 
-  hangUp(session: Session, asker: Session): void {
+  hangUp(session: RedisSession, asker: RedisSession): void {
     if (session === asker) {
       this.#state.closing.push(session.id);
       return;
@@ -390,7 +390,7 @@ export class RedisServer implements Process, ServerView {
     else this.#out.transmit(connection, data);
   }
 
-  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark {
+  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): AofPosition {
     if (file) this.#append(db, commands);
     if (file && !this.#stream.isActive && this.executor.keys.rules.waitAof && this.options.flag("appendonly"))
       this.#stream.skip(commands.length);
@@ -483,7 +483,7 @@ export class RedisServer implements Process, ServerView {
 
   // ── replica ──
 
-  /** Follows another from now on. What it holds stays until the other has sent its own. */
+  /** Becomes a replica. The data stays until the primary sends a full resync. */
   follow(primary: ProcessId, why: RoleReason): void {
     const { link } = this.#state;
     if (link?.primary === primary) return;
@@ -492,7 +492,7 @@ export class RedisServer implements Process, ServerView {
     this.#state.link = { primary, state: "connect", connection: null, heardAt: NO_LINK_HEARD, downSince: this.#now };
     this.executor.keys.expiry = "hide";
     this.#dropFollowers();
-    this.#tellRole(why);
+    this.#emitRole(why);
     this.#state.cronAt = this.#now + CRON;
     this.#connect();
   }
@@ -507,10 +507,10 @@ export class RedisServer implements Process, ServerView {
     this.#stream.promote(newReplid(this.#rng));
     // Followers of this one have the same stream under its old id: they are asked to go on from there.
     this.#dropFollowers();
-    this.#tellRole(why);
+    this.#emitRole(why);
   }
 
-  #tellRole(why: RoleReason): void {
+  #emitRole(why: RoleReason): void {
     const { link } = this.#state;
     const primary = link?.primary ?? null;
     this.#emit?.({
@@ -622,7 +622,7 @@ export class RedisServer implements Process, ServerView {
   get link(): Link | null {
     return this.#state.link;
   }
-  get stream(): Stream {
+  get stream(): ReplicationStream {
     return this.#stream;
   }
   get durability(): Durability {

@@ -2,14 +2,14 @@
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { Micros } from "../../../base/units.ts";
 
-export interface Watched {
+export interface WatchedKey {
   readonly db: number;
   readonly key: string;
   /** The key had already expired at WATCH, so its removal is not a change. */
-  readonly wasOver: boolean;
+  readonly wasExpired: boolean;
 }
 
-/** What a connection waits for; nothing else that it sends is looked at meanwhile. */
+/** What a blocked client waits for. Its further commands are queued meanwhile. */
 export type Blocked =
   | {
       readonly type: "wait";
@@ -41,7 +41,7 @@ export interface TrackingMode {
   readonly prefixes: readonly string[];
 }
 
-export interface Session {
+export interface RedisSession {
   readonly id: ConnectionId;
   readonly number: number;
   name: string;
@@ -50,7 +50,7 @@ export interface Session {
   queue: readonly (readonly string[])[] | null;
   /** A command was refused since MULTI: EXEC will not run. */
   aborted: boolean;
-  watched: readonly Watched[];
+  watched: readonly WatchedKey[];
   /** A watched key was changed. */
   broken: boolean;
   channels: readonly string[];
@@ -65,7 +65,7 @@ export interface Session {
   pending: readonly { readonly n: number; readonly args: readonly string[] }[];
 }
 
-export function newSession(id: ConnectionId, number: number): Session {
+export function newSession(id: ConnectionId, number: number): RedisSession {
   return {
     id,
     number,
@@ -85,6 +85,6 @@ export function newSession(id: ConnectionId, number: number): Session {
   };
 }
 
-export function subscriptions({ channels, patterns }: Session): number {
+export function subscriptions({ channels, patterns }: RedisSession): number {
   return channels.length + patterns.length;
 }

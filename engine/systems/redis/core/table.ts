@@ -1,7 +1,7 @@
 /**
  * The command table: data commands with their handlers, and connection and server commands with only arity and flags.
  */
-import { command, type CommandSpec, since } from "./call.ts";
+import { command, type RedisCommandSpec, since } from "./call.ts";
 import { bitCommands } from "./commands/bits.ts";
 import { hashCommands } from "./commands/hashes.ts";
 import { keyCommands, objectSubcommands } from "./commands/keys.ts";
@@ -10,10 +10,10 @@ import { setCommands } from "./commands/sets.ts";
 import { sortedSetAlgebra } from "./commands/sorted-set-algebra.ts";
 import { sortedSetCommands } from "./commands/sorted-sets.ts";
 import { stringCommands } from "./commands/strings.ts";
-import type { Rules } from "./releases.ts";
+import type { RedisRules } from "./releases.ts";
 import { conditionCommands } from "./commands/conditions.ts";
 
-const BLOCKING: readonly CommandSpec[] = [
+const BLOCKING: readonly RedisCommandSpec[] = [
   command("wait", 3, ""),
   command("blpop", -3, "write"),
   command("brpop", -3, "write"),
@@ -24,7 +24,7 @@ const BLOCKING: readonly CommandSpec[] = [
 ];
 
 /** Carried out by `executor.ts` or by the server around it. */
-const OTHERS: readonly CommandSpec[] = [
+const OTHERS: readonly RedisCommandSpec[] = [
   command("ping", -1, "pubsub"),
   command("echo", 2, "stale"),
   command("time", 1, "stale"),
@@ -52,7 +52,7 @@ const OTHERS: readonly CommandSpec[] = [
   command("punsubscribe", -1, "pubsub noscript stale"),
   command("publish", 3, "stale"),
   command("pubsub", -2, "stale"),
-  ...BLOCKING.map((spec): CommandSpec => ({ ...spec, flags: new Set([...spec.flags, "noscript"]) })),
+  ...BLOCKING.map((spec): RedisCommandSpec => ({ ...spec, flags: new Set([...spec.flags, "noscript"]) })),
   ...since("blockingInScripts", ...BLOCKING),
   ...since("waitAof", command("waitaof", 4, "")),
   command("config", -2, "noscript stale"),
@@ -76,7 +76,7 @@ const OTHERS: readonly CommandSpec[] = [
   command("asking", 1, ""),
 ];
 
-const ROWS: readonly CommandSpec[] = [
+const ROWS: readonly RedisCommandSpec[] = [
   ...stringCommands,
   ...conditionCommands,
   ...keyCommands,
@@ -90,7 +90,7 @@ const ROWS: readonly CommandSpec[] = [
 ];
 
 /** Those whose first argument picks one of several, each with its own arity. */
-const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
+const CONTAINERS: Readonly<Record<string, readonly RedisCommandSpec[]>> = {
   object: objectSubcommands,
   script: [
     command("load", 3, "noscript stale"),
@@ -135,14 +135,14 @@ const CONTAINERS: Readonly<Record<string, readonly CommandSpec[]>> = {
   pubsub: [command("channels", -2, ""), command("numsub", -2, ""), command("numpat", 2, "")],
 };
 
-export type Commands = ReadonlyMap<string, CommandSpec>;
+export type RedisCommandTable = ReadonlyMap<string, RedisCommandSpec>;
 
-const made = new Map<Rules, Commands>();
+const made = new Map<RedisRules, RedisCommandTable>();
 
 /** The commands of a release, by name. */
-export function commandsOf(rules: Rules): Commands {
-  const holds = ({ rule }: CommandSpec): boolean => rule === undefined || rules[rule];
-  const whole = (spec: CommandSpec): CommandSpec => {
+export function commandsOf(rules: RedisRules): RedisCommandTable {
+  const holds = ({ rule }: RedisCommandSpec): boolean => rule === undefined || rules[rule];
+  const whole = (spec: RedisCommandSpec): RedisCommandSpec => {
     const subcommands = CONTAINERS[spec.name]?.filter(holds);
     return subcommands === undefined ? spec : { ...spec, subcommands };
   };

@@ -1,16 +1,16 @@
 /** CLIENT TRACKING, CACHING and TRACKINGINFO: they set and show a connection's mode, and `tracking.ts` acts on it. */
 import { lower } from "./bytes.ts";
 import { integer } from "./numbers.ts";
-import { array, bulk, bulks, error, int, OK, Refused, type Reply, SYNTAX } from "./reply.ts";
-import { type Session, TRACKING_FLAGS, type TrackingFlag, type TrackingMode } from "./session.ts";
+import { array, bulk, bulks, error, int, OK, RedisCommandError, type Reply, SYNTAX } from "./reply.ts";
+import { type RedisSession, TRACKING_FLAGS, type TrackingFlag, type TrackingMode } from "./session.ts";
 import { addFlag, has } from "./tracking.ts";
 
 const OFF_FIRST = "before disabling tracking for this client, and then re-enabling it with a different mode.";
 
 export function setTracking(
-  session: Session,
+  session: RedisSession,
   [state = "", ...options]: readonly string[],
-  all: readonly Session[],
+  all: readonly RedisSession[],
 ): Reply {
   const mode = readMode(options, all);
   if (lower(state) === "off") {
@@ -29,7 +29,7 @@ export function setTracking(
   return OK;
 }
 
-function readMode(options: readonly string[], all: readonly Session[]): TrackingMode {
+function readMode(options: readonly string[], all: readonly RedisSession[]): TrackingMode {
   const flags: TrackingFlag[] = [];
   const prefixes: string[] = [];
   let redirect = 0;
@@ -41,20 +41,20 @@ function readMode(options: readonly string[], all: readonly Session[]): Tracking
     }
     i += 1;
     const value = options[i];
-    if (value === undefined || (word !== "prefix" && word !== "redirect")) throw new Refused(SYNTAX);
+    if (value === undefined || (word !== "prefix" && word !== "redirect")) throw new RedisCommandError(SYNTAX);
     if (word === "prefix") prefixes.push(value);
     else if (redirect === 0) redirect = existing(integer(value), all);
-    else throw new Refused("ERR A client can only redirect to a single other client");
+    else throw new RedisCommandError("ERR A client can only redirect to a single other client");
   }
   return { flags, redirect, prefixes };
 }
 
-function existing(number: number, all: readonly Session[]): number {
+function existing(number: number, all: readonly RedisSession[]): number {
   if (all.some((one) => one.number === number)) return number;
-  throw new Refused("ERR The client ID you want redirect to does not exist");
+  throw new RedisCommandError("ERR The client ID you want redirect to does not exist");
 }
 
-function conflict(session: Session, { flags, prefixes }: TrackingMode): string | null {
+function conflict(session: RedisSession, { flags, prefixes }: TrackingMode): string | null {
   const [bcast, optin, optout] = [flags.includes("bcast"), flags.includes("optin"), flags.includes("optout")];
   if (!bcast && prefixes.length > 0) return "PREFIX option requires BCAST mode to be enabled";
   if (session.tracking !== null && has(session, "bcast") !== bcast)
@@ -75,7 +75,7 @@ function overlap(old: readonly string[], added: readonly string[]): string | nul
   return null;
 }
 
-export function setCaching(session: Session, given: string): Reply {
+export function setCaching(session: RedisSession, given: string): Reply {
   if (session.tracking === null)
     return error(
       "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled",
@@ -91,7 +91,7 @@ export function setCaching(session: Session, given: string): Reply {
   return OK;
 }
 
-export function trackingInfo(session: Session): Reply {
+export function trackingInfo(session: RedisSession): Reply {
   const { tracking } = session;
   const flags = [tracking === null ? "off" : "on", ...TRACKING_FLAGS.filter((flag) => has(session, flag))];
   return array([

@@ -4,22 +4,22 @@
  */
 import { lower } from "./bytes.ts";
 import type { Push } from "./protocol.ts";
-import { type Session, subscriptions, type TrackingFlag } from "./session.ts";
+import { type RedisSession, subscriptions, type TrackingFlag } from "./session.ts";
 
-/** By key the numbers of the connections that have read it since it last changed. Databases are not told apart. */
+/** Maps each key to the IDs of the clients that have read it since it last changed, across all databases. */
 export type Readers = ReadonlyMap<string, readonly number[]>;
 
 export class Tracking {
-  readonly #sessions: ReadonlyMap<unknown, Session>;
-  readonly #push: (session: Session, message: Push) => void;
+  readonly #sessions: ReadonlyMap<unknown, RedisSession>;
+  readonly #push: (session: RedisSession, message: Push) => void;
   #readers = new Map<string, readonly number[]>();
   /**
    * Keys changed by the current command, and whether the client changed them itself, not through a script or expiry.
    */
   readonly #changed = new Map<string, boolean>();
-  #asker: Session | null = null;
+  #asker: RedisSession | null = null;
 
-  constructor(sessions: ReadonlyMap<unknown, Session>, push: (session: Session, message: Push) => void) {
+  constructor(sessions: ReadonlyMap<unknown, RedisSession>, push: (session: RedisSession, message: Push) => void) {
     this.#sessions = sessions;
     this.#push = push;
   }
@@ -31,12 +31,12 @@ export class Tracking {
     this.#readers = new Map(readers);
   }
 
-  begin(asker: Session): void {
+  begin(asker: RedisSession): void {
     this.#asker = asker;
   }
 
   /** A command that only reads was carried out, well or not. @param instead keys that count in place of its own */
-  read(session: Session, args: readonly string[], instead: readonly string[] | null): void {
+  read(session: RedisSession, args: readonly string[], instead: readonly string[] | null): void {
     if (session.tracking === null || has(session, "bcast") || has(session, "caching-no")) return;
     if (has(session, "optin") && !has(session, "caching-yes")) return;
     for (const key of instead ?? keysRead(args))
@@ -47,14 +47,14 @@ export class Tracking {
   invalidate(key: string | null, isByAsker: boolean): void {
     if (key === null) {
       this.#readers.clear();
-      for (const session of this.#sessions.values()) this.#tell(session, null);
+      for (const session of this.#sessions.values()) this.#sendInvalidation(session, null);
       return;
     }
     this.#changed.set(key, isByAsker);
     for (const number of this.#readers.get(key) ?? []) {
       const reader = this.#numbered(number);
       if (reader?.tracking == null || has(reader, "bcast")) continue;
-      if (reader !== this.#asker || !has(reader, "noloop")) this.#tell(reader, [key]);
+      if (reader !== this.#asker || !has(reader, "noloop")) this.#sendInvalidation(reader, [key]);
     }
     this.#readers.delete(key);
   }
@@ -70,12 +70,12 @@ export class Tracking {
         const keys = [...this.#changed].flatMap(([key, isOwn]) =>
           key.startsWith(prefix) && !(sparesOwn && isOwn) ? [key] : [],
         );
-        if (keys.length > 0) this.#tell(session, keys.sort());
+        if (keys.length > 0) this.#sendInvalidation(session, keys.sort());
       }
     this.#changed.clear();
   }
 
-  #tell(session: Session, keys: readonly string[] | null): void {
+  #sendInvalidation(session: RedisSession, keys: readonly string[] | null): void {
     const { tracking } = session;
     if (tracking === null || tracking.redirect === 0) return;
     const listener = this.#numbered(tracking.redirect);
@@ -83,21 +83,21 @@ export class Tracking {
     else if (subscriptions(listener) > 0) this.#push(listener, ["message", "__redis__:invalidate", keys]);
   }
 
-  #numbered(number: number): Session | undefined {
+  #numbered(number: number): RedisSession | undefined {
     return [...this.#sessions.values()].find((one) => one.number === number);
   }
 }
 
-export function has({ tracking }: Session, flag: TrackingFlag): boolean {
+export function has({ tracking }: RedisSession, flag: TrackingFlag): boolean {
   return tracking?.flags.includes(flag) ?? false;
 }
 
-export function addFlag(session: Session, flag: TrackingFlag): void {
+export function addFlag(session: RedisSession, flag: TrackingFlag): void {
   if (!has(session, flag)) session.tracking &&= { ...session.tracking, flags: [...session.tracking.flags, flag] };
 }
 
 /** CLIENT CACHING holds for the next command or transaction. */
-export function endCaching(session: Session, [name = ""]: readonly string[]): void {
+export function endCaching(session: RedisSession, [name = ""]: readonly string[]): void {
   const { tracking } = session;
   if (tracking === null || session.queue !== null || lower(name) === "client") return;
   session.tracking = { ...tracking, flags: tracking.flags.filter((flag) => !flag.startsWith("caching")) };

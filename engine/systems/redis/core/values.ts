@@ -29,23 +29,23 @@ export interface SortedSetValue {
   readonly scores: Map<string, number>;
 }
 
-export type Value = StringValue | HashValue | ListValue | SetValue | SortedSetValue;
+export type RedisValue = StringValue | HashValue | ListValue | SetValue | SortedSetValue;
 /** What changes in place. */
-export type Collection = Exclude<Value, StringValue>;
-export type ValueType = Value["type"];
+export type Collection = Exclude<RedisValue, StringValue>;
+export type ValueType = RedisValue["type"];
 
-export function emptyValue<T extends ValueType>(type: T, epoch: number): Extract<Value, { type: T }> {
-  const made: Record<ValueType, Value> = {
+export function emptyValue<T extends ValueType>(type: T, epoch: number): Extract<RedisValue, { type: T }> {
+  const made: Record<ValueType, RedisValue> = {
     string: { type: "string", text: "" },
     hash: { type: "hash", epoch, fields: new Map() },
     list: { type: "list", epoch, items: [] },
     set: { type: "set", epoch, members: new Set() },
     zset: { type: "zset", epoch, scores: new Map() },
   };
-  return made[type] as Extract<Value, { type: T }>;
+  return made[type] as Extract<RedisValue, { type: T }>;
 }
 
-export function copyOf(value: Value, epoch: number): Value {
+export function copyOf(value: RedisValue, epoch: number): RedisValue {
   switch (value.type) {
     case "string":
       return value;
@@ -60,7 +60,7 @@ export function copyOf(value: Value, epoch: number): Value {
   }
 }
 
-export function sizeOf(value: Value): number {
+export function sizeOf(value: RedisValue): number {
   switch (value.type) {
     case "string":
       return value.text.length;

@@ -4,16 +4,16 @@ import { lower } from "./bytes.ts";
 import type { Durability } from "./durability.ts";
 import type { Executor } from "./executor.ts";
 import { int64, INT64_MAX, integer } from "./numbers.ts";
-import type { Options } from "./options.ts";
-import type { Link, Stream } from "./replication.ts";
-import { array, error, int, Refused, type Reply } from "./reply.ts";
-import type { Blocked, Session } from "./session.ts";
+import type { RedisOptions } from "./options.ts";
+import type { Link, ReplicationStream } from "./replication.ts";
+import { array, error, int, RedisCommandError, type Reply } from "./reply.ts";
+import type { Blocked, RedisSession } from "./session.ts";
 
 /** What they see of the server. */
 export interface WaitView {
-  readonly options: Options;
+  readonly options: RedisOptions;
   readonly executor: Executor;
-  readonly stream: Stream;
+  readonly stream: ReplicationStream;
   readonly durability: Durability;
   readonly link: Link | null;
   /** Awake time of the current command. */
@@ -30,7 +30,7 @@ const NO_FILE = "ERR WAITAOF cannot be used when numlocal is set but appendonly 
 /** Null: the answer comes later. */
 export function wait(
   server: WaitView,
-  session: Session,
+  session: RedisSession,
   [name = "", ...args]: readonly string[],
   n: number,
   mayBlock: boolean,
@@ -47,7 +47,7 @@ export function wait(
 /** What it would be answered now. */
 export function progress(
   server: WaitView,
-  session: Session,
+  session: RedisSession,
   { offset, replicas, local }: Wait,
 ): { readonly isEnough: boolean; readonly reply: Reply } {
   const count = server.stream.countAt(offset, local === null ? "acked" : "synced");
@@ -60,7 +60,7 @@ export function progress(
 
 function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly string[]): Asked {
   if (server.link !== null)
-    throw new Refused(
+    throw new RedisCommandError(
       "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.",
     );
   return { replicas: integer(replicas), local: null, until: readTimeout(server, timeout) };
@@ -68,12 +68,12 @@ function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly stri
 
 function readWaitAof(server: WaitView, [own = "", others = "", timeout = ""]: readonly string[]): Asked {
   const local = integer(own);
-  if (local !== 0 && local !== 1) throw new Refused("ERR value is out of range, value must between 0 and 1");
+  if (local !== 0 && local !== 1) throw new RedisCommandError("ERR value is out of range, value must between 0 and 1");
   const replicas = integer(others, NOT_POSITIVE);
-  if (replicas < 0) throw new Refused(NOT_POSITIVE);
+  if (replicas < 0) throw new RedisCommandError(NOT_POSITIVE);
   const until = readTimeout(server, timeout);
   if (server.link !== null)
-    throw new Refused(
+    throw new RedisCommandError(
       "ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.",
     );
   return { replicas, local: local === 1, until };
@@ -81,8 +81,8 @@ function readWaitAof(server: WaitView, [own = "", others = "", timeout = ""]: re
 
 function readTimeout({ now, executor: { keys } }: WaitView, text: string): Micros | null {
   const ms = int64(text, "ERR timeout is not an integer or out of range");
-  if (ms < 0n) throw new Refused("ERR timeout is negative");
+  if (ms < 0n) throw new RedisCommandError("ERR timeout is negative");
   if (keys.rules.overflowsRefused && ms > INT64_MAX - BigInt(keys.now))
-    throw new Refused("ERR timeout is out of range");
+    throw new RedisCommandError("ERR timeout is out of range");
   return ms === 0n ? null : now + Number(ms) * MS;
 }

@@ -1,11 +1,11 @@
 /** Error messages for rejected commands, and one-line summaries of replies and values. */
 import { lower, untilNul } from "./bytes.ts";
-import type { CommandFlag, CommandSpec } from "./call.ts";
+import type { CommandFlag, RedisCommandSpec } from "./call.ts";
 import { type Reply, wrongArity } from "./reply.ts";
-import type { Value } from "./values.ts";
-import type { Rules } from "./releases.ts";
+import type { RedisValue } from "./values.ts";
+import type { RedisRules } from "./releases.ts";
 
-export function unknownCommand(args: readonly string[], rules: Rules): string {
+export function unknownCommand(args: readonly string[], rules: RedisRules): string {
   const SHOWN = 128;
   let list = "";
   for (const arg of args.slice(1)) {
@@ -17,7 +17,7 @@ export function unknownCommand(args: readonly string[], rules: Rules): string {
 }
 
 /** Null, or the error of a wrong count of arguments or an unknown subcommand. */
-export function arityError(spec: CommandSpec, args: readonly string[]): string | null {
+export function arityError(spec: RedisCommandSpec, args: readonly string[]): string | null {
   const container = spec.subcommands;
   if (container !== undefined && args.length >= 2) {
     const sub = container.find(({ name }) => name === lower(args[1] as string));
@@ -29,7 +29,7 @@ export function arityError(spec: CommandSpec, args: readonly string[]): string |
 }
 
 /** Whether the command has it, or the subcommand that the arguments pick. */
-export function hasFlag(spec: CommandSpec, args: readonly string[], flag: CommandFlag): boolean {
+export function hasFlag(spec: RedisCommandSpec, args: readonly string[], flag: CommandFlag): boolean {
   const sub = spec.subcommands?.find(({ name }) => name === lower(args[1] ?? ""));
   return [spec, sub].some((one) => one?.flags.has(flag));
 }
@@ -50,7 +50,7 @@ export function inOneLine(reply: Reply): string {
   }
 }
 
-export function inShort(value: Value): string {
+export function inShort(value: RedisValue): string {
   switch (value.type) {
     case "string":
       return value.text;

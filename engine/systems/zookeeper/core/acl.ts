@@ -65,7 +65,7 @@ export function idsOf(shown: readonly Id[]): readonly Id[] {
 }
 
 /** Normalizes an ACL: removes duplicates and expands `auth` to the caller's IDs. Returns null if it is invalid. */
-export function fixed(acl: readonly Acl[], shown: readonly Id[]): readonly Acl[] | null {
+export function fixupAcl(acl: readonly Acl[], shown: readonly Id[]): readonly Acl[] | null {
   const result: Acl[] = [];
   const unique = acl.filter((one, i) => acl.findIndex((other) => sameEntry(one, other)) === i);
   if (unique.length === 0) return null;
@@ -116,7 +116,7 @@ function matches(shown: string, { scheme, id }: Id): boolean {
   return bitsOf(own).slice(0, Number(bits)) === bitsOf(wanted).slice(0, Number(bits));
 }
 
-/** As others than its administrators see it: without the hashes. */
+/** The ACL as users without admin permission see it: without password hashes. */
 export function masked(acl: readonly Acl[]): readonly Acl[] {
   return acl.map((entry) => (entry.scheme === "digest" ? { ...entry, id: entry.id.replace(/:.*/s, ":x") } : entry));
 }

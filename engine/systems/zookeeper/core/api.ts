@@ -145,7 +145,7 @@ export interface WatchEvent {
   readonly path: string;
 }
 
-/** What proves that a session is one's own. */
+/** The ID and password that a client needs to resume its session. */
 export interface Credentials {
   readonly session: SessionId;
   readonly password: string;

@@ -36,7 +36,7 @@ export interface ZkConfig {
   readonly givesUp: boolean;
 }
 
-/** `new`: not started. `expired` and `closed` are for good: a program that goes on makes a new one. */
+/** `new`: not started. `expired` and `closed` are final: the program must create a new client. */
 export type ZkState = "new" | "connecting" | "connected" | "disconnected" | "expired" | "closed";
 
 /** Notifications to the program, in order. `Lost`: the library has abandoned the session (Curator's LOST). */

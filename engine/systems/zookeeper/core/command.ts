@@ -24,13 +24,13 @@ export type Body =
   | { readonly type: "renew"; readonly session: SessionId; readonly password: string; readonly timeout: Micros }
   /** `ids`: the client's authenticated IDs, apart from its address. */
   | { readonly type: "write"; readonly session: SessionId; readonly call: WriteCall; readonly ids?: readonly Id[] }
-  /** The leader found a container or a node with a ttl whose time is over. */
+  /** The leader found an empty container or an expired TTL node. */
   | { readonly type: "clean"; readonly path: string }
   | { readonly type: "close"; readonly session: SessionId; readonly why: "asked" | "expired" }
   /** Nothing but its place in the log; takes no zxid. */
   | { readonly type: "sync"; readonly session: SessionId; readonly path: string };
 
-export interface Command extends Pipe {
+export interface ZkCommand extends Pipe {
   readonly member: ProcessId;
   /** From 1 in each pipe. */
   readonly number: number;
@@ -39,20 +39,20 @@ export interface Command extends Pipe {
   readonly body: Body;
 }
 
-export function encodeCommand(command: Command): Uint8Array {
+export function encodeCommand(command: ZkCommand): Uint8Array {
   return utf8Encode(JSON.stringify(command));
 }
 
-export function decodeCommand(bytes: Uint8Array): Command {
+export function decodeCommand(bytes: Uint8Array): ZkCommand {
   try {
-    return JSON.parse(utf8Decode(bytes)) as Command;
+    return JSON.parse(utf8Decode(bytes)) as ZkCommand;
   } catch {
     throw new MalformedBytes("not a ZooKeeper command");
   }
 }
 
 /** A short label for the log view. */
-export function labelOf({ body }: Command): string {
+export function labelOf({ body }: ZkCommand): string {
   switch (body.type) {
     case "open":
       return "open session";

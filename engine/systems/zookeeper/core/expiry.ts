@@ -54,7 +54,7 @@ export class ExpiryQueue {
     return next;
   }
 
-  /** Takes out the sessions whose time is over. */
+  /** Removes and returns the expired sessions. */
   expire(now: Micros): readonly SessionId[] {
     const over = [...this.#ends].filter(([, end]) => end <= now).map(([session]) => session);
     for (const session of over) this.#ends.delete(session);

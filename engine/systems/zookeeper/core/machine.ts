@@ -9,11 +9,11 @@ import { mixString } from "../../../base/hash.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Answer, Credentials, SessionId, Zxid } from "./api.ts";
-import type { Command, Pipe } from "./command.ts";
-import { type Change, Tree, type TreeCheckpoint, type TreeOptions, type TreeState } from "./tree.ts";
-import type { Rules } from "./releases.ts";
+import type { ZkCommand, Pipe } from "./command.ts";
+import { type ZnodeChange, Tree, type TreeCheckpoint, type TreeOptions, type TreeState } from "./tree.ts";
+import type { ZkRules } from "./releases.ts";
 
-export interface Session {
+export interface ZkSession {
   readonly password: string;
   /** As negotiated by its newest connection. */
   readonly timeout: Micros;
@@ -22,7 +22,7 @@ export interface Session {
 }
 
 /** What a command did. */
-export type Applied =
+export type ZkApplyResult =
   /** Out of sequence: a duplicate, or an earlier command is missing. */
   | { readonly type: "passed-over" }
   | { readonly type: "opened"; readonly zxid: Zxid; readonly credentials: Credentials; readonly timeout: Micros }
@@ -38,7 +38,7 @@ export type Applied =
       readonly session: SessionId;
       readonly zxid: Zxid;
       readonly answer: Answer;
-      readonly changes: readonly Change[];
+      readonly changes: readonly ZnodeChange[];
     }
   /** `zxid` null: it had ended before. */
   | {
@@ -46,9 +46,9 @@ export type Applied =
       readonly session: SessionId;
       readonly why: "asked" | "expired";
       readonly zxid: Zxid | null;
-      readonly changes: readonly Change[];
+      readonly changes: readonly ZnodeChange[];
     }
-  | { readonly type: "cleaned"; readonly zxid: Zxid; readonly changes: readonly Change[] }
+  | { readonly type: "cleaned"; readonly zxid: Zxid; readonly changes: readonly ZnodeChange[] }
   | { readonly type: "synced"; readonly path: string };
 
 interface Progress extends Pipe {
@@ -58,7 +58,7 @@ interface Progress extends Pipe {
 interface MachineState {
   readonly zxid: Zxid;
   readonly tree: TreeState;
-  readonly sessions: readonly (readonly [SessionId, Session])[];
+  readonly sessions: readonly (readonly [SessionId, ZkSession])[];
   readonly pipes: readonly (readonly [ProcessId, Progress])[];
 }
 
@@ -68,11 +68,11 @@ export interface MachineCheckpoint extends Omit<MachineState, "tree"> {
 
 export class ZooKeeperMachine {
   readonly tree: Tree;
-  readonly #sessions = new Map<SessionId, Session>();
+  readonly #sessions = new Map<SessionId, ZkSession>();
   readonly #pipes = new Map<ProcessId, Progress>();
   #zxid: Zxid = 0;
 
-  constructor(options: TreeOptions, rules: Rules) {
+  constructor(options: TreeOptions, rules: ZkRules) {
     this.tree = new Tree(options, rules);
   }
 
@@ -81,11 +81,11 @@ export class ZooKeeperMachine {
     return this.#zxid;
   }
 
-  get sessions(): ReadonlyMap<SessionId, Session> {
+  get sessions(): ReadonlyMap<SessionId, ZkSession> {
     return this.#sessions;
   }
 
-  apply(command: Command): Applied {
+  apply(command: ZkCommand): ZkApplyResult {
     if (!this.#isNext(command)) return { type: "passed-over" };
     const { member, time, body } = command;
     switch (body.type) {
@@ -118,7 +118,7 @@ export class ZooKeeperMachine {
     }
   }
 
-  #open(member: ProcessId, timeout: Micros): Applied {
+  #open(member: ProcessId, timeout: Micros): ZkApplyResult {
     this.#zxid += 1;
     const zxid = this.#zxid;
     const session = `0x1${zxid.toString(16).padStart(15, "0")}` as SessionId;
@@ -128,13 +128,13 @@ export class ZooKeeperMachine {
     return { type: "opened", zxid, credentials: { session, password }, timeout };
   }
 
-  #close(session: SessionId, why: "asked" | "expired"): Applied {
+  #close(session: SessionId, why: "asked" | "expired"): ZkApplyResult {
     if (!this.#sessions.delete(session)) return { type: "ended", session, why, zxid: null, changes: [] };
     this.#zxid += 1;
     return { type: "ended", session, why, zxid: this.#zxid, changes: this.tree.endSession(session, this.#zxid) };
   }
 
-  #isNext({ member, incarnation, era, number }: Command): boolean {
+  #isNext({ member, incarnation, era, number }: ZkCommand): boolean {
     const old = this.#pipes.get(member) ?? { incarnation: 0, era: 0, number: 0 };
     const isNew = incarnation > old.incarnation || (incarnation === old.incarnation && era > old.era);
     const isSame = incarnation === old.incarnation && era === old.era;

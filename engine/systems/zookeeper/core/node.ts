@@ -4,7 +4,7 @@ import { utf8Length } from "../../../base/bytes.ts";
 import type { SessionId, Stat, Zxid } from "./api.ts";
 import { nameOf } from "./path.ts";
 
-export interface Node {
+export interface Znode {
   data: string;
   readonly czxid: Zxid;
   mzxid: Zxid;
@@ -27,8 +27,8 @@ export interface Node {
 }
 
 /** Without what most have alike, and without the children, which follow from the paths. */
-export type SavedNode = Omit<Node, "children" | "inOrder" | "acl" | "aversion" | "ttl" | "epoch"> &
-  Partial<Pick<Node, "acl" | "aversion" | "ttl">>;
+export type SavedNode = Omit<Znode, "children" | "inOrder" | "acl" | "aversion" | "ttl" | "epoch"> &
+  Partial<Pick<Znode, "acl" | "aversion" | "ttl">>;
 
 interface NewNode {
   readonly data: string;
@@ -41,7 +41,7 @@ interface NewNode {
   readonly epoch?: number;
 }
 
-export function newNode({ data, zxid, time, owner, acl, counter = 0, ttl = null, epoch = 0 }: NewNode): Node {
+export function newNode({ data, zxid, time, owner, acl, counter = 0, ttl = null, epoch = 0 }: NewNode): Znode {
   return {
     data,
     czxid: zxid,
@@ -61,12 +61,12 @@ export function newNode({ data, zxid, time, owner, acl, counter = 0, ttl = null,
   };
 }
 
-export function inOrder(node: Node): readonly string[] {
+export function inOrder(node: Znode): readonly string[] {
   node.inOrder ??= [...node.children].sort();
   return node.inOrder;
 }
 
-export function addChild(parent: Node, path: string): void {
+export function addChild(parent: Znode, path: string): void {
   const name = nameOf(path);
   parent.children.add(name);
   parent.inOrder &&= parent.inOrder.toSpliced(placeIn(parent.inOrder, name), 0, name);
@@ -83,7 +83,7 @@ function placeIn(names: readonly string[], name: string): number {
   return low;
 }
 
-export function removeChild(parent: Node, path: string): void {
+export function removeChild(parent: Znode, path: string): void {
   const name = nameOf(path);
   parent.children.delete(name);
   const at = parent.inOrder === null ? -1 : placeIn(parent.inOrder, name);
@@ -91,7 +91,7 @@ export function removeChild(parent: Node, path: string): void {
 }
 
 /** The cversion counts creates and deletes: each child that was ever created twice, but for those that are still there. */
-export function statOf(node: Node): Stat {
+export function statOf(node: Znode): Stat {
   const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, aversion, children } = node;
   const cversion = (Math.imul(counter, 2) - children.size) | 0;
   const dataLength = utf8Length(data);
@@ -111,7 +111,7 @@ export function statOf(node: Node): Stat {
   };
 }
 
-export function savedFrom(node: Node): SavedNode {
+export function savedFrom(node: Znode): SavedNode {
   const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, acl, aversion, ttl } = node;
   return {
     data,
@@ -129,7 +129,7 @@ export function savedFrom(node: Node): SavedNode {
   };
 }
 
-export function loadedFrom(node: SavedNode, epoch: number): Node {
+export function loadedFrom(node: SavedNode, epoch: number): Znode {
   const { acl = OPEN_ACL, aversion = 0, ttl = null } = node;
   return { ...node, acl, aversion, ttl, epoch, children: new Set(), inOrder: null };
 }

@@ -2,7 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
-import { type Command, encodeCommand } from "./command.ts";
+import { type ZkCommand, encodeCommand } from "./command.ts";
 
 interface Sent {
   readonly number: number;
@@ -44,7 +44,7 @@ export class Outbox {
   }
 
   /** @returns what is to be proposed */
-  add(command: Pick<Command, "member" | "time" | "body">, connection: ConnectionId | null, now: Micros): Uint8Array {
+  add(command: Pick<ZkCommand, "member" | "time" | "body">, connection: ConnectionId | null, now: Micros): Uint8Array {
     this.#number += 1;
     const bytes = encodeCommand({ incarnation: this.#incarnation, era: this.#era, number: this.#number, ...command });
     if (this.#sent.length === 0) this.#movedAt = now;
@@ -53,7 +53,7 @@ export class Outbox {
   }
 
   /** Handles an applied command. If it is this member's next one, returns the connection that waits for it. */
-  arrived({ member, incarnation, era, number }: Command, self: ProcessId, now: Micros): ConnectionId | null {
+  arrived({ member, incarnation, era, number }: ZkCommand, self: ProcessId, now: Micros): ConnectionId | null {
     if (member !== self || incarnation !== this.#incarnation || era !== this.#era) return null;
     const first = this.#sent[0];
     if (first?.number !== number) return null;

@@ -85,13 +85,13 @@ function nodesOf(children: readonly string[], lock: string, order: "serial" | "t
 }
 
 /** A client's position in the lock queue. */
-export type Place =
+export type LockQueuePosition =
   | { readonly type: "holder"; readonly token: number }
   | { readonly type: "waiter"; readonly predecessor: string; readonly ahead: number }
-  /** Its own node is not there: the session has expired, or somebody deleted it. */
+  /** The client's node is missing: its session expired, or the node was deleted. */
   | { readonly type: "lost" };
 
-export function placeOf(ownPath: string, queue: readonly LockNode[]): Place {
+export function placeOf(ownPath: string, queue: readonly LockNode[]): LockQueuePosition {
   const own = nameOf(ownPath);
   const counted = parseLockNode(own)?.number;
   const at = queue.findIndex(({ name, number }) => number === counted && name === own);
@@ -102,7 +102,11 @@ export function placeOf(ownPath: string, queue: readonly LockNode[]): Place {
 }
 
 /** Which watch a waiter sets: on the one before it, or on the root, which wakes all at each change (the herd). */
-export function watchFor(place: Place & { readonly type: "waiter" }, root: string, variant: "predecessor" | "herd") {
+export function watchFor(
+  place: LockQueuePosition & { readonly type: "waiter" },
+  root: string,
+  variant: "predecessor" | "herd",
+) {
   return variant === "predecessor"
     ? ({ call: "getData", path: place.predecessor, watch: true } as const)
     : ({ call: "getChildren", path: root, watch: true } as const);

@@ -2,13 +2,13 @@
 import { unreachable } from "../../../base/assert.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ZooKeeperServerEvent } from "./events.ts";
-import type { Applied } from "./machine.ts";
+import type { ZkApplyResult } from "./machine.ts";
 import type { Tree } from "./tree.ts";
 
 type Emit = (event: ZooKeeperServerEvent) => void;
 
 /** @param member whose client asked for it */
-export function tellApplied(emit: Emit, tree: Tree, member: ProcessId, applied: Applied): void {
+export function emitApplied(emit: Emit, tree: Tree, member: ProcessId, applied: ZkApplyResult): void {
   switch (applied.type) {
     case "opened": {
       const { zxid, timeout, credentials } = applied;
@@ -40,7 +40,7 @@ export function tellApplied(emit: Emit, tree: Tree, member: ProcessId, applied: 
 function tellChanges(
   emit: Emit,
   tree: Tree,
-  applied: Applied & { readonly type: "written" | "ended" | "cleaned" },
+  applied: ZkApplyResult & { readonly type: "written" | "ended" | "cleaned" },
 ): void {
   const { zxid, changes } = applied;
   if (zxid === null) return;

@@ -6,7 +6,7 @@ export const RELEASES = ["3.9.6", "3.8.0"] as const;
 export type Release = (typeof RELEASES)[number];
 export const NEWEST: Release = RELEASES[0];
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   /** `exists` needs the right to read the node (ZOOKEEPER-2590). */
   existsGuarded: ["3.8.4", "3.9.2"],
   /** A client's watches of different modes on one path stand side by side; before, the last took the other's place (4466). */
@@ -14,12 +14,12 @@ const BROUGHT_BY = {
   /** `removeWatches` takes only the mode that it names, and can name the persistent ones (4471, 4472). */
   watchesRemovedByMode: ["3.9.0"],
   /** A `create2` within a `multi` is answered with its stat, as containers and nodes with a ttl always were. */
-  createInMultiTellsStat: ["3.8.2", "3.9.0"],
+  createInMultiReturnsStat: ["3.8.2", "3.9.0"],
   /** Watches re-registered after a reconnect do not fire for nodes that the client may not read. */
   setWatchesGuarded: ["3.9.6"],
 } as const satisfies BroughtBy;
 
-export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type ZkRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 /** Which rules a release keeps. */
-export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);
+export const rulesOf: (release: string) => ZkRules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

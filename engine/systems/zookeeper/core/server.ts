@@ -17,7 +17,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../../sim/process.ts";
 import type { Answer, Call, Credentials, ReadCall, SessionId, ToClient, ToServer, Zxid } from "./api.ts";
 import { isWrite } from "./api.ts";
-import { type Applied, ZooKeeperMachine } from "./machine.ts";
+import { type ZkApplyResult, ZooKeeperMachine } from "./machine.ts";
 import type { Command as LogCommand } from "../../../replica/command.ts";
 import { type Body, decodeCommand, labelOf } from "./command.ts";
 import type { ZooKeeperReason, ZooKeeperServerEvent } from "./events.ts";
@@ -25,11 +25,11 @@ import { ExpiryQueue } from "./expiry.ts";
 import { callLabel } from "./label.ts";
 import { Outbox, type OutboxState } from "./outbox.ts";
 import { PACKET_MAX, requestLength } from "./packet-length.ts";
-import { tellApplied } from "./record.ts";
+import { emitApplied } from "./record.ts";
 import { type Touch, TouchReport, type TouchReportState } from "./touches.ts";
-import type { Change, TreeOptions } from "./tree.ts";
-import { type Notice, type WatchSet, Watches } from "./watches.ts";
-import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import type { ZnodeChange, TreeOptions } from "./tree.ts";
+import { type WatchNotification, type WatchSet, ZkWatchManager } from "./watches.ts";
+import { NEWEST, type ZkRules, rulesOf } from "./releases.ts";
 
 export interface ZooKeeperConfig {
   /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
@@ -54,7 +54,7 @@ export const DEFAULT_ZOOKEEPER: ZooKeeperConfig = {
 };
 
 /** Datagrams in which a follower reports touched sessions to the leader. Unacknowledged reports are resent. */
-export type PeerMessage =
+export type ZkPeerMessage =
   | {
       readonly type: "touched";
       readonly report: number;
@@ -69,8 +69,8 @@ export interface ZooKeeperHost {
   transmit(connection: ConnectionId, packet: ToClient): void;
   close(connection: ConnectionId): void;
   /** A datagram to another member: it may be lost, doubled or overtaken. */
-  tell(member: ProcessId, message: PeerMessage): void;
-  /** Null when nobody listens. */
+  sendToPeer(member: ProcessId, message: ZkPeerMessage): void;
+  /** Null when tracing is off. */
   readonly emit: ((event: ZooKeeperServerEvent) => void) | null;
 }
 
@@ -103,10 +103,10 @@ export interface ServerCheckpoint {
 export class ZooKeeperServer {
   readonly #id: ProcessId;
   readonly #config: ZooKeeperConfig;
-  readonly #rules: Rules;
+  readonly #rules: ZkRules;
   readonly #host: ZooKeeperHost;
   readonly #machine: ZooKeeperMachine;
-  readonly #watches: Watches;
+  readonly #watches: ZkWatchManager;
   readonly #clients = new Map<ConnectionId, Client>();
   /** Its own commands that are on their way. */
   readonly #outbox = new Outbox();
@@ -115,7 +115,7 @@ export class ZooKeeperServer {
   /** Used only while another one leads. */
   readonly #touches: TouchReport;
   #leader: ProcessId | null = null;
-  /** When the leader last looked for what is to be cleaned away, on its monotonic clock. */
+  /** When the leader last checked for expired containers and TTL nodes, on its monotonic clock. */
   #cleanedAt: Micros = 0;
   /** The time of the current input. */
   #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
@@ -126,7 +126,7 @@ export class ZooKeeperServer {
     this.#host = host;
     this.#rules = rulesOf(config.release ?? NEWEST);
     this.#machine = new ZooKeeperMachine(config.tree, this.#rules);
-    this.#watches = new Watches(this.#rules);
+    this.#watches = new ZkWatchManager(this.#rules);
     this.#expiry = new ExpiryQueue(config.tick);
     this.#touches = new TouchReport(Math.floor(config.tick / 2));
   }
@@ -183,14 +183,14 @@ export class ZooKeeperServer {
     this.#forget(connection);
   }
 
-  heard(from: ProcessId, message: PeerMessage, stamp: Stamp): void {
+  heard(from: ProcessId, message: ZkPeerMessage, stamp: Stamp): void {
     this.#stamp = stamp;
     switch (message.type) {
       case "touched":
         if (this.#leader !== this.#id) return;
         for (const [session, timeout, age] of message.sessions)
           this.#recount(session, timeout, () => this.#expiry.touchPast(session, timeout, stamp.mono - age));
-        return this.#host.tell(from, { type: "touched-ack", report: message.report });
+        return this.#host.sendToPeer(from, { type: "touched-ack", report: message.report });
       case "touched-ack":
         return this.#touches.acknowledged(message.report);
       default:
@@ -204,7 +204,7 @@ export class ZooKeeperServer {
     const command = logged.as(decodeCommand);
     const applied = this.#machine.apply(command);
     if (applied.type === "passed-over") return;
-    if (this.#emit !== null) tellApplied(this.#emit, this.#machine.tree, command.member, applied);
+    if (this.#emit !== null) emitApplied(this.#emit, this.#machine.tree, command.member, applied);
     const origin = this.#outbox.arrived(command, this.#id, stamp.awake);
     if ("changes" in applied) this.#tellWatchers(applied.changes);
     this.#followSession(applied);
@@ -212,7 +212,7 @@ export class ZooKeeperServer {
     this.#closeConnectionsOf(applied, origin);
   }
 
-  /** What is due: sessions that ran out, reports, commands that got lost. Called at `wakeAt`, and may be at any time. */
+  /** Expires sessions, sends reports and re-proposes lost commands. It is safe to call at any time. */
   tick(stamp: Stamp): void {
     this.#stamp = stamp;
     for (const session of this.#expiry.expire(stamp.mono)) {
@@ -222,7 +222,7 @@ export class ZooKeeperServer {
     }
     this.#clean();
     const report = this.#leader === this.#id ? null : this.#touches.due(stamp.mono);
-    if (report !== null && this.#leader !== null) this.#host.tell(this.#leader, report);
+    if (report !== null && this.#leader !== null) this.#host.sendToPeer(this.#leader, report);
     for (const bytes of this.#outbox.again(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
   }
 
@@ -235,7 +235,7 @@ export class ZooKeeperServer {
     ]);
   }
 
-  /** On the leader, once a minute: containers and nodes with a ttl whose time is over. */
+  /** Once a minute, the leader deletes empty containers and expired TTL nodes. */
   #clean(): void {
     const { mono, wall } = this.#stamp;
     if (this.#leader !== this.#id || mono < this.#cleanAt()) return;
@@ -408,7 +408,7 @@ export class ZooKeeperServer {
       case "setWatches": {
         const events = this.#watches.set(call, connection, tree);
         for (const event of events)
-          if (!this.#rules.setWatchesGuarded || this.#mayHear(connection, tree.aclOf(event.path)))
+          if (!this.#rules.setWatchesGuarded || this.#mayNotify(connection, tree.aclOf(event.path)))
             this.#fire({ connection, event });
         for (const { path, kind, mode } of this.#watches.all().filter((watch) => watch.connection === connection)) {
           this.#emit?.({ type: "watch-set", client: client.id, path, kind, mode });
@@ -432,7 +432,7 @@ export class ZooKeeperServer {
     }
   }
 
-  /** A scheme that nobody knows ends the connection, after the answer. */
+  /** An unknown scheme closes the connection after the reply. */
   #addAuth(
     connection: ConnectionId,
     client: Client,
@@ -468,7 +468,7 @@ export class ZooKeeperServer {
   }
 
   /** Sends a command's result, and answers the reads queued behind it. */
-  #answer(connection: ConnectionId, applied: Applied): void {
+  #answer(connection: ConnectionId, applied: ZkApplyResult): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     if (applied.type === "opened") return this.#joined(connection, applied.credentials);
@@ -490,7 +490,7 @@ export class ZooKeeperServer {
   }
 
   /** Those of a session that has ended. The one that asked for it has its reply by now. */
-  #closeConnectionsOf(applied: Applied, origin: ConnectionId | null): void {
+  #closeConnectionsOf(applied: ZkApplyResult, origin: ConnectionId | null): void {
     if (applied.type !== "ended") return;
     const { session, why } = applied;
     for (const [connection, client] of this.#clients) {
@@ -499,21 +499,21 @@ export class ZooKeeperServer {
     }
   }
 
-  #tellWatchers(changes: readonly Change[]): void {
+  #tellWatchers(changes: readonly ZnodeChange[]): void {
     for (const change of changes)
       for (const notice of this.#watches.trigger(change)) {
         const acl = notice.event.type === "NodeChildrenChanged" ? change.parentAcl : change.acl;
-        if (this.#mayHear(notice.connection, acl)) this.#fire(notice);
+        if (this.#mayNotify(notice.connection, acl)) this.#fire(notice);
       }
   }
 
   /** A watch does not notify a client that may not read the node, but is still consumed. */
-  #mayHear(connection: ConnectionId, acl: readonly Acl[] | null): boolean {
+  #mayNotify(connection: ConnectionId, acl: readonly Acl[] | null): boolean {
     const client = this.#clients.get(connection);
     return acl === null || client === undefined || allows(acl, PERMS.read, idsOf(client.ids));
   }
 
-  #fire({ connection, event }: Notice): void {
+  #fire({ connection, event }: WatchNotification): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     const { type, path } = event;
@@ -531,7 +531,7 @@ export class ZooKeeperServer {
     this.#emit?.({ type: "session-timers-restarted", sessions: sessions.size });
   }
 
-  #followSession(applied: Applied): void {
+  #followSession(applied: ZkApplyResult): void {
     if (this.#leader !== this.#id) return;
     const { mono } = this.#stamp;
     if (applied.type === "opened") {
@@ -577,7 +577,7 @@ function bodyOf(call: Call, session: SessionId, ids: readonly Id[]): Body | null
   return call.call === "closeSession" ? { type: "close", session, why: "asked" } : null;
 }
 
-function answerOf(applied: Applied): Answer {
+function answerOf(applied: ZkApplyResult): Answer {
   if (applied.type === "written") return applied.answer;
   return applied.type === "synced" ? { err: "OK", result: { path: applied.path } } : OK;
 }

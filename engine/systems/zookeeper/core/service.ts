@@ -9,7 +9,7 @@ import type { ConnectionId, Stamp } from "../../../sim/process.ts";
 import { nearest } from "../../../sim/timers.ts";
 import type { ToServer } from "./api.ts";
 import type { MachineCheckpoint } from "./machine.ts";
-import { type PeerMessage, type ServerCheckpoint, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
+import { type ZkPeerMessage, type ServerCheckpoint, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
 
 interface ServiceCheckpoint {
   readonly machine: MachineCheckpoint;
@@ -31,7 +31,7 @@ export class ZooKeeperService implements Service {
       propose: (command) => void running().propose(command),
       transmit: (connection, packet) => running().transmit(connection, packet),
       close: (connection) => running().close(connection),
-      tell: (member, message) => running().send(member as string as NodeId, message),
+      sendToPeer: (member, message) => running().send(member as string as NodeId, message),
       get emit() {
         return running().emit;
       },
@@ -57,7 +57,7 @@ export class ZooKeeperService implements Service {
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
-    this.#server.heard(from as string as ProcessId, data as PeerMessage, stamp);
+    this.#server.heard(from as string as ProcessId, data as ZkPeerMessage, stamp);
     this.#sleep(stamp);
   }
 

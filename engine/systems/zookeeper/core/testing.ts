@@ -13,7 +13,7 @@ import { DEFAULT_ZOOKEEPER } from "./server.ts";
 import { ZooKeeperService } from "./service.ts";
 
 /** A scripted client: it sends each call at its awake time and records the notices. */
-export interface Script {
+export interface ZkClientScript {
   readonly name: string;
   readonly servers: readonly string[];
   readonly watchesAgain?: boolean;
@@ -31,13 +31,13 @@ interface ProgramState {
 export type Heard = { readonly at: Micros; readonly notice: ZkNotice };
 
 class Program implements Process {
-  readonly #script: Script;
+  readonly #script: ZkClientScript;
   readonly #conn: ZkConn;
   readonly #env: Env;
   #asked = 0;
   heard: Heard[] = [];
 
-  constructor(script: Script, env: Env) {
+  constructor(script: ZkClientScript, env: Env) {
     const config: ZkConfig = {
       servers: script.servers as readonly ProcessId[],
       timeout: script.timeout ?? 30 * SECOND,
@@ -80,14 +80,14 @@ class Program implements Process {
   }
 }
 
-export class Stage {
+export class ZkEnsembleFixture {
   readonly events: TraceEvent[] = [];
   readonly #config: WorldConfig;
-  readonly #scripts: readonly Script[];
+  readonly #scripts: readonly ZkClientScript[];
   #world: World;
   #host: InlineHost;
 
-  constructor(members: number, scripts: readonly Script[], lossPerMillion = 0) {
+  constructor(members: number, scripts: readonly ZkClientScript[], lossPerMillion = 0) {
     const ids = Array.from({ length: members }, (_, i) => `n${i + 1}` as ProcessId);
     const voters = ids.map((id) => id as string as NodeId);
     const raft = { tick: 100 * MS, electionTicks: 10, electionSpreadTicks: 10, heartbeatTicks: 1 };
@@ -119,7 +119,7 @@ export class Stage {
     return new InlineHost((spec, env) =>
       spec.kind === "member"
         ? new Replica(spec.config as never, new ZooKeeperService(spec.id, DEFAULT_ZOOKEEPER), env)
-        : new Program(this.#scripts.find(({ name }) => name === spec.id) as Script, env),
+        : new Program(this.#scripts.find(({ name }) => name === spec.id) as ZkClientScript, env),
     );
   }
 

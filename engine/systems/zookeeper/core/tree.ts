@@ -5,7 +5,7 @@
  * Sessions appear only as owners of ephemeral nodes. A write returns its changes in order, and `watches.ts` turns them
  * into watch events.
  */
-import { type Acl, allows, fixed, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
+import { type Acl, allows, fixupAcl, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
 import { assert, present } from "../../../base/assert.ts";
 import {
   type Answer,
@@ -27,14 +27,14 @@ import {
   inOrder,
   loadedFrom,
   newNode,
-  type Node,
+  type Znode,
   removeChild,
   savedFrom,
   type SavedNode,
   statOf,
 } from "./node.ts";
 import { CONFIG_PATH, isValidPath, nodeKey, parentOf, sequenceSuffix, SYSTEM_PATHS } from "./path.ts";
-import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import { NEWEST, type ZkRules, rulesOf } from "./releases.ts";
 
 export interface TreeOptions {
   /**
@@ -57,7 +57,7 @@ export interface Stamped {
   readonly ids: readonly Id[];
 }
 
-export interface Change {
+export interface ZnodeChange {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged";
   readonly path: string;
   /** The ACLs of the node and its parent, which decide who is notified. */
@@ -65,16 +65,16 @@ export interface Change {
   readonly parentAcl: readonly Acl[];
 }
 
-export interface Written {
+export interface ZkWriteResult {
   readonly answer: Answer;
   /** In the order in which they were made. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ZnodeChange[];
 }
 
 /** Shares the nodes with the tree, which copies those that it changes. */
 export interface TreeCheckpoint {
   readonly epoch: number;
-  readonly nodes: ReadonlyMap<string, Node>;
+  readonly nodes: ReadonlyMap<string, Znode>;
   readonly ephemerals: readonly (readonly [SessionId, JavaSetState])[];
 }
 
@@ -87,7 +87,7 @@ export interface TreeState {
 /** A write in progress: its undo log and its changes. */
 interface Attempt extends Stamped {
   readonly undo: (() => void)[];
-  readonly changes: Change[];
+  readonly changes: ZnodeChange[];
   /** Counters within a multi, which run ahead of the tree's where that sticks; null outside. */
   readonly counters: Map<string, number> | null;
 }
@@ -96,8 +96,8 @@ type Outcome = Result | ErrorName;
 
 export class Tree {
   readonly #options: TreeOptions;
-  readonly #rules: Rules;
-  #nodes = new Map<string, Node>();
+  readonly #rules: ZkRules;
+  #nodes = new Map<string, Znode>();
   #epoch = 0;
   /** The last that was given, as long as nothing has changed since. */
   #checkpoint: TreeCheckpoint | null = null;
@@ -127,7 +127,7 @@ export class Tree {
   }
 
   /** Carries a write out, or does nothing and says why. */
-  write(call: WriteCall, stamped: Stamped): Written {
+  write(call: WriteCall, stamped: Stamped): ZkWriteResult {
     this.#checkpoint = null;
     const { ids, session, zxid, time } = stamped;
     const counters = call.call === "multi" ? new Map<string, number>() : null;
@@ -139,7 +139,7 @@ export class Tree {
   }
 
   /** Deletes the session's ephemeral nodes, all in one transaction. */
-  endSession(session: SessionId, zxid: Zxid): readonly Change[] {
+  endSession(session: SessionId, zxid: Zxid): readonly ZnodeChange[] {
     this.#checkpoint = null;
     const paths = this.#ephemerals.get(session)?.inOrderOfCopy() ?? [];
     this.#ephemerals.delete(session);
@@ -152,7 +152,7 @@ export class Tree {
 
   exists(path: string, ids: readonly Id[] = []): Answer {
     if (path.includes("\0")) return { err: "BadArguments" };
-    const show = (node: Node): Result => ({ stat: statOf(node) });
+    const show = (node: Znode): Result => ({ stat: statOf(node) });
     return this.#rules.existsGuarded ? this.#readable(path, ids, show) : this.#read(path, show);
   }
 
@@ -171,7 +171,7 @@ export class Tree {
     }));
   }
 
-  /** Whoever may not administer it sees no hashes. */
+  /** Password hashes are masked for callers without admin permission. */
   getAcl(path: string, ids: readonly Id[]): Answer {
     const node = this.#nodes.get(nodeKey(path));
     if (node === undefined) return { err: "NoNode" };
@@ -194,7 +194,9 @@ export class Tree {
     return this.#transient.size > 0;
   }
 
-  /** Those whose time is over: empty containers that have had children, nodes without children and unwritten for their ttl. */
+  /**
+   * The nodes to clean up: empty containers that once had children, and childless nodes not written within their TTL.
+   */
   over(time: number): readonly string[] {
     return [...this.#transient].filter((path) => {
       const node = this.#nodes.get(path);
@@ -205,7 +207,7 @@ export class Tree {
   }
 
   /** Deletes one of them, if it has no children by now. */
-  clean(path: string, zxid: Zxid): readonly Change[] {
+  clean(path: string, zxid: Zxid): readonly ZnodeChange[] {
     const node = this.#nodes.get(path);
     if (node === undefined || node.ttl === null || node.children.size > 0) return [];
     this.#checkpoint = null;
@@ -229,20 +231,20 @@ export class Tree {
     return node === undefined ? null : statOf(node);
   }
 
-  #readable(path: string, ids: readonly Id[], show: (node: Node) => Result): Answer {
+  #readable(path: string, ids: readonly Id[], show: (node: Znode) => Result): Answer {
     const node = this.#nodes.get(nodeKey(path));
     if (node !== undefined && !allows(node.acl, PERMS.read, idsOf(ids))) return { err: "NoAuth" };
     return this.#read(path, show);
   }
 
-  #read(path: string, show: (node: Node) => Result): Answer {
+  #read(path: string, show: (node: Znode) => Result): Answer {
     const node = this.#nodes.get(nodeKey(path));
     return node === undefined ? { err: "NoNode" } : { err: "OK", result: show(node) };
   }
 
   // ── writes ──
 
-  #multi(ops: readonly MultiOp[], attempt: Attempt): Written {
+  #multi(ops: readonly MultiOp[], attempt: Attempt): ZkWriteResult {
     const results: MultiResult[] = [];
     for (const op of ops) {
       const outcome = this.#single(op, attempt);
@@ -261,7 +263,7 @@ export class Tree {
       case "create":
       case "create2": {
         const path = present(result.path, "a create answers its path");
-        const hasStat = (this.#rules.createInMultiTellsStat && op.call === "create2") || ttlOf(op) !== null;
+        const hasStat = (this.#rules.createInMultiReturnsStat && op.call === "create2") || ttlOf(op) !== null;
         return hasStat
           ? { op: "create2", path, stat: present(this.stat(path), "the node just made") }
           : { op: "create", path };
@@ -293,7 +295,7 @@ export class Tree {
     const parentPath = parentOf(op.path);
     const ttl = ttlOf(op);
     if (ttl === "bad" || parentPath === null) return "BadArguments";
-    const acl = op.acl === undefined ? OPEN_ACL : fixed(op.acl, attempt.ids);
+    const acl = op.acl === undefined ? OPEN_ACL : fixupAcl(op.acl, attempt.ids);
     if (acl === null) return "InvalidACL";
     const parent = this.#nodes.get(nodeKey(parentPath));
     if (parent === undefined) return "NoNode";
@@ -312,8 +314,8 @@ export class Tree {
 
   #add(
     path: string,
-    parent: Node,
-    { data, mode, acl, ttl }: Pick<Node, "data" | "acl" | "ttl"> & { readonly mode: CreateMode },
+    parent: Znode,
+    { data, mode, acl, ttl }: Pick<Znode, "data" | "acl" | "ttl"> & { readonly mode: CreateMode },
     attempt: Attempt,
   ): void {
     const { session, zxid, time, undo } = attempt;
@@ -335,7 +337,7 @@ export class Tree {
     undo.push(() => owned.delete(path));
   }
 
-  #count(path: string, parent: Node, counter: number, { zxid, undo, counters }: Attempt): void {
+  #count(path: string, parent: Znode, counter: number, { zxid, undo, counters }: Attempt): void {
     counters?.set(path, counter);
     if (this.#options.overflow === "sticks" && counter < parent.counter) return;
     const before = { counter: parent.counter, pzxid: parent.pzxid };
@@ -388,7 +390,7 @@ export class Tree {
 
   #setAcl({ path, acl, version }: WriteCall & { readonly call: "setACL" }, { ids }: Attempt): Outcome {
     if (!isValidPath(path)) return "BadArguments";
-    const wanted = fixed(acl, ids);
+    const wanted = fixupAcl(acl, ids);
     if (wanted === null) return "InvalidACL";
     const node = this.#nodes.get(path);
     if (node === undefined) return "NoNode";
@@ -409,7 +411,7 @@ export class Tree {
   }
 
   /** @returns the parent */
-  #remove(path: string, zxid: Zxid): Node {
+  #remove(path: string, zxid: Zxid): Znode {
     const parent = this.#own(nodeKey(parentOf(path) ?? ""));
     this.#nodes.delete(path);
     this.#transient.delete(path);
@@ -419,15 +421,15 @@ export class Tree {
   }
 
   /** A node that may be changed in place. */
-  #own(path: string): Node {
+  #own(path: string): Znode {
     const node = present(this.#nodes.get(path), "the node that changes");
     if (node.epoch === this.#epoch) return node;
-    const copy: Node = { ...node, epoch: this.#epoch, children: new Set(node.children) };
+    const copy: Znode = { ...node, epoch: this.#epoch, children: new Set(node.children) };
     this.#nodes.set(path, copy);
     return copy;
   }
 
-  #changeOf(type: Change["type"], path: string): Change {
+  #changeOf(type: ZnodeChange["type"], path: string): ZnodeChange {
     const node = present(this.#nodes.get(path), "the node that changes");
     return { type, path, acl: node.acl, parentAcl: this.#parent(path).acl };
   }
@@ -437,7 +439,7 @@ export class Tree {
     return this.#nodes.get(nodeKey(path))?.acl ?? null;
   }
 
-  #parent(path: string): Node {
+  #parent(path: string): Znode {
     return present(this.#nodes.get(nodeKey(parentOf(path) ?? "")), `the parent of ${path}`);
   }
 

@@ -8,11 +8,11 @@
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { WatcherMode, WatcherType, WatchEvent, WatchEventType, WatchList, Zxid } from "./api.ts";
 import { nodeKey, parentOf, pathAndParents } from "./path.ts";
-import type { Change, Tree } from "./tree.ts";
-import type { Rules } from "./releases.ts";
+import type { ZnodeChange, Tree } from "./tree.ts";
+import type { ZkRules } from "./releases.ts";
 
 /** A watch event for one connection. */
-export interface Notice {
+export interface WatchNotification {
   readonly connection: ConnectionId;
   readonly event: WatchEvent;
 }
@@ -26,12 +26,12 @@ export interface WatchSet {
   readonly mode: WatcherMode;
 }
 
-export class Watches {
+export class ZkWatchManager {
   readonly #data = new Map<string, Watchers>();
   readonly #children = new Map<string, Watchers>();
-  readonly #rules: Rules;
+  readonly #rules: ZkRules;
 
-  constructor(rules: Rules) {
+  constructor(rules: ZkRules) {
     this.#rules = rules;
   }
 
@@ -66,12 +66,12 @@ export class Watches {
   }
 
   /** Returns the notifications for a change, in delivery order, and consumes the standard watches. */
-  trigger({ type, path }: Change): readonly Notice[] {
+  trigger({ type, path }: ZnodeChange): readonly WatchNotification[] {
     if (type === "NodeDataChanged") return this.#fire(this.#data, path, type, NOBODY);
     const parent = nodeKey(parentOf(path) ?? "");
     const own = this.#fire(this.#data, path, type, NOBODY);
-    const told = new Set(own.map(({ connection }) => connection));
-    const also = type === "NodeDeleted" ? this.#fire(this.#children, path, type, told) : [];
+    const notified = new Set(own.map(({ connection }) => connection));
+    const also = type === "NodeDeleted" ? this.#fire(this.#children, path, type, notified) : [];
     return [...own, ...also, ...this.#fire(this.#children, parent, "NodeChildrenChanged", NOBODY)];
   }
 
@@ -120,8 +120,8 @@ export class Watches {
     table: Map<string, Watchers>,
     path: string,
     type: WatchEventType,
-    told: ReadonlySet<ConnectionId>,
-  ): readonly Notice[] {
+    notified: ReadonlySet<ConnectionId>,
+  ): readonly WatchNotification[] {
     const hearing = new Set<ConnectionId>();
     for (const at of pathAndParents(path)) {
       const watchers = table.get(at);
@@ -133,7 +133,7 @@ export class Watches {
       }
     }
     return [...hearing]
-      .filter((connection) => !told.has(connection))
+      .filter((connection) => !notified.has(connection))
       .map((connection) => ({ connection, event: { type, path } }));
   }
 }

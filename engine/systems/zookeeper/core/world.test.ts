@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Call, CreateMode } from "./api.ts";
-import { type Heard, type Script, Stage } from "./testing.ts";
+import { type Heard, type ZkClientScript, ZkEnsembleFixture } from "./testing.ts";
 
 const ALL = ["n1", "n2", "n3"];
 const process = (name: string): ProcessId => name as ProcessId;
@@ -27,8 +27,11 @@ function told(heard: readonly Heard[], what: string): readonly number[] {
 }
 
 /** A makes the node that B watches. */
-function holderAndWaiter(waiter: Partial<Script> = {}, holder: Partial<Script> = {}): Stage {
-  return new Stage(3, [
+function holderAndWaiter(
+  waiter: Partial<ZkClientScript> = {},
+  holder: Partial<ZkClientScript> = {},
+): ZkEnsembleFixture {
+  return new ZkEnsembleFixture(3, [
     { name: "A", servers: ALL, calls: [[4 * SECOND, create("/a", "EPHEMERAL")]], ...holder },
     { name: "B", servers: ALL, calls: [[5 * SECOND, watch("/a")]], ...waiter },
   ]);
@@ -50,9 +53,9 @@ describe("a session", () => {
 
   it("lives on while its client pings, also over a network that loses a tenth of what members say", () => {
     const scripts = ALL.map(
-      (server): Script => ({ name: `c${server}`, servers: [server], timeout: 4 * SECOND, calls: [] }),
+      (server): ZkClientScript => ({ name: `c${server}`, servers: [server], timeout: 4 * SECOND, calls: [] }),
     );
-    const stage = new Stage(3, scripts, 100_000).until(120 * SECOND);
+    const stage = new ZkEnsembleFixture(3, scripts, 100_000).until(120 * SECOND);
     expect(stage.of("session-opened").length).toBeGreaterThan(0);
     expect(stage.of("session-ran-out")).toEqual([]);
   });
@@ -105,8 +108,8 @@ describe("a session", () => {
 });
 
 describe("a watch", () => {
-  const later = (script: Partial<Script>): Stage => {
-    const stage = new Stage(3, [
+  const later = (script: Partial<ZkClientScript>): ZkEnsembleFixture => {
+    const stage = new ZkEnsembleFixture(3, [
       {
         name: "A",
         servers: ALL,
@@ -135,11 +138,11 @@ describe("requests", () => {
     6 * SECOND,
     create("/q/n", "PERSISTENT_SEQUENTIAL"),
   ]);
-  const script: Script = { name: "A", servers: ALL, calls: [[5 * SECOND, create("/q")], ...many] };
+  const script: ZkClientScript = { name: "A", servers: ALL, calls: [[5 * SECOND, create("/q")], ...many] };
   const names = Array.from({ length: 60 }, (_, n) => `/q/n${String(n).padStart(10, "0")}`);
 
   it("of one client are carried out once and in order, though the members' messages are lost, doubled and overtaken", () => {
-    const stage = new Stage(3, [script], 100_000).until(60 * SECOND);
+    const stage = new ZkEnsembleFixture(3, [script], 100_000).until(60 * SECOND);
     const done = replies(stage.heard("A")).filter((reply) => reply !== "ConnectionLoss");
     expect(done).toEqual(["/q", ...names].slice(0, done.length));
     expect(done.length).toBeGreaterThan(30);
@@ -148,8 +151,16 @@ describe("requests", () => {
   });
 
   it("go on from a checkpoint as in the run that never stopped", () => {
-    const straight = new Stage(3, [script, { ...script, name: "B", calls: [[7 * SECOND, watch("/q")]] }], 20_000);
-    const broken = new Stage(3, [script, { ...script, name: "B", calls: [[7 * SECOND, watch("/q")]] }], 20_000);
+    const straight = new ZkEnsembleFixture(
+      3,
+      [script, { ...script, name: "B", calls: [[7 * SECOND, watch("/q")]] }],
+      20_000,
+    );
+    const broken = new ZkEnsembleFixture(
+      3,
+      [script, { ...script, name: "B", calls: [[7 * SECOND, watch("/q")]] }],
+      20_000,
+    );
     straight.until(30 * SECOND);
     for (const at of [1, 4, 6.003, 6.02, 7.001, 9]) {
       broken.until(at * SECOND);
@@ -161,7 +172,7 @@ describe("requests", () => {
   });
 
   it("sync, then read: shows what another client wrote before, at whichever member", () => {
-    const stage = new Stage(3, [
+    const stage = new ZkEnsembleFixture(3, [
       { name: "A", servers: ["n1"], calls: [[5 * SECOND, create("/s")]] },
       {
         name: "B",

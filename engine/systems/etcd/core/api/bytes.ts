@@ -1,9 +1,9 @@
 /**
- * Byte strings: how etcd's keys and values are held. One character a byte, each of U+0000 to U+00FF.
+ * Byte strings, the representation of etcd's keys and values: one character (U+0000 to U+00FF) per byte.
  *
- * JavaScript's engines keep such a string in one byte a character, compare it with `<` in byte order, hash it for a Map
- * and share it without copying; it can be posted and is immutable. etcd's keys are any bytes, so this is not text:
- * `fromText` and `toText` go through UTF-8.
+ * JavaScript engines store such a string in one byte per character, compare it in byte order with `<`, use it as a Map
+ * key and share it without copying. It is immutable and can be posted to a worker. Keys are arbitrary bytes, so convert
+ * text with `fromText` and `toText` (UTF-8).
  */
 import { utf8Decode, utf8Encode } from "../../../../base/bytes.ts";
 
@@ -16,7 +16,7 @@ export function fromText(text: string): Bytes {
   return isAscii(text) ? text : fromArray(utf8Encode(text));
 }
 
-/** As text, if it is UTF-8; what is not becomes U+FFFD. */
+/** Decodes UTF-8. Invalid bytes become U+FFFD. */
 export function toText(bytes: Bytes): string {
   if (isAscii(bytes)) return bytes;
   let text = "";
@@ -28,7 +28,7 @@ export function toText(bytes: Bytes): string {
   return text;
 }
 
-/** How many bytes the UTF-8 character at `at` has; 0 when there is none (too long forms and surrogates are none). */
+/** The length of the UTF-8 character at `at`; 0 if it is invalid, overlong or a surrogate. */
 export function runeLength(bytes: Bytes, at: number): number {
   const first = bytes.charCodeAt(at);
   if (first < 0x80) return 1;
@@ -54,7 +54,7 @@ export function toArray(bytes: Bytes): Uint8Array {
   return array;
 }
 
-/** Whether each character is a byte: what comes from outside may not be. */
+/** Whether every character fits in a byte. External input may not. */
 export function areBytes(text: string): boolean {
   for (let i = 0; i < text.length; i += 1) if (text.charCodeAt(i) > 0xff) return false;
   return true;

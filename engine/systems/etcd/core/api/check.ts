@@ -38,7 +38,7 @@ export function checkTxn(request: TxnRequest, rules: Rules): EtcdError | null {
   return null;
 }
 
-/** The largest of the three lists is taken from the budget; nested transactions share what is left. */
+/** The longest of the three lists is charged to the budget, and nested transactions share the remainder. */
 function checkOps({ compare, success, failure }: TxnRequest, budget: number, rules: Rules): EtcdError | null {
   const ops = Math.max(compare.length, success.length, failure.length);
   if (ops > budget) return etcdError("TooManyOps");
@@ -98,7 +98,7 @@ function touchedBy(ops: readonly RequestOp[]): Touched | null {
   return { puts, deletes };
 }
 
-/** A `\0` as the end is taken as the byte that it is, so such a span is empty: etcd's check does the same. */
+/** Like etcd's check, this treats a range end of `\0` as a literal byte, which makes the range empty. */
 function spanOf({ key, rangeEnd }: DeleteRangeRequest): Touched["deletes"][number] {
   return { from: key, to: rangeEnd === "" ? null : rangeEnd };
 }

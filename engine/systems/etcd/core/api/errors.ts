@@ -27,7 +27,7 @@ export interface EtcdError {
   readonly message: string;
 }
 
-/** A closed union, in etcd's names without the `Err` in front: name, code, text. */
+/** etcd's errors, named without the `Err` prefix, each with its code and message. */
 const ERRORS = {
   EmptyKey: ["InvalidArgument", "key is not provided"],
   KeyNotFound: ["InvalidArgument", "key not found"],

@@ -39,14 +39,14 @@ export interface Field<T = unknown> {
   readonly isChoice: boolean;
   /** As the .proto file has it, when that is not the name in snake_case. */
   readonly protoName: string | null;
-  /** Only in the type. */
+  /** A phantom field that carries the type. */
   readonly is?: T;
 }
 
 export interface Descriptor<T = unknown> {
   readonly name: string;
   readonly fields: Readonly<Record<string, Field>>;
-  /** Only in the type. */
+  /** A phantom field that carries the type. */
   readonly is?: T;
 }
 
@@ -240,7 +240,7 @@ function codedOf(key: string, given: Field): Coded {
 /** Shared, because encodings never overlap. */
 const OUT = new NestedWriter(1_024);
 
-/** The bytes of a message; zero fields are left out. */
+/** Encodes a message, omitting zero-valued fields. */
 export function encode<T>(of: Descriptor<T>, value: T): Uint8Array {
   OUT.clear();
   write(codingOf(of).fields, value as Values, OUT);
@@ -430,7 +430,7 @@ function readBig(reader: ByteReader): number | bigint {
   return BigInt(low) | high | (BigInt(tenth) << 63n);
 }
 
-/** A number that no name has reads as `UNRECOGNIZED`, if the enum tells that apart, and else as the first name. */
+/** An unknown enum number decodes as `UNRECOGNIZED` if the enum has that name, and otherwise as its first name. */
 export function enumName({ names }: Field, value: number): string {
   const known = names ?? [];
   return known[value] ?? (known.at(-1) === UNRECOGNIZED ? UNRECOGNIZED : (known[0] ?? ""));

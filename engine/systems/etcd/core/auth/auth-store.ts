@@ -154,7 +154,7 @@ export class AuthStore {
     if (!this.#enabled) return null;
     if (info === null || info.username === "") return etcdError("UserEmpty");
     const user = this.#users.get(info.username);
-    if (user === undefined && this.#rules.missingUserTold) return etcdError("UserNotFound");
+    if (user === undefined && this.#rules.missingUserReported) return etcdError("UserNotFound");
     return this.#isRoot(user) ? null : etcdError("PermissionDenied");
   }
 
@@ -190,7 +190,7 @@ export class AuthStore {
   apply(request: InternalRaftRequest, info: AuthInfo | null): object | EtcdError {
     const { authStatus, authUserGet, authRoleGet } = request;
     if (authStatus !== null) return { enabled: this.#enabled, authRevision: this.#revision };
-    // One's own user and roles may be looked at.
+    // A user may read their own user and roles.
     if (authUserGet !== null)
       return (info?.username === authUserGet.name ? null : this.checkAdmin(info)) ?? this.#userGet(authUserGet.name);
     if (authRoleGet !== null) {

@@ -33,7 +33,7 @@ import {
 import { tooLarge } from "./sizes.ts";
 
 /** Names a call or a stream of this client. */
-export type Ticket = number;
+export type EtcdTicket = number;
 
 export interface CallOptions {
   /** Time until the call fails with DeadlineExceeded. Null: no deadline. Default: the client's `requestTimeout`. */
@@ -46,7 +46,7 @@ export interface CallOptions {
 export type ChannelOutcome =
   | {
       readonly type: "answer";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly method: UnaryMethod;
       readonly body: object;
       readonly member: ProcessId;
@@ -54,18 +54,18 @@ export type ChannelOutcome =
   /** `unknown`: the request may have been applied, or may still be. */
   | {
       readonly type: "failed";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly method: UnaryMethod;
       readonly error: EtcdError;
       readonly unknown: boolean;
     }
-  | { readonly type: "message"; readonly ticket: Ticket; readonly body: object; readonly member: ProcessId }
+  | { readonly type: "message"; readonly ticket: EtcdTicket; readonly body: object; readonly member: ProcessId }
   /** The stream ended; `error` is null for a normal end. */
-  | { readonly type: "ended"; readonly ticket: Ticket; readonly error: EtcdError | null }
+  | { readonly type: "ended"; readonly ticket: EtcdTicket; readonly error: EtcdError | null }
   | { readonly type: "connection"; readonly member: ProcessId; readonly ready: boolean };
 
 interface Common {
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly endpoint: ProcessId | null;
   readonly hasLeader: boolean;
   readonly deadline: Micros | null;
@@ -99,7 +99,7 @@ interface StreamCall extends Common {
   readonly cause: EtcdError | null;
   readonly halfClosed: boolean;
   /** Bytes consumed since the last window update. */
-  takenUp: number;
+  consumedBytes: number;
 }
 
 type Call = UnaryCall | StreamCall;
@@ -107,8 +107,8 @@ type Call = UnaryCall | StreamCall;
 interface State {
   tickets: number;
   wires: number;
-  calls: Map<Ticket, Call>;
-  /** `none`: not needed, or the members do not want any. */
+  calls: Map<EtcdTicket, Call>;
+  /** `none`: no user is configured, or auth is disabled. */
   auth: "none" | "wanted" | "asking" | "known";
   token: string | null;
   /** See `tokenCall`. */
@@ -169,14 +169,14 @@ export class Channel {
     return this.#rng;
   }
 
-  call(method: UnaryMethod, body: object, options: CallOptions = {}): Ticket {
+  call(method: UnaryMethod, body: object, options: CallOptions = {}): EtcdTicket {
     return this.#unary(method, body, options, false);
   }
 
   /** A stream; what is sent on it waits until it has a connection. */
-  open(method: StreamMethod, options: CallOptions = {}): Ticket {
+  open(method: StreamMethod, options: CallOptions = {}): EtcdTicket {
     const common = this.#common(options, null);
-    // A token may have run out since, and a stream is not repeated (etcd issue 11954).
+    // The token may have expired, and a stream is not retried (etcd issue 11954).
     if (this.#state.auth === "known") this.#state.auth = "wanted";
     this.#state.calls.set(common.ticket, {
       ...common,
@@ -186,20 +186,20 @@ export class Channel {
       isFresh: isRepeatableStream(method),
       cause: null,
       halfClosed: false,
-      takenUp: 0,
+      consumedBytes: 0,
     });
     this.#pump();
     return common.ticket;
   }
 
-  send(ticket: Ticket, body: object): void {
+  send(ticket: EtcdTicket, body: object): void {
     const call = this.#state.calls.get(ticket);
     if (call?.kind !== "stream" || call.halfClosed) return;
     if (call.state === "sent") this.#transmit(call, { type: "send", call: call.wire, body });
     if (call.state !== "sent" || call.isFresh) this.#state.calls.set(ticket, { ...call, queue: [...call.queue, body] });
   }
 
-  halfClose(ticket: Ticket): void {
+  halfClose(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call?.kind !== "stream" || call.halfClosed) return;
     if (call.state === "sent") this.#transmit(call, { type: "half-close", call: call.wire });
@@ -207,13 +207,13 @@ export class Channel {
   }
 
   /** Cancels a call or stream. It still produces an outcome. */
-  cancel(ticket: Ticket): void {
+  cancel(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call !== undefined) this.#giveUp(call, CANCELED);
   }
 
   /** Like `cancel`, but produces no outcome. */
-  discard(ticket: Ticket): void {
+  discard(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call === undefined) return;
     if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
@@ -275,9 +275,9 @@ export class Channel {
 
   // ── calls ──
 
-  #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): Ticket {
+  #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): EtcdTicket {
     const { ticket, endpoint, hasLeader, deadline } = this.#common(options, this.config.requestTimeout);
-    // Field by field: an object that is spread and then grows is slow to make, and this is every call of every client.
+    // Fields are listed one by one, because spreading and then extending an object is slow on this hot path.
     this.#state.calls.set(ticket, {
       kind: "unary",
       method,
@@ -381,11 +381,11 @@ export class Channel {
     this.#state.calls.delete(ticket);
     const revision = (body as { readonly header?: ResponseHeader | null }).header?.revision ?? 0;
     this.#emit?.({ type: "call-answered", call: ticket, method, member, revision });
-    if (own) return this.#tokenCame((body as ResponseOf<"Auth/Authenticate">).token);
+    if (own) return this.#onToken((body as ResponseOf<"Auth/Authenticate">).token);
     this.#outcomes.push({ type: "answer", ticket, method, body, member });
   }
 
-  #tokenCame(token: string | null): void {
+  #onToken(token: string | null): void {
     this.#state.auth = token === null ? "none" : "known";
     this.#state.token = token;
     if (token !== null) this.#emit?.({ type: "token-renewed", user: this.config.user?.name ?? "" });
@@ -404,7 +404,7 @@ export class Channel {
   }
 
   /** Reopens a failed stream and resends its messages if that is safe; otherwise ends it. */
-  #brokeOff(call: StreamCall, error: EtcdError): void {
+  #streamFailed(call: StreamCall, error: EtcdError): void {
     const renew = call.isFresh && this.#mayRenew(error);
     if (renew || (call.isFresh && isSafeRetry(call.method, error, this.config.endpoints.length)))
       return this.#again({ ...call, cause: error }, error, renew);
@@ -440,7 +440,7 @@ export class Channel {
    */
   #noToken({ deadline }: UnaryCall, error: EtcdError): void {
     const state = this.#state;
-    if (errorName(error) === "AuthNotEnabled") return this.#tokenCame(null);
+    if (errorName(error) === "AuthNotEnabled") return this.#onToken(null);
     if (this.#askForToken(state.tokenTurn + 1, deadline === null ? 0 : deadline - this.#now)) return;
     state.auth = "wanted";
     for (const call of state.calls.values()) {
@@ -467,7 +467,7 @@ export class Channel {
 
   #received(id: ConnectionId, frame: ServerFrame): void {
     if (frame.type === "settings") return this.#connections.ready(id);
-    const member = this.#connections.heard(id);
+    const member = this.#connections.recordActivity(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);
     if (call === null) return; // The call was cancelled.
@@ -480,18 +480,18 @@ export class Channel {
     }
     if (frame.type === "message") {
       if (call.isFresh) this.#state.calls.set(call.ticket, { ...call, isFresh: false, queue: [] });
-      if (call.method === "Watch/Watch") this.#tookUp(call, frame.body as WatchResponse);
+      if (call.method === "Watch/Watch") this.#consumed(call, frame.body as WatchResponse);
       this.#outcomes.push({ type: "message", ticket: call.ticket, body: frame.body, member });
-    } else if (frame.type === "error") this.#brokeOff(call, frame.error);
+    } else if (frame.type === "error") this.#streamFailed(call, frame.error);
     else if (frame.type === "end") this.#endStream(call, null);
   }
 
   /** Sends a window update once enough bytes have been consumed. */
-  #tookUp(call: StreamCall, response: WatchResponse): void {
-    const bytes = call.takenUp + watchBytes(response);
+  #consumed(call: StreamCall, response: WatchResponse): void {
+    const bytes = call.consumedBytes + watchBytes(response);
     const isDue = bytes >= GIVE_BACK_BYTES;
     if (isDue) this.#transmit(call, { type: "window", call: call.wire, bytes });
-    call.takenUp = isDue ? 0 : bytes;
+    call.consumedBytes = isDue ? 0 : bytes;
   }
 
   /** Its connection is gone. */
@@ -499,7 +499,7 @@ export class Channel {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "sent" || call.member !== member) continue;
       if (call.kind === "unary") this.#failed(call, error);
-      else this.#brokeOff(call, error);
+      else this.#streamFailed(call, error);
     }
   }
 

@@ -18,7 +18,7 @@ import type { LeaseId } from "../api/ids.ts";
 import type { RequestOf, StreamMethod, UnaryMethod } from "../api/methods.ts";
 import { UNARY } from "../api/methods.ts";
 import { create, type Descriptor } from "../api/proto.ts";
-import { type CallOptions, Channel, type ChannelOutcome, type Ticket } from "./channel.ts";
+import { type CallOptions, Channel, type ChannelOutcome, type EtcdTicket } from "./channel.ts";
 import type { EtcdClientConfig } from "./config.ts";
 import { type KeeperOutcome, LeaseKeeper } from "./lease-keeper.ts";
 import { Watcher, type WatchOptions, type WatchOutcome } from "./watcher.ts";
@@ -52,30 +52,30 @@ export class EtcdClient {
   }
 
   /** One request; fields that are left out have their zero values. Ends in an `answer` or a `failed` of this ticket. */
-  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, options?: CallOptions): Ticket {
+  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, options?: CallOptions): EtcdTicket {
     return this.#channel.call(method, create(UNARY[method].request as Descriptor<object>, body), options);
   }
 
   /** A stream: `message`s, and then `ended`. */
-  open(method: StreamMethod, options?: CallOptions): Ticket {
+  open(method: StreamMethod, options?: CallOptions): EtcdTicket {
     return this.#channel.open(method, options);
   }
 
-  send(ticket: Ticket, body: object): void {
+  send(ticket: EtcdTicket, body: object): void {
     this.#channel.send(ticket, body);
   }
 
-  halfClose(ticket: Ticket): void {
+  halfClose(ticket: EtcdTicket): void {
     this.#channel.halfClose(ticket);
   }
 
-  /** Gives a call or a stream up: it ends with Canceled at the next input. */
-  cancel(ticket: Ticket): void {
+  /** Cancels a call or stream, which ends with Canceled at the next input. */
+  cancel(ticket: EtcdTicket): void {
     this.#channel.cancel(ticket);
   }
 
   /** As `cancel`, without an outcome. */
-  discard(ticket: Ticket): void {
+  discard(ticket: EtcdTicket): void {
     this.#channel.discard(ticket);
   }
 
@@ -97,7 +97,7 @@ export class EtcdClient {
     this.#watcher.requestProgress();
   }
 
-  /** `kept-alive` for each answer until `keep-alive-ended`. Each call wants its own `releaseLease`. */
+  /** Produces `kept-alive` for each response until `keep-alive-ended`. Each call needs a matching `releaseLease`. */
   keepAlive(lease: LeaseId): void {
     this.#keeper.keep(lease);
   }
@@ -145,7 +145,7 @@ export class EtcdClient {
     return mono === null ? null : mono + this.#paused;
   }
 
-  /** Its owner has taken all outcomes by then, as it does at the end of each batch. */
+  /** The owner must have taken all outcomes first, as it does at the end of each batch. */
   checkpoint(): unknown {
     const saved: Checkpoint = {
       channel: this.#channel.checkpoint(),

@@ -17,7 +17,7 @@ export interface EtcdClientConfig {
   /** Between attempts to connect to one endpoint; grows by 1.6 each time (gRPC's connection back-off). */
   readonly backOffMin: Micros;
   readonly backOffMax: Micros;
-  /** Pings: after that much silence one is sent, and without an answer in time the connection is given up. */
+  /** gRPC keepalive: ping after `time` of silence, and drop the connection without a reply within `timeout`. */
   readonly keepAlive: { readonly time: Micros; readonly timeout: Micros } | null;
   /** WithRequireLeader: rather an error than waiting at a member that has no leader. */
   readonly requireLeader: boolean;

@@ -21,8 +21,8 @@ interface Connection {
   readonly until: Micros | null;
   /** Failures to connect since it was last ready. */
   readonly failures: number;
-  /** When something last came from the member. */
-  heardAt: Micros;
+  /** When the last frame arrived from the member. */
+  lastReceivedAt: Micros;
   /** The ping that is not answered yet. */
   pingedAt: Micros | null;
 }
@@ -155,17 +155,17 @@ export class Connections {
     const connection = this.#byId(id);
     if (connection?.state !== "opening") return;
     const { member } = connection;
-    this.#state.members.set(member, { ...idle(member), state: "ready", id, heardAt: this.#owner.now() });
+    this.#state.members.set(member, { ...idle(member), state: "ready", id, lastReceivedAt: this.#owner.now() });
     if (this.#config.balance === "pick-first") this.#state.turn = Math.max(0, this.#config.endpoints.indexOf(member));
     this.#emit?.({ type: "connection-ready", member });
     this.#owner.changed(member, true);
   }
 
   /** Records activity on a connection. Returns its member, or null if the connection has been dropped. */
-  heard(id: ConnectionId): ProcessId | null {
+  recordActivity(id: ConnectionId): ProcessId | null {
     const connection = this.#byId(id);
     if (connection === null) return null;
-    connection.heardAt = this.#owner.now();
+    connection.lastReceivedAt = this.#owner.now();
     connection.pingedAt = null;
     return connection.member;
   }
@@ -235,15 +235,15 @@ export class Connections {
    * When a ping is to be sent, or its answer is too late; null when pings are off. Only a connection that carries calls is
    * pinged (gRPC, without PermitWithoutStream).
    */
-  #pingDue({ state, member, heardAt, pingedAt }: Connection): Micros | null {
+  #pingDue({ state, member, lastReceivedAt, pingedAt }: Connection): Micros | null {
     const { keepAlive } = this.#config;
     if (keepAlive === null || state !== "ready" || !this.#owner.isUsed(member)) return null;
-    return pingedAt === null ? heardAt + keepAlive.time : pingedAt + keepAlive.timeout;
+    return pingedAt === null ? lastReceivedAt + keepAlive.time : pingedAt + keepAlive.timeout;
   }
 }
 
 function idle(member: ProcessId): Connection {
-  return { member, state: "idle", id: null, until: null, failures: 0, heardAt: 0, pingedAt: null };
+  return { member, state: "idle", id: null, until: null, failures: 0, lastReceivedAt: 0, pingedAt: null };
 }
 
 /** gRPC's connection back-off: 1.6 times longer with each failure, a fifth up or down. */

@@ -79,11 +79,11 @@ export type WatcherEvent =
 
 export type KeeperEvent =
   | { readonly type: "keep-alive-sent"; readonly lease: LeaseId }
-  /** `deadline`: its own clock's instant after which it counts the lease as lost without another answer. */
+  /** `deadline`: the time on the client's clock at which the lease counts as lost without another response. */
   | { readonly type: "keep-alive-answered"; readonly lease: LeaseId; readonly ttl: number; readonly deadline: Micros }
   | { readonly type: "keep-alive-lost"; readonly lease: LeaseId; readonly why: KeepAliveLoss };
 
-/** `expired`: the member says that there is no such lease. `no-answer`: none came within the lease's time. */
+/** `expired`: the member reported that the lease does not exist. `no-answer`: no response within the TTL. */
 export type KeepAliveLoss = "expired" | "no-answer" | "halted";
 
 export type ConcurrencyEvent =

@@ -10,7 +10,7 @@ import type { LeaseId } from "../api/ids.ts";
 import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import type { EtcdError } from "../api/errors.ts";
-import type { Channel, ChannelOutcome, Ticket } from "./channel.ts";
+import type { Channel, ChannelOutcome, EtcdTicket } from "./channel.ts";
 import type { KeepAliveLoss, KeeperEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
@@ -34,7 +34,7 @@ interface Kept {
 
 interface State {
   leases: Map<LeaseId, Kept>;
-  stream: Ticket | null;
+  stream: EtcdTicket | null;
   /** When it opens another stream; null when it has one, or needs none. */
   reopenAt: Micros | null;
 }
@@ -75,7 +75,7 @@ export class LeaseKeeper {
     this.#leaveWhenEmpty();
   }
 
-  /** By its own clock, the lease has ended then; null when it is not kept. */
+  /** When the lease expires by the client's clock; null if it is not being kept alive. */
   deadline(lease: LeaseId): Micros | null {
     return this.#state.leases.get(lease)?.deadline ?? null;
   }

@@ -36,7 +36,7 @@ const REPEATABLE: ReadonlySet<UnaryMethod> = new Set<UnaryMethod>([
   "Auth/RoleGet",
 ]);
 
-/** Streams from the member alone, with one message to it (client/v3/maintenance.go gives Snapshot attempts without end). */
+/** Server streams with a single request (client/v3/maintenance.go retries Snapshot without limit). */
 const REPEATABLE_STREAMS: ReadonlySet<StreamMethod> = new Set<StreamMethod>(["Maintenance/Snapshot"]);
 
 /** Read-only calls: their outcome is never uncertain. */
@@ -123,7 +123,7 @@ export function mayHaveHappened(method: UnaryMethod, error: EtcdError): boolean 
   return name === null || !REFUSED.has(name);
 }
 
-/** A stream that ends so is not opened again (clientv3, isHaltErr). */
+/** Whether an error is fatal to a stream, so that it is not reopened (clientv3, isHaltErr). */
 export function isHalt({ code, message }: EtcdError): boolean {
   if (errorName({ code, message }) === "NoLeader") return true;
   return code !== CODES.Unavailable && code !== CODES.Internal;

@@ -12,7 +12,7 @@ import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
 import { decode } from "../api/proto.ts";
 
-export type Answer = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
+export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
 
 /** `connection` is the gateway's number. */
 export type RelayEvent = { readonly connection: number } & (
@@ -21,7 +21,7 @@ export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-pong" | "outside-closed" }
   | { readonly type: "outside-asked"; readonly call: number; readonly method: AnyMethod; readonly body: object }
   | { readonly type: "outside-cancelled"; readonly call: number }
-  | { readonly type: "outside-heard"; readonly method: AnyMethod; readonly frame: Answer }
+  | { readonly type: "outside-heard"; readonly method: AnyMethod; readonly frame: RelayResponse }
 );
 
 declare module "../../../../sim/events.ts" {
@@ -55,12 +55,12 @@ export class Relay implements Process {
 
   step(input: Input): void {
     if (input.type === "boot") this.#incarnation = input.incarnation;
-    else if (input.type === "asked" && input.ask.type === "outside") this.#said(input.ask.input);
-    else if (input.type === "received") this.#heard(numberOf(input.connection), input.data as ServerFrame);
+    else if (input.type === "asked" && input.ask.type === "outside") this.#onInput(input.ask.input);
+    else if (input.type === "received") this.#onFrame(numberOf(input.connection), input.data as ServerFrame);
     else if (input.type === "closed") this.#closed(numberOf(input.connection));
     // Only a member's first frame shows that it serves. Engine 8's members sent none unasked.
     else if (input.type === "connected" && predates(9, this.#env))
-      this.#say(numberOf(input.connection), { type: "ping" });
+      this.#transmit(numberOf(input.connection), { type: "ping" });
   }
 
   flush(): void {}
@@ -81,19 +81,19 @@ export class Relay implements Process {
     for (const [n, calls] of connections) this.#connections.set(n, new Map(calls.map((one) => [one.call, { ...one }])));
   }
 
-  #said(input: OutsideInput): void {
+  #onInput(input: OutsideInput): void {
     if (input.do === "hang-up") return this.#connections.forEach((_, connection) => this.#close(connection));
     const { connection } = input;
     const calls = this.#connections.get(connection);
     if (calls === undefined) return input.do === "open" ? this.#open(input) : undefined;
     if (input.do === "close") return this.#close(connection);
-    if (input.do === "ping") return this.#say(connection, { type: "ping" });
-    if (input.do === "agent") return this.#tell({ type: "outside-agent", connection, agent: input.agent });
+    if (input.do === "ping") return this.#transmit(connection, { type: "ping" });
+    if (input.do === "agent") return this.#emit({ type: "outside-agent", connection, agent: input.agent });
     if (!("call" in input)) return;
     const call = calls.get(input.call);
     if (call === undefined) return input.do === "call" ? this.#begin(calls, input) : undefined;
     if (input.do === "send") this.#send(call, input.bytes);
-    else if (input.do === "window") this.#say(connection, { type: "window", call: call.call, bytes: input.taken });
+    else if (input.do === "window") this.#transmit(connection, { type: "window", call: call.call, bytes: input.taken });
     else if (input.do === "cancel") this.#cancel(call);
     else if (input.do === "half-close") {
       call.isHalfClosed = true;
@@ -103,7 +103,7 @@ export class Relay implements Process {
 
   #open({ connection, to, name }: OutsideInput & { do: "open" }): void {
     this.#connections.set(connection, new Map());
-    this.#tell({ type: "outside-opened", connection, member: to, name });
+    this.#emit({ type: "outside-opened", connection, member: to, name });
     this.#env.out.open(this.#idOf(connection), to);
   }
 
@@ -113,15 +113,15 @@ export class Relay implements Process {
     const begun = { connection, call, method, asked: 0, heard: 0, isHalfClosed: false };
     const metadata = { token, hasLeader };
     calls.set(call, begun);
-    if (isStream(method)) return this.#say(connection, { type: "open", call, method, metadata });
+    if (isStream(method)) return this.#transmit(connection, { type: "open", call, method, metadata });
     const body = this.#read(begun, bytes ?? "");
-    if (body !== null) this.#say(connection, { type: "call", call, method, metadata, body });
+    if (body !== null) this.#transmit(connection, { type: "call", call, method, metadata, body });
   }
 
   #send(call: Call, bytes: Bytes): void {
     const takesMany = call.method === "Watch/Watch" || call.method === "Lease/LeaseKeepAlive";
     const body = takesMany || call.asked === 0 ? this.#read(call, bytes) : null;
-    if (body !== null) this.#say(call.connection, { type: "send", call: call.call, body });
+    if (body !== null) this.#transmit(call.connection, { type: "send", call: call.call, body });
   }
 
   /** Null, and the call has failed, when the bytes are no such message. */
@@ -130,35 +130,35 @@ export class Relay implements Process {
     try {
       const body = decode(METHODS[method].request, toArray(bytes)) as object;
       of.asked += 1;
-      this.#tell({ type: "outside-asked", connection, call, method, body });
+      this.#emit({ type: "outside-asked", connection, call, method, body });
       return body;
     } catch (error) {
       if (!(error instanceof MalformedBytes)) throw error;
       const message = "grpc: error unmarshalling request: proto: cannot parse invalid wire-format data";
-      this.#heard(connection, { type: "error", call, error: { code: CODES.Internal, message } });
-      if (isStream(method)) this.#say(connection, { type: "cancel", call });
+      this.#onFrame(connection, { type: "error", call, error: { code: CODES.Internal, message } });
+      if (isStream(method)) this.#transmit(connection, { type: "cancel", call });
       return null;
     }
   }
 
   #cancel({ connection, call }: Call): void {
     this.#connections.get(connection)?.delete(call);
-    this.#tell({ type: "outside-cancelled", connection, call });
-    this.#say(connection, { type: "cancel", call });
+    this.#emit({ type: "outside-cancelled", connection, call });
+    this.#transmit(connection, { type: "cancel", call });
   }
 
   /** etcd answers every renewal before it sees the end of a keep-alive stream. A watch outlives its requests. */
   #endIfDone({ connection, call, method, asked, heard, isHalfClosed }: Call): void {
     if (method === "Lease/LeaseKeepAlive" && isHalfClosed && heard === asked)
-      this.#say(connection, { type: "half-close", call });
+      this.#transmit(connection, { type: "half-close", call });
   }
 
-  #heard(connection: number, frame: ServerFrame): void {
-    if (frame.type === "pong" || frame.type === "settings") return this.#tell({ type: "outside-pong", connection });
+  #onFrame(connection: number, frame: ServerFrame): void {
+    if (frame.type === "pong" || frame.type === "settings") return this.#emit({ type: "outside-pong", connection });
     const calls = this.#connections.get(connection);
     const call = calls?.get(frame.call);
     if (call === undefined) return;
-    this.#tell({ type: "outside-heard", connection, method: call.method, frame });
+    this.#emit({ type: "outside-heard", connection, method: call.method, frame });
     call.heard += 1;
     if (frame.type === "message") this.#endIfDone(call);
     else calls?.delete(frame.call);
@@ -170,14 +170,14 @@ export class Relay implements Process {
   }
 
   #closed(connection: number): void {
-    if (this.#connections.delete(connection)) this.#tell({ type: "outside-closed", connection });
+    if (this.#connections.delete(connection)) this.#emit({ type: "outside-closed", connection });
   }
 
-  #say(connection: number, frame: ClientFrame): void {
+  #transmit(connection: number, frame: ClientFrame): void {
     this.#env.out.transmit(this.#idOf(connection), frame);
   }
 
-  #tell(event: RelayEvent): void {
+  #emit(event: RelayEvent): void {
     this.#env.out.emit?.(event);
   }
 

@@ -5,7 +5,7 @@ import { type Descriptor, encodeGiven } from "../api/proto.ts";
 import type { EtcdClientConfig } from "./config.ts";
 
 const METHODS = { ...UNARY, ...STREAMS };
-const WORDS = { send: "trying to send", receive: "grpc: received" };
+const ERROR_PREFIX = { send: "trying to send", receive: "grpc: received" };
 
 /** Null: it fits. */
 export function tooLarge(
@@ -19,6 +19,6 @@ export function tooLarge(
   if (length <= bytesMax[way]) return null;
   return {
     code: CODES.ResourceExhausted,
-    message: `${WORDS[way]} message larger than max (${length} vs. ${bytesMax[way]})`,
+    message: `${ERROR_PREFIX[way]} message larger than max (${length} vs. ${bytesMax[way]})`,
   };
 }

@@ -19,7 +19,7 @@ import {
   type WatchResponse,
 } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import type { Channel, ChannelOutcome, Ticket } from "./channel.ts";
+import type { Channel, ChannelOutcome, EtcdTicket } from "./channel.ts";
 import type { WatcherEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
@@ -38,7 +38,7 @@ export type WatchOutcome =
       readonly header: ResponseHeader | null;
       readonly events: readonly Event[];
     }
-  /** It has ended: the error says why; null when it was cancelled by its owner. `compactRevision` when that was it. */
+  /** The watch ended. `error` is null if its owner cancelled it; `compactRevision` is set after a compaction. */
   | {
       readonly type: "watch-closed";
       readonly watch: number;
@@ -66,7 +66,7 @@ interface State {
   /** Watches that wait to be created on the present stream; the first one is under way when `asked`. */
   creating: number[];
   asked: boolean;
-  stream: Ticket | null;
+  stream: EtcdTicket | null;
   count: number;
   /** When it opens another stream; null when it has one, or needs none. */
   reopenAt: Micros | null;
@@ -122,7 +122,7 @@ export class Watcher {
     return watch;
   }
 
-  /** The owner wants no more of it: it ends at once. */
+  /** Cancels a watch, which ends at once. */
   cancel(watch: number): void {
     const known = this.#state.watches.get(watch);
     if (known === undefined) return;
@@ -310,7 +310,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-closed", watch: known.watch, error, compactRevision, header });
   }
 
-  /** The last watch takes the stream with it. */
+  /** Closes the stream after the last watch. */
   #leaveWhenEmpty(): void {
     const state = this.#state;
     if (state.watches.size > 0) return;

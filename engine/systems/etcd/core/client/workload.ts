@@ -26,7 +26,7 @@ import {
 } from "../api/messages.ts";
 import type { RequestOf, ResponseOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import type { Ticket } from "./channel.ts";
+import type { EtcdTicket } from "./channel.ts";
 import { type ClientOutcome, EtcdClient } from "./client.ts";
 import type { EtcdClientConfig } from "./config.ts";
 
@@ -49,7 +49,7 @@ export type WorkloadEvent =
       readonly body: object;
     }
   | { readonly type: "operation-answered"; readonly operation: number; readonly body: object }
-  /** `unknown`: it may have happened, or may yet; else it was refused and has not. */
+  /** `unknown`: the operation may have been applied, or may still be. Otherwise it was rejected. */
   | {
       readonly type: "operation-failed";
       readonly operation: number;
@@ -100,7 +100,7 @@ const MIX = {
 type Act = keyof typeof MIX;
 
 const TOTAL = Object.values(MIX).reduce((sum, weight) => sum + weight, 0);
-/** Long: leases of this workload end by revocation only, at an instant that the history knows. */
+/** Long, so that leases end only by revocation, at a time that the history records. */
 const LEASE_TTL = 3_600;
 const PREFIX = "w/";
 const PREFIX_END = "w0";
@@ -109,7 +109,7 @@ interface State {
   incarnation: number;
   operations: number;
   /** Null while it thinks. */
-  ticket: Ticket | null;
+  ticket: EtcdTicket | null;
   thinkUntil: Micros | null;
   /** The highest revision seen in a response. */
   revision: number;
@@ -150,13 +150,13 @@ export class Workload implements Process {
       this.#state.incarnation = input.incarnation;
       this.#think();
     }
-    for (const outcome of outcomes) this.#heard(outcome);
+    for (const outcome of outcomes) this.#onOutcome(outcome);
     const { thinkUntil } = this.#state;
     if (thinkUntil !== null && thinkUntil <= stamp.mono) this.#act();
   }
 
   flush(): void {
-    for (const outcome of this.#client.take()) this.#heard(outcome);
+    for (const outcome of this.#client.take()) this.#onOutcome(outcome);
     const timers = this.#client.timers([this.#state.thinkUntil]);
     this.#env.out.wake(nearest(timers), timers);
   }
@@ -271,7 +271,7 @@ export class Workload implements Process {
     this.#emit?.({ type: "watch-asked", watch, request });
   }
 
-  #heard(outcome: ClientOutcome): void {
+  #onOutcome(outcome: ClientOutcome): void {
     switch (outcome.type) {
       case "answer":
         if (outcome.ticket === this.#state.ticket) this.#answered(outcome.method, outcome.body);

@@ -12,7 +12,7 @@ import type { LeaseId } from "../api/ids.ts";
 import type { Compare, ResponseHeader } from "../api/messages.ts";
 import type { ResponseOf } from "../api/methods.ts";
 import { type ClientOutcome, earliest, type EtcdClient } from "../client/client.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import type { ConcurrencyEvent, SessionEnd } from "../client/events.ts";
 import { CANCELED, DEADLINE_EXCEEDED } from "../client/policy.ts";
 import {
@@ -43,8 +43,8 @@ import {
   unlockRefused,
   RELEASED_KEY,
 } from "./mutex.ts";
-import { call, type CallStep, type Reply, type Step, type WatchStep } from "./routine.ts";
-import { beginStm, type Committed, type Isolation, stm, type Stm, type StmState } from "./stm.ts";
+import { call, type CallStep, type RoutineReply, type RoutineStep, type WatchStep } from "./routine.ts";
+import { beginStm, type Committed, type StmIsolation, stm, type Stm, type StmState } from "./stm.ts";
 import { NEWEST, type Release, type Rules, rulesOf } from "../releases.ts";
 
 export const SESSION_TTL = 60;
@@ -61,7 +61,7 @@ export interface TaskOptions {
 
 export type ConcurrencyOutcome =
   | { readonly type: "session"; readonly session: number; readonly lease: LeaseId }
-  /** It could not be granted; else it has ended. */
+  /** The session's lease could not be granted. */
   | { readonly type: "session-failed"; readonly session: number; readonly error: EtcdError }
   | { readonly type: "session-ended"; readonly session: number; readonly why: SessionEnd }
   | ({ readonly type: "locked"; readonly task: number } & Locked)
@@ -78,7 +78,7 @@ interface SessionState {
   readonly ttl: number;
   readonly lease: LeaseId | null;
   /** Its grant, or its revocation. */
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   readonly state: "granting" | "alive" | "closing" | "over";
 }
 
@@ -94,11 +94,11 @@ interface Task {
   readonly task: number;
   readonly work: Work;
   readonly deadline: Micros | null;
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   readonly watch: number | null;
 }
 
-/** A lock that was got: what `unlock` and `ownerCompare` need. */
+/** An acquired lock, as `unlock` and `ownerCompare` need it. */
 interface Held {
   readonly prefix: Bytes;
   /** Null once it was released. */
@@ -219,7 +219,12 @@ export class Concurrency {
 
   // ── transactional memory ──
 
-  stm(name: string, args: unknown, isolation: Isolation = "serializable-snapshot", options: TaskOptions = {}): number {
+  stm(
+    name: string,
+    args: unknown,
+    isolation: StmIsolation = "serializable-snapshot",
+    options: TaskOptions = {},
+  ): number {
     const { state, step } = beginStm(isolation, this.#function(name, args));
     return this.#begin({ kind: "stm", state, name, args }, step, options);
   }
@@ -278,7 +283,7 @@ export class Concurrency {
     return (access) => apply(access, args);
   }
 
-  #begin(work: Work, step: Step<unknown>, { timeout = null }: TaskOptions): number {
+  #begin(work: Work, step: RoutineStep<unknown>, { timeout = null }: TaskOptions): number {
     const task = this.#next();
     const deadline = timeout === null ? null : this.#client.now + timeout;
     this.#go({ task, work, deadline, ticket: null, watch: null }, step);
@@ -292,7 +297,7 @@ export class Concurrency {
     return { ...task, ticket: null, watch: null, deadline: null };
   }
 
-  #go(task: Task, step: Step<unknown>): void {
+  #go(task: Task, step: RoutineStep<unknown>): void {
     const { tasks } = this.#state;
     if (step.type === "watch-on") {
       tasks.set(task.task, task);
@@ -305,7 +310,7 @@ export class Concurrency {
         return;
       case "watch":
         tasks.set(task.task, { ...task, ticket: null, watch: this.#watch(step) });
-        return this.#tellWaiting(task.task, task.work);
+        return this.#emitWaiting(task.task, task.work);
       case "done":
         tasks.delete(task.task);
         return this.#done(task, step.result);
@@ -319,8 +324,8 @@ export class Concurrency {
     }
   }
 
-  /** Without a limit of its own: the task's is the one that counts, as one context serves the whole of it. */
-  #ask({ method, body }: CallStep): Ticket {
+  /** No per-call timeout: the task's deadline covers all its calls, like one Go context. */
+  #ask({ method, body }: CallStep): EtcdTicket {
     return this.#client.call(method, body, { timeout: null });
   }
 
@@ -328,12 +333,12 @@ export class Concurrency {
     return this.#client.watch(key, { rangeEnd, startRevision });
   }
 
-  /** Whether it was for a task or a session of this one. */
+  /** Handles an outcome if it belongs to a task or session, and returns whether it did. */
   #mine(outcome: ClientOutcome): boolean {
     switch (outcome.type) {
       case "answer":
       case "failed": {
-        const reply: Reply =
+        const reply: RoutineReply =
           outcome.type === "answer" ? { type: "answer", body: outcome.body } : { type: "error", error: outcome.error };
         for (const session of this.#state.sessions.values())
           if (session.ticket === outcome.ticket) return this.#sessionReply(session, reply);
@@ -365,7 +370,7 @@ export class Concurrency {
     }
   }
 
-  #watchReply(watch: number, reply: Reply): boolean {
+  #watchReply(watch: number, reply: RoutineReply): boolean {
     for (const task of this.#state.tasks.values()) {
       if (task.watch !== watch) continue;
       return this.#reply(reply.type === "watch-ended" ? { ...task, watch: null } : task, reply);
@@ -373,7 +378,7 @@ export class Concurrency {
     return false;
   }
 
-  #reply(task: Task, reply: Reply): true {
+  #reply(task: Task, reply: RoutineReply): true {
     const { work } = task;
     switch (work.kind) {
       case "lock": {
@@ -387,8 +392,8 @@ export class Concurrency {
         return true;
       }
       case "observe": {
-        const { state, step, told } = observe(work.state, reply);
-        for (const seen of told) this.#outcomes.push({ type: "leader", task: task.task, ...seen });
+        const { state, step, observed } = observe(work.state, reply);
+        for (const seen of observed) this.#outcomes.push({ type: "leader", task: task.task, ...seen });
         this.#go({ ...task, work: { ...work, state } }, step);
         return true;
       }
@@ -415,13 +420,13 @@ export class Concurrency {
         const locked = result as Locked;
         const { prefix } = work.state;
         this.#state.held.set(task, { prefix, key: locked.key, ownRevision: locked.ownRevision });
-        this.#tellOwned(task, "lock", locked.key, locked.ownRevision);
+        this.#emitOwned(task, "lock", locked.key, locked.ownRevision);
         this.#outcomes.push({ type: "locked", task, ...locked });
         return;
       }
       case "campaign": {
         const elected = result as Elected;
-        this.#tellOwned(task, "campaign", elected.leadership.key, elected.leadership.revision);
+        this.#emitOwned(task, "campaign", elected.leadership.key, elected.leadership.revision);
         this.#outcomes.push({ type: "elected", task, ...elected });
         return;
       }
@@ -456,11 +461,11 @@ export class Concurrency {
     }
   }
 
-  #tellOwned(task: number, kind: "lock" | "campaign", key: Bytes, revision: number): void {
+  #emitOwned(task: number, kind: "lock" | "campaign", key: Bytes, revision: number): void {
     this.#emit?.({ type: "queue-owned", task, kind, key, revision });
   }
 
-  #tellWaiting(task: number, work: Work): void {
+  #emitWaiting(task: number, work: Work): void {
     if (work.kind !== "lock" && work.kind !== "campaign") return;
     const watching = work.state.wait?.watching ?? null;
     if (this.#emit === null || watching === null) return;
@@ -481,7 +486,7 @@ export class Concurrency {
 
   // ── sessions ──
 
-  #sessionReply(session: SessionState, reply: Reply): true {
+  #sessionReply(session: SessionState, reply: RoutineReply): true {
     if (session.state === "closing") {
       this.#over(session, "closed");
       return true;

@@ -18,10 +18,10 @@ import {
   ELECTION_NOT_LEADER,
   putOp,
   rangeOp,
-  type Reply,
-  type Step,
+  type RoutineReply,
+  type RoutineStep,
   txn,
-  type Turn,
+  type RoutineTransition,
 } from "./routine.ts";
 import { beginWait, waitDeletes, type WaitState } from "./wait-deletes.ts";
 
@@ -55,7 +55,7 @@ export interface Elected {
   readonly header: ResponseHeader | null;
 }
 
-type CampaignTurn = Turn<CampaignState, Elected>;
+type CampaignTurn = RoutineTransition<CampaignState, Elected>;
 
 export function campaignTxn(name: Bytes, lease: LeaseId, value: Bytes): TxnRequest {
   const key = candidateKey(name, lease);
@@ -70,7 +70,7 @@ export function beginCampaign(name: Bytes, lease: LeaseId, value: Bytes): Campai
   };
 }
 
-export function campaign(state: CampaignState, reply: Reply): CampaignTurn {
+export function campaign(state: CampaignState, reply: RoutineReply): CampaignTurn {
   switch (state.at) {
     case "enter":
       return entered(state, reply);
@@ -103,7 +103,7 @@ export function abandonCampaign(state: CampaignState, error: EtcdError): Campaig
   return resignAfter(state, error);
 }
 
-function entered(state: CampaignState, reply: Reply): CampaignTurn {
+function entered(state: CampaignState, reply: RoutineReply): CampaignTurn {
   if (reply.type === "error") return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
   const { header, succeeded, responses } = answerOf("KV/Txn", reply);
@@ -119,7 +119,7 @@ function entered(state: CampaignState, reply: Reply): CampaignTurn {
 function queue(state: CampaignState): CampaignTurn {
   assert(state.leadership !== null, "a candidate has its key");
   const { state: wait, step } = beginWait(state.prefix, state.leadership.revision - 1);
-  return { state: { ...state, at: "wait", wait }, step: step as Step<Elected> };
+  return { state: { ...state, at: "wait", wait }, step: step as RoutineStep<Elected> };
 }
 
 function resignAfter(state: CampaignState, error: EtcdError): CampaignTurn {
@@ -133,7 +133,7 @@ export function proclaimTxn({ key, revision, lease }: Leadership, value: Bytes):
   return txn([createdAt(key, revision)], [putOp({ key, value, lease })]);
 }
 
-/** A failed compare is not an error: somebody else leads already. */
+/** A failed comparison is not an error: another candidate already leads. */
 export function resignTxn({ key, revision }: Leadership): TxnRequest {
   return txn([createdAt(key, revision)], [deleteOp({ key })]);
 }
@@ -169,19 +169,19 @@ export interface ObserveState {
 }
 
 /** Observe never finishes: each transition carries the leaders to report. */
-export interface ObserveTurn extends Turn<ObserveState, never> {
-  readonly told: readonly Observed[];
+export interface ObserveTurn extends RoutineTransition<ObserveState, never> {
+  readonly observed: readonly Observed[];
 }
 
 export function beginObserve(name: Bytes): ObserveTurn {
   return askLeader({ prefix: lockPrefix(name), at: "get", key: null }, []);
 }
 
-export function observe(state: ObserveState, reply: Reply): ObserveTurn {
+export function observe(state: ObserveState, reply: RoutineReply): ObserveTurn {
   switch (reply.type) {
     case "error":
     case "watch-ended":
-      return { state, step: { type: "failed", error: reply.error }, told: [] };
+      return { state, step: { type: "failed", error: reply.error }, observed: [] };
     case "answer": {
       const answer = answerOf("KV/Range", reply);
       const [kv] = answer.kvs;
@@ -191,29 +191,29 @@ export function observe(state: ObserveState, reply: Reply): ObserveTurn {
       return {
         state: { prefix, at: "first", key: null },
         step: { type: "watch", key: prefix, rangeEnd, startRevision: answer.header?.revision ?? 0 },
-        told: [],
+        observed: [],
       };
     }
     case "events": {
       if (state.at === "first") {
         const kv = reply.events.find(({ type }) => type === "PUT")?.kv ?? null;
-        if (kv === null) return { state, step: { type: "watch-on" }, told: [] };
+        if (kv === null) return { state, step: { type: "watch-on" }, observed: [] };
         return follow(state, { header: at(reply.header, kv.modRevision), kv });
       }
-      const told: Observed[] = [];
+      const observed: Observed[] = [];
       for (const { type, kv } of reply.events) {
-        if (type === "DELETE") return askLeader({ ...state, at: "get", key: null }, told);
-        if (kv !== null) told.push({ header: at(reply.header, kv.modRevision), kv });
+        if (type === "DELETE") return askLeader({ ...state, at: "get", key: null }, observed);
+        if (kv !== null) observed.push({ header: at(reply.header, kv.modRevision), kv });
       }
-      return { state, step: { type: "watch-on" }, told };
+      return { state, step: { type: "watch-on" }, observed };
     }
     default:
       return unreachable(reply);
   }
 }
 
-function askLeader(state: ObserveState, told: readonly Observed[]): ObserveTurn {
-  return { state, step: call("KV/Range", byCreate(state.prefix, "first")), told };
+function askLeader(state: ObserveState, observed: readonly Observed[]): ObserveTurn {
+  return { state, step: call("KV/Range", byCreate(state.prefix, "first")), observed };
 }
 
 function follow({ prefix }: ObserveState, seen: Observed): ObserveTurn {
@@ -221,7 +221,7 @@ function follow({ prefix }: ObserveState, seen: Observed): ObserveTurn {
   return {
     state: { prefix, at: "follow", key },
     step: { type: "watch", key, rangeEnd: "", startRevision: (seen.header?.revision ?? 0) + 1 },
-    told: [seen],
+    observed: [seen],
   };
 }
 

@@ -32,10 +32,10 @@ import {
   ownError,
   putOp,
   rangeOp,
-  type Reply,
-  type Step,
+  type RoutineReply,
+  type RoutineStep,
   txn,
-  type Turn,
+  type RoutineTransition,
 } from "./routine.ts";
 import { beginWait, waitDeletes, type WaitState } from "./wait-deletes.ts";
 import type { Rules } from "../releases.ts";
@@ -72,7 +72,7 @@ export function ownerOf({ header, succeeded, responses }: TxnResponse): Acquired
   return { ownRevision, owner, owned: owner === null || owner.createRevision === ownRevision, header };
 }
 
-/** Holds while this session owns the lock with that key: for writes that the lock shall guard. */
+/** A comparison that succeeds while the session owns the lock. Use it to guard writes. */
 export function isOwner(key: Bytes, ownRevision: number): Compare {
   return createdAt(key, ownRevision);
 }
@@ -81,7 +81,7 @@ export interface LockState {
   readonly prefix: Bytes;
   readonly key: Bytes;
   readonly readsOwn: boolean;
-  /** Not to wait, but to give up when somebody else holds the lock. */
+  /** TryLock: fail instead of waiting if the lock is held. */
   readonly tryOnly: boolean;
   readonly at: "acquire" | "wait" | "recheck" | "give-up";
   /** 0 until the first txn returns. */
@@ -98,7 +98,7 @@ export interface Locked {
   readonly header: ResponseHeader | null;
 }
 
-type LockTurn = Turn<LockState, Locked>;
+type LockTurn = RoutineTransition<LockState, Locked>;
 
 export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: Rules, tryOnly = false): LockTurn {
   const prefix = lockPrefix(name);
@@ -109,7 +109,7 @@ export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: Rule
   };
 }
 
-export function lock(state: LockState, reply: Reply): LockTurn {
+export function lock(state: LockState, reply: RoutineReply): LockTurn {
   switch (state.at) {
     case "acquire":
       return acquired(state, reply);
@@ -138,15 +138,15 @@ export function lock(state: LockState, reply: Reply): LockTurn {
 }
 
 /**
- * The caller's context is cancelled, and whatever was under way with it: the own key is taken back. Null when that is
- * being done already. (A txn that made the key may yet be carried out when nobody waits for it any more, as in etcd.)
+ * Models a cancelled context by deleting the session's key. Returns null if that is already in progress. As in etcd, a
+ * txn in flight may still create the key afterwards.
  */
 export function abandonLock(state: LockState, error: EtcdError): LockTurn | null {
   if (state.at === "give-up") return null;
   return state.at === "acquire" ? { state, step: { type: "failed", error } } : giveUp(state, error);
 }
 
-function acquired(state: LockState, reply: Reply): LockTurn {
+function acquired(state: LockState, reply: RoutineReply): LockTurn {
   if (reply.type === "error") return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
   const { ownRevision, owned, header } = ownerOf(answerOf("KV/Txn", reply));
@@ -154,10 +154,10 @@ function acquired(state: LockState, reply: Reply): LockTurn {
   if (owned) return { state: next, step: locked(next, header) };
   if (state.tryOnly) return giveUp(next, MUTEX_LOCKED);
   const { state: wait, step } = beginWait(state.prefix, ownRevision - 1);
-  return { state: { ...next, at: "wait", wait }, step: step as Step<Locked> };
+  return { state: { ...next, at: "wait", wait }, step: step as RoutineStep<Locked> };
 }
 
-function locked({ key, ownRevision }: LockState, header: ResponseHeader | null): Step<Locked> {
+function locked({ key, ownRevision }: LockState, header: ResponseHeader | null): RoutineStep<Locked> {
   return { type: "done", result: { key, ownRevision, header } };
 }
 
@@ -166,13 +166,13 @@ function giveUp(state: LockState, error: EtcdError): LockTurn {
 }
 
 /** TryLock returns the error of a failed delete; Lock returns the reason it stopped waiting. */
-function giveUpError(state: LockState, reply: Reply): EtcdError {
+function giveUpError(state: LockState, reply: RoutineReply): EtcdError {
   assert(state.error !== null, "there was a reason to give up");
   return state.tryOnly && reply.type === "error" ? reply.error : state.error;
 }
 
 /** Deletes the own key. */
-export function unlockCall(key: Bytes): Step<never> {
+export function unlockCall(key: Bytes): RoutineStep<never> {
   return call("KV/DeleteRange", create(DeleteRangeRequest, { key }));
 }
 

@@ -39,7 +39,7 @@ export interface WatchStep {
 }
 
 /** `failed` carries etcd's error, or one of the package's own, which have the code Unknown. */
-export type Step<Result> =
+export type RoutineStep<Result> =
   | CallStep
   | WatchStep
   | { readonly type: "watch-on" }
@@ -47,16 +47,16 @@ export type Step<Result> =
   | { readonly type: "failed"; readonly error: EtcdError };
 
 /** The result of the current step. */
-export type Reply =
+export type RoutineReply =
   | { readonly type: "answer"; readonly body: object }
   | { readonly type: "error"; readonly error: EtcdError }
   | { readonly type: "events"; readonly header: ResponseHeader | null; readonly events: readonly Event[] }
   | { readonly type: "watch-ended"; readonly error: EtcdError };
 
 /** The state after a transition, and what the routine wants now. */
-export interface Turn<State, Result> {
+export interface RoutineTransition<State, Result> {
   readonly state: State;
-  readonly step: Step<Result>;
+  readonly step: RoutineStep<Result>;
 }
 
 /** An error of the concurrency package itself; over gRPC such errors have the code Unknown. */
@@ -77,7 +77,7 @@ export function call(method: RoutineMethod, body: object): CallStep {
 }
 
 /** An answer's body as its method's message. */
-export function answerOf<M extends RoutineMethod>(_method: M, reply: Reply & { type: "answer" }): ResponseOf<M> {
+export function answerOf<M extends RoutineMethod>(_method: M, reply: RoutineReply & { type: "answer" }): ResponseOf<M> {
   return reply.body as ResponseOf<M>;
 }
 

@@ -12,14 +12,14 @@ import {
 } from "../api/messages.ts";
 import { beginCampaign, beginObserve, campaign, observe } from "./election.ts";
 import { beginLock, lock, type LockState, lockKey, unlockRefused } from "./mutex.ts";
-import { MUTEX_LOCKED, MUTEX_SESSION_EXPIRED, ownError, type Reply } from "./routine.ts";
+import { MUTEX_LOCKED, MUTEX_SESSION_EXPIRED, ownError, type RoutineReply } from "./routine.ts";
 import { beginStm, stm, type StmFunction } from "./stm.ts";
 import { type Release, rulesOf } from "../releases.ts";
 import { RULES } from "../testing.ts";
 
 const lease = "255" as LeaseId;
 const header = (revision: number) => create(ResponseHeader, { revision });
-const answer = <T>(of: Descriptor<T>, given: Partial<T>): Reply => ({
+const answer = <T>(of: Descriptor<T>, given: Partial<T>): RoutineReply => ({
   type: "answer",
   body: create(of, given) as object,
 });
@@ -29,7 +29,7 @@ const range = (...kvs: KeyValue[]) => create(ResponseOp, { responseRange: create
 const put = create(ResponseOp, {});
 const acquired = (revision: number, owner: KeyValue) =>
   answer(TxnResponse, { header: header(revision), succeeded: true, responses: [put, range(owner)] });
-const deleted: Reply = {
+const deleted: RoutineReply = {
   type: "events",
   header: header(9),
   events: [create(Event, { type: "DELETE", kv: kv("x", 0) })],
@@ -128,14 +128,14 @@ describe("Election", () => {
     expect(first.step).toMatchObject({ type: "watch", key: "e/", rangeEnd: "e0", startRevision: 3 });
     const events = [create(Event, { type: "PUT", kv: kv("e/1", 5, "a") }), create(Event, { kv: kv("e/2", 6) })];
     const led = observe(first.state, { type: "events", header: header(6), events });
-    expect(led.told).toMatchObject([{ header: { revision: 5 }, kv: { key: "e/1" } }]);
+    expect(led.observed).toMatchObject([{ header: { revision: 5 }, kv: { key: "e/1" } }]);
     expect(led.step).toMatchObject({ type: "watch", key: "e/1", startRevision: 6 });
     const more = [
       create(Event, { type: "PUT", kv: kv("e/1", 5, "b", 7) }),
       create(Event, { type: "DELETE", kv: kv("e/1", 0) }),
     ];
     const over = observe(led.state, { type: "events", header: header(8), events: more });
-    expect(over.told).toMatchObject([{ header: { revision: 7 }, kv: { value: "b" } }]);
+    expect(over.observed).toMatchObject([{ header: { revision: 7 }, kv: { value: "b" } }]);
     expect(over.step).toMatchObject({ method: "KV/Range" });
   });
 });

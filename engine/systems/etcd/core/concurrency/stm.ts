@@ -14,14 +14,14 @@ import type { Bytes } from "../api/bytes.ts";
 import { create } from "../api/proto.ts";
 import { NO_LEASE, type LeaseId } from "../api/ids.ts";
 import { Compare, type KeyValue, type RequestOp, type ResponseHeader, type TxnResponse } from "../api/messages.ts";
-import { answerOf, call, deleteOp, putOp, rangeOp, type Reply, txn, type Turn } from "./routine.ts";
+import { answerOf, call, deleteOp, putOp, rangeOp, type RoutineReply, txn, type RoutineTransition } from "./routine.ts";
 
 /**
  * `serializable-snapshot`: reads are of one revision, and neither what was read nor what is written was changed since.
  * `serializable`: reads are of one revision and unchanged. `repeatable-reads`: what was read is unchanged.
  * `read-committed`: nothing is compared.
  */
-export type Isolation = "serializable-snapshot" | "serializable" | "repeatable-reads" | "read-committed";
+export type StmIsolation = "serializable-snapshot" | "serializable" | "repeatable-reads" | "read-committed";
 
 /** What the function may do. */
 export interface Stm {
@@ -33,7 +33,7 @@ export interface Stm {
   del(key: Bytes): void;
 }
 
-/** Throws to give up without a commit: an `StmAbort`. Must do the same whenever it reads the same. */
+/** Must be deterministic. It throws `StmAbort` to end without committing. */
 export type StmFunction = (stm: Stm) => void;
 
 /** Thrown by the function: the transaction ends without a trace. */
@@ -57,7 +57,7 @@ type Reads = readonly (readonly [Bytes, Read])[];
 type Writes = readonly (readonly [Bytes, Write])[];
 
 export interface StmState {
-  readonly isolation: Isolation;
+  readonly isolation: StmIsolation;
   readonly at: "read" | "commit";
   /** What the function has read in this attempt, in the order in which it did. */
   readonly reads: Reads;
@@ -79,9 +79,9 @@ export interface Committed {
   readonly committed: boolean;
 }
 
-type StmTurn = Turn<StmState, Committed>;
+type StmTurn = RoutineTransition<StmState, Committed>;
 
-export function beginStm(isolation: Isolation, apply: StmFunction): StmTurn {
+export function beginStm(isolation: StmIsolation, apply: StmFunction): StmTurn {
   const empty: StmState = {
     isolation,
     at: "read",
@@ -95,7 +95,7 @@ export function beginStm(isolation: Isolation, apply: StmFunction): StmTurn {
   return run(empty, apply);
 }
 
-export function stm(state: StmState, reply: Reply, apply: StmFunction): StmTurn {
+export function stm(state: StmState, reply: RoutineReply, apply: StmFunction): StmTurn {
   if (reply.type === "error" || reply.type === "watch-ended")
     return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
@@ -136,7 +136,7 @@ class Attempt implements Stm {
   readonly reads: Map<Bytes, Read>;
   readonly prefetched: Map<Bytes, Read>;
   readonly writes = new Map<Bytes, Write>();
-  readonly #isolation: Isolation;
+  readonly #isolation: StmIsolation;
   pinned: number;
 
   constructor({ reads, prefetched, isolation, pinned }: StmState) {
@@ -255,6 +255,6 @@ function pin({ isolation, pinned, reads }: StmState, revision: number): number {
   return isPinned(isolation) && reads.length === 0 ? revision : pinned;
 }
 
-function isPinned(isolation: Isolation): boolean {
+function isPinned(isolation: StmIsolation): boolean {
   return isolation === "serializable-snapshot" || isolation === "serializable";
 }

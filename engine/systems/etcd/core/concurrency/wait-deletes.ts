@@ -6,7 +6,7 @@
 import { unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { ResponseHeader } from "../api/messages.ts";
-import { answerOf, byCreate, call, ownError, type Reply, type Turn } from "./routine.ts";
+import { answerOf, byCreate, call, ownError, type RoutineReply, type RoutineTransition } from "./routine.ts";
 
 export interface WaitState {
   readonly prefix: Bytes;
@@ -15,14 +15,14 @@ export interface WaitState {
   readonly watching: { readonly key: Bytes; readonly createRevision: number; readonly revision: number } | null;
 }
 
-/** The header of the get that found nobody before us. */
+/** The header of the get that found no predecessor. */
 export type WaitResult = ResponseHeader | null;
 
-export function beginWait(prefix: Bytes, maxCreateRevision: number): Turn<WaitState, WaitResult> {
+export function beginWait(prefix: Bytes, maxCreateRevision: number): RoutineTransition<WaitState, WaitResult> {
   return ask({ prefix, maxCreateRevision, watching: null });
 }
 
-export function waitDeletes(state: WaitState, reply: Reply): Turn<WaitState, WaitResult> {
+export function waitDeletes(state: WaitState, reply: RoutineReply): RoutineTransition<WaitState, WaitResult> {
   switch (reply.type) {
     case "answer": {
       const { kvs, header } = answerOf("KV/Range", reply);
@@ -48,6 +48,6 @@ export function waitDeletes(state: WaitState, reply: Reply): Turn<WaitState, Wai
 /** A watch that ends by itself, without an error. */
 export const LOST_WATCHER = ownError("lost watcher waiting for delete");
 
-function ask(state: WaitState): Turn<WaitState, WaitResult> {
+function ask(state: WaitState): RoutineTransition<WaitState, WaitResult> {
   return { state, step: call("KV/Range", byCreate(state.prefix, "last", state.maxCreateRevision)) };
 }

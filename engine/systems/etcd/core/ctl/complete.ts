@@ -3,7 +3,7 @@ import { NEWEST, type Release } from "../releases.ts";
 import { wordsOf } from "../shell/expand.ts";
 import { readCommand } from "../shell/grammar.ts";
 import type { Said } from "../shell/sentences.ts";
-import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
 import { toolRulesOf } from "./rules.ts";
 import { toolsOf, treeOf } from "./tree/index.ts";
 
@@ -15,17 +15,17 @@ const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
  * The tool that a leading word belongs to. With `loosely`, flags, near misses and commands of later releases match too,
  * so that the tool prints its own error.
  */
-export function whose(word: string, loosely: boolean, release: Release): string | null {
+export function toolFor(word: string, loosely: boolean, release: Release): string | null {
   if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
   if (!loosely) return null;
   const found = resolve(etcdctlOf(release), [word]);
   return found.type !== "unknown" || found.error.includes("Did you mean this?")
     ? "etcdctl"
-    : whose(word, false, NEWEST);
+    : toolFor(word, false, NEWEST);
 }
 
 /** A hint for a command written for another release, where the real tool would only print its usage. */
-export function instead(tool: string, args: readonly string[], release: Release): Said | null {
+export function releaseHint(tool: string, args: readonly string[], release: Release): Said | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
   const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
@@ -52,14 +52,14 @@ export function completions(text: string, release: Release = NEWEST): readonly s
   const rules = toolRulesOf(release);
   const tools = toolsOf(rules);
   const path = pathOf(treeOf(tools.find((tool) => before.includes(tool)) ?? "etcdctl", rules), before);
-  const { commands, choices } = path.at(-1) as CommandSpec;
+  const { commands, choices } = path.at(-1) as CobraCommand;
   const all = typed.startsWith("-")
     ? [...localFlags(path), ...inheritedFlags(path)].map(({ name, type }) => `--${name}${type === "bool" ? "" : "="}`)
     : [...commands.map(nameOf), ...choices, ...(before.length === 0 ? tools : [])];
   return all.filter((name) => name.startsWith(typed)).sort();
 }
 
-function pathOf(root: CommandSpec, words: readonly string[]): Path {
+function pathOf(root: CobraCommand, words: readonly string[]): Path {
   const path = [root];
   for (const word of words) {
     const below = path.at(-1)?.commands.find((of) => nameOf(of) === word);

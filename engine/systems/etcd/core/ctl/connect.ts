@@ -5,7 +5,7 @@ import { unreachable } from "../../../../base/assert.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { etcdClientConfig } from "../client/config.ts";
 import { fromText } from "../api/bytes.ts";
-import type { CommandSpec } from "./cobra/command.ts";
+import type { CobraCommand } from "./cobra/command.ts";
 import { inheritedFlags, type Path } from "./cobra/command.ts";
 import { type Flag, type FlagValues, parseFlags } from "./cobra/flags.ts";
 import { type Ctl, EXIT } from "./ctl.ts";
@@ -34,7 +34,7 @@ export function refuseConflicts(ctl: Ctl, path: Path, given: readonly string[]):
   for (const of of inheritedFlags(path)) {
     const name = variable(of.name);
     if (!given.includes(of.name) || (ctl.env[name] ?? "") === "") continue;
-    ctl.complain(fromText(`${conflictText(ctl, name)}\n`));
+    ctl.printError(fromText(`${conflictText(ctl, name)}\n`));
     ctl.exit(EXIT.error);
   }
 }
@@ -53,7 +53,7 @@ function conflictText({ rules }: Ctl, name: string): string {
 export function printDebug(ctl: Ctl, path: Path): void {
   if (!ctl.bool("debug")) return;
   for (const of of inheritedFlags(path)) {
-    ctl.complain(fromText(`${variable(of.name)}=${valueText(ctl, of)}\n`));
+    ctl.printError(fromText(`${variable(of.name)}=${valueText(ctl, of)}\n`));
   }
 }
 
@@ -93,16 +93,16 @@ export function checkCertificates(ctl: Ctl): void {
     if (path !== "" && ctl.files.read(path) === null) ctl.fail(EXIT.badArgs, `open ${path}: no such file or directory`);
 }
 
-export interface Credentials {
+export interface CtlCredentials {
   readonly name: string;
   /** Null: it has to be asked for. */
   readonly password: string | null;
 }
 
-const NOBODY: Credentials = { name: "", password: "" };
+const NOBODY: CtlCredentials = { name: "", password: "" };
 
 /** From `--user` and `--password`. */
-export function credentials(ctl: Ctl): Credentials {
+export function credentials(ctl: Ctl): CtlCredentials {
   const [user, password] = [ctl.text("user"), ctl.text("password")];
   if (user === "" || ctl.text("auth-jwt-token") !== "") return NOBODY;
   if (password !== "") return { name: user, password };
@@ -122,7 +122,7 @@ export function clientProblem(ctl: Ctl): string | null {
 export function clientConfig(
   ctl: Ctl,
   user: EtcdClientConfig["user"],
-  spec: CommandSpec,
+  spec: CobraCommand,
   release: EtcdClientConfig["release"],
 ): EtcdClientConfig {
   const endpoints = ctl.list("endpoints");

@@ -19,14 +19,14 @@ import {
 } from "../../../../sim/process.ts";
 import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
 import { Files } from "../shell/files.ts";
-import { type Said, sentence } from "../shell/sentences.ts";
+import { type Said, formatMessage } from "../shell/sentences.ts";
 import type { Variables } from "../shell/expand.ts";
-import { type Screen, Shell, type Tools } from "../shell/shell.ts";
+import { type ShellOutput, Shell, type Tools } from "../shell/shell.ts";
 import { type Keyboard, Stdin } from "../shell/stdin.ts";
-import { type Host, Run } from "./run.ts";
+import { type CtlHost, CtlInvocation } from "./run.ts";
 import type { Release } from "../releases.ts";
 import { typedIntoTxn } from "./transcript.ts";
-import { instead, whose } from "./complete.ts";
+import { releaseHint, toolFor } from "./complete.ts";
 import { nearest, running } from "../../../../sim/timers.ts";
 import { toolRulesOf } from "./rules.ts";
 import type { Launched } from "../../../../sim/launch.ts";
@@ -37,7 +37,7 @@ import type { Micros } from "../../../../base/units.ts";
 import { EXIT } from "./ctl.ts";
 
 export interface ConsoleConfig {
-  /** Who listens at which `host:port`. */
+  /** Maps each `host:port` to its process. */
   readonly addresses: Readonly<Record<string, ProcessId>>;
   /** What `--endpoints` means when it is not given; null: the tool's own default. */
   readonly endpoints: string | null;
@@ -54,7 +54,7 @@ export type ConsoleEvent =
     }
   /** Typed text was read: at the prompt as a command, or by a command that runs or is not whole yet. */
   | { readonly type: "console-read"; readonly by: "prompt" | "command"; readonly text: string }
-  /** Lines that nobody has read yet, and whether a command waits for its end. */
+  /** The number of unread lines, and whether a command is incomplete. */
   | { readonly type: "console-waits"; readonly lines: number; readonly isOpen: boolean }
   | { readonly type: "console-started"; readonly args: readonly string[] }
   | BackupsEvent
@@ -67,7 +67,7 @@ declare module "../../../../sim/events.ts" {
 }
 
 /** An `Out` that tracks open connections, so that they can be closed when a command exits. */
-class Lines implements Out {
+class TrackedOut implements Out {
   readonly #out: Out;
   /** The process that unknown addresses resolve to. */
   readonly #nobody: ProcessId;
@@ -136,7 +136,7 @@ interface Saved {
   readonly waiting: { readonly lines: number; readonly isOpen: boolean };
   readonly run: {
     readonly byShell: boolean;
-    readonly isTold: boolean;
+    readonly isHintShown: boolean;
     readonly variables: Variables;
     readonly state: unknown;
   } | null;
@@ -148,19 +148,19 @@ export class Console implements Process {
   readonly #emit: ((event: ConsoleEvent) => void) | null;
   readonly #starter: Starter;
   #rng: Rng;
-  #lines: Lines;
+  #lines: TrackedOut;
   #incarnation = 0;
   #clients = 0;
   #files: Files;
   #shell: Shell;
-  #run: Run | null = null;
+  #run: CtlInvocation | null = null;
   /** Of `sleep`, in awake time. */
   #sleepsUntil: Micros | null = null;
   /** Of the run. */
   #variables: Variables = {};
   #byShell = false;
   /** Whether the hint about an unknown address has been shown for this command. */
-  #isTold = false;
+  #isHintShown = false;
   #waiting = { lines: 0, isOpen: false };
   #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
 
@@ -169,7 +169,7 @@ export class Console implements Process {
     this.#env = env;
     this.#emit = env.out.emit;
     this.#rng = env.rng;
-    this.#lines = new Lines(env.out, env.id);
+    this.#lines = new TrackedOut(env.out, env.id);
     this.#files = new Files();
     this.#shell = this.#newShell();
     this.#starter = new Starter(env.out, {
@@ -223,7 +223,12 @@ export class Console implements Process {
       run:
         run === null
           ? null
-          : { byShell: this.#byShell, isTold: this.#isTold, variables: this.#variables, state: run.checkpoint() },
+          : {
+              byShell: this.#byShell,
+              isHintShown: this.#isHintShown,
+              variables: this.#variables,
+              state: run.checkpoint(),
+            },
     };
     return saved;
   }
@@ -235,7 +240,7 @@ export class Console implements Process {
     this.#incarnation = incarnation;
     this.#clients = clients;
     this.#files = new Files(files);
-    this.#lines = new Lines(this.#env.out, this.#env.id, connections);
+    this.#lines = new TrackedOut(this.#env.out, this.#env.id, connections);
     this.#shell = this.#newShell();
     this.#shell.restore(shell);
     this.#sleepsUntil = sleepsUntil;
@@ -244,9 +249,9 @@ export class Console implements Process {
     this.#run = null;
     if (run === null) return;
     this.#byShell = run.byShell;
-    this.#isTold = run.isTold;
+    this.#isHintShown = run.isHintShown;
     this.#variables = run.variables;
-    this.#run = Run.restore(run.state, this.#host(run.variables), this.#shell.keyboard);
+    this.#run = CtlInvocation.restore(run.state, this.#host(run.variables), this.#shell.keyboard);
   }
 
   #newShell(): Shell {
@@ -254,8 +259,8 @@ export class Console implements Process {
     const tools: Tools = {
       has: (name) => toolsOf(toolRulesOf(release)).includes(name as Tool),
       // Not among the tools, which are looked for behind `docker exec`: containers are often called etcd.
-      whose: (word, loosely) => (isServer(word) ? "etcd" : whose(word, loosely, release)),
-      instead: (name, args) => instead(name, args, release),
+      toolFor: (word, loosely) => (isServer(word) ? "etcd" : toolFor(word, loosely, release)),
+      releaseHint: (name, args) => releaseHint(name, args, release),
       start: (tool, args, stdin, env) =>
         tool === "etcd" ? this.#startServer(args, env, true) : this.#start(tool as Tool, args, stdin, env, true),
       sleep: (span) => {
@@ -266,7 +271,7 @@ export class Console implements Process {
       // documents set these to the members' addresses
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
     };
-    const screen: Screen = {
+    const screen: ShellOutput = {
       write: (stream, text) => this.#write(stream, text),
       say: (said) => this.#say(said),
       echo: (by, text) => this.#emit?.({ type: "console-read", by, text }),
@@ -300,9 +305,9 @@ export class Console implements Process {
   #start(tool: Tool, args: readonly string[], stdin: Stdin, env: Variables, byShell: boolean): void {
     this.#emit?.({ type: "console-started", args });
     this.#byShell = byShell;
-    this.#isTold = false;
+    this.#isHintShown = false;
     this.#variables = env;
-    this.#run = new Run(tool, args, stdin, this.#host(env));
+    this.#run = new CtlInvocation(tool, args, stdin, this.#host(env));
     this.#run.begin(this.#stamp);
   }
 
@@ -318,7 +323,7 @@ export class Console implements Process {
     this.#shell.ended(code, false);
   }
 
-  #host(env: Variables): Host {
+  #host(env: Variables): CtlHost {
     return {
       id: this.#env.id,
       rng: this.#rng,
@@ -349,8 +354,8 @@ export class Console implements Process {
     // of a URL the path counts for nothing
     const plain = /^http:\/\/([^/]+)(?:\/.*)?$/.exec(endpoint)?.[1] ?? endpoint;
     const found = this.#config.addresses[plain];
-    if (found === undefined && this.#byShell && !this.#isTold) {
-      this.#isTold = true;
+    if (found === undefined && this.#byShell && !this.#isHintShown) {
+      this.#isHintShown = true;
       const known = this.#config.endpoints ?? "127.0.0.1:2379";
       const rule = endpoint.startsWith("https:") ? "no-tls" : "no-machine";
       this.#say({ rule, figures: { address: endpoint, known } });
@@ -372,11 +377,11 @@ export class Console implements Process {
   }
 
   #say(said: Said): void {
-    this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${sentence(said)}\n`), said });
+    this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${formatMessage(said)}\n`), said });
   }
 
   /** Asked anew: the shell may have started one. */
-  #running(): Run | null {
+  #running(): CtlInvocation | null {
     return this.#run;
   }
 
@@ -392,7 +397,7 @@ export class Console implements Process {
       if (run.code === null) break;
       this.#run = null;
       this.#lines.hangUp();
-      this.#starter.tellBackups(this.#files);
+      this.#starter.emitBackups(this.#files);
       this.#emit?.({ type: "console-exit", code: run.code });
       if (this.#byShell) this.#shell.ended(run.code, run.wasWrong);
     }

@@ -8,21 +8,21 @@ import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { codeName, CODES, type EtcdError } from "../api/errors.ts";
 import type { RequestOf, UnaryMethod } from "../api/methods.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import type { ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { Concurrency, ConcurrencyOutcome } from "../concurrency/client.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { FlagValues } from "./cobra/flags.ts";
 import type { Files } from "../shell/files.ts";
 import { render } from "./format/render.ts";
-import type { Format, Shown } from "./format/shown.ts";
+import type { Format, Printable } from "./format/shown.ts";
 import type { Stdin } from "../shell/stdin.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import type { Release } from "../releases.ts";
 import { type ToolRules, toolRulesOf } from "./rules.ts";
 import type { Tool } from "./tree/index.ts";
 import type { Said } from "../shell/sentences.ts";
-import { misleadingIn, plainSpaces } from "../shell/signs.ts";
+import { findLookalikeInLine, plainSpaces } from "../shell/signs.ts";
 
 /** Exit codes (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
@@ -45,20 +45,20 @@ export class Exit {
   }
 }
 
-export type Outcome =
+export type CtlOutcome =
   | ClientOutcome
   | ConcurrencyOutcome
   /** More has come on standard input, or its end. */
   | { readonly type: "input" };
 
 /** A command's program over its own plain state `S`. */
-export interface Command<S = unknown> {
+export interface CtlCommand<S = unknown> {
   /** Validates the arguments before a client is created. Returns false if more input is needed. */
   readonly check?: (ctl: Ctl) => boolean | void;
   readonly needs: "client" | "none";
   readonly start: (ctl: Ctl) => S;
   /** @returns the state after the outcome */
-  readonly on?: (ctl: Ctl, state: S, outcome: Outcome) => S;
+  readonly on?: (ctl: Ctl, state: S, outcome: CtlOutcome) => S;
   /** False if `--debug` prints nothing for this command. */
   readonly debugs?: (ctl: Ctl) => boolean;
   /** The command creates one client per endpoint, so an empty endpoint list is not an error. */
@@ -72,9 +72,9 @@ export interface Command<S = unknown> {
 }
 
 /** Erases the state type. The runner only ever passes a command its own state. */
-export const command = <S>(of: Command<S>): Command => of as Command;
+export const command = <S>(of: CtlCommand<S>): CtlCommand => of as CtlCommand;
 
-export interface Surroundings {
+export interface CtlEnvironment {
   readonly tool: Tool;
   readonly release: Release;
   /** Shows a hint to the user. Null if the command was not typed at the shell. */
@@ -88,7 +88,7 @@ export interface Surroundings {
   readonly stdin: Stdin;
   readonly files: Files;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  /** Who listens at `host:port`. */
+  /** Maps `host:port` to a process. */
   readonly resolve: (endpoint: string) => ProcessId;
 }
 
@@ -122,7 +122,7 @@ export class Ctl {
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: Stdin;
   readonly files: Files;
-  readonly #around: Surroundings;
+  readonly #around: CtlEnvironment;
   format: Format = "simple";
   valueOnly = false;
   /** The credentials given, whether or not auth is enabled. */
@@ -130,7 +130,7 @@ export class Ctl {
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
 
-  constructor(around: Surroundings) {
+  constructor(around: CtlEnvironment) {
     this.#around = around;
     this.tool = around.tool;
     this.release = around.release;
@@ -210,7 +210,7 @@ export class Ctl {
     const line = this.stdin.line();
     if (line === null || this.#around.say === null) return line;
     const plain = plainSpaces(toText(line));
-    const found = misleadingIn(plain);
+    const found = findLookalikeInLine(plain);
     if (found !== null) this.hint({ rule: "look", figures: { ...found } });
     return fromText(plain);
   }
@@ -222,7 +222,7 @@ export class Ctl {
     return this.client.now + Math.max(0, this.number("command-timeout"));
   }
 
-  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, { deadline, endpoint }: CallLimits): Ticket {
+  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, { deadline, endpoint }: CallLimits): EtcdTicket {
     const timeout = deadline === null ? null : Math.max(0, deadline - this.client.now);
     const where = endpoint === undefined ? {} : { endpoint: this.resolve(endpoint) };
     return this.client.call(method, body, { timeout, ...where });
@@ -234,7 +234,7 @@ export class Ctl {
     this.#around.write("stdout", text);
   }
 
-  complain(text: Bytes): void {
+  printError(text: Bytes): void {
     this.#around.write("stderr", text);
   }
 
@@ -243,18 +243,18 @@ export class Ctl {
   }
 
   /** Asks for a password: the echo is switched off, and on again, with `stty`, which wants a terminal. */
-  askSecretly(prompt: string): void {
+  promptPassword(prompt: string): void {
     this.print(fromText(prompt));
-    if (!this.stdin.isTerminal) this.complain("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
+    if (!this.stdin.isTerminal) this.printError("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   }
 
   /** In the format that was asked for; ends the run when this answer has none. */
-  show(shown: Shown): void {
+  show(shown: Printable): void {
     const style = { format: this.format, hex: this.bool("hex"), valueOnly: this.valueOnly, rules: this.rules };
     const rendered = render(shown, style);
     if (rendered.type === "text") {
       this.print(rendered.stdout);
-      return this.complain(rendered.stderr);
+      return this.printError(rendered.stderr);
     }
     if (rendered.type === "panic")
       return this.panic("runtime error: invalid memory address or nil pointer dereference");
@@ -268,13 +268,13 @@ export class Ctl {
   }
 
   fail(code: number, error: string | EtcdError): never {
-    this.complain(fromText(`Error: ${typeof error === "string" ? error : errorText(error)}\n`));
+    this.printError(fromText(`Error: ${typeof error === "string" ? error : errorText(error)}\n`));
     throw new Exit(code);
   }
 
   /** Prints a Go panic and exits. */
   panic(why: string, kind: "panic" | "fatal error" = "panic"): never {
-    this.complain(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
+    this.printError(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
     throw new Exit(EXIT.badConnection);
   }
 }

@@ -4,7 +4,7 @@
  */
 import { type BroughtBy, rulesFrom } from "../../../../base/releases.ts";
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   // ── commands and flags ──
   /** `get --count-only`. */
   countOnly: ["3.5.0"],
@@ -77,7 +77,7 @@ const BROUGHT_BY = {
   /** `-w fields` leaves out a revision that is none. */
   noZeroRevision: ["3.6.0"],
   /** `endpoint status -w fields` tells the term once. */
-  termToldOnce: ["3.7.0"],
+  termPrintedOnce: ["3.7.0"],
   /** `member … -w json` writes ids as `--hex` says. */
   hexInJson: ["3.7.0"],
   /** The parts of a transaction have their names of the protocol in JSON. */
@@ -100,9 +100,9 @@ const BROUGHT_BY = {
   groupedHelp: ["3.7.0"],
 } as const satisfies BroughtBy;
 
-export type ToolRules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type ToolRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
-export const toolRulesOf: (release: string) => ToolRules = rulesFrom(BROUGHT_BY);
+export const toolRulesOf: (release: string) => ToolRules = rulesFrom(INTRODUCED_IN);
 
 /** Items of a list that only some releases have. */
 export const when = <T>(rule: boolean, ...items: readonly T[]): readonly T[] => (rule ? items : []);

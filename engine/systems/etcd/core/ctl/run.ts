@@ -14,7 +14,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Input, Out, Stamp } from "../../../../sim/process.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
@@ -25,14 +25,14 @@ import {
   checkCertificates,
   clientProblem,
   clientConfig,
-  type Credentials,
+  type CtlCredentials,
   credentials,
   printDebug,
   refuseConflicts,
   settleFormat,
   withEnvironment,
 } from "./connect.ts";
-import { type Command, Ctl, Exit, EXIT, type Outcome, type Surroundings } from "./ctl.ts";
+import { type CtlCommand, Ctl, Exit, EXIT, type CtlOutcome, type CtlEnvironment } from "./ctl.ts";
 import type { Files } from "../shell/files.ts";
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
@@ -42,7 +42,7 @@ import type { Release } from "../releases.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 
 /** What a run needs of the process that it runs in. */
-export interface Host extends Pick<Env, "engine"> {
+export interface CtlHost extends Pick<Env, "engine"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
@@ -53,7 +53,7 @@ export interface Host extends Pick<Env, "engine"> {
   readonly release: Release;
   readonly resolve: (endpoint: string) => ProcessId;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: Surroundings["say"];
+  readonly say: CtlEnvironment["say"];
   /** Numbers the clients that were made in this process: their connections must not have the same names. */
   readonly number: () => number;
 }
@@ -70,7 +70,7 @@ type Phase =
   /** `turn`: see `tokenCall`. */
   | ({
       readonly at: "token";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly turn: number;
       readonly deadline: Micros;
     } & Authenticating)
@@ -94,15 +94,15 @@ interface Saved {
   readonly concurrency: unknown;
 }
 
-export class Run {
+export class CtlInvocation {
   readonly tool: Tool;
   readonly args: readonly string[];
   readonly stdin: Stdin;
-  readonly #host: Host;
+  readonly #host: CtlHost;
   readonly #ctl: Ctl | null = null;
   readonly #path: Path = [];
   readonly #given: readonly string[] = [];
-  readonly #command: Command | null = null;
+  readonly #command: CtlCommand | null = null;
   #phase: Phase = { at: "check" };
   #link: Link | null = null;
   #client: EtcdClient | null = null;
@@ -113,7 +113,7 @@ export class Run {
   /** How it ended; null while it goes on. */
   #code: number | null = null;
 
-  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: Host) {
+  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: CtlHost) {
     this.tool = tool;
     this.args = args;
     this.stdin = stdin;
@@ -215,9 +215,9 @@ export class Run {
     return saved;
   }
 
-  static restore(checkpoint: unknown, host: Host, keyboard: Keyboard): Run {
+  static restore(checkpoint: unknown, host: CtlHost, keyboard: Keyboard): CtlInvocation {
     const { tool, sleepsUntil, user, args, stdin, phase, format, link, client, concurrency } = checkpoint as Saved;
-    const run = new Run(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
+    const run = new CtlInvocation(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
     run.#phase = phase;
     run.#sleepsUntil = sleepsUntil;
     if (run.#ctl !== null) {
@@ -265,7 +265,7 @@ export class Run {
     if (command.debugs?.(ctl) !== false) printDebug(ctl, this.#path);
     const user = credentials(ctl);
     if (user.password === null) {
-      ctl.askSecretly("Password: ");
+      ctl.promptPassword("Password: ");
       this.#phase = { at: "password", name: user.name };
       return this.#password(user.name, stamp);
     }
@@ -280,7 +280,7 @@ export class Run {
   }
 
   /** Without a name, or without a password, the client library asks for no token. */
-  #connect({ name, password }: Credentials, stamp: Stamp): void {
+  #connect({ name, password }: CtlCredentials, stamp: Stamp): void {
     const user = name === "" || password === null || password === "" ? null : { name, password };
     const [ctl, command] = [this.#ctl, this.#command];
     assert(ctl !== null && command !== null, "who connects is a command");
@@ -345,7 +345,7 @@ export class Run {
     for (;;) {
       const own = this.#concurrency?.take(pending) ?? pending;
       for (const outcome of own) {
-        if (this.#phase.at === "token") this.#tokenCame(outcome, stamp);
+        if (this.#phase.at === "token") this.#onToken(outcome, stamp);
         else this.#program(outcome);
       }
       pending = this.#client?.take() ?? [];
@@ -353,12 +353,12 @@ export class Run {
     }
   }
 
-  #program(outcome: Outcome): void {
+  #program(outcome: CtlOutcome): void {
     if (this.#phase.at !== "program" || this.#command?.on === undefined || this.#ctl === null) return;
     this.#phase = { at: "program", state: this.#command.on(this.#ctl, this.#phase.state, outcome) };
   }
 
-  #tokenCame(outcome: Outcome, stamp: Stamp): void {
+  #onToken(outcome: CtlOutcome, stamp: Stamp): void {
     const phase = this.#phase;
     if (phase.at !== "token" || (outcome.type !== "answer" && outcome.type !== "failed")) return;
     if (outcome.ticket !== phase.ticket) return;

@@ -25,7 +25,7 @@ function mismatch(name: string, own: readonly string[], advertised: readonly str
   const missing = [...new Set(own)].filter((url) => !advertised.includes(url));
   if (missing.length > 0)
     return `--initial-cluster has ${named(missing)} but missing from ${ADVERTISED}=${all} (${why})`;
-  // It shows the advertised ones as if they were the cluster's: etcd's own slip.
+  // The real tool prints the advertised URLs here as if they were the cluster's.
   const surplus = advertised.filter((url) => !own.includes(url));
   if (surplus.length > 0)
     return `${ADVERTISED} has ${surplus.join(",")} but missing from --initial-cluster=${named(advertised)}`;

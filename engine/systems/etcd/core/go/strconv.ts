@@ -50,7 +50,7 @@ export function parseInt64(text: string, base: 0 | 10 | 16): Parsed<string> {
  * Converts an int64 such as a revision, version or TTL to a number, clamped to the safe range. No store gets that far,
  * so the response is the same.
  */
-export function toFigure(decimal: string): number {
+export function toSafeNumber(decimal: string): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, Number(decimal)));
 }
 

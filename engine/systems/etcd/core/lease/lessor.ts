@@ -15,7 +15,7 @@ import type { LeaseBindings } from "../mvcc/mvcc.ts";
 /** Seconds: etcd's MaxLeaseTTL. */
 export const MAX_LEASE_TTL = 9_000_000_000;
 /** How often the leader checks for expired leases. */
-export const EXPIRY_LOOK: Micros = SECOND / 2;
+export const EXPIRY_CHECK_INTERVAL: Micros = SECOND / 2;
 /** Revocations that may be on their way at once. */
 const PENDING_REVOKES_MAX = 16;
 /** etcd's maximum revocations per second. Each check takes half of them. */
@@ -66,7 +66,7 @@ export interface Granted {
 export class Lessor implements LeaseBindings {
   readonly #minTtl: number;
   readonly #leases = new Map<LeaseId, Lease>();
-  /** Null on all but the leader. */
+  /** Null unless this member is the leader. */
   #expiresAt: Map<LeaseId, Micros> | null = null;
   #over: LeaseId[] = [];
   readonly #revoking = new Map<LeaseId, Micros>();
@@ -156,7 +156,7 @@ export class Lessor implements LeaseBindings {
     return end === null ? null : Math.trunc((end - now) / SECOND) || 0;
   }
 
-  /** Whether the log says that less than all of it is left: to be set right when it is renewed. */
+  /** Whether a checkpoint has recorded a reduced TTL, which a renewal must reset. */
   isCheckpointed(id: LeaseId): boolean {
     return (this.#leases.get(id)?.remaining ?? 0) > 0;
   }
@@ -298,7 +298,7 @@ export class Lessor implements LeaseBindings {
   }
 }
 
-/** Ends that crowd within one second are moved apart, so that their revocations do not come all at once (etcd's Promote). */
+/** Spreads out expiry times that fall within one second, to limit the revocation rate (etcd's Promote). */
 function spread(ends: ReadonlyMap<LeaseId, Micros>): Map<LeaseId, Micros> {
   const sorted = [...ends].sort(([, a], [, b]) => a - b);
   const spreadOut = new Map<LeaseId, Micros>();

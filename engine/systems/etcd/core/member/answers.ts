@@ -4,7 +4,7 @@ import { NO_MEMBER } from "../api/ids.ts";
 import { ResponseHeader } from "../api/messages.ts";
 import type { Metadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { type Core, isFailure } from "./core.ts";
+import { type MemberCore, isFailure } from "./core.ts";
 
 /** Marks an answer whose header etcd leaves out. */
 const NO_HEADER = create(ResponseHeader);
@@ -14,7 +14,7 @@ export function withoutHeader(response: object): object {
 }
 
 /** Fills in the response header, unless it is already complete. */
-export function headed(core: Core, response: object): { readonly header: ResponseHeader | null } {
+export function headed(core: MemberCore, response: object): { readonly header: ResponseHeader | null } {
   const { header } = response as { readonly header?: ResponseHeader | null };
   if (header === NO_HEADER) return { ...response, header: null };
   if (header !== undefined && header !== null && header.memberId !== NO_MEMBER) return { ...response, header };
@@ -26,7 +26,7 @@ export function unmapped({ message }: EtcdError): EtcdError {
   return { code: CODES.Unknown, message: message.replace("etcdserver:", "auth:") };
 }
 
-export function notForLearner({ state }: Core): EtcdError {
+export function notForLearner({ state }: MemberCore): EtcdError {
   return etcdError(state.rules.learnerRefusesForGood ? "RefusedByLearner" : "NotSupportedForLearner");
 }
 
@@ -39,7 +39,7 @@ export function invalid(message: string): EtcdError {
 }
 
 /** Returns an error unless the caller has the root role. */
-export function unlessAdmin({ state }: Core, { token }: Metadata): EtcdError | null {
+export function unlessAdmin({ state }: MemberCore, { token }: Metadata): EtcdError | null {
   const info = state.auth.infoOf(token);
   return info !== null && isFailure(info) ? info : state.auth.checkAdmin(info);
 }

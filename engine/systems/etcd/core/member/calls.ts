@@ -10,13 +10,13 @@ import * as m from "../api/messages.ts";
 import { type Metadata, PROBE_TOKEN, type RequestOf, type UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { notForLearner } from "./answers.ts";
-import { type Caller, type Core, isFailure, nameOf } from "./core.ts";
+import { type Caller, type MemberCore, isFailure, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
-import type { Members } from "./members.ts";
+import type { ClusterService } from "./members.ts";
 import type { Proposals } from "./proposals.ts";
-import type { Reader, Reads } from "./reads.ts";
+import type { LinearizableRead, Reads } from "./reads.ts";
 import type { Routines } from "./routines.ts";
 import type { Rules } from "../releases.ts";
 import { guarded } from "./guards.ts";
@@ -26,17 +26,17 @@ export interface CallServices {
   readonly reads: Reads;
   readonly leases: LeaseCalls;
   readonly routines: Routines;
-  readonly members: Members;
+  readonly members: ClusterService;
   readonly maintenance: Maintenance;
 }
 
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-export class Calls {
-  readonly #core: Core;
+export class CallRouter {
+  readonly #core: MemberCore;
   readonly #services: CallServices;
 
-  constructor(core: Core, services: CallServices) {
+  constructor(core: MemberCore, services: CallServices) {
     this.#core = core;
     this.#services = services;
   }
@@ -104,7 +104,7 @@ export class Calls {
   }
 
   /** Called when the ReadIndex round of a linearizable read ends. */
-  readDone(reader: Reader, problem: EtcdError | null, stamp: Stamp): void {
+  readDone(reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp): void {
     if (problem !== null) return this.#core.answer(reader.caller, problem, stamp);
     const call = nameOf(reader.caller);
     if (call !== null) this.#core.emit?.({ type: "etcd-read-confirmed", call });
@@ -125,13 +125,13 @@ export class Calls {
   }
 
   #read(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, local: boolean, stamp: Stamp): void {
-    const reader: Reader = { caller, method, metadata, body };
+    const reader: LinearizableRead = { caller, method, metadata, body };
     if (local) return this.#readNow(reader, stamp);
     this.#services.reads.add(reader, stamp);
   }
 
   /** From what this member has applied. */
-  #readNow({ caller, method, metadata, body }: Reader, stamp: Stamp): void {
+  #readNow({ caller, method, metadata, body }: LinearizableRead, stamp: Stamp): void {
     const core = this.#core;
     const { state } = core;
     if (method === "Cluster/MemberList") {

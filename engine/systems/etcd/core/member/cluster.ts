@@ -7,7 +7,7 @@ import type { Stamp } from "../../../../sim/process.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import { type ClusterMember, encodeChange, type MemberChange } from "../cluster/membership.ts";
-import type { Core } from "./core.ts";
+import type { MemberCore } from "./core.ts";
 import type { Reachability } from "./peer-check.ts";
 
 /** A learner is ready when it has that much of what the leader has. */
@@ -34,7 +34,7 @@ export function confChangeOf(change: MemberChange): ConfChange {
 }
 
 /** `isSettled`: whether a member has been connected for a while. */
-export function mayAdd(core: Core, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
+export function mayAdd(core: MemberCore, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
   const voters = core.state.membership.voters();
   const running = voters.filter(started).length;
   const members = voters.length + 1;
@@ -47,20 +47,25 @@ export function mayAdd(core: Core, isLearner: boolean, isSettled: MemberTest): E
   return isHealthy ? null : etcdError("Unhealthy");
 }
 
-export function mayRemove(core: Core, id: MemberId, isConnected: MemberTest, isSettled: MemberTest): EtcdError | null {
+export function mayRemove(
+  core: MemberCore,
+  id: MemberId,
+  isConnected: MemberTest,
+  isSettled: MemberTest,
+): EtcdError | null {
   const member = core.state.membership.get(id);
   if (member?.isLearner === true) return null;
   const voters = core.state.membership.voters();
   const left = voters.filter((other) => other.id !== id);
   if (left.length === 0 || left.filter(started).length < quorumOf(left.length)) return NOT_ENOUGH_STARTED;
-  // One that is down, or none at all, takes nothing from the quorum that is active.
+  // Removing an unreachable or unknown member does not reduce the active quorum.
   if (member === null || (member.node !== core.host.id && !isConnected(member))) return null;
   const active = voters.filter(isSettled).length;
   return active - 1 < 1 + Math.floor((voters.length - 1) / 2) ? etcdError("Unhealthy") : null;
 }
 
 /** On the leader. */
-export function mayPromote(core: Core, id: MemberId): EtcdError | null {
+export function mayPromote(core: MemberCore, id: MemberId): EtcdError | null {
   const { host, state } = core;
   const member = state.membership.get(id);
   const progress = host.progress();
@@ -74,10 +79,11 @@ export function mayPromote(core: Core, id: MemberId): EtcdError | null {
 }
 
 /**
- * Whether a peer counts as connected. Where dialing it did not decide that, Raft's traffic does. Only the leader hears from
- * all; a follower thinks nobody down, and a member that has had no leader for an election timeout thinks everybody down.
+ * Whether a peer counts as connected. If dialing did not decide that, Raft's traffic does. Only the leader hears from
+ * every member: a follower assumes that all are up, and a member without a leader for an election timeout assumes that
+ * all are down.
  */
-export function isActive(core: Core, member: ClusterMember, found: Reachability, { awake }: Stamp): boolean {
+export function isActive(core: MemberCore, member: ClusterMember, found: Reachability, { awake }: Stamp): boolean {
   const { host, leader, leaderlessSince, config } = core;
   const { node } = member;
   if (node === host.id) return true;

@@ -46,7 +46,7 @@ export const TIMERS: readonly TimerName[] = [
 ];
 export type Timers = Record<TimerName, Micros | null>;
 
-export interface Core extends Pick<Env, "engine"> {
+export interface MemberCore extends Pick<Env, "engine"> {
   readonly config: EtcdMemberConfig;
   readonly state: EtcdState;
   readonly host: ServiceHost;
@@ -56,7 +56,7 @@ export interface Core extends Pick<Env, "engine"> {
   readonly leaderSince: Micros | null;
   /** When this member itself was last elected. */
   readonly electedAt: Micros | null;
-  /** Null while there is one, and before the first was missed. */
+  /** When the leader was lost. Null while there is one, and before the first loss. */
   readonly leaderlessSince: Micros | null;
   readonly isLearner: boolean;
   readonly ownId: MemberId;
@@ -71,7 +71,7 @@ export interface Core extends Pick<Env, "engine"> {
   /** Carries out a call as if a client had made it; `answer` follows, at once or later. */
   call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void;
   answer(caller: Caller, response: object | EtcdError, stamp: Stamp): void;
-  /** Null when nobody listens. */
+  /** Null when tracing is off. */
   readonly emit: ((event: EtcdEvent) => void) | null;
 }
 

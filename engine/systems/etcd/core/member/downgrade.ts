@@ -44,7 +44,7 @@ export function downgradeOf(
 }
 
 /** When to look next; null while the cluster has the version that it should have. */
-export function nextVersionLook({ clusterVersion, versionDue }: EtcdState, awake: Micros): Micros | null {
+export function nextVersionCheck({ clusterVersion, versionDue }: EtcdState, awake: Micros): Micros | null {
   return clusterVersion === versionDue ? null : (Math.floor(awake / MONITOR_EVERY) + 1) * MONITOR_EVERY;
 }
 

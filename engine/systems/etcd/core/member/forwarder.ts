@@ -11,7 +11,7 @@ import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, errorName, etcdError } from "../api/errors.ts";
 import { dialTimeout, forwardRetryInterval, requestTimeout } from "./config.ts";
-import { type Core, isFailure, sooner } from "./core.ts";
+import { type MemberCore, isFailure, sooner } from "./core.ts";
 import type { PeerMessage } from "./peer-messages.ts";
 
 type PeerRequest = Extract<PeerMessage, { readonly type: "lease-ask" | "promote-ask" }>;
@@ -32,7 +32,7 @@ interface Outgoing {
 export type ForwarderCheckpoint = ReturnType<Forwarder["checkpoint"]>;
 
 export class Forwarder {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   readonly #deliver: (from: NodeId, message: PeerMessage, stamp: Stamp) => void;
   /** By the request's serial. */
   #outgoing = new Map<number, Outgoing>();
@@ -42,7 +42,7 @@ export class Forwarder {
   #incoming = new Map<string, ConnectionId>();
 
   /** @param deliver receives the requests of other members, and the replies to this member's own */
-  constructor(core: Core, deliver: (from: NodeId, message: PeerMessage, stamp: Stamp) => void) {
+  constructor(core: MemberCore, deliver: (from: NodeId, message: PeerMessage, stamp: Stamp) => void) {
     this.#core = core;
     this.#deliver = deliver;
   }

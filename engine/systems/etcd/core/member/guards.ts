@@ -7,21 +7,21 @@ import type { AlarmRequest } from "../api/messages.ts";
 import type { Metadata, StreamMethod, UnaryMethod } from "../api/methods.ts";
 import type { Rules } from "../releases.ts";
 import { unmapped } from "./answers.ts";
-import { type Core, isFailure } from "./core.ts";
+import { type MemberCore, isFailure } from "./core.ts";
 
 type Who = "named" | "root";
 
 /** The required user, and the release rule that introduced the check (null: all releases). */
 const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Rules | null]>> = {
-  "KV/Compact": ["root", "nobodyRefused"],
-  "Lease/LeaseGrant": ["named", "nobodyRefused"],
-  "Lease/LeaseRevoke": ["named", "nobodyRefused"],
-  "Lease/LeaseTimeToLive": ["named", "nobodyRefused"],
-  "Lease/LeaseKeepAlive": ["named", "nobodyRefused"],
-  "Lease/LeaseLeases": ["named", "nobodyRefused"],
-  "Cluster/MemberList": ["named", "nobodyRefused"],
-  "Maintenance/Status": ["named", "nobodyRefused"],
-  "Maintenance/Alarm": ["root", "nobodyRefused"],
+  "KV/Compact": ["root", "anonymousRefused"],
+  "Lease/LeaseGrant": ["named", "anonymousRefused"],
+  "Lease/LeaseRevoke": ["named", "anonymousRefused"],
+  "Lease/LeaseTimeToLive": ["named", "anonymousRefused"],
+  "Lease/LeaseKeepAlive": ["named", "anonymousRefused"],
+  "Lease/LeaseLeases": ["named", "anonymousRefused"],
+  "Cluster/MemberList": ["named", "anonymousRefused"],
+  "Maintenance/Status": ["named", "anonymousRefused"],
+  "Maintenance/Alarm": ["root", "anonymousRefused"],
   "Maintenance/MoveLeader": ["root", "maintenanceGuarded"],
   "Maintenance/Downgrade": ["root", "maintenanceGuarded"],
   "Maintenance/Defragment": ["root", null],
@@ -32,7 +32,7 @@ const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Ru
 
 /** Returns an error if the caller may not make this call. */
 export function guarded(
-  { state: { auth, rules } }: Core,
+  { state: { auth, rules } }: MemberCore,
   method: UnaryMethod | StreamMethod,
   { token }: Metadata,
   body: object,
@@ -41,12 +41,12 @@ export function guarded(
   if (!auth.enabled || who === undefined || (since !== null && since !== undefined && !rules[since])) return null;
   const isLook = method === "Maintenance/Alarm" && (body as AlarmRequest).action === "GET";
   const info = auth.infoOf(token);
-  if (info !== null && isFailure(info)) return told(info, rules);
+  if (info !== null && isFailure(info)) return authError(info, rules);
   const refused = who === "named" || isLook ? auth.checkNamed(info) : auth.checkAdmin(info);
-  return refused === null ? null : told(refused, rules);
+  return refused === null ? null : authError(refused, rules);
 }
 
 /** Older releases guarded only the Maintenance service, and returned its errors unconverted. */
-function told(refused: EtcdError, rules: Rules): EtcdError {
+function authError(refused: EtcdError, rules: Rules): EtcdError {
   return rules.maintenanceGuarded ? refused : unmapped(refused);
 }

@@ -9,9 +9,9 @@ import { id64, type LeaseId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { Metadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { type Caller, type Core, isFailure, type IsGone, nameOf } from "./core.ts";
+import { type Caller, type MemberCore, isFailure, type IsGone, nameOf } from "./core.ts";
 import type { CallId } from "../events.ts";
-import type { Leases } from "./leases.ts";
+import type { LeaseService } from "./leases.ts";
 import type { LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 import { guarded } from "./guards.ts";
 
@@ -28,8 +28,8 @@ export interface LeaseCallsCheckpoint {
 }
 
 export class LeaseCalls {
-  readonly #core: Core;
-  readonly #leases: Leases;
+  readonly #core: MemberCore;
+  readonly #leases: LeaseService;
   /** One more response of a stream. */
   readonly #message: (caller: Caller, response: object) => void;
   /** By the number that `Leases` gave: streams of keep-alives, and callers of TimeToLive. */
@@ -37,15 +37,15 @@ export class LeaseCalls {
   /** By stream, while it waits for the leader. etcd reads the next renewal only after it has answered the last. */
   readonly #queues = new Map<CallId | null, Queued[]>();
 
-  constructor(core: Core, leases: Leases, message: (caller: Caller, response: object) => void) {
+  constructor(core: MemberCore, leases: LeaseService, message: (caller: Caller, response: object) => void) {
     this.#core = core;
     this.#leases = leases;
     this.#message = message;
   }
 
   /**
-   * Positive, of sixteen hexadecimal digits, and rising while a member lives, as etcd's are: they begin with a mark of
-   * the member and its start, and end with a count (etcd pkg/idutil).
+   * A new lease ID. As in etcd it is positive, has sixteen hexadecimal digits, and increases within an incarnation: a
+   * prefix for the member and its incarnation, then a counter (etcd pkg/idutil).
    */
   newLease(): LeaseId {
     const serial = this.#core.nextSerial();
@@ -73,7 +73,7 @@ export class LeaseCalls {
 
   list(caller: Caller, metadata: Metadata, stamp: Stamp): void {
     const { lessor, rules } = this.#core.state;
-    const refused = rules.nobodyRefused ? this.#unreadable(metadata, lessor.ids()) : null;
+    const refused = rules.anonymousRefused ? this.#unreadable(metadata, lessor.ids()) : null;
     if (refused !== null) return this.#core.answer(caller, refused, stamp);
     const leases = lessor.ids().map((id) => create(m.LeaseStatus, { id }));
     this.#core.answer(caller, create(m.LeaseLeasesResponse, { leases }), stamp);
@@ -116,13 +116,13 @@ export class LeaseCalls {
     }
   }
 
-  /** To keep a lease alive is to keep its keys; to see them one must be allowed to read them. */
+  /** Renewing a lease needs write permission for its keys, and listing them needs read permission. */
   #refused(metadata: Metadata, question: LeaseQuestion): EtcdError | null {
     const { auth, rules } = this.#core.state;
     if (question.type === "time-to-live")
       return question.request.keys && rules.leaseKeysGuarded ? this.#unreadable(metadata, [question.request.id]) : null;
     const refused = guarded(this.#core, "Lease/LeaseKeepAlive", metadata, {});
-    if (refused !== null || !rules.nobodyRefused) return refused;
+    if (refused !== null || !rules.anonymousRefused) return refused;
     const info = auth.infoOf(metadata.token);
     return info !== null && isFailure(info) ? info : auth.checkLease(info, question.lease, "WRITE");
   }

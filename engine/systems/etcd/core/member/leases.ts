@@ -13,9 +13,9 @@ import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import { EXPIRY_LOOK } from "../lease/lessor.ts";
+import { EXPIRY_CHECK_INTERVAL } from "../lease/lessor.ts";
 import { forwardRetryInterval, requestTimeout } from "./config.ts";
-import { type Core, NO_METADATA, NOBODY, sooner } from "./core.ts";
+import { type MemberCore, NO_METADATA, NOBODY, sooner } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { LeaseMessage, LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
@@ -40,8 +40,8 @@ interface Waiting {
   readonly lease: LeaseId;
 }
 
-export class Leases {
-  readonly #core: Core;
+export class LeaseService {
+  readonly #core: MemberCore;
   readonly #forwarder: Forwarder;
   readonly #propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void;
   /** Starts a ReadIndex round to confirm leadership; `verified` follows. */
@@ -56,7 +56,7 @@ export class Leases {
   #paused: Micros = 0;
 
   constructor(
-    core: Core,
+    core: MemberCore,
     forwarder: Forwarder,
     propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void,
     verify: (stamp: Stamp) => void,
@@ -77,11 +77,11 @@ export class Leases {
     if (!leads) {
       // etcd's expiry loop races with the leadership change. Before 3.5.13 a resumed leader finds the leases expired,
       // and its revocations are forwarded to the new leader, which has renewed them.
-      if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#look(stamp);
+      if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#expireLeases(stamp);
       state.lessor.demote();
       timers.expiry = null;
-      // Whoever leads now may give these leases their time again.
-      for (const { node, serial } of this.#waiting) this.#tell(node, serial, null, stamp);
+      // The next leader may extend these leases.
+      for (const { node, serial } of this.#waiting) this.#sendReply(node, serial, null, stamp);
       this.#waiting = [];
       this.#core.emit?.({ type: "etcd-leases-uncounted" });
       return;
@@ -89,15 +89,15 @@ export class Leases {
     this.#paused = stamp.mono - stamp.awake;
     state.lessor.promote(config.electionTimeout, stamp.mono);
     for (const lease of state.lessor.ids()) this.#counted(lease, "leader-change", stamp);
-    timers.expiry = stamp.awake + EXPIRY_LOOK;
+    timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
   }
 
   /** Looks for leases whose time is over, every half second while it leads. */
   due(stamp: Stamp): void {
     if (!this.#leads) return;
-    this.#core.timers.expiry = stamp.awake + EXPIRY_LOOK;
+    this.#core.timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
     if (this.#wasPaused(stamp) && this.#core.state.rules.expiryVerified) return this.#verify(stamp);
-    this.#look(stamp);
+    this.#expireLeases(stamp);
   }
 
   /** Whether it was paused for more than three ticks since leadership was last confirmed. */
@@ -105,10 +105,10 @@ export class Leases {
     return mono - awake - this.#paused > (3 * this.#core.config.electionTimeout) / 10;
   }
 
-  /** It leads still. */
+  /** Called when leadership has been confirmed. */
   verified(stamp: Stamp): void {
     this.#paused = stamp.mono - stamp.awake;
-    if (this.#leads) this.#look(stamp);
+    if (this.#leads) this.#expireLeases(stamp);
   }
 
   granted(lease: LeaseId, stamp: Stamp): void {
@@ -125,14 +125,14 @@ export class Leases {
     }
     const ended = this.#waiting.filter((each) => each.lease === lease);
     this.#waiting = this.#waiting.filter((each) => each.lease !== lease);
-    for (const { node, serial } of ended) this.#tell(node, serial, gone, stamp);
+    for (const { node, serial } of ended) this.#sendReply(node, serial, gone, stamp);
     const { state, config } = this.#core;
     this.#revoke(state.lessor.takeMore(stamp.mono, requestTimeout(config)), stamp);
   }
 
   /**
-   * @param refusal the reply once a leader is known; given only while there is none
-   * @returns under which number `replied` will tell, or the reply itself where this member leads
+   * @param refusal the error to return once a leader is known; given only while there is none
+   * @returns the reply if this member is the leader, or else the serial that `replied` will receive
    */
   ask(question: LeaseQuestion, stamp: Stamp, refusal: EtcdError | null = null): number | LeaseReply {
     const own = this.#leads ? this.#answer(question, stamp) : null;
@@ -161,7 +161,8 @@ export class Leases {
     if (message.type === "lease-ask") {
       const { question } = message;
       const reply = this.#leads ? this.#answer(question, stamp) : null;
-      if (!this.#leads || reply !== null || question.type !== "renew") return this.#tell(from, serial, reply, stamp);
+      if (!this.#leads || reply !== null || question.type !== "renew")
+        return this.#sendReply(from, serial, reply, stamp);
       const isKnown = this.#waiting.some((each) => each.node === from && each.serial === serial);
       if (!isKnown) this.#waiting.push({ node: from, serial, lease: question.lease });
       return;
@@ -205,7 +206,7 @@ export class Leases {
     this.#paused = paused;
   }
 
-  #look(stamp: Stamp): void {
+  #expireLeases(stamp: Stamp): void {
     const { state, config } = this.#core;
     this.#revoke(state.lessor.takeExpired(stamp.mono, requestTimeout(config)), stamp);
     if (!config.leaseCheckpoints) return;
@@ -228,7 +229,7 @@ export class Leases {
     this.#propose({ leaseCheckpoint: { checkpoints } }, stamp);
   }
 
-  #tell(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
+  #sendReply(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
     const message = { type: "lease-reply", serial, reply } satisfies LeaseMessage;
     if (predates(9, this.#core)) this.#core.host.send(to, message);
     else this.#forwarder.reply(to, message, stamp);

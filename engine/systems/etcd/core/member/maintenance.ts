@@ -12,7 +12,7 @@ import type { Metadata, RequestOf } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { withoutHeader } from "./answers.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, type Core, type IsGone, isFailure, sooner } from "./core.ts";
+import { type Caller, type MemberCore, type IsGone, isFailure, sooner } from "./core.ts";
 import { guarded } from "./guards.ts";
 
 const SNAPSHOT_CHUNK = 32 * 1024;
@@ -41,10 +41,10 @@ type MaintenanceMethod =
   | "Maintenance/MoveLeader";
 
 export class Maintenance {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   #moves: Move[] = [];
 
-  constructor(core: Core) {
+  constructor(core: MemberCore) {
     this.#core = core;
   }
 
@@ -64,7 +64,7 @@ export class Maintenance {
         const found = mvcc.hash((body as RequestOf<typeof method>).revision);
         if (isFailure(found)) return core.answer(caller, found, stamp);
         const { hash, compactRevision, revision } = found;
-        const hashRevision = core.state.rules.hashRevisionTold ? revision : 0;
+        const hashRevision = core.state.rules.hashRevisionReported ? revision : 0;
         return core.answer(caller, create(m.HashKVResponse, { hash, compactRevision, hashRevision }), stamp);
       }
       case "Maintenance/MoveLeader":
@@ -89,7 +89,7 @@ export class Maintenance {
       raftAppliedIndex: host.applied.index,
       isLearner,
       errors,
-      ...(state.rules.statusTellsMore && {
+      ...(state.rules.extendedStatus && {
         storageVersion: state.clusterVersion,
         dbSizeQuota: config.quotaBytes,
         downgradeInfo: { enabled: state.downgrade !== null, targetVersion: state.downgrade ?? "" },
@@ -104,7 +104,7 @@ export class Maintenance {
     if (refused !== null) return refused;
     state.mvcc.commit();
     const bytes = inPages(state.snapshot());
-    const version = state.rules.snapshotVersionTold ? state.clusterVersion : "";
+    const version = state.rules.snapshotVersionReported ? state.clusterVersion : "";
     const parts: m.SnapshotResponse[] = [];
     for (let at = 0; at < bytes.length; at += SNAPSHOT_CHUNK) {
       const end = Math.min(bytes.length, at + SNAPSHOT_CHUNK);

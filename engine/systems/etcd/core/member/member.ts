@@ -31,28 +31,37 @@ import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
 import { headed } from "./answers.ts";
-import { Calls } from "./calls.ts";
+import { CallRouter } from "./calls.ts";
 import { BATCH_INTERVAL, type EtcdMemberConfig, minLeaseTtl } from "./config.ts";
-import { type Caller, type Core, isFailure, NOBODY, sooner, type TimerName, TIMERS, type Timers } from "./core.ts";
-import { nextVersionLook } from "./downgrade.ts";
+import {
+  type Caller,
+  type MemberCore,
+  isFailure,
+  NOBODY,
+  sooner,
+  type TimerName,
+  TIMERS,
+  type Timers,
+} from "./core.ts";
+import { nextVersionCheck } from "./downgrade.ts";
 import { Forwarder } from "./forwarder.ts";
 import { LeaseCalls } from "./lease-calls.ts";
-import { Leases } from "./leases.ts";
+import { LeaseService } from "./leases.ts";
 import { Maintenance } from "./maintenance.ts";
-import { Members } from "./members.ts";
+import { ClusterService } from "./members.ts";
 import { isPeerMessage, type PeerMessage } from "./peer-messages.ts";
 import { Proposals } from "./proposals.ts";
 import { Reads } from "./reads.ts";
-import { type Figures, tellApplied, tellFigures, tellRestored } from "./record.ts";
+import { type StoreMetrics, emitApplied, emitMetrics, emitRestored } from "./record.ts";
 import { labelOf, readRequest } from "./requests.ts";
 import { Routines } from "./routines.ts";
 import { Streams } from "./streams.ts";
-import { Tokens } from "./tokens.ts";
-import { Watches } from "./watches.ts";
+import { TokenExpiry } from "./tokens.ts";
+import { WatchService } from "./watches.ts";
 
 type EtcdMemberCheckpoint = ReturnType<EtcdMember["checkpoint"]>;
 
-export class EtcdMember implements Service, Core {
+export class EtcdMember implements Service, MemberCore {
   readonly config: EtcdMemberConfig;
   readonly engine?: number;
   readonly proposesAside: boolean;
@@ -68,21 +77,21 @@ export class EtcdMember implements Service, Core {
   #serials = 0;
   /** The ReadIndex round that confirms leadership before leases expire. */
   #verifying: Ticket | null = null;
-  #figures: Figures | null = null;
+  #metrics: StoreMetrics | null = null;
   /** A snapshot was restored before `start`, so its trace event is still to be emitted. */
   #restored = false;
   readonly #streams: Streams;
-  readonly #calls: Calls;
+  readonly #calls: CallRouter;
   readonly #proposals: Proposals;
   readonly #reads: Reads;
-  readonly #watches: Watches;
+  readonly #watches: WatchService;
   readonly #forwarder: Forwarder;
-  readonly #leases: Leases;
+  readonly #leases: LeaseService;
   readonly #leaseCalls: LeaseCalls;
-  readonly #members: Members;
+  readonly #members: ClusterService;
   readonly #maintenance: Maintenance;
   readonly #routines: Routines;
-  readonly #tokens: Tokens;
+  readonly #tokens: TokenExpiry;
 
   constructor(config: EtcdMemberConfig, { engine }: Pick<Env, "engine"> = {}) {
     this.config = config;
@@ -92,14 +101,14 @@ export class EtcdMember implements Service, Core {
     this.state = new EtcdState({ release, quotaBytes, members, minLeaseTtl: minLeaseTtl(config) });
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
     this.#proposals = new Proposals(this);
-    this.#tokens = new Tokens(this);
+    this.#tokens = new TokenExpiry(this);
     this.#reads = new Reads(this, (reader, problem, stamp) => this.#calls.readDone(reader, problem, stamp));
-    this.#watches = new Watches(this, (owner, response, stamp) => {
+    this.#watches = new WatchService(this, (owner, response, stamp) => {
       if (owner.type === "client") this.#streams.deliver(owner, response);
       else this.#routines.watched(owner.id, response, stamp);
     });
     this.#forwarder = new Forwarder(this, (from, forwarded, stamp) => this.#fromPeer(from, forwarded, stamp));
-    this.#leases = new Leases(
+    this.#leases = new LeaseService(
       this,
       this.#forwarder,
       (request, stamp) => this.#proposals.propose(NOBODY, "checkpoint", request, null, stamp),
@@ -107,7 +116,7 @@ export class EtcdMember implements Service, Core {
       (serial, reply, stamp) => this.#leaseCalls.replied(serial, reply, stamp),
     );
     this.#leaseCalls = new LeaseCalls(this, this.#leases, message);
-    this.#members = new Members(this, this.#proposals, this.#forwarder);
+    this.#members = new ClusterService(this, this.#proposals, this.#forwarder);
     this.#maintenance = new Maintenance(this);
     this.#routines = new Routines(this, this.#watches, this.#leases, message, (caller) => this.#streams.finish(caller));
     this.#streams = new Streams(this, {
@@ -122,7 +131,7 @@ export class EtcdMember implements Service, Core {
         this.#routines.abandon(isGone, stamp);
       },
     });
-    this.#calls = new Calls(this, {
+    this.#calls = new CallRouter(this, {
       proposals: this.#proposals,
       reads: this.#reads,
       leases: this.#leaseCalls,
@@ -217,8 +226,8 @@ export class EtcdMember implements Service, Core {
 
   start(host: ServiceHost): void {
     this.#host = host;
-    if (this.#restored) this.#tellRestored();
-    this.#tellFigures();
+    if (this.#restored) this.#emitRestored();
+    this.#emitMetrics();
   }
 
   accepted(connection: ConnectionId, from: ProcessId): void {
@@ -268,8 +277,8 @@ export class EtcdMember implements Service, Core {
     if (leaseRevoke !== null) this.#leases.revoked(leaseRevoke.id, stamp);
     if (authenticate !== null && "token" in outcome.response)
       this.#tokens.made(String(outcome.response.token), stamp.mono);
-    if (request.downgradeInfoSet !== null) this.timers.version = nextVersionLook(this.state, stamp.awake);
-    tellApplied(this, request, applied, outcome);
+    if (request.downgradeInfoSet !== null) this.timers.version = nextVersionCheck(this.state, stamp.awake);
+    emitApplied(this, request, applied, outcome);
     if (ticket !== null) this.#proposals.applied(ticket, outcome.response, stamp);
     else this.#proposals.appliedForOthers(outcome.response, stamp);
     if (clusterMemberAttrSet !== null && !predates(9, this)) {
@@ -318,7 +327,7 @@ export class EtcdMember implements Service, Core {
       if (status.leader === this.host.id) this.#electedAt = stamp.awake;
       this.#leaderlessSince = null;
       this.timers.leaderless = null;
-      this.timers.version = nextVersionLook(this.state, stamp.awake);
+      this.timers.version = nextVersionCheck(this.state, stamp.awake);
       this.#reads.leaderChanged(stamp);
       this.#proposals.leaderKnown();
       this.#members.leaderKnown(stamp);
@@ -368,7 +377,7 @@ export class EtcdMember implements Service, Core {
     }
     // Its own name may have come with it, or be missing in it.
     this.timers.sync = 0;
-    this.#tellRestored();
+    this.#emitRestored();
     this.#settle();
   }
 
@@ -383,7 +392,7 @@ export class EtcdMember implements Service, Core {
       leaderlessSince: this.#leaderlessSince,
       serials: this.#serials,
       verifying: this.#verifying,
-      figures: this.#figures,
+      metrics: this.#metrics,
       streams: this.#streams.checkpoint(),
       proposals: this.#proposals.checkpoint(),
       reads: this.#reads.checkpoint(),
@@ -410,7 +419,7 @@ export class EtcdMember implements Service, Core {
     this.#leaderlessSince = saved.leaderlessSince;
     this.#serials = saved.serials;
     this.#verifying = saved.verifying;
-    this.#figures = saved.figures;
+    this.#metrics = saved.metrics;
     this.#streams.resume(saved.streams);
     this.#proposals.resume(saved.proposals);
     this.#reads.resume(saved.reads);
@@ -461,7 +470,7 @@ export class EtcdMember implements Service, Core {
   }
 
   #moveVersion(stamp: Stamp): void {
-    this.timers.version = nextVersionLook(this.state, stamp.awake);
+    this.timers.version = nextVersionCheck(this.state, stamp.awake);
     if (this.timers.version === null || this.#leader !== this.host.id) return;
     this.#proposals.propose(NOBODY, "version", { clusterVersionSet: { ver: this.state.versionDue } }, null, stamp);
   }
@@ -503,15 +512,15 @@ export class EtcdMember implements Service, Core {
     if (this.emit !== null) this.host.wakeAt(next, running(Object.values(this.timers)));
     else if (next !== this.#wakeAt) this.host.wakeAt(next);
     this.#wakeAt = next;
-    if (this.emit !== null) this.#tellFigures();
+    if (this.emit !== null) this.#emitMetrics();
   }
 
-  #tellRestored(): void {
+  #emitRestored(): void {
     this.#restored = false;
-    tellRestored(this);
+    emitRestored(this);
   }
 
-  #tellFigures(): void {
-    this.#figures = tellFigures(this, this.#watches.count, this.#streams.isServing, this.#figures);
+  #emitMetrics(): void {
+    this.#metrics = emitMetrics(this, this.#watches.count, this.#streams.isServing, this.#metrics);
   }
 }

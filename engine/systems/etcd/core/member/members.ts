@@ -16,7 +16,7 @@ import type { MemberChanged } from "../events.ts";
 import { unlessAdmin } from "./answers.ts";
 import { confChangeOf, isActive, mayAdd, mayPromote, mayRemove } from "./cluster.ts";
 import { badUrls, forwardRetryInterval, joiningId, memberOf, nodeAt, requestTimeout } from "./config.ts";
-import { type Caller, type Core, type IsGone, NOBODY, sooner } from "./core.ts";
+import { type Caller, type MemberCore, type IsGone, NOBODY, sooner } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { PeerCheck, type PeerCheckCheckpoint, type Reachability } from "./peer-check.ts";
 import type { MembersMessage } from "./peer-messages.ts";
@@ -53,8 +53,8 @@ export interface MembersCheckpoint {
 
 type MembersMethod = "Cluster/MemberAdd" | "Cluster/MemberRemove" | "Cluster/MemberUpdate" | "Cluster/MemberPromote";
 
-export class Members {
-  readonly #core: Core;
+export class ClusterService {
+  readonly #core: MemberCore;
   readonly #proposals: Proposals;
   readonly #forwarder: Forwarder;
   readonly #peerCheck: PeerCheck;
@@ -67,7 +67,7 @@ export class Members {
   /** When a member published its attributes, or was last found unreachable. Monotonic. */
   readonly #startedAt = new Map<MemberId, Micros>();
 
-  constructor(core: Core, proposals: Proposals, forwarder: Forwarder) {
+  constructor(core: MemberCore, proposals: Proposals, forwarder: Forwarder) {
     this.#core = core;
     this.#proposals = proposals;
     this.#forwarder = forwarder;
@@ -158,21 +158,21 @@ export class Members {
       const problem = membership.apply(taken);
       if (problem !== null) return problem;
       if (taken.kind === "remove") this.#core.state.forgetMember(taken.member.id);
-      this.#tell(index, changedBy(taken), taken.member);
+      this.#emitChange(index, changedBy(taken), taken.member);
       return this.#changed(taken);
     }
     for (const { operation, id } of change.steps) {
       const known = membership.byNode(id);
       if (operation === "remove") {
         membership.dropNode(id);
-        if (known !== null) this.#tell(index, "removed", known);
+        if (known !== null) this.#emitChange(index, "removed", known);
       } else if (operation !== "update" && known === null) {
         const member = { ...memberOf(id), isLearner: operation === "add-learner" };
         membership.put(member);
-        this.#tell(index, changedBy({ kind: "add", member }), member);
+        this.#emitChange(index, changedBy({ kind: "add", member }), member);
       } else if (operation === "add-voter" && known !== null) {
         membership.put({ ...known, isLearner: false });
-        if (known.isLearner) this.#tell(index, "promoted", known);
+        if (known.isLearner) this.#emitChange(index, "promoted", known);
       }
     }
     return null;
@@ -350,7 +350,7 @@ export class Members {
     }
   }
 
-  #tell(index: number, change: MemberChanged, { id, node }: ClusterMember): void {
+  #emitChange(index: number, change: MemberChanged, { id, node }: ClusterMember): void {
     this.#core.emit?.({ type: "etcd-member-changed", index, change, id, member: node });
   }
 

@@ -14,7 +14,7 @@ export interface OutletCheckpoint {
   readonly waiting: readonly WatchResponse[];
 }
 
-export class Outlet {
+export class WatchSendBuffer {
   readonly #send: (response: WatchResponse) => void;
   /** Bytes that were sent and not taken up. */
   #inFlight = 0;
@@ -35,7 +35,7 @@ export class Outlet {
   }
 
   /** Reserves space for a response, which must then be put. Returns false if the buffer is full. */
-  takes(response: WatchResponse): boolean {
+  reserve(response: WatchResponse): boolean {
     const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#promisedBytes < WINDOW_BYTES;
     if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;
     this.#promised += 1;
@@ -52,7 +52,7 @@ export class Outlet {
   }
 
   /** Handles a window update. */
-  gaveBack(bytes: number): void {
+  onWindowUpdate(bytes: number): void {
     this.#inFlight = Math.max(0, this.#inFlight - bytes);
     this.#flow();
   }

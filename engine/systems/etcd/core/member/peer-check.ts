@@ -7,7 +7,7 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
-import { type Core, sooner } from "./core.ts";
+import { type MemberCore, sooner } from "./core.ts";
 
 /** `accepted`: the process runs or is paused. `refused`: it is down. A peer that is partitioned or far away has no entry. */
 type DialResult = "accepted" | "refused";
@@ -20,14 +20,14 @@ export interface PeerCheckCheckpoint {
 }
 
 export class PeerCheck {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   readonly #done: (found: Reachability, stamp: Stamp) => void;
   /** Null while no check is running. */
   #deadline: Micros | null = null;
   #dials = new Map<ConnectionId, NodeId>();
   #found = new Map<NodeId, DialResult>();
 
-  constructor(core: Core, done: (found: Reachability, stamp: Stamp) => void) {
+  constructor(core: MemberCore, done: (found: Reachability, stamp: Stamp) => void) {
     this.#core = core;
     this.#done = done;
   }

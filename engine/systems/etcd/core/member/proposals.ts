@@ -15,7 +15,7 @@ import { create, encodeGiven } from "../api/proto.ts";
 import type { AuthInfo } from "../auth/auth-store.ts";
 import { withoutHeader } from "./answers.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, type Core, type IsGone, isFailure, nameOf, NOBODY, sooner } from "./core.ts";
+import { type Caller, type MemberCore, type IsGone, isFailure, nameOf, NOBODY, sooner } from "./core.ts";
 import { PROPOSED, withHeader } from "./requests.ts";
 
 /** Commands that may be committed and not applied before new ones are refused (etcd's maxGapBetweenApplyAndCommitIndex). */
@@ -51,11 +51,11 @@ export interface ProposalsCheckpoint {
 }
 
 export class Proposals {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   readonly #pending = new Map<Ticket, Pending>();
   #held: Held[] = [];
 
-  constructor(core: Core) {
+  constructor(core: MemberCore) {
     this.#core = core;
   }
 
@@ -95,7 +95,7 @@ export class Proposals {
     else this.#toLog(command, pending);
   }
 
-  /** The member sets no time for it (etcd's configure): it is the caller who gives up. */
+  /** etcd sets no timeout for a membership change (configure): it waits until the caller cancels. */
   proposeConfChange(caller: Caller, method: UnaryMethod, change: ConfChange, { awake }: Stamp): void {
     const pending: Pending = { caller, method, startedAt: awake, deadline: null, instead: null };
     if (this.#core.leader === null) this.#held.push({ proposal: change, pending });

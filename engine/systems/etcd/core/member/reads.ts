@@ -8,10 +8,10 @@ import { predates, type Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { Metadata, UnaryMethod } from "../api/methods.ts";
 import { requestTimeout } from "./config.ts";
-import type { Caller, Core } from "./core.ts";
+import type { Caller, MemberCore } from "./core.ts";
 
 /** A call that is carried out once the member is known to be up to date. */
-export interface Reader {
+export interface LinearizableRead {
   readonly caller: Caller;
   readonly method: UnaryMethod;
   readonly metadata: Metadata;
@@ -19,7 +19,7 @@ export interface Reader {
 }
 
 interface Round {
-  readonly readers: readonly Reader[];
+  readonly readers: readonly LinearizableRead[];
   /** Null while there is no leader to ask. */
   readonly ticket: Ticket | null;
   readonly deadline: Micros;
@@ -27,22 +27,22 @@ interface Round {
 
 export interface ReadsCheckpoint {
   readonly round: Round | null;
-  readonly next: readonly Reader[];
+  readonly next: readonly LinearizableRead[];
 }
 
 export class Reads {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   /** Carries out what waited, or answers why not. */
-  readonly #done: (reader: Reader, problem: EtcdError | null, stamp: Stamp) => void;
+  readonly #done: (reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp) => void;
   #round: Round | null = null;
-  #next: Reader[] = [];
+  #next: LinearizableRead[] = [];
 
-  constructor(core: Core, done: (reader: Reader, problem: EtcdError | null, stamp: Stamp) => void) {
+  constructor(core: MemberCore, done: (reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp) => void) {
     this.#core = core;
     this.#done = done;
   }
 
-  add(reader: Reader, stamp: Stamp): void {
+  add(reader: LinearizableRead, stamp: Stamp): void {
     this.#next.push(reader);
     if (this.#round === null) this.#begin(stamp);
   }
@@ -54,7 +54,7 @@ export class Reads {
     return true;
   }
 
-  /** Another leader: it cannot answer what the last one was asked. */
+  /** Fails the current round when the leader changes. */
   leaderChanged(stamp: Stamp): void {
     const { host, config } = this.#core;
     if (this.#round === null) return;
@@ -99,7 +99,7 @@ export class Reads {
     timers.reads = this.#retryAt(stamp, config);
   }
 
-  #retryAt({ awake }: Stamp, config: Core["config"]): Micros {
+  #retryAt({ awake }: Stamp, config: MemberCore["config"]): Micros {
     const again = awake + Math.ceil(config.electionTimeout / 2);
     return Math.min(again, this.#round?.deadline ?? again);
   }

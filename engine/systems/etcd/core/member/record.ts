@@ -3,16 +3,16 @@ import { requestKey } from "../../../../replica/envelope.ts";
 import type { Applied } from "../../../../replica/service.ts";
 import type * as m from "../api/messages.ts";
 import type { EtcdEvent } from "../events.ts";
-import type { Outcome } from "../state.ts";
-import { type Core, isFailure } from "./core.ts";
+import type { ApplyResult } from "../state.ts";
+import { type MemberCore, isFailure } from "./core.ts";
 
-export type Figures = Extract<EtcdEvent, { readonly type: "etcd-figures" }>;
+export type StoreMetrics = Extract<EtcdEvent, { readonly type: "etcd-figures" }>;
 
-export function tellApplied(
-  { emit, state }: Core,
+export function emitApplied(
+  { emit, state }: MemberCore,
   request: m.InternalRaftRequest,
   { entry, origin }: Applied,
-  outcome: Outcome,
+  outcome: ApplyResult,
 ): void {
   if (emit === null) return;
   const { leaseGrant, leaseRevoke, compaction } = request;
@@ -33,7 +33,7 @@ export function tellApplied(
   });
 }
 
-export function tellRestored({ emit, state }: Core): void {
+export function emitRestored({ emit, state }: MemberCore): void {
   if (emit === null) return;
   const { mvcc, lessor } = state;
   emit({
@@ -46,10 +46,15 @@ export function tellRestored({ emit, state }: Core): void {
 }
 
 /** @returns the metrics last emitted */
-export function tellFigures(core: Core, watchers: number, isServing: boolean, before: Figures | null): Figures | null {
+export function emitMetrics(
+  core: MemberCore,
+  watchers: number,
+  isServing: boolean,
+  before: StoreMetrics | null,
+): StoreMetrics | null {
   if (core.emit === null) return before;
   const { mvcc, alarms } = core.state;
-  const figures: Figures = {
+  const metrics: StoreMetrics = {
     type: "etcd-figures",
     revision: mvcc.revision,
     compactRevision: mvcc.compactRevision,
@@ -61,12 +66,12 @@ export function tellFigures(core: Core, watchers: number, isServing: boolean, be
     isLearner: core.isLearner,
     ...(!isServing && { isStarting: true }),
   };
-  if (before !== null && isSame(figures, before)) return before;
-  core.emit(figures);
-  return figures;
+  if (before !== null && isSame(metrics, before)) return before;
+  core.emit(metrics);
+  return metrics;
 }
 
-function isSame(a: Figures, b: Figures): boolean {
+function isSame(a: StoreMetrics, b: StoreMetrics): boolean {
   return (
     a.revision === b.revision &&
     a.compactRevision === b.compactRevision &&

@@ -47,7 +47,7 @@ export function withHeader(
   info: AuthInfo | null,
 ): Partial<InternalRaftRequest> {
   const header: RequestHeader = {
-    id: `${lifeOf(id, incarnation)}${String(serial).padStart(10, "0")}`,
+    id: `${incarnationPrefix(id, incarnation)}${String(serial).padStart(10, "0")}`,
     username: info?.username ?? "",
     authRevision: info?.revision ?? 0,
   };
@@ -56,7 +56,7 @@ export function withHeader(
 }
 
 /** Four digits that identify a member's incarnation. With ten for the serial, a request ID is a safe integer. */
-function lifeOf(id: string, incarnation: number): number {
+function incarnationPrefix(id: string, incarnation: number): number {
   return 1_000 + ((mixWord(mixString(3, id), incarnation) >>> 0) % 9_000);
 }
 

@@ -43,10 +43,10 @@ import {
   resignTxn,
 } from "../concurrency/election.ts";
 import { abandonLock, beginLock, lock, type Locked, type LockState } from "../concurrency/mutex.ts";
-import { ownError, type Reply, type Step } from "../concurrency/routine.ts";
-import { type Caller, type Core, isFailure, NOBODY } from "./core.ts";
-import type { Leases } from "./leases.ts";
-import type { Watches } from "./watches.ts";
+import { ownError, type RoutineReply, type RoutineStep } from "../concurrency/routine.ts";
+import { type Caller, type MemberCore, isFailure, NOBODY } from "./core.ts";
+import type { LeaseService } from "./leases.ts";
+import type { WatchService } from "./watches.ts";
 
 /** Seconds: the concurrency package's, for a session that brings no lease. */
 const SESSION_TTL = 60;
@@ -85,26 +85,26 @@ export interface RoutinesCheckpoint {
 }
 
 export class Routines {
-  readonly #core: Core;
-  readonly #watches: Watches;
-  readonly #leases: Leases;
+  readonly #core: MemberCore;
+  readonly #watches: WatchService;
+  readonly #leases: LeaseService;
   /** One more leader for a client that observes. */
-  readonly #tell: (caller: Caller, message: object, stamp: Stamp) => void;
+  readonly #sendMessage: (caller: Caller, message: object, stamp: Stamp) => void;
   readonly #endStream: (caller: Caller) => void;
   readonly #running = new Map<number, Running>();
   #ids = 0;
 
   constructor(
-    core: Core,
-    watches: Watches,
-    leases: Leases,
-    tell: (caller: Caller, message: object, stamp: Stamp) => void,
+    core: MemberCore,
+    watches: WatchService,
+    leases: LeaseService,
+    sendMessage: (caller: Caller, message: object, stamp: Stamp) => void,
     endStream: (caller: Caller) => void,
   ) {
     this.#core = core;
     this.#watches = watches;
     this.#leases = leases;
-    this.#tell = tell;
+    this.#sendMessage = sendMessage;
     this.#endStream = endStream;
   }
 
@@ -152,7 +152,9 @@ export class Routines {
   answered(id: number, response: object | EtcdError, stamp: Stamp): void {
     const running = this.#running.get(id);
     if (running === undefined) return;
-    const reply: Reply = isFailure(response) ? { type: "error", error: response } : { type: "answer", body: response };
+    const reply: RoutineReply = isFailure(response)
+      ? { type: "error", error: response }
+      : { type: "answer", body: response };
     this.#reply(id, running, reply, stamp);
   }
 
@@ -254,7 +256,7 @@ export class Routines {
     this.#step(id, step, stamp);
   }
 
-  #reply(id: number, running: Running, reply: Reply, stamp: Stamp): void {
+  #reply(id: number, running: Running, reply: RoutineReply, stamp: Stamp): void {
     const { work } = running;
     switch (work.at) {
       case "session":
@@ -274,9 +276,10 @@ export class Routines {
         return this.#step(id, step, stamp);
       }
       case "observe": {
-        const { state, step, told } = observe(work.state, reply);
+        const { state, step, observed } = observe(work.state, reply);
         this.#set(id, { ...running, work: { at: "observe", state } });
-        for (const { header, kv } of told) this.#tell(running.caller, create(LeaderResponse, { header, kv }), stamp);
+        for (const { header, kv } of observed)
+          this.#sendMessage(running.caller, create(LeaderResponse, { header, kv }), stamp);
         return this.#step(id, step, stamp);
       }
       default:
@@ -284,7 +287,7 @@ export class Routines {
     }
   }
 
-  #step(id: number, step: Step<Locked | Elected>, stamp: Stamp): void {
+  #step(id: number, step: RoutineStep<Locked | Elected>, stamp: Stamp): void {
     const running = this.#running.get(id);
     if (running === undefined) return;
     switch (step.type) {

@@ -13,14 +13,14 @@ import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
 import type { ClientFrame, Metadata, RequestOf, ServerFrame, StreamMethod } from "../api/methods.ts";
 import { headed, notForLearner } from "./answers.ts";
-import { callId, type Caller, type Core, type IsGone, isFailure, NO_TIME } from "./core.ts";
+import { callId, type Caller, type MemberCore, type IsGone, isFailure, NO_TIME } from "./core.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
 import { partsOf, unstreamable } from "./range-stream.ts";
 import { callLabel } from "./requests.ts";
 import type { Routines } from "./routines.ts";
-import type { Tokens } from "./tokens.ts";
-import type { StreamOwner, Watches } from "./watches.ts";
+import type { TokenExpiry } from "./tokens.ts";
+import type { StreamOwner, WatchService } from "./watches.ts";
 
 interface Stream {
   readonly method: StreamMethod;
@@ -39,24 +39,24 @@ export interface StreamsCheckpoint {
 
 /** Whom the requests of a stream are for. */
 export interface StreamServices {
-  readonly watches: Watches;
+  readonly watches: WatchService;
   readonly leases: LeaseCalls;
   readonly routines: Routines;
   readonly maintenance: Maintenance;
-  readonly tokens: Tokens;
+  readonly tokens: TokenExpiry;
   /** Callers that wait for nothing any more. */
   readonly drop: (isGone: IsGone, stamp: Stamp) => void;
 }
 
 export class Streams {
-  readonly #core: Core;
+  readonly #core: MemberCore;
   readonly #services: StreamServices;
   readonly #connections = new Map<ConnectionId, ProcessId>();
   readonly #streams = new Map<string, Stream>();
   /** What clients sent before the member served. Null once it serves. */
   #backlog: Backlog | null;
 
-  constructor(core: Core, services: StreamServices) {
+  constructor(core: MemberCore, services: StreamServices) {
     this.#core = core;
     this.#services = services;
     this.#backlog = predates(9, core) ? null : [];
@@ -116,7 +116,7 @@ export class Streams {
         return;
       }
       case "window":
-        return this.#services.watches.gaveBack(callId(connection, frame.call), frame.bytes, stamp);
+        return this.#services.watches.onWindowUpdate(callId(connection, frame.call), frame.bytes, stamp);
       case "half-close": {
         const id = callId(connection, frame.call);
         const method = this.#streams.get(id)?.method;

@@ -5,21 +5,21 @@
 import type { Micros } from "../../../../base/units.ts";
 import { predates } from "../../../../sim/process.ts";
 import { type Metadata, PROBE_TOKEN } from "../api/methods.ts";
-import type { Core } from "./core.ts";
+import type { MemberCore } from "./core.ts";
 
-/** No token that is made looks like this. */
+/** Never equal to a real token. */
 const RUN_OUT = "";
 
 export interface TokensCheckpoint {
   readonly usedAt: readonly (readonly [string, Micros])[];
 }
 
-export class Tokens {
-  readonly #core: Core;
+export class TokenExpiry {
+  readonly #core: MemberCore;
   /** When each was last used here, by the monotonic clock. */
   readonly #usedAt = new Map<string, Micros>();
 
-  constructor(core: Core) {
+  constructor(core: MemberCore) {
     this.#core = core;
   }
 

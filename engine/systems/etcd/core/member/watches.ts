@@ -11,8 +11,8 @@ import { type AuthInfo } from "../auth/auth-store.ts";
 import type { Change } from "../mvcc/history.ts";
 import { SYNC_EVERY_MS, type StreamId, type Told, Watchable, type WatchableCheckpoint } from "../watch/watchable.ts";
 import { MAX_REQUEST_BYTES } from "../api/check.ts";
-import { type Core, isFailure, NO_TIME, sooner } from "./core.ts";
-import { Outlet, type OutletCheckpoint } from "./outlet.ts";
+import { type MemberCore, isFailure, NO_TIME, sooner } from "./core.ts";
+import { WatchSendBuffer, type OutletCheckpoint } from "./outlet.ts";
 
 const SYNC_EVERY: Micros = SYNC_EVERY_MS * MS;
 /** gRPC's receive limit lies that much above the limit of a request; larger answers are split for those that ask for it. */
@@ -37,19 +37,19 @@ export interface WatchesCheckpoint {
 
 type Deliver = (owner: StreamOwner, response: WatchResponse, stamp: Stamp) => void;
 
-export class Watches {
-  readonly #core: Core;
+export class WatchService {
+  readonly #core: MemberCore;
   readonly #deliver: Deliver;
   readonly #streams = new Map<StreamId, StreamOwner>();
   readonly #watchable: Watchable;
-  /** Of streams of clients; the member's own routines take everything up at once. */
-  readonly #outlets = new Map<StreamId, Outlet>();
+  /** Only client streams are buffered. The member's own routines consume responses at once. */
+  readonly #outlets = new Map<StreamId, WatchSendBuffer>();
 
-  constructor(core: Core, deliver: Deliver) {
+  constructor(core: MemberCore, deliver: Deliver) {
     this.#core = core;
     this.#deliver = deliver;
     const takes = (stream: StreamId, response: WatchResponse): boolean =>
-      this.#outlets.get(stream)?.takes(response) ?? true;
+      this.#outlets.get(stream)?.reserve(response) ?? true;
     this.#watchable = new Watchable(core.state.mvcc, core.state.rules, takes);
   }
 
@@ -64,11 +64,11 @@ export class Watches {
   }
 
   /** Handles a window update: flushes the buffer and retries the stream's victims. */
-  gaveBack(id: StreamId, bytes: number, stamp: Stamp): void {
+  onWindowUpdate(id: StreamId, bytes: number, stamp: Stamp): void {
     const outlet = this.#outlets.get(id);
     if (outlet === undefined) return;
-    outlet.gaveBack(bytes);
-    this.#tellAll(this.#watchable.relieve(id), stamp);
+    outlet.onWindowUpdate(bytes);
+    this.#sendAll(this.#watchable.moveVictims(id), stamp);
     this.#armSync(stamp);
   }
 
@@ -90,16 +90,16 @@ export class Watches {
     if (createRequest !== null) return this.#create(id, owner, createRequest, stamp);
     if (cancelRequest !== null) {
       const answer = this.#watchable.cancel(id, cancelRequest.watchId);
-      if (answer !== null) this.#tell(id, answer, stamp);
+      if (answer !== null) this.#send(id, answer, stamp);
       return;
     }
     if (progressRequest === null) return;
     const answer = this.#watchable.progress(id);
-    if (answer !== null) this.#tell(id, answer, stamp);
+    if (answer !== null) this.#send(id, answer, stamp);
   }
 
   applied(changes: readonly Change[], stamp: Stamp): void {
-    this.#tellAll(this.#watchable.notify(changes), stamp);
+    this.#sendAll(this.#watchable.notify(changes), stamp);
   }
 
   /** The store was replaced by a leader's snapshot. */
@@ -109,14 +109,14 @@ export class Watches {
     if (this.#watchable.lags) this.#core.timers.sync = 0;
   }
 
-  /** Those that lag get their next batch. */
+  /** Sends the next batch to unsynced watchers. */
   sync(stamp: Stamp): void {
-    this.#tellAll(this.#watchable.sync(), stamp);
+    this.#sendAll(this.#watchable.sync(), stamp);
     this.#armSync(stamp);
   }
 
   progress(stamp: Stamp): void {
-    this.#tellAll(this.#watchable.notifyProgress(), stamp);
+    this.#sendAll(this.#watchable.notifyProgress(), stamp);
     this.#armProgress(stamp);
   }
 
@@ -146,8 +146,8 @@ export class Watches {
     }
   }
 
-  #outlet(id: StreamId, owner: StreamOwner, saved: OutletCheckpoint | null = null): Outlet {
-    return new Outlet((response) => {
+  #outlet(id: StreamId, owner: StreamOwner, saved: OutletCheckpoint | null = null): WatchSendBuffer {
+    return new WatchSendBuffer((response) => {
       this.#record(id, response);
       this.#deliver(owner, response, NO_TIME);
     }, saved);
@@ -159,7 +159,7 @@ export class Watches {
       const cancelReason = `rpc error: code = ${codeName(refused)} desc = ${refused.message}`;
       const header = create(ResponseHeader, { revision: this.#core.state.mvcc.revision });
       const response = create(WatchResponse, { header, watchId: -1, created: true, canceled: true, cancelReason });
-      return this.#tell(id, response, stamp);
+      return this.#send(id, response, stamp);
     }
     const answer = this.#watchable.create(id, request);
     this.#armSync(stamp);
@@ -177,7 +177,7 @@ export class Watches {
         synced: startRevision === 0 || startRevision > this.#core.state.mvcc.revision,
       });
     }
-    this.#tell(id, answer, stamp);
+    this.#send(id, answer, stamp);
   }
 
   /** Watching needs the right to read. */
@@ -205,13 +205,13 @@ export class Watches {
     timers.progress = wanted ? awake + config.progressEvery + host.rng.below(jitter) : null;
   }
 
-  #tellAll(told: readonly Told[], stamp: Stamp): void {
-    for (const { stream, response } of told) this.#tell(stream, response, stamp);
+  #sendAll(deliveries: readonly Told[], stamp: Stamp): void {
+    for (const { stream, response } of deliveries) this.#send(stream, response, stamp);
     for (const { stream, id, slow } of this.#watchable.takeSlowed())
       this.#core.emit?.({ type: "etcd-watch-slowed", watch: watchName(stream, id), slow });
   }
 
-  #tell(id: StreamId, response: WatchResponse, stamp: Stamp): void {
+  #send(id: StreamId, response: WatchResponse, stamp: Stamp): void {
     const owner = this.#streams.get(id);
     if (owner === undefined) return;
     for (const part of this.#fragments(id, response)) {
@@ -230,12 +230,12 @@ export class Watches {
       const why = compactRevision > 0 ? `compacted at ${compactRevision}` : cancelReason;
       emit({ type: "etcd-watch-ended", watch, why: why === "" ? null : why });
     } else if (events.length > 0) {
-      const told = events.map(({ type, kv }) => ({ type, key: kv?.key ?? "", revision: kv?.modRevision ?? 0 }));
-      emit({ type: "etcd-watch-told", watch, events: told, revision: response.header?.revision ?? 0 });
+      const deliveries = events.map(({ type, kv }) => ({ type, key: kv?.key ?? "", revision: kv?.modRevision ?? 0 }));
+      emit({ type: "etcd-watch-told", watch, events: deliveries, revision: response.header?.revision ?? 0 });
     }
   }
 
-  /** One answer, or several when it is too large for one and its watch takes that; all but the last say so. */
+  /** Splits a large response into fragments if the watch asked for that. All but the last set `fragment`. */
   #fragments(id: StreamId, response: WatchResponse): readonly WatchResponse[] {
     const { events, watchId } = response;
     if (events.length < 2 || !this.#watchable.isFragmented(id, watchId)) return [response];

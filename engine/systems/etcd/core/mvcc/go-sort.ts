@@ -20,8 +20,8 @@ const INSERTION_MAX = 12;
 /** From this length on the pivot is a median of medians. */
 const NINTHER_MIN = 50;
 /** The minimum length at which partial insertion sort shifts elements. */
-const MEND_MIN = 50;
-const MENDS_MAX = 5;
+const SHIFT_MIN = 50;
+const SHIFTS_MAX = 5;
 /** All comparisons of a median of medians went the other way: the range runs downwards. */
 const SWAPS_MAX = 12;
 
@@ -58,7 +58,7 @@ class Sorter<T> {
       if (length <= INSERTION_MAX) return this.#insertion(a, b);
       if (left === 0) return this.#heap(a, b);
       if (!wasBalanced) {
-        this.#stir(a, b);
+        this.#breakPatterns(a, b);
         left -= 1;
       }
       let { at: pivot, hint } = this.#choosePivot(a, b);
@@ -67,7 +67,7 @@ class Sorter<T> {
         pivot = b - 1 - (pivot - a);
         hint = "rising";
       }
-      if (wasBalanced && wasPartitioned && hint === "rising" && this.#mend(a, b)) return;
+      if (wasBalanced && wasPartitioned && hint === "rising" && this.#partialInsertionSort(a, b)) return;
       if (a > 0 && !this.#less(a - 1, pivot)) {
         // Nothing here is less than the pivot: those that equal it are done.
         a = this.#partitionEqual(a, b, pivot);
@@ -133,7 +133,7 @@ class Sorter<T> {
     }
   }
 
-  #stir(a: number, b: number): void {
+  #breakPatterns(a: number, b: number): void {
     const length = b - a;
     if (length < 8) return;
     const [right, left] = this.#shifts;
@@ -177,12 +177,12 @@ class Sorter<T> {
   }
 
   /** Fixes a few out-of-order elements. Returns whether the range is then sorted. */
-  #mend(a: number, b: number): boolean {
+  #partialInsertionSort(a: number, b: number): boolean {
     let i = a + 1;
-    for (let mends = 0; mends < MENDS_MAX; mends += 1) {
+    for (let shifted = 0; shifted < SHIFTS_MAX; shifted += 1) {
       while (i < b && !this.#less(i, i - 1)) i += 1;
       if (i === b) return true;
-      if (b - a < MEND_MIN) return false;
+      if (b - a < SHIFT_MIN) return false;
       this.#swap(i, i - 1);
       // Go looks further down than where the range begins; what stands there is no greater.
       if (i - a >= 2) this.#sink(i - 1, 1);

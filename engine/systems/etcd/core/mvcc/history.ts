@@ -1,8 +1,8 @@
 /**
- * Everything that ever happened to the keys, in the order of revisions: what etcd keeps in its backend's key bucket.
+ * The history of all key changes in revision order, like the key bucket of etcd's backend.
  *
- * A revision is a pair: the main one counts transactions that changed something, the sub one the changes of one
- * transaction. Records are only ever appended; a checkpoint shares them by length. Compaction makes a new array.
+ * A revision is a pair: `main` counts write transactions, and `sub` the changes within one. Records are only appended,
+ * so a checkpoint shares the array and stores its length. Compaction creates a new array.
  */
 import { type AppendOnly, appendOnly } from "../../../../base/append-only.ts";
 import type { KeyValue } from "../api/messages.ts";
@@ -18,7 +18,7 @@ export interface Change extends Revision {
   readonly kv: KeyValue;
 }
 
-export class History {
+export class RevisionHistory {
   #changes: Change[] = [];
 
   get length(): number {

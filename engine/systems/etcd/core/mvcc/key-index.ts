@@ -1,8 +1,8 @@
 /**
- * Where each key's changes are: keys in order, and for each its generations (etcd mvcc/index.go, key_index.go).
+ * The key index: keys in order, each with its generations of changes (etcd mvcc/index.go, key_index.go).
  *
- * A generation begins with a put on a key that is not there and ends with its tombstone. Compaction drops what no read
- * at the compacted revision or later can see.
+ * A generation starts when a key is created and ends with its tombstone. Compaction drops the changes that no read at
+ * or after the compacted revision can see.
  */
 import SortedBTree from "sorted-btree";
 import type { Bytes } from "../api/bytes.ts";

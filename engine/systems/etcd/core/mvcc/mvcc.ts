@@ -16,7 +16,7 @@ import { create, decodeFrom, encodeInto } from "../api/proto.ts";
 import { type GoShifts, SHIFTS_GO_1_19, SHIFTS_GO_1_21 } from "./go-sort.ts";
 import type { Rules } from "../releases.ts";
 import { hashOf } from "./hash.ts";
-import { type Change, History } from "./history.ts";
+import { type Change, RevisionHistory } from "./history.ts";
 import { KeyIndex } from "./key-index.ts";
 import { select } from "./select.ts";
 import type { Span } from "./span.ts";
@@ -79,7 +79,7 @@ export class Mvcc {
   readonly #shifts: GoShifts;
   readonly #leases: LeaseBindings;
   readonly #index = new KeyIndex();
-  readonly #history = new History();
+  readonly #history = new RevisionHistory();
   #revision = 1;
   #compactRevision = -1;
   #bytes = 0;
@@ -121,7 +121,7 @@ export class Mvcc {
     return this.#history.length - this.#committedLength;
   }
 
-  /** What a read sees: within a transaction that has changed something already its own revision. */
+  /** The revision that reads see. Inside a transaction that has written, it is that transaction's revision. */
   get #seen(): number {
     return this.#writing === null || this.#writing.length === 0 ? this.#revision : this.#revision + 1;
   }

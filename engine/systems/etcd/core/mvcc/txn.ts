@@ -1,8 +1,8 @@
 /**
- * Puts, deletes and transactions on the store, as etcd applies them (server/etcdserver/txn).
+ * Applies puts, deletes and transactions to the store (server/etcdserver/txn).
  *
- * All compares, nested ones too, and all checks along the path that they select look at the store before the whole
- * transaction; only then do the operations run, in order, each seeing what those before it did.
+ * All comparisons, including nested ones, and all checks on the selected path see the store as it was before the
+ * transaction. The operations then run in order, each seeing the effects of the earlier ones.
  */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
@@ -83,9 +83,8 @@ function checkPath(store: Mvcc, leases: LeaseBindings, request: TxnRequest, path
 }
 
 /**
- * A put that keeps a key's value or lease finds nothing when an operation before it deletes the key, which the static
- * checks let through if it deletes all from a key on. A real etcd has no answer to that: it panics, and again when it
- * restarts. Here it is refused.
+ * A put with ignore-value or ignore-lease finds no key if an earlier operation deleted it, which the static checks miss
+ * for an open-ended range. Real etcd panics on this, and again at restart. Here the request is rejected.
  */
 function checkTakenAway(request: TxnRequest, path: Path): EtcdError | null {
   let deletedFrom: Bytes | null = null;
@@ -109,7 +108,9 @@ function pathOf(store: Mvcc, { compare, success, failure }: TxnRequest): Path {
 
 const NOTHING = create(KeyValue);
 
-/** For all keys of its span; no key at all counts as one with nothing in it, whose value is equal to none. */
+/**
+ * A comparison must hold for every key in its range. A missing key compares as zero, and fails any VALUE comparison.
+ */
 function holds(store: Mvcc, compare: Compare): boolean {
   const found = store.live({ key: compare.key, rangeEnd: compare.rangeEnd });
   if (found.length === 0) return compare.target !== "VALUE" && holdsFor(compare, NOTHING);

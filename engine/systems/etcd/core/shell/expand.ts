@@ -1,9 +1,9 @@
 /** Shell variable expansion, word splitting, and removal of wrappers such as `sudo` and `docker exec`. */
-import type { Simple, Word } from "./grammar.ts";
+import type { SimpleCommand, Word } from "./grammar.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** Thrown: a variable that nobody set. A shell would go on with nothing in its place. */
+/** Thrown for an unset variable, which a real shell would expand to nothing. */
 export class Unset {
   readonly name: string;
   constructor(name: string) {
@@ -25,7 +25,7 @@ function valued(name: string, otherwise: string | null, valueOf: ValueOf): strin
 }
 
 /** Expands variables, splitting unquoted ones at whitespace. */
-export function wordsOf({ words }: Simple, valueOf: ValueOf): readonly string[] {
+export function wordsOf({ words }: SimpleCommand, valueOf: ValueOf): readonly string[] {
   return words.flatMap((word) => {
     const split: string[] = [];
     let open: string | null = null;
@@ -47,7 +47,7 @@ export function wordsOf({ words }: Simple, valueOf: ValueOf): readonly string[] 
 }
 
 /** Programs that run another one: on this machine as somebody else, or in a container. */
-export const CARRIERS: ReadonlySet<string> = new Set(
+export const WRAPPERS: ReadonlySet<string> = new Set(
   "sudo doas env command exec time nohup ssh timeout docker docker-compose podman nerdctl crictl ctr kubectl oc".split(
     " ",
   ),
@@ -60,7 +60,7 @@ export function unwrapped(words: readonly string[], isTool: (name: string) => bo
   const env: Record<string, string> = {};
   const [first = ""] = words;
   const isMeant = (word: string) => isTool(lastName(word)) || /^(ba|z|da)?sh$/.test(lastName(word));
-  const at = CARRIERS.has(first) ? words.findIndex(isMeant) : 0;
+  const at = WRAPPERS.has(first) ? words.findIndex(isMeant) : 0;
   if (at < 0 && first === "sudo" && words.length > 1) return { name: words[1] as string, args: words.slice(2), env };
   if (at < 0) return { name: first, args: words.slice(1), env };
   for (const word of words.slice(0, at)) {

@@ -2,14 +2,14 @@
  * A parser for a subset of the POSIX shell: words, quotes, variables, lists, pipes, redirections and here-documents.
  * Loops, command substitution and background jobs are rejected with a specific message instead of being misinterpreted.
  */
-import { isSpace, isUnseen } from "./signs.ts";
+import { isSpace, isInvisible } from "./signs.ts";
 
 /** A stretch of a word. `quoted`: spaces in it do not end the word. */
-export type Part =
+export type WordPart =
   | { readonly type: "text"; readonly text: string; readonly quoted: boolean }
   /** `otherwise`: of `${NAME:-otherwise}`. */
   | { readonly type: "variable"; readonly name: string; readonly otherwise: string | null; readonly quoted: boolean };
-export type Word = readonly Part[];
+export type Word = readonly WordPart[];
 
 export type Redirection =
   /** A here-document or a here-string. */
@@ -20,29 +20,29 @@ export type Redirection =
   | { readonly to: "stderr-as-stdout" };
 
 /** One program with its words; `assigned`: the variables in front of it. */
-export interface Simple {
+export interface SimpleCommand {
   readonly assigned: readonly (readonly [name: string, value: Word])[];
   readonly words: readonly Word[];
   readonly redirections: readonly Redirection[];
 }
 
 /** Programs that are joined by pipes. */
-export interface Step {
-  /** What it depends on: nothing, that the one before did well, that it did not. */
+export interface ShellPipeline {
+  /** The operator that links this pipeline to the previous one. */
   readonly after: ";" | "&&" | "||";
-  readonly pipe: readonly Simple[];
+  readonly pipe: readonly SimpleCommand[];
 }
 
 /** Between words: a line that goes on as Windows has it, or a backslash whose line break was lost in copying. */
 const JOINT = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
 
-export type NotHad = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
+export type UnsupportedSyntax = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
 
 export type Read =
-  | { readonly type: "steps"; readonly steps: readonly Step[]; readonly length: number }
+  | { readonly type: "steps"; readonly steps: readonly ShellPipeline[]; readonly length: number }
   /** It goes on in the next line: `open` has to be closed first. */
   | { readonly type: "open"; readonly open: string }
-  | { readonly type: "refused"; readonly why: NotHad; readonly sign: string };
+  | { readonly type: "refused"; readonly why: UnsupportedSyntax; readonly sign: string };
 
 class Open {
   readonly open: string;
@@ -52,15 +52,15 @@ class Open {
 }
 
 class Refused {
-  readonly why: NotHad;
+  readonly why: UnsupportedSyntax;
   readonly sign: string;
-  constructor(why: NotHad, sign: string) {
+  constructor(why: UnsupportedSyntax, sign: string) {
     this.why = why;
     this.sign = sign;
   }
 }
 
-/** Words that begin what this shell does not have. */
+/** Reserved words of the compound commands that this shell does not support. */
 export const COMPOUND: ReadonlySet<string> = new Set(
   "for while until if case select function do done then else elif fi esac { } [[ !".split(" "),
 );
@@ -105,13 +105,15 @@ class Reader {
     this.#text = text;
   }
 
-  command(): readonly Step[] {
-    const steps: Step[] = [];
-    let after: Step["after"] = ";";
+  command(): readonly ShellPipeline[] {
+    const steps: ShellPipeline[] = [];
+    let after: ShellPipeline["after"] = ";";
     for (;;) {
       const pipe = this.#pipe();
       if (pipe.length > 0) steps.push({ after, pipe });
-      const joint = /^(?:&&|\|\||;)/.exec(this.#text.slice(this.at, this.at + 2))?.[0] as Step["after"] | undefined;
+      const joint = /^(?:&&|\|\||;)/.exec(this.#text.slice(this.at, this.at + 2))?.[0] as
+        | ShellPipeline["after"]
+        | undefined;
       if (joint === undefined) break;
       if (pipe.length === 0) throw new Refused("sign", joint);
       this.at += joint.length;
@@ -124,8 +126,8 @@ class Reader {
     return steps;
   }
 
-  #pipe(): readonly Simple[] {
-    const pipe: Simple[] = [];
+  #pipe(): readonly SimpleCommand[] {
+    const pipe: SimpleCommand[] = [];
     for (;;) {
       const simple = this.#simple();
       if (simple !== null) pipe.push(simple);
@@ -143,7 +145,7 @@ class Reader {
   }
 
   /** Null where there is none. */
-  #simple(): Simple | null {
+  #simple(): SimpleCommand | null {
     const assigned: (readonly [string, Word])[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
@@ -178,7 +180,7 @@ class Reader {
       const joint = JOINT.exec(this.#text.slice(this.at, this.at + 80))?.[0];
       if (joint !== undefined) this.at += joint.length - 1;
       else if (letter === "\\" && this.#continued()) this.at -= 1;
-      else if (!isSpace(letter) && !isUnseen(letter)) return;
+      else if (!isSpace(letter) && !isInvisible(letter)) return;
     }
   }
 
@@ -206,7 +208,7 @@ class Reader {
     const word = this.#word();
     if (word === null) throw new Refused("sign", sign);
     if (sign === "<<<") {
-      const end: Part = { type: "text", text: "\n", quoted: true };
+      const end: WordPart = { type: "text", text: "\n", quoted: true };
       return { to: "stdin", from: "text", text: [...word, end] };
     }
     if (sign === "<") return { to: "stdin", from: "file", name: word };
@@ -241,7 +243,7 @@ class Reader {
   }
 
   #word(): Word | null {
-    const parts: Part[] = [];
+    const parts: WordPart[] = [];
     let bare = "";
     const flush = (): void => {
       if (bare !== "") parts.push({ type: "text", text: bare, quoted: false });
@@ -274,15 +276,15 @@ class Reader {
         parts.push(this.#dollar(false));
       } else if (letter === "`") throw new Refused("substitution", "`");
       else if (letter === "(" || letter === ")") throw new Refused("parentheses", letter);
-      else if (!isUnseen(letter)) bare += letter;
+      else if (!isInvisible(letter)) bare += letter;
     }
     flush();
     return parts.length === 0 ? null : parts;
   }
 
   /** Up to `end`, or all of it: a backslash stands before `"`, `\`, `$`, a back quote and the end of a line only. */
-  #expandable(end: '"' | null): readonly Part[] {
-    const parts: Part[] = [];
+  #expandable(end: '"' | null): readonly WordPart[] {
+    const parts: WordPart[] = [];
     let text = "";
     for (; this.at < this.#text.length; this.at += 1) {
       const letter = this.#text[this.at] as string;
@@ -302,7 +304,7 @@ class Reader {
   }
 
   /** A variable, or a dollar. Ends at its last letter. */
-  #dollar(quoted: boolean): Part {
+  #dollar(quoted: boolean): WordPart {
     const rest = this.#text.slice(this.at, this.at + 200);
     const braced = /^\$\{(\w+)(?::?-([^}"'$`]*))?\}/.exec(rest);
     const plain = /^\$([A-Za-z_]\w*|\?)/.exec(rest);
@@ -322,6 +324,6 @@ function assignmentOf([first, ...others]: Word): readonly [string, Word] | null 
   if (first?.type !== "text" || first.quoted) return null;
   const found = /^([A-Za-z_]\w*)=(.*)$/s.exec(first.text);
   if (found === null) return null;
-  const value: Part = { type: "text", text: found[2] as string, quoted: true };
+  const value: WordPart = { type: "text", text: found[2] as string, quoted: true };
   return [found[1] as string, [value, ...others]];
 }

@@ -2,10 +2,10 @@
  * The console's own messages, in English, with `{name}` parameters. Translations use the same keys. The English text
  * goes into `console-output` events, so changing it changes the hash of recorded runs.
  */
-import { SERVER_SENTENCES } from "./server-sentences.ts";
+import { SERVER_MESSAGES } from "./server-sentences.ts";
 
-export const SENTENCES = {
-  ...SERVER_SENTENCES,
+export const CONSOLE_MESSAGES = {
+  ...SERVER_MESSAGES,
   background: "& is not needed here: a command runs until it ends or is stopped, and nothing runs beside it.",
   substitution: "{sign} would put what another command prints into the line; the console cannot. Copy it by hand.",
   parentheses: "{sign} means something to a shell: put the word that holds it in quotes.",
@@ -37,14 +37,14 @@ export const SENTENCES = {
   "no-tls": "{address}: the members here speak plain http, without certificates.",
 } as const;
 
-export type Rule = keyof typeof SENTENCES;
-export type Figures = Readonly<Record<string, string | number>>;
+export type Rule = keyof typeof CONSOLE_MESSAGES;
+export type MessageParams = Readonly<Record<string, string | number>>;
 
 export interface Said {
   readonly rule: Rule;
-  readonly figures: Figures;
+  readonly figures: MessageParams;
 }
 
-export function sentence({ rule, figures }: Said): string {
-  return SENTENCES[rule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
+export function formatMessage({ rule, figures }: Said): string {
+  return CONSOLE_MESSAGES[rule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
 }

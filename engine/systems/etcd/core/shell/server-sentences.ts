@@ -1,5 +1,5 @@
 /** The console's messages about the `etcd` server command. */
-export const SERVER_SENTENCES = {
+export const SERVER_MESSAGES = {
   "server-usage":
     "etcd --name n2 starts the member on machine n2. etcd --data-dir FOLDER starts one from a folder that snapshot restore made.",
   "server-restored": "Restored. To start a member from it: etcd --data-dir={folder}",

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { toText } from "../api/bytes.ts";
 import { typedIntoTxn } from "../ctl/transcript.ts";
-import { whose } from "../ctl/complete.ts";
+import { toolFor } from "../ctl/complete.ts";
 import { Files } from "./files.ts";
 import type { Said } from "./sentences.ts";
 import { PASTED_LINES_MAX, Shell } from "./shell.ts";
@@ -25,9 +25,9 @@ class Desk {
     this.shell = new Shell(
       {
         has: isTool,
-        whose: (word, loosely) => whose(word, loosely, "3.7.4"),
+        toolFor: (word, loosely) => toolFor(word, loosely, "3.7.4"),
         sleep: () => {},
-        instead: () => null,
+        releaseHint: () => null,
         typedInto: typedIntoTxn,
         preset: (name) => (name === "ENDPOINTS" ? "n1:2379,n2:2379" : null),
         start: (_, args, stdin, env) => {

@@ -5,7 +5,7 @@
  * If the shell or a tool rejects a line, the rest of the same paste is dropped, because it assumed that line would run.
  */
 import { type Bytes, fromText } from "../api/bytes.ts";
-import { CARRIERS, textOf, Unset, unwrapped, type Variables, wordsOf } from "./expand.ts";
+import { WRAPPERS, textOf, Unset, unwrapped, type Variables, wordsOf } from "./expand.ts";
 import type { Files } from "./files.ts";
 import {
   COMPOUND,
@@ -13,30 +13,30 @@ import {
   type Read,
   readCommand,
   type Redirection,
-  type Simple,
-  type Step,
+  type SimpleCommand,
+  type ShellPipeline,
   type Word,
 } from "./grammar.ts";
 import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
 import { isProgram, runProgram, sleepSpan } from "./programs.ts";
-import type { Figures, Rule, Said } from "./sentences.ts";
-import { misleading } from "./signs.ts";
+import type { MessageParams, Rule, Said } from "./sentences.ts";
+import { findLookalike } from "./signs.ts";
 import { Stdin } from "./stdin.ts";
-import { commandAt, lookOf, type Reader, unfenced } from "./transcript.ts";
-import { END, type Entry, type Look, Typed } from "./typed.ts";
+import { commandAt, pasteFormatOf, type CommandRecognizer, unfenced } from "./transcript.ts";
+import { END, type InputChunk, type PasteFormat, InputBuffer } from "./typed.ts";
 import type { Micros } from "../../../../base/units.ts";
 
 export const PASTED_LINES_MAX = 10_000;
-/** `sh -c` in `sh -c` …: a variable may hold the very line that it stands in. */
+/** Limits nested `sh -c`, because a variable can contain the line that expands it. */
 const NESTED_MAX = 8;
 
 /** The asynchronous programs that the console provides. */
 export interface Tools {
   readonly has: (name: string) => boolean;
   /** The tool that has `word` as a subcommand, since the tool's name may be omitted. `loosely` accepts near misses. */
-  readonly whose: (word: string, loosely: boolean) => string | null;
+  readonly toolFor: (word: string, loosely: boolean) => string | null;
   /** What to say of a line that was written for another release. */
-  readonly instead: (name: string, args: readonly string[]) => Said | null;
+  readonly releaseHint: (name: string, args: readonly string[]) => Said | null;
   /** Starts a tool. The console calls `ended` when it exits. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
   /** Starts a sleep. The console calls `ended` when it is over. */
@@ -50,7 +50,7 @@ export interface Tools {
   readonly preset: (name: string) => string | null;
 }
 
-export interface Screen {
+export interface ShellOutput {
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
   readonly say: (said: Said) => void;
   /** A line was read at the prompt, in full; or by a command, or as part of what is still open. */
@@ -59,7 +59,7 @@ export interface Screen {
 
 interface Job {
   /** The first one is under way. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ShellPipeline[];
   /** Which program of its pipe. */
   readonly stage: number;
   /** What the one before it in the pipe has printed. */
@@ -68,7 +68,7 @@ interface Job {
 }
 
 interface Saved {
-  readonly typed: readonly Entry[];
+  readonly typed: readonly InputChunk[];
   readonly open: string;
   readonly variables: Variables;
   readonly job: Job | null;
@@ -80,18 +80,18 @@ interface Saved {
 
 class Refused {
   readonly said: Said;
-  constructor(rule: Rule, figures: Figures = {}) {
+  constructor(rule: Rule, figures: MessageParams = {}) {
     this.said = { rule, figures };
   }
 }
 
 export class Shell {
   readonly #tools: Tools;
-  readonly #screen: Screen;
+  readonly #screen: ShellOutput;
   readonly #files: Files;
-  readonly #reader: Reader;
+  readonly #reader: CommandRecognizer;
   readonly #leases = new LeaseIds();
-  #typed = new Typed();
+  #typed = new InputBuffer();
   /** Lines of a command that is not whole yet. */
   #open = "";
   #variables: Variables = {};
@@ -101,8 +101,8 @@ export class Shell {
   #isRunning = false;
   #code = 0;
 
-  constructor(tools: Tools, screen: Screen, files: Files, isEngine8 = false) {
-    this.#reader = { knows: this.#knows, isSubcommand: (word) => tools.whose(word, false) !== null, isEngine8 };
+  constructor(tools: Tools, screen: ShellOutput, files: Files, isEngine8 = false) {
+    this.#reader = { knows: this.#knows, isSubcommand: (word) => tools.toolFor(word, false) !== null, isEngine8 };
     this.#tools = tools;
     this.#screen = screen;
     this.#files = files;
@@ -133,7 +133,7 @@ export class Shell {
 
   restore(checkpoint: unknown): void {
     const saved = checkpoint as Saved;
-    this.#typed = new Typed(saved.typed);
+    this.#typed = new InputBuffer(saved.typed);
     this.#open = saved.open;
     this.#variables = saved.variables;
     this.#job = saved.job;
@@ -163,7 +163,7 @@ export class Shell {
     if (this.#job !== null) this.#job = { ...this.#job, steps: this.#job.steps.slice(0, 1) };
   }
 
-  keyboard = (): ReturnType<Typed["take"]> => {
+  keyboard = (): ReturnType<InputBuffer["take"]> => {
     const taken = this.#typed.take();
     if (taken !== null && taken.text !== "") this.#screen.echo("command", taken.text);
     return taken;
@@ -202,7 +202,7 @@ export class Shell {
     else this.print("stdout", text);
   }
 
-  /** The program that ran has ended. `wasWrong`: it could not even read its line. */
+  /** Called when the running program exits. `wasWrong`: it rejected its arguments or input. */
   ended(code: number, wasWrong: boolean): void {
     this.#isRunning = false;
     this.#code = code;
@@ -219,7 +219,7 @@ export class Shell {
   }
 
   #under(): {
-    readonly pipe: readonly Simple[];
+    readonly pipe: readonly SimpleCommand[];
     readonly stage: number;
     readonly redirections: readonly Redirection[];
   } {
@@ -237,7 +237,7 @@ export class Shell {
     if (name !== "/dev/null") this.#files.write(name, (this.#files.read(name) ?? "") + text);
   }
 
-  /** The rest of what was pasted with it does not run. */
+  /** Drops the rest of the paste. */
   #refused(): void {
     this.#code ||= 1;
     this.#job = null;
@@ -252,15 +252,15 @@ export class Shell {
 
   #knows = (word: string): boolean =>
     this.#tools.has(unwrapped([word], this.#tools.has).name) ||
-    this.#tools.whose(word, false) !== null ||
-    this.#tools.instead(word, []) !== null ||
+    this.#tools.toolFor(word, false) !== null ||
+    this.#tools.releaseHint(word, []) !== null ||
     isProgram(word) ||
     word === "sleep" ||
-    [BUILTINS, CARRIERS, COMPOUND].some((words) => words.has(word)) ||
+    [BUILTINS, WRAPPERS, COMPOUND].some((words) => words.has(word)) ||
     SHELLS.test(word);
 
   /** The next command that is whole; null: there is none. */
-  #read(): readonly Step[] | null {
+  #read(): readonly ShellPipeline[] | null {
     for (;;) {
       const entry = this.#looked();
       if (entry === null) return null;
@@ -280,16 +280,16 @@ export class Shell {
     }
   }
 
-  #leaveOut({ text, isTold }: Entry, line: string): void {
+  #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
     this.#typed.keep({ text: text.slice(line.length) });
     this.#leases.skipped(line);
-    if (isTold === true || /^\s*(?:#|$)/.test(line)) return;
-    this.#typed.keep({ isTold: true });
+    if (isSkipReported === true || /^\s*(?:#|$)/.test(line)) return;
+    this.#typed.keep({ isSkipReported: true });
     this.#screen.say({ rule: "output", figures: {} });
   }
 
   /** The entry that has the next line. What it looks like is settled once. */
-  #looked(): (Entry & { readonly look: Look }) | null {
+  #looked(): (InputChunk & { readonly look: PasteFormat }) | null {
     for (;;) {
       const entry = this.#typed.first;
       if (entry === null) return null;
@@ -302,14 +302,14 @@ export class Shell {
       if (!text.includes("\n")) return null;
       if (entry.look !== null) return { ...entry, text, look: entry.look };
       const plain = unfenced(text);
-      const looked = { text: plain, look: lookOf(plain, this.#reader) };
+      const looked = { text: plain, look: pasteFormatOf(plain, this.#reader) };
       this.#typed.keep(looked);
       return looked;
     }
   }
 
   /** One command from the beginning of `text`, which goes on what is open. */
-  #command(text: string, look: Look): readonly Step[] | null {
+  #command(text: string, look: PasteFormat): readonly ShellPipeline[] | null {
     const all = this.#open + text;
     const read: Read = readCommand(all);
     if (read.type === "refused") {
@@ -363,7 +363,7 @@ export class Shell {
     else this.#run(job, step, simple);
   }
 
-  #run(job: Job, step: Step, simple: Simple): void {
+  #run(job: Job, step: ShellPipeline, simple: SimpleCommand): void {
     if (job.stage === 0) this.#checkPipe(step);
     const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#text(value)]));
     const words = wordsOf(simple, this.#valueOf);
@@ -376,9 +376,9 @@ export class Shell {
     }
     const { name, args, env } = unwrapped(words, this.#tools.has);
     const all = { ...this.#variables, ...assigned, ...env };
-    const own = this.#tools.has(name) ? null : this.#tools.whose(name, true);
+    const own = this.#tools.has(name) ? null : this.#tools.toolFor(name, true);
     if (SHELLS.test(name) && args.includes("-c")) return this.#inner(job, args[args.indexOf("-c") + 1] ?? "");
-    const hint = this.#tools.has(name) ? null : this.#tools.instead(name, args);
+    const hint = this.#tools.has(name) ? null : this.#tools.releaseHint(name, args);
     if (hint !== null) throw new Refused(hint.rule, hint.figures);
     if (BUILTINS.has(name)) {
       this.#builtin(name, args);
@@ -413,19 +413,19 @@ export class Shell {
     const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;
     if (shown !== null && entry !== null) this.#typed.keep({ text: shown.typed + entry.text.slice(shown.length) });
     this.#tools.start(tool, args, piped === null ? Stdin.terminal(this.keyboard) : Stdin.pipe(piped), env);
-    const hint = this.#tools.instead(tool, args);
+    const hint = this.#tools.releaseHint(tool, args);
     if (hint !== null) this.#screen.say(hint);
   }
 
   /** Nothing of a pipe runs when one of its programs is not there. */
-  #checkPipe({ pipe }: Step): void {
+  #checkPipe({ pipe }: ShellPipeline): void {
     for (const { words } of pipe.slice(1)) {
       const name = literal(words[0] ?? []);
       if (name !== null && !this.#knows(name)) throw new Refused("not-found", { name });
     }
   }
 
-  #stdin({ redirections }: Simple, piped: Bytes | null): Bytes | null {
+  #stdin({ redirections }: SimpleCommand, piped: Bytes | null): Bytes | null {
     const from = redirections.findLast((of) => of.to === "stdin");
     if (from?.to !== "stdin") return piped;
     if (from.from === "text") return fromText(this.#text(from.text));
@@ -437,7 +437,7 @@ export class Shell {
 
   /** `sh -c`: its commands stand in its place. */
   #inner(job: Job, text: string): void {
-    const steps: Step[] = [];
+    const steps: ShellPipeline[] = [];
     for (let left = `${text}\n`; left !== ""; ) {
       const read = readCommand(left);
       if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
@@ -471,12 +471,12 @@ function unprompted(text: string): string {
   return readCommand(plain).type === "steps" ? plain : text;
 }
 
-function hintOf(steps: readonly Step[]): Said | null {
+function hintOf(steps: readonly ShellPipeline[]): Said | null {
   for (const { pipe } of steps)
     for (const { words } of pipe)
       for (const [i, word] of words.entries()) {
         const bare = word.map((part) => (part.type === "text" && !part.quoted ? part.text : "")).join("");
-        const found = misleading(bare, i === 0);
+        const found = findLookalike(bare, i === 0);
         if (found !== null) return { rule: "look", figures: { sign: found.sign, meant: found.meant } };
       }
   return null;

@@ -16,10 +16,10 @@ export function plainLines(text: string): string {
 export const isSpace = (letter: string): boolean => /[\t\v\f \u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/.test(letter);
 
 /** Byte order marks, zero-width spaces, soft hyphens, marks of direction: outside quotes nobody means them. */
-export const isUnseen = (letter: string): boolean =>
+export const isInvisible = (letter: string): boolean =>
   /[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]/.test(letter);
 
-export interface Misleading {
+export interface Lookalike {
   readonly sign: string;
   /** The plain one that it looks like. */
   readonly meant: string;
@@ -33,7 +33,7 @@ const narrow = (letter: string): string => String.fromCharCode(letter.charCodeAt
  * Finds a lookalike of shell syntax in the unquoted part of a word. Prose is left alone, such as an apostrophe inside a
  * word or a full-width comma in a value.
  */
-export function misleading(bare: string, isFirst: boolean): Misleading | null {
+export function findLookalike(bare: string, isFirst: boolean): Lookalike | null {
   const double = /^[“”„‟«»＂]|[“”„‟«»＂]$/.exec(bare)?.[0];
   if (double !== undefined) return { sign: double, meant: '"' };
   const single = /^[‘’‚‛＇]/.exec(bare)?.[0];
@@ -51,7 +51,7 @@ const QUOTED = /("(?:[^"\\]|\\.)*"|'[^']*')/;
 
 /** Outside quotes every space is the plain one, and what cannot be seen is gone. */
 export function plainSpaces(line: string): string {
-  const plain = (letter: string) => (isSpace(letter) ? " " : isUnseen(letter) ? "" : letter);
+  const plain = (letter: string) => (isSpace(letter) ? " " : isInvisible(letter) ? "" : letter);
   return line
     .split(QUOTED)
     .map((part, at) => (at % 2 === 1 ? part : part.replace(/[^ -~]/g, plain)))
@@ -59,7 +59,7 @@ export function plainSpaces(line: string): string {
 }
 
 /** The first such sign of a line that no shell has read. */
-export function misleadingIn(line: string): Misleading | null {
+export function findLookalikeInLine(line: string): Lookalike | null {
   const words = line.split(QUOTED).flatMap((part, at) => (at % 2 === 1 ? [] : part.split(/[ ()]/)));
-  return words.map((word, at) => misleading(word, at === 0)).find((found) => found !== null) ?? null;
+  return words.map((word, at) => findLookalike(word, at === 0)).find((found) => found !== null) ?? null;
 }

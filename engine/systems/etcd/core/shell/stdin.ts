@@ -31,7 +31,7 @@ export class Stdin {
     return new Stdin({ buffer, ended: true }, null);
   }
 
-  /** Someone sits there and types. */
+  /** Whether input comes from the keyboard instead of a pipe. */
   get isTerminal(): boolean {
     return this.#keyboard !== null;
   }

@@ -2,10 +2,10 @@
  * Extracts the commands from text pasted from documentation, by removing prompts, list numbers, code fences and program
  * output line by line.
  */
-import { CARRIERS } from "./expand.ts";
-import type { Look } from "./typed.ts";
+import { WRAPPERS } from "./expand.ts";
+import type { PasteFormat } from "./typed.ts";
 
-export interface Reader {
+export interface CommandRecognizer {
   /** Whether a word at the beginning of a line names something that can run here. */
   readonly knows: (word: string) => boolean;
   /** Whether it is a command of a tool, whose own name may be left out. */
@@ -41,7 +41,7 @@ const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl
 const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? "";
 
 /** Whether a line begins with a command that can run here, variables and `sudo` in front of it included. */
-function isCommand(text: string, reader: Reader): boolean {
+function isCommand(text: string, reader: CommandRecognizer): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
   return bare === "" ? text !== "" : reader.knows(firstWord(bare)) || reader.knows(firstWord(text));
 }
@@ -53,7 +53,7 @@ interface Lead {
 }
 
 /** What stands before the command of a line. `root`: whether `#` is a prompt here. */
-function lead(line: string, reader: Reader, root: boolean): Lead {
+function lead(line: string, reader: CommandRecognizer, root: boolean): Lead {
   const start = /^[\s\u200b\ufeff]*/.exec(line)?.[0].length ?? 0;
   const rest = line.slice(start);
   if (isCommand(rest, reader)) return { length: start, isPrompt: false };
@@ -86,17 +86,17 @@ const LEASE_OUTPUT = /^lease [\da-f]{1,16} (granted|revoked|keepalived|already e
 
 /** As in `docker exec box etcdctl get a`. */
 function isCarried(line: string): boolean {
-  return CARRIERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
+  return WRAPPERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
 }
 
 /** Output can begin like a command whose tool is left out: a lease's own line, or a key such as `lock`. */
-function isOutput(command: string, look: Look, { isSubcommand, isEngine8 }: Reader): boolean {
+function isOutput(command: string, look: PasteFormat, { isSubcommand, isEngine8 }: CommandRecognizer): boolean {
   if (isEngine8 || look === "line") return false;
   return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
 }
 
 /** What a pasted text looks like, of one line or of many. */
-export function lookOf(text: string, reader: Reader): Look {
+export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFormat {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   if (lines.length < 2) return "line";
   if (lines.some((line) => lead(line, reader, false).isPrompt)) return "prompts";
@@ -108,14 +108,14 @@ export function lookOf(text: string, reader: Reader): Look {
 const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
 
 /** Whether a line of a pasted text is what a command printed, or told about it. `command`: what stands after its lead. */
-function isLeftOut(command: string, look: Look, isPrompt: boolean, reader: Reader): boolean {
+function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader: CommandRecognizer): boolean {
   if (look === "prompts" || look === "root-prompts") return !isPrompt;
   if (isOutput(command, look, reader)) return true;
   return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
 /** Letters before the command of a line; null: it has none. */
-export function commandAt(line: string, look: Look, reader: Reader): number | null {
+export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer): number | null {
   const { length, isPrompt } = lead(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;

@@ -7,25 +7,26 @@ import { plainLines } from "./signs.ts";
 export const END = "\u0004";
 
 /** Typed, or pasted, at once. */
-export interface Entry {
+export interface InputChunk {
   readonly text: string;
   /** What it looks like, for the shell; null: not looked at yet. */
-  readonly look: Look | null;
+  readonly look: PasteFormat | null;
   /** The user has been notified that some of its lines were skipped. */
-  readonly isTold?: true;
+  readonly isSkipReported?: true;
 }
 
 /**
- * `line`: one alone. `prompts`: a transcript, whose commands stand behind prompts; `root-prompts`: `#` is one, and begins
- * no comment. `names`: commands are named in full, between what they printed. `plain`: each line is a command.
+ * The format of pasted text. `line`: a single line. `prompts`: a transcript with prompts. `root-prompts`: a transcript
+ * in which `#` is a prompt, not a comment. `names`: full command names mixed with output. `plain`: every line is a
+ * command.
  */
-export type Look = "line" | "prompts" | "root-prompts" | "names" | "plain";
+export type PasteFormat = "line" | "prompts" | "root-prompts" | "names" | "plain";
 
-export class Typed {
-  #entries: readonly Entry[];
-  #counted: { readonly entries: readonly Entry[]; readonly lines: number } = { entries: [], lines: 0 };
+export class InputBuffer {
+  #entries: readonly InputChunk[];
+  #counted: { readonly entries: readonly InputChunk[]; readonly lines: number } = { entries: [], lines: 0 };
 
-  constructor(entries: readonly Entry[] = []) {
+  constructor(entries: readonly InputChunk[] = []) {
     this.#entries = entries;
   }
 
@@ -38,12 +39,12 @@ export class Typed {
   }
 
   /** The entry that is being read, which may have come to its end. */
-  get first(): Entry | null {
+  get first(): InputChunk | null {
     return this.#entries[0] ?? null;
   }
 
   /** What is left of the first entry, or is known of it now. */
-  keep(left: Partial<Entry>): void {
+  keep(left: Partial<InputChunk>): void {
     const [first, ...others] = this.#entries;
     if (first !== undefined) this.#entries = [{ ...first, ...left }, ...others];
   }
@@ -81,7 +82,7 @@ export class Typed {
     return lines;
   }
 
-  checkpoint(): readonly Entry[] {
+  checkpoint(): readonly InputChunk[] {
     return this.#entries;
   }
 }

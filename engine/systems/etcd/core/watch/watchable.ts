@@ -59,11 +59,11 @@ export interface Told {
   readonly response: WatchResponse;
 }
 
-/** Whether a stream has room for a response; if so it must be given to it. */
+/** Reserves room for a response on a stream. If it returns true, the response must be sent. */
 type Takes = (stream: StreamId, response: WatchResponse) => boolean;
 
 /** A watch that has become a victim, or is none any more. */
-export interface Slowed {
+export interface SlowWatcherChange {
   readonly stream: StreamId;
   readonly id: number;
   readonly slow: boolean;
@@ -80,7 +80,7 @@ export interface WatchableCheckpoint {
   }[];
 }
 
-const NOTHING_TOLD: readonly Told[] = [];
+const NO_DELIVERIES: readonly Told[] = [];
 
 export class Watchable {
   readonly #store: Mvcc;
@@ -91,7 +91,7 @@ export class Watchable {
   readonly #unsynced = new Set<Watcher>();
   readonly #victims = new Set<Watcher>();
   readonly #takes: Takes;
-  #slowed: Slowed[] = [];
+  #slowed: SlowWatcherChange[] = [];
 
   constructor(store: Mvcc, rules: Rules, takes: Takes = () => true) {
     this.#store = store;
@@ -111,7 +111,7 @@ export class Watchable {
   }
 
   /** Which watches became slow, or are no longer, since the last time. */
-  takeSlowed(): readonly Slowed[] {
+  takeSlowed(): readonly SlowWatcherChange[] {
     if (this.#slowed.length === 0) return this.#slowed;
     const taken = this.#slowed;
     this.#slowed = [];
@@ -174,8 +174,8 @@ export class Watchable {
   }
 
   /**
-   * What a progress request is answered: since 3.5.8 nothing unless the stream has watches and all are synced, since
-   * 3.5.22 nor while one waits for a revision that is still to come.
+   * The response to a progress request. Since 3.5.8 there is none unless the stream has watchers and all are synced,
+   * and since 3.5.22 none while a watcher starts at a future revision.
    */
   progress(id: StreamId): WatchResponse | null {
     const watchers = [...(this.#streams.get(id)?.watchers.values() ?? [])];
@@ -186,7 +186,7 @@ export class Watchable {
 
   /** Progress notifications are due: for those that asked for them, are synced and were sent nothing since the last. */
   notifyProgress(): readonly Told[] {
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     for (const [stream, { watchers }] of this.#streams) {
       for (const watcher of watchers.values()) {
         const due = watcher.progressNotify && watcher.quiet && this.#hasProgress(watcher);
@@ -194,10 +194,10 @@ export class Watchable {
         if (!due) continue;
         const header = this.#header(this.#store.revision);
         const response = create(WatchResponse, { header, watchId: watcher.id });
-        if (this.#takes(stream, response)) told.push({ stream, response });
+        if (this.#takes(stream, response)) deliveries.push({ stream, response });
       }
     }
-    return told;
+    return deliveries;
   }
 
   #hasProgress({ state, startRevision }: Watcher): boolean {
@@ -206,7 +206,7 @@ export class Watchable {
 
   /** Notifies the synced watchers of an applied transaction. */
   notify(changes: readonly Change[]): readonly Told[] {
-    if (this.#streams.size === 0) return NOTHING_TOLD;
+    if (this.#streams.size === 0) return NO_DELIVERIES;
     const wanted = new Map<Watcher, Change[]>();
     for (const change of changes) {
       this.#synced.each(change.kv.key, (watcher) => {
@@ -216,29 +216,29 @@ export class Watchable {
         else sofar.push(change);
       });
     }
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     const { revision } = this.#store;
     for (const [watcher, its] of [...wanted].sort(([a], [b]) => a.serial - b.serial)) {
       watcher.minRevision = revision + 1;
-      if (!this.#tell(watcher, its, revision, told)) this.#makeVictim(watcher, its);
+      if (!this.#send(watcher, its, revision, deliveries)) this.#makeVictim(watcher, its);
     }
-    return told;
+    return deliveries;
   }
 
   /** Sends the held events of a stream's victims once the stream has room again. */
-  relieve(stream: StreamId): readonly Told[] {
-    const told: Told[] = [];
+  moveVictims(stream: StreamId): readonly Told[] {
+    const deliveries: Told[] = [];
     const { revision } = this.#store;
     for (const watcher of Array.from(this.#victims)) {
       if (watcher.stream !== stream) continue;
-      if (!this.#tell(watcher, watcher.held ?? [], revision, told)) break;
+      if (!this.#send(watcher, watcher.held ?? [], revision, deliveries)) break;
       this.#victims.delete(watcher);
       this.#slowed.push({ stream, id: watcher.id, slow: false });
       watcher.held = null;
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
       this.#keep(watcher);
     }
-    return told;
+    return deliveries;
   }
 
   /** One pass of the sync loop. Watchers that are still unsynced move to the back of the queue. */
@@ -246,7 +246,7 @@ export class Watchable {
     const { revision, compactRevision } = this.#store;
     const chosen = [...this.#unsynced].slice(0, WATCHERS_PER_SYNC);
     const batches = this.#batchesFor(chosen.filter(({ minRevision }) => minRevision >= compactRevision));
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     for (const watcher of chosen) {
       this.#unsynced.delete(watcher);
       if (watcher.minRevision < compactRevision) {
@@ -255,20 +255,20 @@ export class Watchable {
         const response = create(WatchResponse, { header, watchId, canceled: true, compactRevision });
         if (this.#takes(stream, response)) {
           watcher.state = "compacted";
-          told.push({ stream, response });
+          deliveries.push({ stream, response });
         } else this.#keep(watcher);
         continue;
       }
       const batch = batches.get(watcher);
       watcher.minRevision = batch?.more ?? revision + 1;
-      if (batch !== undefined && !this.#tell(watcher, batch.changes, revision, told)) {
+      if (batch !== undefined && !this.#send(watcher, batch.changes, revision, deliveries)) {
         this.#makeVictim(watcher, batch.changes);
         continue;
       }
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
       this.#keep(watcher);
     }
-    return told;
+    return deliveries;
   }
 
   #makeVictim(watcher: Watcher, held: readonly Change[]): void {
@@ -299,7 +299,7 @@ export class Watchable {
     return batches;
   }
 
-  /** The store was replaced by a snapshot: all catch up, each from the revision that it wants next. */
+  /** After a snapshot restore, watchers that are behind become unsynced and catch up. */
   restored(): void {
     for (const { watchers } of this.#streams.values()) {
       for (const watcher of watchers.values()) {
@@ -351,7 +351,7 @@ export class Watchable {
   // ── inside ──
 
   /** @returns false when its stream takes no more */
-  #tell(watcher: Watcher, changes: readonly Change[], revision: number, told: Told[]): boolean {
+  #send(watcher: Watcher, changes: readonly Change[], revision: number, deliveries: Told[]): boolean {
     const events: Event[] = [];
     for (const change of changes) {
       const event = this.#eventFor(watcher, change);
@@ -362,7 +362,7 @@ export class Watchable {
     const response = create(WatchResponse, { header: this.#header(revision), watchId, events });
     if (!this.#takes(stream, response)) return false;
     watcher.quiet = false;
-    told.push({ stream, response });
+    deliveries.push({ stream, response });
     return true;
   }
 

@@ -1,6 +1,6 @@
 /**
- * Watchers by what they watch, so that a change finds those that want it without asking the others (etcd
- * server/storage/mvcc/watcher_group.go): by key those of one key; the others in a tree of intervals.
+ * Indexes watchers by key, so that a change finds its watchers without a scan (etcd
+ * server/storage/mvcc/watcher_group.go). Single keys are in a map, and ranges in an interval tree.
  */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import type { Span } from "../mvcc/span.ts";
@@ -42,9 +42,8 @@ export class WatcherGroup<T extends Span> {
 }
 
 /**
- * Intervals in the order of their beginnings, read as a balanced tree: the middle one is the root, what stands before and
- * behind it are its branches. For each root the furthest end in its tree is kept. Made anew when one is added, which
- * costs little beside what a watch costs otherwise.
+ * An interval tree stored as an array sorted by start key: the middle element is the root, and each root records the
+ * largest end in its subtree. It is rebuilt after a change, which is cheap compared with the rest of a watch.
  */
 class IntervalTree<T extends Span> {
   readonly #items: readonly T[];

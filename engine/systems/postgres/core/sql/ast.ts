@@ -1,24 +1,24 @@
 /** The syntax tree of the supported SQL subset. */
 import type { LockMode, RowMode } from "../modes.ts";
-import type { Type } from "../values.ts";
+import type { SqlType } from "../values.ts";
 
-export type Expression =
-  | { readonly is: "literal"; readonly type: Type; readonly text: string | null }
+export type SqlExpression =
+  | { readonly is: "literal"; readonly type: SqlType; readonly text: string | null }
   | { readonly is: "column"; readonly table: string | null; readonly name: string }
-  | { readonly is: "binary"; readonly operator: string; readonly left: Expression; readonly right: Expression }
-  | { readonly is: "not" | "null" | "minus"; readonly of: Expression }
-  | ({ readonly is: "cast"; readonly of: Expression } & TypeName)
+  | { readonly is: "binary"; readonly operator: string; readonly left: SqlExpression; readonly right: SqlExpression }
+  | { readonly is: "not" | "null" | "minus"; readonly of: SqlExpression }
+  | ({ readonly is: "cast"; readonly of: SqlExpression } & TypeName)
   | {
       readonly is: "case";
-      readonly whens: readonly (readonly [Expression, Expression])[];
-      readonly otherwise: Expression;
+      readonly whens: readonly (readonly [SqlExpression, SqlExpression])[];
+      readonly otherwise: SqlExpression;
     }
   /** `of` equals an element of the array. */
-  | { readonly is: "any"; readonly of: Expression; readonly array: Expression }
-  | { readonly is: "call"; readonly name: string; readonly args: readonly Expression[] }
+  | { readonly is: "any"; readonly of: SqlExpression; readonly array: SqlExpression }
+  | { readonly is: "call"; readonly name: string; readonly args: readonly SqlExpression[] }
   | { readonly is: "count" | "default" }
   | { readonly is: "scalar" | "exists"; readonly select: Select }
-  | { readonly is: "in"; readonly of: Expression; readonly select: Select };
+  | { readonly is: "in"; readonly of: SqlExpression; readonly select: Select };
 
 export interface TypeName {
   readonly type: string;
@@ -26,10 +26,13 @@ export interface TypeName {
   readonly modifiers?: readonly number[];
 }
 
-export type Target = "*" | { readonly allOf: string } | { readonly value: Expression; readonly as: string | null };
-export type Assignment = readonly [column: string, value: Expression];
-export type Patience = "wait" | "nowait" | "skip";
-export type Isolation = "read uncommitted" | "read committed" | "repeatable read";
+export type SqlTarget =
+  | "*"
+  | { readonly allOf: string }
+  | { readonly value: SqlExpression; readonly as: string | null };
+export type Assignment = readonly [column: string, value: SqlExpression];
+export type LockWaitPolicy = "wait" | "nowait" | "skip";
+export type SqlIsolation = "read uncommitted" | "read committed" | "repeatable read";
 
 export interface TableName {
   readonly name: string;
@@ -41,7 +44,7 @@ export type FromItem = TableName | { readonly select: Select; readonly as: strin
 /** A comma or CROSS JOIN has no condition. */
 export interface Join {
   readonly item: FromItem;
-  readonly on: Expression | null;
+  readonly on: SqlExpression | null;
   readonly isLeft: boolean;
 }
 
@@ -51,18 +54,22 @@ export interface With {
 
 export interface Select extends With {
   readonly is: "SELECT";
-  readonly targets: readonly Target[];
+  readonly targets: readonly SqlTarget[];
   readonly from: FromItem | null;
   readonly joins?: readonly Join[];
-  readonly where: Expression | null;
+  readonly where: SqlExpression | null;
   readonly order: readonly {
-    readonly by: Expression;
+    readonly by: SqlExpression;
     readonly descending: boolean;
     readonly nulls?: "first" | "last";
   }[];
-  readonly limit: Expression | null;
-  readonly offset?: Expression;
-  readonly locking: { readonly mode: RowMode; readonly patience: Patience; readonly of?: readonly string[] } | null;
+  readonly limit: SqlExpression | null;
+  readonly offset?: SqlExpression;
+  readonly locking: {
+    readonly mode: RowMode;
+    readonly waitPolicy: LockWaitPolicy;
+    readonly of?: readonly string[];
+  } | null;
 }
 
 export interface OnConflict {
@@ -70,26 +77,26 @@ export interface OnConflict {
   readonly key: readonly string[] | string | null;
   /** Null: DO NOTHING. */
   readonly set: readonly Assignment[] | null;
-  readonly where: Expression | null;
+  readonly where: SqlExpression | null;
 }
 
 export interface Insert extends With {
   readonly is: "INSERT";
   readonly table: TableName;
   readonly columns: readonly string[] | null;
-  readonly rows: readonly (readonly Expression[])[] | Select;
+  readonly rows: readonly (readonly SqlExpression[])[] | Select;
   readonly conflict: OnConflict | null;
-  readonly returning: readonly Target[];
+  readonly returning: readonly SqlTarget[];
 }
 
-export interface Change extends With {
+export interface SqlUpdateOrDelete extends With {
   readonly is: "UPDATE" | "DELETE";
   readonly table: TableName;
   readonly set: readonly Assignment[];
   /** The tables after FROM or USING. */
   readonly others: readonly Join[];
-  readonly where: Expression | null;
-  readonly returning: readonly Target[];
+  readonly where: SqlExpression | null;
+  readonly returning: readonly SqlTarget[];
 }
 
 export interface IndexDefinition {
@@ -103,7 +110,7 @@ export interface ColumnDefinition extends TypeName {
   readonly name: string;
   readonly key: "primary" | "unique" | null;
   readonly notNull: boolean;
-  readonly default: Expression | null;
+  readonly default: SqlExpression | null;
   /** Its default comes from a sequence. */
   readonly isSerial?: true;
 }
@@ -111,8 +118,8 @@ export interface ColumnDefinition extends TypeName {
 export type Statement =
   | Select
   | Insert
-  | Change
-  | { readonly is: "BEGIN" | "START TRANSACTION" | "SET TRANSACTION"; readonly isolation: Isolation | null }
+  | SqlUpdateOrDelete
+  | { readonly is: "BEGIN" | "START TRANSACTION" | "SET TRANSACTION"; readonly isolation: SqlIsolation | null }
   | { readonly is: "COMMIT" | "ROLLBACK" | "DISCARD ALL" }
   /** `value` null: its default. */
   | { readonly is: "SET" | "RESET"; readonly name: string; readonly value: string | null; readonly local: boolean }

@@ -3,7 +3,7 @@ import { isEngine8 } from "../engine8.ts";
 import { unsupported } from "../errors.ts";
 import type { ColumnDefinition, IndexDefinition, Statement } from "./ast.ts";
 import { arithmetic, relationName } from "./query.ts";
-import type { Tokens } from "./tokens.ts";
+import type { SqlTokens } from "./tokens.ts";
 import { typeName } from "./types.ts";
 
 const SERIALS = new Map([
@@ -13,7 +13,7 @@ const SERIALS = new Map([
   ["serial8", "bigint"],
 ]);
 
-export function createTable(tokens: Tokens): Statement {
+export function createTable(tokens: SqlTokens): Statement {
   const lenient = tokens.takes("if not exists");
   const name = relationName(tokens);
   const columns: ColumnDefinition[] = [];
@@ -28,7 +28,7 @@ export function createTable(tokens: Tokens): Statement {
   return { is: "CREATE TABLE", lenient, name, columns, indexes };
 }
 
-export function createIndex(tokens: Tokens, kind: IndexDefinition["kind"]): Statement {
+export function createIndex(tokens: SqlTokens, kind: IndexDefinition["kind"]): Statement {
   const lenient = tokens.takes("if not exists");
   const name = lenient ? tokens.name() : tokens.takesName();
   tokens.needs("on");
@@ -48,7 +48,7 @@ export function createIndex(tokens: Tokens, kind: IndexDefinition["kind"]): Stat
   };
 }
 
-export function alterTable(tokens: Tokens): Statement {
+export function alterTable(tokens: SqlTokens): Statement {
   const table = relationName(tokens);
   const addsKey = ["add constraint", "add primary", "add unique"].some((phrase) => tokens.sees(phrase));
   if (!addsKey) unsupported("ALTER TABLE, except to add a primary key or a unique constraint");
@@ -57,7 +57,7 @@ export function alterTable(tokens: Tokens): Statement {
 }
 
 /** @param ofColumn the column that the constraint follows */
-function constraint(tokens: Tokens, ofColumn?: string): IndexDefinition {
+function constraint(tokens: SqlTokens, ofColumn?: string): IndexDefinition {
   const name = tokens.takes("constraint") ? tokens.name() : null;
   const kind = (tokens.takesOne("primary key", "unique") ?? tokens.refuse()) === "unique" ? "unique" : "primary";
   return {
@@ -68,7 +68,7 @@ function constraint(tokens: Tokens, ofColumn?: string): IndexDefinition {
 }
 
 /** @param indexes receives the column's named constraints */
-function column(tokens: Tokens, indexes: IndexDefinition[]): ColumnDefinition {
+function column(tokens: SqlTokens, indexes: IndexDefinition[]): ColumnDefinition {
   let found: ColumnDefinition = { name: tokens.name(), ...typeName(tokens), key: null, notNull: false, default: null };
   const serial = isEngine8() ? undefined : SERIALS.get(found.type);
   if (serial !== undefined) found = { ...found, type: serial, notNull: true, isSerial: true };

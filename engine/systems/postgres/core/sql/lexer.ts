@@ -3,7 +3,7 @@ import { utf8Length } from "../../../../base/bytes.ts";
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 
-export interface Token {
+export interface SqlToken {
   readonly kind: "word" | "name" | "string" | "number" | "sign";
   /** A word in lower case; a string or a quoted name without its quotes. */
   readonly text: string;
@@ -37,9 +37,9 @@ const OTHER_QUOTING: readonly (readonly [RegExp, string])[] = [
   [/\/\*(?:(?!\*\/)[^])*\/\*/y, "nested comments"],
 ];
 
-export function tokensOf(sql: string): Token[] {
+export function tokensOf(sql: string): SqlToken[] {
   if (sql.length > LENGTH_MAX) unsupported(`queries of more than ${LENGTH_MAX} characters`);
-  const tokens: Token[] = [];
+  const tokens: SqlToken[] = [];
   for (const { 0: typed, groups = {}, index } of sql.matchAll(isEngine8() ? ENGINE_8_TOKEN : TOKEN)) {
     if (!isEngine8()) refuseOtherQuoting(sql, index);
     const [kind, inner] = Object.entries<string | undefined>(groups).find(([, found]) => found !== undefined) ?? [];
@@ -52,7 +52,7 @@ export function tokensOf(sql: string): Token[] {
     const text = kind === "word" ? lowerCase(inner) : inner.replaceAll(quote + quote, quote);
     if ((kind === "word" || kind === "name") && !isEngine8() && utf8Length(text) > NAME_BYTES_MAX)
       unsupported(`names of more than ${NAME_BYTES_MAX} bytes`);
-    tokens.push({ kind: kind as Token["kind"], typed, text });
+    tokens.push({ kind: kind as SqlToken["kind"], typed, text });
     if (tokens.length > TOKENS_MAX) unsupported(`queries of more than ${TOKENS_MAX} tokens`);
   }
   return tokens;

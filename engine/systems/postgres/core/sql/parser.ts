@@ -2,11 +2,19 @@
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 import { LOCK_MODES, type LockMode } from "../modes.ts";
-import type { Assignment, Change, Expression, Insert, Isolation, OnConflict, Statement } from "./ast.ts";
+import type {
+  Assignment,
+  SqlUpdateOrDelete,
+  SqlExpression,
+  Insert,
+  SqlIsolation,
+  OnConflict,
+  Statement,
+} from "./ast.ts";
 import { alterTable, createIndex, createTable } from "./definitions.ts";
 import { words } from "./keywords.ts";
 import { clause, expression, fromList, relationName, select, tableName, targets, withClause } from "./query.ts";
-import { Tokens } from "./tokens.ts";
+import { SqlTokens } from "./tokens.ts";
 
 const OTHER_STATEMENTS =
   words(`alter analyze call checkpoint close cluster comment copy create deallocate declare discard do drop
@@ -14,7 +22,7 @@ const OTHER_STATEMENTS =
   table truncate unlisten vacuum values with`);
 
 /** By their first words, which are taken. */
-const READERS: Readonly<Record<string, (tokens: Tokens) => Statement>> = {
+const READERS: Readonly<Record<string, (tokens: SqlTokens) => Statement>> = {
   select,
   insert,
   update: (tokens) => change(tokens, "UPDATE"),
@@ -51,7 +59,7 @@ const NEW_READERS: typeof READERS = {
 };
 
 export function parse(sql: string): Statement[] {
-  const tokens = new Tokens(sql);
+  const tokens = new SqlTokens(sql);
   const statements: Statement[] = [];
   while (tokens.next !== undefined) {
     if (tokens.takes(";")) continue;
@@ -70,20 +78,20 @@ export function parse(sql: string): Statement[] {
   return statements;
 }
 
-function ending(tokens: Tokens, is: "COMMIT" | "ROLLBACK"): Statement {
+function ending(tokens: SqlTokens, is: "COMMIT" | "ROLLBACK"): Statement {
   tokens.takesOne("work", "transaction");
   const more = tokens.takesOne("to", "and chain", "prepared");
   return more === undefined ? { is } : unsupported(`${is} ${more.toUpperCase()}`);
 }
 
-function isolation(tokens: Tokens): Isolation | null {
+function isolation(tokens: SqlTokens): SqlIsolation | null {
   if (!tokens.takes("isolation")) return null;
   tokens.needs("level");
   if (tokens.sees("serializable")) unsupported("SERIALIZABLE");
   return tokens.needsOne("read uncommitted", "read committed", "repeatable read");
 }
 
-function set(tokens: Tokens): Statement {
+function set(tokens: SqlTokens): Statement {
   const local = tokens.takesOne("local", "session") === "local";
   const name = tokens.name();
   if (tokens.takesOne("=", "to") === undefined) tokens.refuse();
@@ -97,7 +105,7 @@ function set(tokens: Tokens): Statement {
   };
 }
 
-function lock(tokens: Tokens): Statement {
+function lock(tokens: SqlTokens): Statement {
   tokens.takes("table");
   const name = relationName(tokens);
   const phrases = LOCK_MODES.map((mode) => `${mode.replaceAll(/\B(?=[A-Z])/g, " ").toLowerCase()} mode`);
@@ -107,11 +115,11 @@ function lock(tokens: Tokens): Statement {
   return { is: "LOCK TABLE", name, mode, nowait: tokens.takes("nowait") };
 }
 
-function valueOrDefault(tokens: Tokens): Expression {
+function valueOrDefault(tokens: SqlTokens): SqlExpression {
   return tokens.takesNew("default") === undefined ? expression(tokens) : { is: "default" };
 }
 
-function assignments(tokens: Tokens): Assignment[] {
+function assignments(tokens: SqlTokens): Assignment[] {
   tokens.needs("set");
   return tokens.list(() => {
     const name = tokens.name();
@@ -120,7 +128,7 @@ function assignments(tokens: Tokens): Assignment[] {
   });
 }
 
-function change(tokens: Tokens, is: Change["is"]): Change {
+function change(tokens: SqlTokens, is: SqlUpdateOrDelete["is"]): SqlUpdateOrDelete {
   if (is === "DELETE") tokens.needs("from");
   const table = tableName(tokens);
   const assigned = is === "UPDATE" ? assignments(tokens) : [];
@@ -132,7 +140,7 @@ function change(tokens: Tokens, is: Change["is"]): Change {
   return { is, table, set: assigned, others, where, returning: tokens.takes("returning") ? targets(tokens) : [] };
 }
 
-function insert(tokens: Tokens): Insert {
+function insert(tokens: SqlTokens): Insert {
   tokens.needs("into");
   const table = tableName(tokens);
   const columns = tokens.sees("(") ? tokens.inBrackets(() => tokens.list(() => tokens.name())) : null;
@@ -141,20 +149,20 @@ function insert(tokens: Tokens): Insert {
   return { is: "INSERT", table, columns, rows, conflict, returning: tokens.takes("returning") ? targets(tokens) : [] };
 }
 
-function insertedRows(tokens: Tokens): Insert["rows"] {
+function insertedRows(tokens: SqlTokens): Insert["rows"] {
   if (tokens.takes("select")) return isEngine8() ? unsupported("INSERT … SELECT") : select(tokens);
   if (tokens.takesNew("default values") !== undefined) return [[]];
   tokens.needs("values");
   return tokens.list(() => tokens.inBrackets(() => tokens.list(() => valueOrDefault(tokens))));
 }
 
-function conflictKey(tokens: Tokens): OnConflict["key"] {
+function conflictKey(tokens: SqlTokens): OnConflict["key"] {
   if (tokens.takes("on constraint")) return isEngine8() ? unsupported("ON CONSTRAINT") : tokens.name();
   if (!tokens.sees("(")) return null;
   return tokens.inBrackets(() => (isEngine8() ? [tokens.name()] : tokens.list(() => tokens.name())));
 }
 
-function onConflict(tokens: Tokens): OnConflict {
+function onConflict(tokens: SqlTokens): OnConflict {
   tokens.needs("conflict");
   const key = conflictKey(tokens);
   if (tokens.seesNew("where")) tokens.refuse();

@@ -2,21 +2,21 @@
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 import { typeOfNumber } from "../values.ts";
-import type { Expression, FromItem, Join, Select, TableName, Target, With } from "./ast.ts";
+import type { SqlExpression, FromItem, Join, Select, TableName, SqlTarget, With } from "./ast.ts";
 import { NEEDS_AS, words } from "./keywords.ts";
 import { intervalLiteral, typeName } from "./types.ts";
-import type { Tokens } from "./tokens.ts";
+import type { SqlTokens } from "./tokens.ts";
 
-type Reader = (tokens: Tokens) => Expression;
+type Reader = (tokens: SqlTokens) => SqlExpression;
 
-const binary = (operator: string, left: Expression, right: Expression): Expression => ({
+const binary = (operator: string, left: SqlExpression, right: SqlExpression): SqlExpression => ({
   is: "binary",
   operator,
   left,
   right,
 });
 
-const isQuoted = (one: Expression): boolean => one.is === "literal" && one.type === "unknown";
+const isQuoted = (one: SqlExpression): boolean => one.is === "literal" && one.type === "unknown";
 
 function chain(operators: readonly string[], operand: Reader): Reader {
   return (tokens) => {
@@ -34,11 +34,11 @@ export const arithmetic: Reader = (tokens) => (isEngine8() ? withoutBitwise : wi
 
 const COMPARISONS = ["=", "<>", "!=", "<", "<=", ">", ">="];
 const LIKE = { like: "~~", "not like": "!~~", ilike: "~~*", "not ilike": "!~~*" };
-const NULL: Expression = { is: "literal", type: "unknown", text: null };
-const call = (name: string, ...args: readonly Expression[]): Expression => ({ is: "call", name, args });
-const quoted = (text: string): Expression => ({ is: "literal", type: "unknown", text });
+const NULL: SqlExpression = { is: "literal", type: "unknown", text: null };
+const call = (name: string, ...args: readonly SqlExpression[]): SqlExpression => ({ is: "call", name, args });
+const quoted = (text: string): SqlExpression => ({ is: "literal", type: "unknown", text });
 
-function negation(tokens: Tokens): Expression {
+function negation(tokens: SqlTokens): SqlExpression {
   if (tokens.takes("not")) return { is: "not", of: negation(tokens) };
   const left = membership(tokens);
   const operator = tokens.takesOne(...COMPARISONS);
@@ -50,7 +50,7 @@ function negation(tokens: Tokens): Expression {
   return isNegated ? { is: "not", of: { is: "null", of } } : { is: "null", of };
 }
 
-function comparison(tokens: Tokens, operator: string, left: Expression): Expression {
+function comparison(tokens: SqlTokens, operator: string, left: SqlExpression): SqlExpression {
   if (operator === "=" && tokens.takesNew("any") !== undefined)
     return tokens.inBrackets(() =>
       tokens.takes("select")
@@ -62,7 +62,7 @@ function comparison(tokens: Tokens, operator: string, left: Expression): Express
   return binary(operator === "!=" ? "<>" : operator, left, right);
 }
 
-function membership(tokens: Tokens): Expression {
+function membership(tokens: SqlTokens): SqlExpression {
   const of = arithmetic(tokens);
   const like = tokens.takesNew(...(Object.keys(LIKE) as (keyof typeof LIKE)[]));
   if (like !== undefined) return binary(LIKE[like], of, arithmetic(tokens));
@@ -76,7 +76,7 @@ function membership(tokens: Tokens): Expression {
   }
   const word = tokens.takesOne("in", "not in");
   if (word === undefined) return of;
-  const test = tokens.inBrackets((): Expression => {
+  const test = tokens.inBrackets((): SqlExpression => {
     if (tokens.takes("select")) return { is: "in", of, select: select(tokens) };
     if (of.is !== "column" && of.is !== "literal")
       unsupported("IN with a list after anything but a column or a constant");
@@ -89,13 +89,13 @@ function membership(tokens: Tokens): Expression {
   return word === "in" ? test : { is: "not", of: test };
 }
 
-function atTimeZone(tokens: Tokens): Expression {
+function atTimeZone(tokens: SqlTokens): SqlExpression {
   let of = signed(tokens);
   while (tokens.takesNew("at time zone") !== undefined) of = call("timezone", signed(tokens), of);
   return of;
 }
 
-function signed(tokens: Tokens): Expression {
+function signed(tokens: SqlTokens): SqlExpression {
   if (tokens.takes("-")) {
     const isNumber = tokens.next?.kind === "number";
     const of = signed(tokens);
@@ -108,9 +108,9 @@ function signed(tokens: Tokens): Expression {
   return of;
 }
 
-const number = (text: string): Expression => ({ is: "literal", type: typeOfNumber(text), text });
+const number = (text: string): SqlExpression => ({ is: "literal", type: typeOfNumber(text), text });
 
-function literal(tokens: Tokens): Expression | null {
+function literal(tokens: SqlTokens): SqlExpression | null {
   const digits = tokens.takesKind("number");
   if (digits !== null) return number(digits);
   const text = tokens.takesKind("string");
@@ -119,7 +119,7 @@ function literal(tokens: Tokens): Expression | null {
   return truth === undefined ? null : { is: "literal", type: "boolean", text: truth };
 }
 
-function atom(tokens: Tokens): Expression {
+function atom(tokens: SqlTokens): SqlExpression {
   if (/^\$\d/.test(tokens.next?.typed ?? "")) fail("42P02", `there is no parameter ${tokens.next?.typed}`);
   if (tokens.takes("count ( * )")) return { is: "count" };
   if (tokens.takesNew("current_schema ( )") !== undefined) return call("current_schema");
@@ -162,10 +162,10 @@ const SPECIAL_CALLS: Readonly<Record<string, Reader>> = {
   },
 };
 
-function conditional(tokens: Tokens): Expression {
+function conditional(tokens: SqlTokens): SqlExpression {
   const subject = tokens.sees("when") ? null : expression(tokens);
   if (subject !== null && subject.is !== "column") unsupported("CASE with a subject that is not a column");
-  const whens: [Expression, Expression][] = [];
+  const whens: [SqlExpression, SqlExpression][] = [];
   do {
     tokens.needs("when");
     const test = expression(tokens);
@@ -178,13 +178,13 @@ function conditional(tokens: Tokens): Expression {
 }
 
 /** Takes the name of the only schema, quoted or not, if so many names follow it. */
-function skipSchema(tokens: Tokens, names: number): void {
+function skipSchema(tokens: SqlTokens, names: number): void {
   const isThere = tokens.next?.text === "public" && tokens.next.kind !== "string" && tokens.peek(1)?.typed === ".";
   if (!isEngine8() && isThere && (names === 1 || tokens.peek(3)?.typed === "."))
     tokens.needs(`${tokens.next?.typed.toLowerCase()} .`);
 }
 
-function named(tokens: Tokens): Expression {
+function named(tokens: SqlTokens): SqlExpression {
   if (!isEngine8() && tokens.sees("interval") && tokens.peek(1)?.kind === "string")
     return { is: "cast", of: quoted(intervalLiteral(tokens)), type: "interval" };
   if (tokens.seesNew("timestamp with") || tokens.seesNew("timestamp without")) {
@@ -205,8 +205,8 @@ function named(tokens: Tokens): Expression {
     : { is: "cast", of: { is: "literal", type: "unknown", text }, type: name };
 }
 
-export function targets(tokens: Tokens): Target[] {
-  return tokens.list((): Target => {
+export function targets(tokens: SqlTokens): SqlTarget[] {
+  return tokens.list((): SqlTarget => {
     if (tokens.takes("*")) return "*";
     skipSchema(tokens, 2);
     if (!isEngine8() && tokens.peek(1)?.typed === "." && tokens.peek(2)?.typed === "*") {
@@ -221,23 +221,23 @@ export function targets(tokens: Tokens): Target[] {
   });
 }
 
-export function relationName(tokens: Tokens): string {
+export function relationName(tokens: SqlTokens): string {
   if (tokens.takesOne("public .", "pg_catalog .") === undefined) skipSchema(tokens, 1);
   return tokens.name();
 }
 
-export function tableName(tokens: Tokens): TableName {
+export function tableName(tokens: SqlTokens): TableName {
   const name = relationName(tokens);
   if (tokens.takes("as")) return { name, as: tokens.name() };
   return { name, as: tokens.sees("set") || tokens.sees("values") ? name : (tokens.takesName() ?? name) };
 }
 
-export function clause(tokens: Tokens, word: string): Expression | null {
+export function clause(tokens: SqlTokens, word: string): SqlExpression | null {
   return tokens.takes(word) ? expression(tokens) : null;
 }
 
 /** The list of a WITH clause, after that word. */
-export function withClause(tokens: Tokens): With {
+export function withClause(tokens: SqlTokens): With {
   if (tokens.sees("recursive")) unsupported("WITH RECURSIVE");
   const queries = tokens.list(() => {
     const name = tokens.name();
@@ -248,7 +248,7 @@ export function withClause(tokens: Tokens): With {
   return { with: queries };
 }
 
-function subquery(tokens: Tokens): Select {
+function subquery(tokens: SqlTokens): Select {
   return tokens.inBrackets(() => {
     tokens.needs("select");
     return select(tokens);
@@ -258,7 +258,7 @@ function subquery(tokens: Tokens): Select {
 const CLAUSES = words("where order limit offset for )");
 
 /** After its first word. */
-export function select(tokens: Tokens): Select {
+export function select(tokens: SqlTokens): Select {
   const isEmpty =
     tokens.next === undefined ||
     tokens.sees("from") ||
@@ -285,7 +285,7 @@ export function select(tokens: Tokens): Select {
   };
 }
 
-export function fromList(tokens: Tokens): Join[] {
+export function fromList(tokens: SqlTokens): Join[] {
   const joins: Join[] = [{ item: fromItem(tokens), on: null, isLeft: false }];
   if (isEngine8() && (tokens.sees(",") || tokens.sees("("))) unsupported("joins and functions in FROM");
   let hasComma = false;
@@ -301,7 +301,7 @@ export function fromList(tokens: Tokens): Join[] {
   }
 }
 
-function fromItem(tokens: Tokens): FromItem {
+function fromItem(tokens: SqlTokens): FromItem {
   if (!tokens.sees("(")) return tableName(tokens);
   if (isEngine8()) unsupported("subqueries in FROM");
   if (!tokens.sees("( select")) tokens.refuse();
@@ -309,13 +309,13 @@ function fromItem(tokens: Tokens): FromItem {
   return { select: query, as: (tokens.takes("as") ? tokens.name() : tokens.takesName()) ?? "unnamed_subquery" };
 }
 
-function limits(tokens: Tokens): Pick<Select, "limit" | "offset"> {
+function limits(tokens: SqlTokens): Pick<Select, "limit" | "offset"> {
   const limit = clause(tokens, "limit");
   if (!tokens.seesNew("offset")) return { limit };
-  return { offset: clause(tokens, "offset") as Expression, limit: limit ?? clause(tokens, "limit") };
+  return { offset: clause(tokens, "offset") as SqlExpression, limit: limit ?? clause(tokens, "limit") };
 }
 
-function ordering(tokens: Tokens): Select["order"] {
+function ordering(tokens: SqlTokens): Select["order"] {
   tokens.needs("by");
   return tokens.list(() => {
     const key = { by: expression(tokens), descending: tokens.takesOne("asc", "desc") === "desc" };
@@ -324,12 +324,12 @@ function ordering(tokens: Tokens): Select["order"] {
   });
 }
 
-function lockingClause(tokens: Tokens): Select["locking"] {
+function lockingClause(tokens: SqlTokens): Select["locking"] {
   if (tokens.seesNew("read")) tokens.refuse();
   const mode = tokens.needsOne("update", "no key update", "share", "key share");
   const tables = tokens.takesNew("of") === undefined ? {} : { of: tokens.list(() => tokens.name()) };
-  const patience = tokens.takesOne("nowait", "skip") ?? "wait";
-  if (patience === "skip") tokens.needsOne("locked");
+  const waitPolicy = tokens.takesOne("nowait", "skip") ?? "wait";
+  if (waitPolicy === "skip") tokens.needsOne("locked");
   if (tokens.sees("nowait") || tokens.sees("skip")) tokens.reject();
-  return { mode, patience, ...tables };
+  return { mode, waitPolicy, ...tables };
 }

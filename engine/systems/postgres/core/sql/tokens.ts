@@ -3,14 +3,14 @@ import { isInCatalog } from "../catalog.ts";
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 import { ENGINE_8, RESERVED, words } from "./keywords.ts";
-import { type Token, tokensOf } from "./lexer.ts";
+import { type SqlToken, tokensOf } from "./lexer.ts";
 
 const DEPTH_MAX = 50;
 /** Every statement needs more after these. Most other keywords can also be a name or a label. */
 const NEEDS_MORE = words("from for skip where by into , ( = < > + - / . ::");
 
-export class Tokens {
-  readonly #all: readonly Token[];
+export class SqlTokens {
+  readonly #all: readonly SqlToken[];
   #at = 0;
   #depth = 0;
   /** The position after the last token that was taken for a name. */
@@ -20,7 +20,7 @@ export class Tokens {
     this.#all = tokensOf(sql);
   }
 
-  get next(): Token | undefined {
+  get next(): SqlToken | undefined {
     return this.#all[this.#at];
   }
 
@@ -45,7 +45,7 @@ export class Tokens {
   }
 
   /** The token so many places after the next one. */
-  peek(ahead: number): Token | undefined {
+  peek(ahead: number): SqlToken | undefined {
     return this.#all[this.#at + ahead];
   }
 
@@ -68,7 +68,7 @@ export class Tokens {
     return isEngine8() ? this.refuse() : this.reject();
   }
 
-  takesKind(...kinds: readonly Token["kind"][]): string | null {
+  takesKind(...kinds: readonly SqlToken["kind"][]): string | null {
     const { next } = this;
     if (next === undefined || !kinds.includes(next.kind)) return null;
     this.#at += 1;
@@ -142,6 +142,6 @@ export class Tokens {
   }
 }
 
-function isKeyword(token: Token | undefined): boolean {
+function isKeyword(token: SqlToken | undefined): boolean {
   return token?.kind === "word" && isInCatalog("keyword", token.text);
 }

@@ -2,11 +2,11 @@
 import { isEngine8 } from "../engine8.ts";
 import { unsupported } from "../errors.ts";
 import type { TypeName } from "./ast.ts";
-import type { Tokens } from "./tokens.ts";
+import type { SqlTokens } from "./tokens.ts";
 
 const INTERVAL_FIELDS = ["year", "month", "day", "hour", "minute", "second"] as const;
 
-export function typeName(tokens: Tokens): TypeName {
+export function typeName(tokens: SqlTokens): TypeName {
   if (isEngine8()) {
     const type = tokens.takes("timestamp with time zone") ? "timestamptz" : tokens.name();
     return tokens.sees("(") ? unsupported(`the type ${type} with a length`) : { type };
@@ -20,7 +20,7 @@ export function typeName(tokens: Tokens): TypeName {
 }
 
 /** Returns the text of `interval '5 min'`, or that of `interval '5' minute` with its field as the unit. */
-export function intervalLiteral(tokens: Tokens): string {
+export function intervalLiteral(tokens: SqlTokens): string {
   tokens.needs("interval");
   const text = tokens.takesKind("string") ?? tokens.refuse();
   const field = tokens.takesOne(...INTERVAL_FIELDS);

@@ -1,21 +1,21 @@
 /** Bit commands on strings. The most significant bit of a byte comes first. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import { integer } from "../numbers.ts";
-import { int, Refused, type Reply, SYNTAX } from "../reply.ts";
+import { int, RedisCommandError, type Reply, SYNTAX } from "../reply.ts";
 
 const OFFSET_MAX = 2 ** 32;
 const BAD_OFFSET = "ERR bit offset is not an integer or out of range";
 
 function offsetOf(text: string): number {
   const offset = integer(text, BAD_OFFSET);
-  if (offset < 0 || offset >= OFFSET_MAX) throw new Refused(BAD_OFFSET);
+  if (offset < 0 || offset >= OFFSET_MAX) throw new RedisCommandError(BAD_OFFSET);
   return offset;
 }
 
 /** 0 or 1, or another when the call says so. */
 function bitOf(text: string, why: string): 0 | 1 {
-  if (text !== "0" && text !== "1") throw new Refused(why);
+  if (text !== "0" && text !== "1") throw new RedisCommandError(why);
   return text === "1" ? 1 : 0;
 }
 
@@ -24,7 +24,7 @@ function bitAt(text: string, offset: number): 0 | 1 {
   return Number.isNaN(byte) ? 0 : (((byte >> (7 - (offset % 8))) & 1) as 0 | 1);
 }
 
-function setbit(call: Call): Reply {
+function setbit(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const offset = offsetOf(arg(call, 2));
@@ -51,7 +51,7 @@ interface Stretch {
 }
 
 /** Of `start [end [BYTE|BIT]]` from the argument `at` on, in a string of `length` bytes; null: nothing. */
-function stretchOf(call: Call, at: number, length: number): Stretch | null {
+function stretchOf(call: RedisCall, at: number, length: number): Stretch | null {
   const { args } = call;
   if (args.length <= at) return length === 0 ? null : { from: 0, to: length * 8, hasEnd: false };
   const unit = lower(args[at + 2] ?? "byte");
@@ -61,7 +61,7 @@ function stretchOf(call: Call, at: number, length: number): Stretch | null {
   const isUnit = unit === "byte" || unit === "bit";
   // BITPOS reads the unit before the end, BITCOUNT after it.
   const end = hasEnd && (isUnit || isCount) ? integer(arg(call, at + 1)) : -1;
-  if (!isUnit) throw new Refused(SYNTAX);
+  if (!isUnit) throw new RedisCommandError(SYNTAX);
   const size = unit === "bit" ? length * 8 : length;
   const from = Math.max(0, start < 0 ? size + start : start);
   const last = Math.min(size - 1, Math.max(0, end < 0 ? size + end : end));
@@ -70,9 +70,9 @@ function stretchOf(call: Call, at: number, length: number): Stretch | null {
   return { from: from * scale, to: (last + 1) * scale, hasEnd };
 }
 
-function bitcount(call: Call): Reply {
+function bitcount(call: RedisCall): Reply {
   const within = (length: number): Stretch | null => {
-    if (call.args.length === 3 || call.args.length > 5) throw new Refused(SYNTAX);
+    if (call.args.length === 3 || call.args.length > 5) throw new RedisCommandError(SYNTAX);
     return stretchOf(call, 2, length);
   };
   if (call.keys.rules.bitRangeCheckedFirst) within(0);
@@ -85,10 +85,10 @@ function bitcount(call: Call): Reply {
   return int(count);
 }
 
-function bitpos(call: Call): Reply {
+function bitpos(call: RedisCall): Reply {
   const bit = bitOf(arg(call, 2), "ERR The bit argument must be 1 or 0.");
   const within = (length: number): Stretch | null => {
-    if (call.args.length > 6) throw new Refused(SYNTAX);
+    if (call.args.length > 6) throw new RedisCommandError(SYNTAX);
     return stretchOf(call, 3, length);
   };
   if (call.keys.rules.bitRangeCheckedFirst) within(0);
@@ -118,14 +118,15 @@ const MORE_OPERATIONS: Readonly<Record<string, Operation>> = {
   one: (first, rest) => anyOf([first, ...rest].map((byte, i, all) => byte & ~anyOf(all.toSpliced(i, 1)))),
 };
 
-function bitop(call: Call): Reply {
+function bitop(call: RedisCall): Reply {
   const { keys, args } = call;
   const name = lower(arg(call, 1));
   const operation = OPERATIONS[name] ?? (keys.rules.moreBitOperations ? MORE_OPERATIONS[name] : undefined);
-  if (operation === undefined) throw new Refused(SYNTAX);
-  if (name === "not" && args.length !== 4) throw new Refused("ERR BITOP NOT must be called with a single source key.");
+  if (operation === undefined) throw new RedisCommandError(SYNTAX);
+  if (name === "not" && args.length !== 4)
+    throw new RedisCommandError("ERR BITOP NOT must be called with a single source key.");
   if (["diff", "diff1", "andor"].includes(name) && args.length < 5)
-    throw new Refused(`ERR BITOP ${name.toUpperCase()} must be called with at least two source keys.`);
+    throw new RedisCommandError(`ERR BITOP ${name.toUpperCase()} must be called with at least two source keys.`);
   const target = arg(call, 2);
   const texts = args.slice(3).map((key) => keys.readAs(key, "string")?.text ?? "");
   const length = Math.max(...texts.map((text) => text.length));
@@ -148,7 +149,7 @@ function bitop(call: Call): Reply {
   return int(length);
 }
 
-export const bitCommands: readonly CommandSpec[] = [
+export const bitCommands: readonly RedisCommandSpec[] = [
   command("setbit", 4, "write", setbit),
   command("getbit", 3, "", (call) => {
     const offset = offsetOf(arg(call, 2));

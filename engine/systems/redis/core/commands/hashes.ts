@@ -1,21 +1,33 @@
 /** Hash commands. A reentrant lock keeps its hold count in a hash. */
-import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
 import { INT64_MAX, INT64_MIN, int64, integer, toInt64 } from "../numbers.ts";
-import { array, bulk, bulks, EMPTY, int, NIL, OK, Refused, type Reply, SYNTAX, wrongArity } from "../reply.ts";
+import {
+  array,
+  bulk,
+  bulks,
+  EMPTY,
+  int,
+  NIL,
+  OK,
+  RedisCommandError,
+  type Reply,
+  SYNTAX,
+  wrongArity,
+} from "../reply.ts";
 import { lower } from "../bytes.ts";
 import { scanWithin } from "./keys.ts";
 
 const NONE: ReadonlyMap<string, string> = new Map();
 
-function fields(call: Call): ReadonlyMap<string, string> {
+function fields(call: RedisCall): ReadonlyMap<string, string> {
   return call.keys.readAs(arg(call, 1), "hash")?.fields ?? NONE;
 }
 
-function hset(call: Call): Reply {
+function hset(call: RedisCall): Reply {
   const { keys, args } = call;
   const name = lower(arg(call, 0));
-  if (args.length % 2 !== 0) throw new Refused(wrongArity(name));
+  if (args.length % 2 !== 0) throw new RedisCommandError(wrongArity(name));
   const key = arg(call, 1);
   const hash = keys.edit(key, "hash").fields;
   const before = hash.size;
@@ -24,7 +36,7 @@ function hset(call: Call): Reply {
   return name === "hmset" ? OK : int(hash.size - before);
 }
 
-function hsetnx(call: Call): Reply {
+function hsetnx(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peekAs(key, "hash")?.fields.has(arg(call, 2))) return int(0);
@@ -33,7 +45,7 @@ function hsetnx(call: Call): Reply {
   return int(1);
 }
 
-function hdel(call: Call): Reply {
+function hdel(call: RedisCall): Reply {
   const { keys, args } = call;
   const key = arg(call, 1);
   if (keys.peekAs(key, "hash") === null) return int(0);
@@ -46,15 +58,16 @@ function hdel(call: Call): Reply {
   return int(removed);
 }
 
-function hgetdel(call: Call): Reply {
+function hgetdel(call: RedisCall): Reply {
   const { keys, args } = call;
   const [key, names] = [arg(call, 1), args.slice(4)];
   const old = keys.peekAs(key, "hash")?.fields ?? NONE;
   if (lower(arg(call, 2)) !== "fields")
-    throw new Refused("ERR Mandatory argument FIELDS is missing or not at the right position");
+    throw new RedisCommandError("ERR Mandatory argument FIELDS is missing or not at the right position");
   const count = Number(toInt64(arg(call, 3)));
-  if (count < 1) throw new Refused("ERR Number of fields must be a positive integer");
-  if (count !== names.length) throw new Refused("ERR The `numfields` parameter must match the number of arguments");
+  if (count < 1) throw new RedisCommandError("ERR Number of fields must be a positive integer");
+  if (count !== names.length)
+    throw new RedisCommandError("ERR The `numfields` parameter must match the number of arguments");
   const values = names.map((name, i) => (names.indexOf(name) === i ? old.get(name) : null));
   const deletion = ["HDEL", key, ...names];
   hdel({ ...call, args: deletion });
@@ -62,38 +75,38 @@ function hgetdel(call: Call): Reply {
   return bulks(values);
 }
 
-function hincrby(call: Call): Reply {
+function hincrby(call: RedisCall): Reply {
   const { keys } = call;
   const [key, field] = [arg(call, 1), arg(call, 2)];
   const by = int64(arg(call, 3));
   const old = toInt64(keys.peekAs(key, "hash")?.fields.get(field) ?? "0");
-  if (old === null) throw new Refused("ERR hash value is not an integer");
+  if (old === null) throw new RedisCommandError("ERR hash value is not an integer");
   const next = old + by;
-  if (next > INT64_MAX || next < INT64_MIN) throw new Refused("ERR increment or decrement would overflow");
+  if (next > INT64_MAX || next < INT64_MIN) throw new RedisCommandError("ERR increment or decrement would overflow");
   keys.edit(key, "hash").fields.set(field, String(next));
   keys.changed("h", "hincrby", key);
   return int(next);
 }
 
-function hincrbyfloat(call: Call): Reply {
+function hincrbyfloat(call: RedisCall): Reply {
   const { keys } = call;
   const [key, field, by] = [arg(call, 1), arg(call, 2), arg(call, 3)];
-  if (!isLongDouble(by)) throw new Refused("ERR value is not a valid float");
-  if (/inf/i.test(by)) throw new Refused("ERR value is NaN or Infinity");
+  if (!isLongDouble(by)) throw new RedisCommandError("ERR value is not a valid float");
+  if (/inf/i.test(by)) throw new RedisCommandError("ERR value is NaN or Infinity");
   const old = keys.peekAs(key, "hash")?.fields.get(field) ?? "0";
-  if (!isLongDouble(old)) throw new Refused("ERR hash value is not a float");
+  if (!isLongDouble(old)) throw new RedisCommandError("ERR hash value is not a float");
   const sum = addLongDouble(old, by);
-  if (typeof sum === "string") throw new Refused("ERR increment would produce NaN or Infinity");
+  if (typeof sum === "string") throw new RedisCommandError("ERR increment would produce NaN or Infinity");
   keys.edit(key, "hash").fields.set(field, sum.value);
   keys.changed("h", "hincrbyfloat", key);
   call.rewrite(["HSET", key, field, sum.value]);
   return bulk(sum.value);
 }
 
-function hrandfield(call: Call): Reply {
+function hrandfield(call: RedisCall): Reply {
   const count = call.args.length === 2 ? null : integer(arg(call, 2));
   const withValues = call.args.length === 4 && lower(arg(call, 3)) === "withvalues";
-  if (call.args.length > 3 && !withValues) throw new Refused(SYNTAX);
+  if (call.args.length > 3 && !withValues) throw new RedisCommandError(SYNTAX);
   const all = [...fields(call)];
   if (count === null) return all.length === 0 ? NIL : bulk(all[call.rng.below(all.length)]?.[0]);
   const some = drawn(call, all, count);
@@ -101,7 +114,7 @@ function hrandfield(call: Call): Reply {
 }
 
 /** `count` of them, each at most once; below 0: that many, any as often as it comes. */
-export function drawn<T>({ rng }: Call, all: readonly T[], count: number): T[] {
+export function drawn<T>({ rng }: RedisCall, all: readonly T[], count: number): T[] {
   if (all.length === 0) return [];
   if (count < 0) return Array.from({ length: -count }, () => all[rng.below(all.length)] as T);
   const rest = [...all];
@@ -109,7 +122,7 @@ export function drawn<T>({ rng }: Call, all: readonly T[], count: number): T[] {
   return Array.from({ length: count }, () => rest.splice(rng.below(rest.length), 1)[0] as T);
 }
 
-export const hashCommands: readonly CommandSpec[] = [
+export const hashCommands: readonly RedisCommandSpec[] = [
   command("hset", -4, "write", hset),
   command("hmset", -4, "write", hset),
   command("hsetnx", 4, "write", hsetnx),

@@ -1,14 +1,14 @@
 /** Generic key commands: deletion, renaming, scanning and expiry. */
 import { mixString } from "../../../../base/hash.ts";
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower, untilNul } from "../bytes.ts";
 import { globMatches } from "../glob.ts";
 import { integer } from "../numbers.ts";
-import { array, bulk, bulks, int, NIL, OK, Refused, type Reply, status, SYNTAX } from "../reply.ts";
-import { copyOf, isSmallList, type Value } from "../values.ts";
+import { array, bulk, bulks, int, NIL, OK, RedisCommandError, type Reply, status, SYNTAX } from "../reply.ts";
+import { copyOf, isSmallList, type RedisValue } from "../values.ts";
 import { readAnyTime, type TimeUnit } from "./time.ts";
 
-function del({ keys, args }: Call): Reply {
+function del({ keys, args }: RedisCall): Reply {
   let count = 0;
   for (const key of args.slice(1)) {
     if (!keys.delete(key)) continue;
@@ -19,12 +19,12 @@ function del({ keys, args }: Call): Reply {
   return int(count);
 }
 
-function exists({ keys, args }: Call): Reply {
+function exists({ keys, args }: RedisCall): Reply {
   return int(args.slice(1).filter((key) => keys.read(key) !== null).length);
 }
 
 function expire(unit: TimeUnit) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys } = call;
     const key = arg(call, 1);
     const only = readCondition(call.args.slice(3));
@@ -54,16 +54,17 @@ function readCondition(words: readonly string[]): ReadonlySet<string> {
   const only = new Set(words.map(lower));
   for (const [i, word] of words.map(lower).entries())
     if (!["nx", "xx", "gt", "lt"].includes(word))
-      throw new Refused(`ERR Unsupported option ${untilNul(words[i] as string)}`);
+      throw new RedisCommandError(`ERR Unsupported option ${untilNul(words[i] as string)}`);
   if (only.has("nx") && only.size > 1)
-    throw new Refused("ERR NX and XX, GT or LT options at the same time are not compatible");
-  if (only.has("gt") && only.has("lt")) throw new Refused("ERR GT and LT options at the same time are not compatible");
+    throw new RedisCommandError("ERR NX and XX, GT or LT options at the same time are not compatible");
+  if (only.has("gt") && only.has("lt"))
+    throw new RedisCommandError("ERR GT and LT options at the same time are not compatible");
   return only;
 }
 
 /** @param show what is answered for a time; -2: no key, -1: no time */
 function time(show: (at: number, now: number) => number) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys } = call;
     const key = arg(call, 1);
     if (keys.read(key) === null) return int(-2);
@@ -75,7 +76,7 @@ function time(show: (at: number, now: number) => number) {
 const seconds = (ms: number): number => Math.floor((ms + 500) / 1_000);
 const left = (at: number, now: number): number => Math.max(0, at - now);
 
-function persist(call: Call): Reply {
+function persist(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peek(key) === null || keys.expireAt(key) === null) return int(0);
@@ -84,7 +85,7 @@ function persist(call: Call): Reply {
   return int(1);
 }
 
-function rename(call: Call, onlyNew: boolean): Reply {
+function rename(call: RedisCall, onlyNew: boolean): Reply {
   const { keys } = call;
   const [from, to] = [arg(call, 1), arg(call, 2)];
   const value = keys.mustExist(from);
@@ -101,7 +102,7 @@ function rename(call: Call, onlyNew: boolean): Reply {
   return onlyNew ? int(1) : OK;
 }
 
-function copy(call: Call): Reply {
+function copy(call: RedisCall): Reply {
   const { keys, args } = call;
   const [from, to] = [arg(call, 1), arg(call, 2)];
   let replace = false;
@@ -110,9 +111,10 @@ function copy(call: Call): Reply {
     const word = lower(arg(call, i));
     if (word === "replace") replace = true;
     else if (word === "db" && i + 1 < args.length) db = readDb(arg(call, (i += 1)));
-    else throw new Refused(SYNTAX);
+    else throw new RedisCommandError(SYNTAX);
   }
-  if (from === to && db === keys.selected) throw new Refused("ERR source and destination objects are the same");
+  if (from === to && db === keys.selected)
+    throw new RedisCommandError("ERR source and destination objects are the same");
   const value = keys.read(from);
   if (value === null) return int(0);
   const at = keys.expireAt(from);
@@ -130,11 +132,11 @@ function copy(call: Call): Reply {
   return int(done);
 }
 
-function move(call: Call): Reply {
+function move(call: RedisCall): Reply {
   const { keys } = call;
   const [key, db] = [arg(call, 1), readDb(arg(call, 2))];
   const home = keys.selected;
-  if (db === home) throw new Refused("ERR source and destination objects are the same");
+  if (db === home) throw new RedisCommandError("ERR source and destination objects are the same");
   const value = keys.peek(key);
   if (value === null) return int(0);
   const at = keys.expireAt(key);
@@ -152,7 +154,7 @@ function move(call: Call): Reply {
   return int(1);
 }
 
-function swapDb(call: Call): Reply {
+function swapDb(call: RedisCall): Reply {
   const [first, second] = [
     integer(arg(call, 1), "ERR invalid first DB index"),
     integer(arg(call, 2), "ERR invalid second DB index"),
@@ -164,7 +166,7 @@ function swapDb(call: Call): Reply {
 
 export function readDb(text: string): number {
   const db = integer(text);
-  if (db < 0 || db > 15) throw new Refused("ERR DB index is out of range");
+  if (db < 0 || db > 15) throw new RedisCommandError("ERR DB index is out of range");
   return db;
 }
 
@@ -182,7 +184,7 @@ interface ScanOptions {
   readonly withValues: boolean;
 }
 
-function scanOptions(call: Call, from: number): ScanOptions {
+function scanOptions(call: RedisCall, from: number): ScanOptions {
   const { args, keys } = call;
   const name = lower(arg(call, 0));
   let withValues = true;
@@ -191,19 +193,19 @@ function scanOptions(call: Call, from: number): ScanOptions {
   for (let i = from; i < args.length; i += 1) {
     const word = lower(args[i] as string);
     if (word === "novalues" && keys.rules.scanWithoutValues) {
-      if (name !== "hscan") throw new Refused("ERR NOVALUES option can only be used in HSCAN");
+      if (name !== "hscan") throw new RedisCommandError("ERR NOVALUES option can only be used in HSCAN");
       withValues = false;
       continue;
     }
     i += 1;
     const next = args[i];
-    if (next === undefined) throw new Refused(SYNTAX);
+    if (next === undefined) throw new RedisCommandError(SYNTAX);
     if (word === "match") match = next;
     else if (word === "count") {
       count = integer(next);
-      if (count < 1) throw new Refused(SYNTAX);
+      if (count < 1) throw new RedisCommandError(SYNTAX);
     } else if (word === "type" && name === "scan") type = lower(next);
-    else throw new Refused(SYNTAX);
+    else throw new RedisCommandError(SYNTAX);
   }
   return { match, count, type, withValues };
 }
@@ -225,12 +227,12 @@ function walk(
 }
 
 function cursorOf(text: string): string {
-  if (!/^-?\d{1,20}$/.test(text)) throw new Refused("ERR invalid cursor");
+  if (!/^-?\d{1,20}$/.test(text)) throw new RedisCommandError("ERR invalid cursor");
   // A negative one wraps to something greater than every hash.
   return text.startsWith("-") ? "Infinity" : text;
 }
 
-function scan(call: Call): Reply {
+function scan(call: RedisCall): Reply {
   const { keys } = call;
   const cursor = cursorOf(arg(call, 1));
   const { match, count, type } = scanOptions(call, 2);
@@ -245,7 +247,7 @@ function scan(call: Call): Reply {
 }
 
 /** HSCAN, SSCAN and ZSCAN: small collections come whole, as Redis does with listpacks and intsets. */
-export function scanWithin(call: Call, all: readonly (readonly [string, ...string[]])[]): Reply {
+export function scanWithin(call: RedisCall, all: readonly (readonly [string, ...string[]])[]): Reply {
   const cursor = cursorOf(arg(call, 2));
   if (all.length === 0) return array([bulk("0"), array([])]);
   const { match, count, withValues } = scanOptions(call, 3);
@@ -256,7 +258,7 @@ export function scanWithin(call: Call, all: readonly (readonly [string, ...strin
   return array([bulk(next), bulks(withValues ? found.flatMap((name) => byName.get(name) ?? []) : found)]);
 }
 
-function encodingOf(value: Value, packs: boolean): string {
+function encodingOf(value: RedisValue, packs: boolean): string {
   const isSmall = (texts: Iterable<string>, count: number): boolean =>
     count <= 128 && [...texts].every(({ length }) => length <= 64);
   switch (value.type) {
@@ -280,31 +282,31 @@ function encodingOf(value: Value, packs: boolean): string {
 const NO_FREQUENCY =
   "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.";
 
-function object(call: Call): Reply {
+function object(call: RedisCall): Reply {
   const what = lower(arg(call, 1));
   const value = call.keys.peek(arg(call, 2));
   if (value === null) return NIL;
   if (what === "encoding") return bulk(encodingOf(value, call.keys.rules.smallCollectionsPacked));
-  if (what === "freq") throw new Refused(NO_FREQUENCY);
+  if (what === "freq") throw new RedisCommandError(NO_FREQUENCY);
   return int(what === "refcount" ? 1 : 0);
 }
 
 function flush(all: boolean) {
-  return ({ keys, args }: Call): Reply => {
+  return ({ keys, args }: RedisCall): Reply => {
     const mode = args[1] === undefined ? "sync" : lower(args[1]);
-    if (args.length > 2 || (mode !== "sync" && mode !== "async")) throw new Refused(SYNTAX);
+    if (args.length > 2 || (mode !== "sync" && mode !== "async")) throw new RedisCommandError(SYNTAX);
     keys.flush(all);
     keys.dirty += 1;
     return OK;
   };
 }
 
-function randomKey({ keys, rng }: Call): Reply {
+function randomKey({ keys, rng }: RedisCall): Reply {
   const names = keys.visibleKeys();
   return names.length === 0 ? NIL : bulk(names[rng.below(names.length)]);
 }
 
-export const keyCommands: readonly CommandSpec[] = [
+export const keyCommands: readonly RedisCommandSpec[] = [
   command("del", -2, "write", del),
   command("unlink", -2, "write", del),
   command("exists", -2, "", exists),
@@ -342,7 +344,7 @@ export const keyCommands: readonly CommandSpec[] = [
   command("flushdb", -1, "write", flush(false)),
 ];
 
-export const objectSubcommands: readonly CommandSpec[] = [
+export const objectSubcommands: readonly RedisCommandSpec[] = [
   command("encoding", 3, "", object),
   command("refcount", 3, "", object),
   command("freq", 3, "", object),

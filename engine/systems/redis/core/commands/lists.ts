@@ -1,5 +1,5 @@
 /** List commands. The blocking ones are in `blocking.ts`. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import type { Keyspace } from "../keyspace.ts";
 import { int64, INT64_MAX, INT64_MIN, integer } from "../numbers.ts";
@@ -14,7 +14,7 @@ import {
   NO_SUCH_KEY,
   OK,
   OUT_OF_RANGE,
-  Refused,
+  RedisCommandError,
   type Reply,
   SYNTAX,
 } from "../reply.ts";
@@ -23,7 +23,7 @@ import { isSmallList } from "../values.ts";
 export type End = "left" | "right";
 
 function push(end: End, onlyExisting: boolean) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys } = call;
     const key = arg(call, 1);
     if (keys.peekAs(key, "list") === null && onlyExisting) return int(0);
@@ -47,17 +47,18 @@ export function popOne(keys: Keyspace, key: string, end: End): string | null {
   return value;
 }
 
-function mpop(call: Call): Reply {
+function mpop(call: RedisCall): Reply {
   const { keys, args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
-  if (count <= 0) throw new Refused("ERR numkeys should be greater than 0");
+  if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");
   const end = lower(args[2 + count] ?? "");
-  if (end !== "left" && end !== "right") throw new Refused(SYNTAX);
+  if (end !== "left" && end !== "right") throw new RedisCommandError(SYNTAX);
   let most = 1;
   for (let i = 3 + count; i < args.length; i += 2) {
-    if (i > 3 + count || lower(arg(call, i)) !== "count" || args[i + 1] === undefined) throw new Refused(SYNTAX);
+    if (i > 3 + count || lower(arg(call, i)) !== "count" || args[i + 1] === undefined)
+      throw new RedisCommandError(SYNTAX);
     most = integer(arg(call, i + 1), "ERR count should be greater than 0");
-    if (most <= 0) throw new Refused("ERR count should be greater than 0");
+    if (most <= 0) throw new RedisCommandError("ERR count should be greater than 0");
   }
   for (const key of args.slice(2, 2 + count)) {
     if (keys.readAs(key, "list") === null) continue;
@@ -73,16 +74,17 @@ function mpop(call: Call): Reply {
 }
 
 function pop(end: End) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys, args } = call;
     const key = arg(call, 1);
     if (args.length === 2) {
       keys.readAs(key, "list");
       return bulk(popOne(keys, key, end));
     }
-    if (args.length > 3) throw new Refused(`ERR wrong number of arguments for '${lower(arg(call, 0))}' command`);
+    if (args.length > 3)
+      throw new RedisCommandError(`ERR wrong number of arguments for '${lower(arg(call, 0))}' command`);
     const count = Number(int64(arg(call, 2), "ERR value is out of range, must be positive"));
-    if (count < 0) throw new Refused("ERR value is out of range, must be positive");
+    if (count < 0) throw new RedisCommandError("ERR value is out of range, must be positive");
     if (keys.readAs(key, "list") === null) return NIL_ARRAY;
     if (count === 0) return EMPTY;
     const { items } = keys.edit(key, "list");
@@ -93,7 +95,7 @@ function pop(end: End) {
   };
 }
 
-function items(call: Call): readonly string[] {
+function items(call: RedisCall): readonly string[] {
   return call.keys.readAs(arg(call, 1), "list")?.items ?? [];
 }
 
@@ -104,13 +106,13 @@ export function span(start: number, stop: number, length: number): readonly [num
   return from > to || from >= length ? [0, 0] : [from, to + 1];
 }
 
-function lrange(call: Call): Reply {
+function lrange(call: RedisCall): Reply {
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
   const all = items(call);
   return bulks(all.slice(...span(start, stop, all.length)));
 }
 
-function ltrim(call: Call): Reply {
+function ltrim(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
@@ -126,11 +128,11 @@ function ltrim(call: Call): Reply {
 /** A number whose sign tells the direction. */
 function negatable(text: string, isChecked: boolean): number {
   if (isChecked && int64(text) === INT64_MIN)
-    throw new Refused(`ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
+    throw new RedisCommandError(`ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
   return integer(text);
 }
 
-function lrem(call: Call): Reply {
+function lrem(call: RedisCall): Reply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 3)];
   const count = negatable(arg(call, 2), keys.rules.removalCountChecked);
@@ -145,25 +147,25 @@ function lrem(call: Call): Reply {
   return int(doomed.size);
 }
 
-function lset(call: Call): Reply {
+function lset(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const found = keys.peekAs(key, "list");
-  if (found === null) throw new Refused(NO_SUCH_KEY);
+  if (found === null) throw new RedisCommandError(NO_SUCH_KEY);
   const isPacked = keys.rules.smallCollectionsPacked && isSmallList(found.items);
   const index = Number(BigInt.asIntN(isPacked ? 32 : 64, int64(arg(call, 2))));
   const at = index < 0 ? found.items.length + index : index;
-  if (at < 0 || at >= found.items.length) throw new Refused(OUT_OF_RANGE);
+  if (at < 0 || at >= found.items.length) throw new RedisCommandError(OUT_OF_RANGE);
   keys.edit(key, "list").items[at] = arg(call, 3);
   keys.changed("l", "lset", key);
   return OK;
 }
 
-function linsert(call: Call): Reply {
+function linsert(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const where = lower(arg(call, 2));
-  if (where !== "before" && where !== "after") throw new Refused(SYNTAX);
+  if (where !== "before" && where !== "after") throw new RedisCommandError(SYNTAX);
   const found = keys.peekAs(key, "list");
   if (found === null) return int(0);
   const at = found.items.indexOf(arg(call, 3));
@@ -174,7 +176,7 @@ function linsert(call: Call): Reply {
   return int(list.length);
 }
 
-function lpos(call: Call): Reply {
+function lpos(call: RedisCall): Reply {
   const { args } = call;
   let rank = 1;
   let count: number | null = null;
@@ -182,20 +184,20 @@ function lpos(call: Call): Reply {
   for (let i = 3; i < args.length; i += 2) {
     const word = lower(arg(call, i));
     const next = args[i + 1];
-    if (next === undefined) throw new Refused(SYNTAX);
+    if (next === undefined) throw new RedisCommandError(SYNTAX);
     if (word === "rank") {
       rank = negatable(next, call.keys.rules.overflowsRefused);
       if (rank === 0)
-        throw new Refused(
+        throw new RedisCommandError(
           "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",
         );
     } else if (word === "count") {
       count = integer(next, "ERR COUNT can't be negative");
-      if (count < 0) throw new Refused("ERR COUNT can't be negative");
+      if (count < 0) throw new RedisCommandError("ERR COUNT can't be negative");
     } else if (word === "maxlen") {
       most = integer(next, "ERR MAXLEN can't be negative");
-      if (most < 0) throw new Refused("ERR MAXLEN can't be negative");
-    } else throw new Refused(SYNTAX);
+      if (most < 0) throw new RedisCommandError("ERR MAXLEN can't be negative");
+    } else throw new RedisCommandError(SYNTAX);
   }
   const all = items(call);
   let places = [...all.keys()];
@@ -208,7 +210,7 @@ function lpos(call: Call): Reply {
 
 export function endOf(text: string): End {
   const word = lower(text);
-  if (word !== "left" && word !== "right") throw new Refused(SYNTAX);
+  if (word !== "left" && word !== "right") throw new RedisCommandError(SYNTAX);
   return word;
 }
 
@@ -227,12 +229,12 @@ export function moveOne(keys: Keyspace, from: string, to: string, take: End, put
   return value;
 }
 
-function lmove(call: Call): Reply {
+function lmove(call: RedisCall): Reply {
   const [take, put] = [endOf(arg(call, 3)), endOf(arg(call, 4))];
   return bulk(moveOne(call.keys, arg(call, 1), arg(call, 2), take, put));
 }
 
-export const listCommands: readonly CommandSpec[] = [
+export const listCommands: readonly RedisCommandSpec[] = [
   command("lpush", -3, "write", push("left", false)),
   command("rpush", -3, "write", push("right", false)),
   command("lpushx", -3, "write", push("left", true)),

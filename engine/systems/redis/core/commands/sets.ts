@@ -1,14 +1,14 @@
 /** Sets. One of integers only is answered in their order, as Redis's intset is; others in order of insertion. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { integer, toInt64 } from "../numbers.ts";
-import { bulk, bulks, int, NIL, Refused, type Reply, SYNTAX } from "../reply.ts";
+import { bulk, bulks, int, NIL, RedisCommandError, type Reply, SYNTAX } from "../reply.ts";
 import { lower } from "../bytes.ts";
 import { drawn } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
 
 const INTSET_MAX = 512;
 
-function membersOf({ keys }: Call, key: string): ReadonlySet<string> {
+function membersOf({ keys }: RedisCall, key: string): ReadonlySet<string> {
   return keys.readAs(key, "set")?.members ?? new Set();
 }
 
@@ -20,7 +20,7 @@ function inOrder(members: Iterable<string>): string[] {
   return (numbers as bigint[]).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).map(String);
 }
 
-function sadd(call: Call): Reply {
+function sadd(call: RedisCall): Reply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const set = keys.edit(key, "set").members;
@@ -30,7 +30,7 @@ function sadd(call: Call): Reply {
   return int(set.size - before);
 }
 
-function removeFrom({ keys }: Call, key: string, members: readonly string[], event: string): number {
+function removeFrom({ keys }: RedisCall, key: string, members: readonly string[], event: string): number {
   if (keys.peekAs(key, "set") === null) return 0;
   const set = keys.edit(key, "set").members;
   const removed = members.filter((member) => set.delete(member)).length;
@@ -41,7 +41,7 @@ function removeFrom({ keys }: Call, key: string, members: readonly string[], eve
   return removed;
 }
 
-function smove(call: Call): Reply {
+function smove(call: RedisCall): Reply {
   const { keys } = call;
   const [from, to, member] = [arg(call, 1), arg(call, 2), arg(call, 3)];
   keys.peek(from);
@@ -60,11 +60,11 @@ function smove(call: Call): Reply {
   return int(1);
 }
 
-function spop(call: Call): Reply {
+function spop(call: RedisCall): Reply {
   const key = arg(call, 1);
-  if (call.args.length > 3) throw new Refused(SYNTAX);
+  if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2), "ERR value is out of range, must be positive") : 1;
-  if (count < 0) throw new Refused("ERR value is out of range, must be positive");
+  if (count < 0) throw new RedisCommandError("ERR value is out of range, must be positive");
   const taken = drawn(call, inOrder(membersOf(call, key)), count);
   if (taken.length > 0) {
     removeFrom(call, key, taken, "spop");
@@ -73,8 +73,8 @@ function spop(call: Call): Reply {
   return call.args.length === 3 ? bulks(taken) : bulk(taken[0]);
 }
 
-function srandmember(call: Call): Reply {
-  if (call.args.length > 3) throw new Refused(SYNTAX);
+function srandmember(call: RedisCall): Reply {
+  if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2)) : null;
   const all = inOrder(membersOf(call, arg(call, 1)));
   if (count !== null) return bulks(drawn(call, all, count));
@@ -90,11 +90,11 @@ const difference: Combine = ([first, ...rest]) =>
   [...(first ?? [])].filter((member) => rest.every((set) => !set.has(member)));
 
 function combined(combine: Combine) {
-  return (call: Call): Reply => bulks(inOrder(combine(call.args.slice(1).map((key) => membersOf(call, key)))));
+  return (call: RedisCall): Reply => bulks(inOrder(combine(call.args.slice(1).map((key) => membersOf(call, key)))));
 }
 
 function stored(combine: Combine, event: string) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys, args } = call;
     const key = arg(call, 1);
     const members = combine(args.slice(2).map((name) => membersOf(call, name)));
@@ -111,22 +111,22 @@ function stored(combine: Combine, event: string) {
   };
 }
 
-function sintercard(call: Call): Reply {
+function sintercard(call: RedisCall): Reply {
   const { args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
-  if (count <= 0) throw new Refused("ERR numkeys should be greater than 0");
-  if (count > args.length - 2) throw new Refused("ERR Number of keys can't be greater than number of args");
+  if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");
+  if (count > args.length - 2) throw new RedisCommandError("ERR Number of keys can't be greater than number of args");
   let limit = 0;
   for (let i = 2 + count; i < args.length; i += 2) {
-    if (lower(arg(call, i)) !== "limit" || args[i + 1] === undefined) throw new Refused(SYNTAX);
+    if (lower(arg(call, i)) !== "limit" || args[i + 1] === undefined) throw new RedisCommandError(SYNTAX);
     limit = integer(arg(call, i + 1), "ERR LIMIT can't be negative");
-    if (limit < 0) throw new Refused("ERR LIMIT can't be negative");
+    if (limit < 0) throw new RedisCommandError("ERR LIMIT can't be negative");
   }
   const size = intersection(args.slice(2, 2 + count).map((key) => membersOf(call, key))).length;
   return int(limit === 0 ? size : Math.min(limit, size));
 }
 
-export const setCommands: readonly CommandSpec[] = [
+export const setCommands: readonly RedisCommandSpec[] = [
   command("sadd", -3, "write", sadd),
   command("srem", -3, "write", (call) => int(removeFrom(call, arg(call, 1), call.args.slice(2), "srem"))),
   command("smove", 4, "write", smove),

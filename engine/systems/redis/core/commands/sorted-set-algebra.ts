@@ -1,9 +1,9 @@
 /** Unions, intersections and differences of sorted sets (plain sets count with a score of 1), answered or stored. */
-import { arg, type Call, command, type CommandSpec } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
 import { double, integer } from "../numbers.ts";
-import { int, Refused, type Reply, SYNTAX, WRONG_TYPE } from "../reply.ts";
-import { answer, ordered, type Row } from "./sorted-sets.ts";
+import { int, RedisCommandError, type Reply, SYNTAX, WRONG_TYPE } from "../reply.ts";
+import { answer, ordered, type ScoredMember } from "./sorted-sets.ts";
 import { store } from "./store.ts";
 
 type Scores = ReadonlyMap<string, number>;
@@ -22,21 +22,21 @@ const AGGREGATES: Readonly<Record<string, Asked["aggregate"]>> = { sum, min: Mat
 
 const ones = (members: Iterable<string>): Scores => new Map([...members].map((member) => [member, 1]));
 
-function sourceOf({ keys }: Call, key: string): Scores {
+function sourceOf({ keys }: RedisCall, key: string): Scores {
   const value = keys.read(key);
   if (value === null) return new Map();
   if (value.type === "zset") return value.scores;
   if (value.type === "set") return ones(value.members);
-  throw new Refused(WRONG_TYPE);
+  throw new RedisCommandError(WRONG_TYPE);
 }
 
 /** `numkeys key … [WEIGHTS …] [AGGREGATE …] [WITHSCORES]`, the count at argument `at`. */
-function asked(call: Call, at: number, kind: Kind, isStored: boolean): Asked {
+function asked(call: RedisCall, at: number, kind: Kind, isStored: boolean): Asked {
   const { args } = call;
   const name = lower(arg(call, 0));
   const count = integer(arg(call, at));
-  if (count < 1) throw new Refused(`ERR at least 1 input key is needed for '${name}' command`);
-  if (count > args.length - at - 1) throw new Refused(SYNTAX);
+  if (count < 1) throw new RedisCommandError(`ERR at least 1 input key is needed for '${name}' command`);
+  if (count > args.length - at - 1) throw new RedisCommandError(SYNTAX);
   const sources = args.slice(at + 1, at + 1 + count).map((key) => sourceOf(call, key));
   let weights = sources.map(() => 1);
   let aggregate: Asked["aggregate"] = sum;
@@ -51,18 +51,18 @@ function asked(call: Call, at: number, kind: Kind, isStored: boolean): Asked {
     } else if (kind !== "diff" && word === "aggregate" && left >= 2) {
       counts = call.keys.rules.aggregateCount && lower(arg(call, i + 1)) === "count";
       const chosen = counts ? sum : AGGREGATES[lower(arg(call, i + 1))];
-      if (chosen === undefined) throw new Refused(SYNTAX);
+      if (chosen === undefined) throw new RedisCommandError(SYNTAX);
       aggregate = chosen;
       i += 1;
     } else if (!isStored && word === "withscores") withScores = true;
-    else throw new Refused(SYNTAX);
+    else throw new RedisCommandError(SYNTAX);
   }
   return { sources: counts ? sources.map((source) => ones(source.keys())) : sources, weights, aggregate, withScores };
 }
 
 const weighted = (score: number, weight: number): number => (Number.isNaN(score * weight) ? 0 : score * weight);
 
-function combined(kind: Kind, { sources, weights, aggregate }: Asked): Row[] {
+function combined(kind: Kind, { sources, weights, aggregate }: Asked): ScoredMember[] {
   const [first, ...rest] = sources;
   if (first === undefined) return [];
   if (kind === "diff") return [...first].filter(([member]) => rest.every((other) => !other.has(member)));
@@ -78,33 +78,34 @@ function combined(kind: Kind, { sources, weights, aggregate }: Asked): Row[] {
 }
 
 function answered(kind: Kind) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const wanted = asked(call, 1, kind, false);
     return answer(call, ordered(combined(kind, wanted)), wanted.withScores);
   };
 }
 
 function stored(kind: Kind) {
-  return (call: Call): Reply => store(call, arg(call, 1), combined(kind, asked(call, 2, kind, true)), `z${kind}store`);
+  return (call: RedisCall): Reply =>
+    store(call, arg(call, 1), combined(kind, asked(call, 2, kind, true)), `z${kind}store`);
 }
 
-function intercard(call: Call): Reply {
+function intercard(call: RedisCall): Reply {
   const { args } = call;
   const count = integer(arg(call, 1));
-  if (count <= 0) throw new Refused("ERR at least 1 input key is needed for 'zintercard' command");
-  if (count > args.length - 2) throw new Refused(SYNTAX);
+  if (count <= 0) throw new RedisCommandError("ERR at least 1 input key is needed for 'zintercard' command");
+  if (count > args.length - 2) throw new RedisCommandError(SYNTAX);
   const sources = args.slice(2, 2 + count).map((key) => sourceOf(call, key));
   let limit = 0;
   for (let i = 2 + count; i < args.length; i += 2) {
-    if (lower(arg(call, i)) !== "limit" || args[i + 1] === undefined) throw new Refused(SYNTAX);
+    if (lower(arg(call, i)) !== "limit" || args[i + 1] === undefined) throw new RedisCommandError(SYNTAX);
     limit = integer(arg(call, i + 1), "ERR LIMIT can't be negative");
-    if (limit < 0) throw new Refused("ERR LIMIT can't be negative");
+    if (limit < 0) throw new RedisCommandError("ERR LIMIT can't be negative");
   }
   const size = combined("inter", { sources, weights: [], aggregate: sum, withScores: false }).length;
   return int(limit === 0 ? size : Math.min(limit, size));
 }
 
-export const sortedSetAlgebra: readonly CommandSpec[] = [
+export const sortedSetAlgebra: readonly RedisCommandSpec[] = [
   command("zunion", -3, "", answered("union")),
   command("zinter", -3, "", answered("inter")),
   command("zdiff", -3, "", answered("diff")),

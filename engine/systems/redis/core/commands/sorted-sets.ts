@@ -1,36 +1,48 @@
 /** Sorted set commands. Fair locks use sorted sets as queues, and semaphores to count their holders. */
-import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
 import { compareBytes, lower } from "../bytes.ts";
 import { double, formatDouble, integer, toDouble } from "../numbers.ts";
-import { array, bulk, bulks, EMPTY, int, NIL, NIL_ARRAY, Refused, type Reply, SYNTAX, wrongArity } from "../reply.ts";
+import {
+  array,
+  bulk,
+  bulks,
+  EMPTY,
+  int,
+  NIL,
+  NIL_ARRAY,
+  RedisCommandError,
+  type Reply,
+  SYNTAX,
+  wrongArity,
+} from "../reply.ts";
 import { drawn } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
 import { span } from "./lists.ts";
 import { store } from "./store.ts";
 
-export type Row = readonly [member: string, score: number];
+export type ScoredMember = readonly [member: string, score: number];
 
 const NAN = "ERR resulting score is not a number (NaN)";
 const BAD_RANGE = "ERR min or max is not a float";
 const BAD_LEX = "ERR min or max not valid string range item";
 
 /** By score, then by the member's bytes. */
-type WithKeys = Pick<Call, "keys">;
+type WithKeys = Pick<RedisCall, "keys">;
 
-function rows({ keys }: WithKeys, key: string): Row[] {
+function rows({ keys }: WithKeys, key: string): ScoredMember[] {
   const scores = keys.readAs(key, "zset")?.scores;
   return scores === undefined ? [] : ordered([...scores]);
 }
 
-export function ordered(found: readonly Row[]): Row[] {
+export function ordered(found: readonly ScoredMember[]): ScoredMember[] {
   return found.toSorted(([a, x], [b, y]) => (x === y ? compareBytes(a, b) : x < y ? -1 : 1));
 }
 
-export function answer({ keys }: WithKeys, found: readonly Row[], withScores: boolean): Reply {
+export function answer({ keys }: WithKeys, found: readonly ScoredMember[], withScores: boolean): Reply {
   return bulks(found.flatMap(([member, score]) => (withScores ? [member, formatDouble(score, keys.rules)] : [member])));
 }
 
-function zadd(call: Call): Reply {
+function zadd(call: RedisCall): Reply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const words = new Set<string>();
@@ -40,14 +52,14 @@ function zadd(call: Call): Reply {
     at += 1;
   }
   const rest = args.slice(at);
-  if (rest.length === 0 || rest.length % 2 !== 0) throw new Refused(SYNTAX);
+  if (rest.length === 0 || rest.length % 2 !== 0) throw new RedisCommandError(SYNTAX);
   if (words.has("nx") && words.has("xx"))
-    throw new Refused("ERR XX and NX options at the same time are not compatible");
+    throw new RedisCommandError("ERR XX and NX options at the same time are not compatible");
   if ((words.has("gt") && (words.has("lt") || words.has("nx"))) || (words.has("lt") && words.has("nx")))
-    throw new Refused("ERR GT, LT, and/or NX options at the same time are not compatible");
+    throw new RedisCommandError("ERR GT, LT, and/or NX options at the same time are not compatible");
   if (words.has("incr") && rest.length > 2)
-    throw new Refused("ERR INCR option supports a single increment-element pair");
-  const wanted: Row[] = [];
+    throw new RedisCommandError("ERR INCR option supports a single increment-element pair");
+  const wanted: ScoredMember[] = [];
   for (let i = 0; i < rest.length; i += 2) wanted.push([rest[i + 1] as string, double(rest[i] as string)]);
   const existing = keys.peekAs(key, "zset");
   if (existing === null && words.has("xx")) return words.has("incr") ? NIL : int(0);
@@ -55,9 +67,9 @@ function zadd(call: Call): Reply {
 }
 
 function addRows(
-  { keys }: Call,
+  { keys }: RedisCall,
   key: string,
-  wanted: readonly Row[],
+  wanted: readonly ScoredMember[],
   words: ReadonlySet<string>,
   before: ReadonlyMap<string, number> | undefined,
 ): Reply {
@@ -68,7 +80,7 @@ function addRows(
     const old = changes.get(member) ?? before?.get(member);
     if (old === undefined ? words.has("xx") : words.has("nx")) continue;
     const next = words.has("incr") ? (old ?? 0) + score : score;
-    if (Number.isNaN(next)) throw new Refused(NAN);
+    if (Number.isNaN(next)) throw new RedisCommandError(NAN);
     if (old !== undefined && ((words.has("gt") && next <= old) || (words.has("lt") && next >= old))) continue;
     result = next;
     if (old === next) continue;
@@ -85,7 +97,7 @@ function addRows(
   return int(words.has("ch") ? added + updated : added);
 }
 
-function zincrby(call: Call): Reply {
+function zincrby(call: RedisCall): Reply {
   const key = arg(call, 1);
   const by = double(arg(call, 2));
   return addRows(call, key, [[arg(call, 3), by]], new Set(["incr"]), call.keys.peekAs(key, "zset")?.scores);
@@ -110,11 +122,11 @@ interface Bound<T> {
 function scoreBound(text: string): Bound<number> {
   const open = text.startsWith("(");
   const value = toDouble(open ? text.slice(1) : text);
-  if (value === null) throw new Refused(BAD_RANGE);
+  if (value === null) throw new RedisCommandError(BAD_RANGE);
   return { value, open };
 }
 
-function byScore(min: string, max: string): (row: Row) => boolean {
+function byScore(min: string, max: string): (row: ScoredMember) => boolean {
   const [low, high] = [scoreBound(min), scoreBound(max)];
   return ([, score]) =>
     (low.open ? score > low.value : score >= low.value) && (high.open ? score < high.value : score <= high.value);
@@ -123,12 +135,12 @@ function byScore(min: string, max: string): (row: Row) => boolean {
 /** Null stands for the end that `-` or `+` names. */
 function lexBound(text: string): Bound<string> | "-" | "+" {
   if (text === "-" || text === "+") return text;
-  if (!/^[[(]/.test(text)) throw new Refused(BAD_LEX);
+  if (!/^[[(]/.test(text)) throw new RedisCommandError(BAD_LEX);
   return { value: text.slice(1), open: text.startsWith("(") };
 }
 
 /** One stretch: where scores differ, members are not in order, and Redis stops at the first that is not in the range. */
-function lexRange(all: readonly Row[], min: string, max: string, reverse: boolean): Row[] {
+function lexRange(all: readonly ScoredMember[], min: string, max: string, reverse: boolean): ScoredMember[] {
   const { above, below } = byLex(min, max);
   const [first, last] = [all[0], all.at(-1)];
   if (first === undefined || last === undefined || !above(last[0]) || !below(first[0])) return [];
@@ -155,7 +167,7 @@ interface RangeOptions {
   readonly limit: readonly [offset: number, count: number] | null;
 }
 
-function rangeOptions(call: Call, from: number, fixed: Partial<RangeOptions>, mayScore = true): RangeOptions {
+function rangeOptions(call: RedisCall, from: number, fixed: Partial<RangeOptions>, mayScore = true): RangeOptions {
   const { args } = call;
   let options: RangeOptions = { by: "index", reverse: false, withScores: false, limit: null, ...fixed };
   for (let i = from; i < args.length; i += 1) {
@@ -168,17 +180,19 @@ function rangeOptions(call: Call, from: number, fixed: Partial<RangeOptions>, ma
     } else if (word === "byscore" && isOpen) options = { ...options, by: "score" };
     else if (word === "bylex" && isOpen) options = { ...options, by: "lex" };
     else if (word === "rev" && isOpen) options = { ...options, reverse: true };
-    else throw new Refused(SYNTAX);
+    else throw new RedisCommandError(SYNTAX);
   }
   if (options.limit !== null && options.by === "index")
-    throw new Refused("ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+    throw new RedisCommandError(
+      "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX",
+    );
   if (options.withScores && options.by === "lex")
-    throw new Refused("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
+    throw new RedisCommandError("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
   return options;
 }
 
 /** Of the range whose key is argument `at`. */
-function found(call: Call, at: number, options: RangeOptions): readonly Row[] {
+function found(call: RedisCall, at: number, options: RangeOptions): readonly ScoredMember[] {
   const [first, second] = [arg(call, at + 1), arg(call, at + 2)];
   const key = arg(call, at);
   if (options.by === "index") {
@@ -201,19 +215,22 @@ function found(call: Call, at: number, options: RangeOptions): readonly Row[] {
 }
 
 function range(fixed: Partial<RangeOptions>) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const options = rangeOptions(call, 4, fixed);
     return answer(call, found(call, 1, options), options.withScores);
   };
 }
 
-function rangestore(call: Call): Reply {
+function rangestore(call: RedisCall): Reply {
   const options = rangeOptions(call, 5, { withScores: false }, false);
   return store(call, arg(call, 1), found(call, 2, options), "zrangestore");
 }
 
-function removeRange(event: string, choose: (call: Call) => (all: readonly Row[]) => readonly Row[]) {
-  return (call: Call): Reply => {
+function removeRange(
+  event: string,
+  choose: (call: RedisCall) => (all: readonly ScoredMember[]) => readonly ScoredMember[],
+) {
+  return (call: RedisCall): Reply => {
     const chosen = choose(call);
     const doomed = chosen(rows(call, arg(call, 1))).map(([member]) => member);
     return int(remove(call, arg(call, 1), doomed, event));
@@ -221,10 +238,10 @@ function removeRange(event: string, choose: (call: Call) => (all: readonly Row[]
 }
 
 function rank(reverse: boolean) {
-  return (call: Call): Reply => {
-    if (call.args.length > 4) throw new Refused(wrongArity(lower(arg(call, 0))));
+  return (call: RedisCall): Reply => {
+    if (call.args.length > 4) throw new RedisCommandError(wrongArity(lower(arg(call, 0))));
     const withScore = call.args.length === 4;
-    if (withScore && lower(arg(call, 3)) !== "withscore") throw new Refused(SYNTAX);
+    if (withScore && lower(arg(call, 3)) !== "withscore") throw new RedisCommandError(SYNTAX);
     const all = rows(call, arg(call, 1));
     if (reverse) all.reverse();
     const at = all.findIndex(([member]) => member === arg(call, 2));
@@ -234,10 +251,10 @@ function rank(reverse: boolean) {
 }
 
 function pop(most: boolean) {
-  return (call: Call): Reply => {
-    if (call.args.length > 3) throw new Refused(SYNTAX);
+  return (call: RedisCall): Reply => {
+    if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
     const count = call.args.length === 3 ? integer(arg(call, 2), "ERR value is out of range, must be positive") : 1;
-    if (count < 0) throw new Refused("ERR value is out of range, must be positive");
+    if (count < 0) throw new RedisCommandError("ERR value is out of range, must be positive");
     const all = rows(call, arg(call, 1));
     if (most) all.reverse();
     const taken = all.slice(0, count);
@@ -253,7 +270,7 @@ function pop(most: boolean) {
 }
 
 /** Takes one from a sorted set, or null: for pops that may wait. */
-export function popOneOf(call: WithKeys, key: string, most: boolean): Row | null {
+export function popOneOf(call: WithKeys, key: string, most: boolean): ScoredMember | null {
   if (call.keys.peekAs(key, "zset") === null) return null;
   const all = rows(call, key);
   const row = (most ? all.at(-1) : all[0]) ?? null;
@@ -261,12 +278,12 @@ export function popOneOf(call: WithKeys, key: string, most: boolean): Row | null
   return row;
 }
 
-function mpop(call: Call): Reply {
+function mpop(call: RedisCall): Reply {
   const { args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
-  if (count <= 0) throw new Refused("ERR numkeys should be greater than 0");
+  if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");
   const where = lower(args[2 + count] ?? "");
-  if (where !== "min" && where !== "max") throw new Refused(SYNTAX);
+  if (where !== "min" && where !== "max") throw new RedisCommandError(SYNTAX);
   const most = popCount(call, 3 + count);
   for (const key of args.slice(2, 2 + count)) {
     const all = rows(call, key);
@@ -290,39 +307,40 @@ function mpop(call: Call): Reply {
 }
 
 /** `[COUNT n]` from an argument on. */
-export function popCount(call: Call, from: number): number {
+export function popCount(call: RedisCall, from: number): number {
   let count = 1;
   for (let i = from; i < call.args.length; i += 2) {
-    if (i > from || lower(arg(call, i)) !== "count" || call.args[i + 1] === undefined) throw new Refused(SYNTAX);
+    if (i > from || lower(arg(call, i)) !== "count" || call.args[i + 1] === undefined)
+      throw new RedisCommandError(SYNTAX);
     count = integer(arg(call, i + 1), "ERR count should be greater than 0");
-    if (count <= 0) throw new Refused("ERR count should be greater than 0");
+    if (count <= 0) throw new RedisCommandError("ERR count should be greater than 0");
   }
   return count;
 }
 
-function randmember(call: Call): Reply {
+function randmember(call: RedisCall): Reply {
   const { args } = call;
   const withScores = args.length === 4 && lower(arg(call, 3)) === "withscores";
   const count = args.length > 2 ? integer(arg(call, 2)) : null;
-  if (args.length > 4 || (args.length === 4 && !withScores)) throw new Refused(SYNTAX);
+  if (args.length > 4 || (args.length === 4 && !withScores)) throw new RedisCommandError(SYNTAX);
   const all = rows(call, arg(call, 1));
   if (count === null) return all.length === 0 ? NIL : bulk(drawn(call, all, 1)[0]?.[0]);
   return answer(call, drawn(call, all, count), withScores);
 }
 
 /** A listpack keeps whole scores as integers, and ZSCAN shows what it finds. */
-function scannedScore(call: Call, value: number): string {
+function scannedScore(call: RedisCall, value: number): string {
   return Number.isInteger(value) && Math.abs(value) < 2 ** 62
     ? String(BigInt(value))
     : formatDouble(value, call.keys.rules);
 }
 
-function score(call: Call, member: string): Reply {
+function score(call: RedisCall, member: string): Reply {
   const found = call.keys.readAs(arg(call, 1), "zset")?.scores.get(member);
   return found === undefined ? NIL : bulk(formatDouble(found, call.keys.rules));
 }
 
-export const sortedSetCommands: readonly CommandSpec[] = [
+export const sortedSetCommands: readonly RedisCommandSpec[] = [
   command("zadd", -4, "write", zadd),
   command("zincrby", 4, "write", zincrby),
   command("zrem", -3, "write", (call) => int(remove(call, arg(call, 1), call.args.slice(2), "zrem"))),

@@ -1,10 +1,10 @@
 /** The shared last step of the commands that store a sorted set. */
-import type { Call } from "../call.ts";
+import type { RedisCall } from "../call.ts";
 import { int, type Reply } from "../reply.ts";
 
 /** Replaces the key with the given members, or deletes it if there are none. */
 export function store(
-  { keys }: Call,
+  { keys }: RedisCall,
   key: string,
   found: readonly (readonly [member: string, score: number])[],
   event: string,

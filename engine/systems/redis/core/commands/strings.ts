@@ -1,5 +1,5 @@
 /** Strings and counters. */
-import { arg, type Call, command, type CommandSpec, since } from "../call.ts";
+import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
 import { INT64_MAX, INT64_MIN, int64, integer } from "../numbers.ts";
 import {
@@ -10,14 +10,14 @@ import {
   NOT_A_FLOAT,
   NOT_AN_INTEGER,
   OK,
-  Refused,
+  RedisCommandError,
   type Reply,
   SYNTAX,
   wrongArity,
 } from "../reply.ts";
 import { lower } from "../bytes.ts";
 import { readTime, type TimeUnit } from "./time.ts";
-import { type Condition, CONDITIONS, holds } from "./conditions.ts";
+import { type ValueCondition, CONDITIONS, holds } from "./conditions.ts";
 
 const STRING_MAX = 512 * 1_024 * 1_024;
 const TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
@@ -29,7 +29,7 @@ const SET_OPTIONS = ["nx", "xx", "get", "keepttl", ...Object.keys(TIME_OPTIONS)]
 
 interface StringOptions {
   readonly exists: "nx" | "xx" | null;
-  readonly condition: Condition | null;
+  readonly condition: ValueCondition | null;
   readonly get: boolean;
   readonly keep: boolean;
   readonly persist: boolean;
@@ -40,13 +40,13 @@ interface StringOptions {
 function readOptions(args: readonly string[], allowed: readonly string[]): StringOptions {
   let exists: "nx" | "xx" | null = null;
   let [get, keep, persist] = [false, false, false];
-  let condition = null as Condition | null;
+  let condition = null as ValueCondition | null;
   let time = null as StringOptions["time"];
   for (let i = 0; i < args.length; i += 1) {
     const word = lower(args[i] as string);
     const unit = TIME_OPTIONS[word];
     const next = args[i + 1];
-    if (!allowed.includes(word)) throw new Refused(SYNTAX);
+    if (!allowed.includes(word)) throw new RedisCommandError(SYNTAX);
     if ((word === "nx" || word === "xx") && (exists ?? word) === word) exists = word;
     else if (word === "get") get = true;
     else if (word === "keepttl" && time === null && !persist) keep = true;
@@ -62,16 +62,16 @@ function readOptions(args: readonly string[], allowed: readonly string[]): Strin
     ) {
       condition = { word, operand: next };
       i += 1;
-    } else throw new Refused(SYNTAX);
+    } else throw new RedisCommandError(SYNTAX);
   }
   return { exists, condition, get, keep, persist, time };
 }
 
-function text(call: Call, key: string): string | null {
+function text(call: RedisCall, key: string): string | null {
   return call.keys.readAs(key, "string")?.text ?? null;
 }
 
-function set(call: Call): Reply {
+function set(call: RedisCall): Reply {
   const { keys, args } = call;
   const [, key = "", value = ""] = args;
   const options = readOptions(
@@ -101,7 +101,7 @@ function set(call: Call): Reply {
 }
 
 function setWithTime(unit: TimeUnit) {
-  return (call: Call): Reply => {
+  return (call: RedisCall): Reply => {
     const { keys } = call;
     const [key, value] = [arg(call, 1), arg(call, 3)];
     const at = readTime(arg(call, 2), unit, keys.now, lower(arg(call, 0)));
@@ -114,7 +114,7 @@ function setWithTime(unit: TimeUnit) {
   };
 }
 
-function setnx(call: Call): Reply {
+function setnx(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peek(key) !== null) return int(0);
@@ -124,7 +124,7 @@ function setnx(call: Call): Reply {
   return int(1);
 }
 
-function getset(call: Call): Reply {
+function getset(call: RedisCall): Reply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 2)];
   const old = bulk(text(call, key));
@@ -135,7 +135,7 @@ function getset(call: Call): Reply {
   return old;
 }
 
-function getdel(call: Call): Reply {
+function getdel(call: RedisCall): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const old = text(call, key);
@@ -147,7 +147,7 @@ function getdel(call: Call): Reply {
   return bulk(old);
 }
 
-function getex(call: Call): Reply {
+function getex(call: RedisCall): Reply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const { time, persist } = readOptions(args.slice(2), ["persist", "ex", "px", "exat", "pxat"]);
@@ -170,7 +170,7 @@ function getex(call: Call): Reply {
   return bulk(old);
 }
 
-function mget({ keys, args }: Call): Reply {
+function mget({ keys, args }: RedisCall): Reply {
   return bulks(
     args.slice(1).map((key) => {
       const value = keys.read(key);
@@ -180,13 +180,13 @@ function mget({ keys, args }: Call): Reply {
 }
 
 function pairs(args: readonly string[]): (readonly [string, string])[] {
-  if (args.length % 2 === 0) throw new Refused(wrongArity(lower(args[0] as string)));
+  if (args.length % 2 === 0) throw new RedisCommandError(wrongArity(lower(args[0] as string)));
   const out: [string, string][] = [];
   for (let i = 1; i < args.length; i += 2) out.push([args[i] as string, args[i + 1] as string]);
   return out;
 }
 
-function mset({ keys, args }: Call): Reply {
+function mset({ keys, args }: RedisCall): Reply {
   for (const [key, value] of pairs(args)) {
     keys.replace(key, { type: "string", text: value });
     keys.dirty += 1;
@@ -195,18 +195,18 @@ function mset({ keys, args }: Call): Reply {
   return OK;
 }
 
-function msetnx(call: Call): Reply {
+function msetnx(call: RedisCall): Reply {
   if (pairs(call.args).some(([key]) => call.keys.peek(key) !== null)) return int(0);
   mset(call);
   return int(1);
 }
 
-function msetex(call: Call): Reply {
+function msetex(call: RedisCall): Reply {
   const { keys, args } = call;
   const count = integer(arg(call, 1), BAD_COUNT);
-  if (count < 1 || count >= 2 ** 31) throw new Refused(BAD_COUNT);
+  if (count < 1 || count >= 2 ** 31) throw new RedisCommandError(BAD_COUNT);
   const end = 2 + count * 2;
-  if (end > args.length) throw new Refused("ERR wrong number of key-value pairs");
+  if (end > args.length) throw new RedisCommandError("ERR wrong number of key-value pairs");
   const { exists, keep, time } = readOptions(
     args.slice(end),
     SET_OPTIONS.filter((word) => word !== "get"),
@@ -223,25 +223,25 @@ function msetex(call: Call): Reply {
   return int(1);
 }
 
-function append(call: Call): Reply {
+function append(call: RedisCall): Reply {
   const { keys } = call;
   const [key, more] = [arg(call, 1), arg(call, 2)];
   const joined = (keys.peekAs(key, "string")?.text ?? "") + more;
-  if (joined.length > STRING_MAX) throw new Refused(TOO_LONG);
+  if (joined.length > STRING_MAX) throw new RedisCommandError(TOO_LONG);
   keys.putText(key, joined, keys.expireAt(key));
   keys.dirty += 1;
   keys.notify("$", "append", key);
   return int(joined.length);
 }
 
-function setrange(call: Call): Reply {
+function setrange(call: RedisCall): Reply {
   const { keys } = call;
   const [key, part] = [arg(call, 1), arg(call, 3)];
   const offset = integer(arg(call, 2));
-  if (offset < 0) throw new Refused("ERR offset is out of range");
+  if (offset < 0) throw new RedisCommandError("ERR offset is out of range");
   const old = keys.peekAs(key, "string")?.text ?? "";
   if (part === "") return int(old.length);
-  if (offset + part.length > STRING_MAX) throw new Refused(TOO_LONG);
+  if (offset + part.length > STRING_MAX) throw new RedisCommandError(TOO_LONG);
   const next = old.slice(0, offset).padEnd(offset, "\0") + part + old.slice(offset + part.length);
   keys.putText(key, next, keys.expireAt(key));
   keys.dirty += 1;
@@ -249,7 +249,7 @@ function setrange(call: Call): Reply {
   return int(next.length);
 }
 
-function getrange(call: Call): Reply {
+function getrange(call: RedisCall): Reply {
   let [start, end] = [integer(arg(call, 2)), integer(arg(call, 3))];
   const value = text(call, arg(call, 1)) ?? "";
   if (start < 0 && end < 0 && start > end) return bulk("");
@@ -259,32 +259,32 @@ function getrange(call: Call): Reply {
   return bulk(start > end ? "" : value.slice(start, end + 1));
 }
 
-function incrementBy(call: Call, by: bigint): Reply {
+function incrementBy(call: RedisCall, by: bigint): Reply {
   const { keys } = call;
   const key = arg(call, 1);
   const old = int64(keys.peekAs(key, "string")?.text ?? "0");
   const next = old + by;
-  if (next > INT64_MAX || next < INT64_MIN) throw new Refused(OVERFLOW);
+  if (next > INT64_MAX || next < INT64_MIN) throw new RedisCommandError(OVERFLOW);
   keys.putText(key, String(next), keys.expireAt(key));
   keys.dirty += 1;
   keys.notify("$", "incrby", key);
   return int(next);
 }
 
-function decrby(call: Call): Reply {
+function decrby(call: RedisCall): Reply {
   const by = int64(arg(call, 2));
-  if (by === INT64_MIN) throw new Refused("ERR decrement would overflow");
+  if (by === INT64_MIN) throw new RedisCommandError("ERR decrement would overflow");
   return incrementBy(call, -by);
 }
 
-function incrbyfloat(call: Call): Reply {
+function incrbyfloat(call: RedisCall): Reply {
   const { keys } = call;
   const [key, by] = [arg(call, 1), arg(call, 2)];
   const old = keys.peekAs(key, "string")?.text ?? "0";
-  if (!isLongDouble(old) || !isLongDouble(by)) throw new Refused(NOT_A_FLOAT);
+  if (!isLongDouble(old) || !isLongDouble(by)) throw new RedisCommandError(NOT_A_FLOAT);
   const sum = addLongDouble(old, by);
   if (typeof sum === "string")
-    throw new Refused(sum === "not-finite" ? "ERR increment would produce NaN or Infinity" : NOT_A_FLOAT);
+    throw new RedisCommandError(sum === "not-finite" ? "ERR increment would produce NaN or Infinity" : NOT_A_FLOAT);
   keys.putText(key, sum.value, keys.expireAt(key));
   keys.dirty += 1;
   keys.notify("$", "incrbyfloat", key);
@@ -292,7 +292,7 @@ function incrbyfloat(call: Call): Reply {
   return bulk(sum.value);
 }
 
-export const stringCommands: readonly CommandSpec[] = [
+export const stringCommands: readonly RedisCommandSpec[] = [
   command("get", 2, "", (call) => bulk(text(call, arg(call, 1)))),
   command("set", -3, "write", set),
   command("setnx", 3, "write", setnx),

@@ -1,11 +1,11 @@
 /** Times as commands give them: seconds or milliseconds, from now or absolute. */
 import { int64, INT64_MAX, INT64_MIN } from "../numbers.ts";
-import { Refused } from "../reply.ts";
+import { RedisCommandError } from "../reply.ts";
 
 export type TimeUnit = "s" | "ms" | "at-s" | "at-ms";
 
-function invalid(by: string): Refused {
-  return new Refused(`ERR invalid expire time in '${by}' command`);
+function invalid(by: string): RedisCommandError {
+  return new RedisCommandError(`ERR invalid expire time in '${by}' command`);
 }
 
 /**

@@ -21,7 +21,7 @@ export class Arguments {
 
   bad(i: number, why: string): never {
     const { machine, name } = this;
-    // Lua finds no name for what the library itself has called.
+    // Lua has no name for a function that the library itself called.
     if (machine.isPlaceless) return machine.fail(`bad argument #${i + 1} to '?' (${why})`);
     if (this.isMethod && i === 0) return machine.fail(`calling '${name}' on bad self (${why})`);
     return machine.fail(`bad argument #${this.isMethod ? i : i + 1} to '${name}' (${why})`);

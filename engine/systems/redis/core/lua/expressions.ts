@@ -3,23 +3,23 @@ import type { Machine, Naming } from "./machine.ts";
 import { LuaTable, type LuaValue, truthy } from "./value.ts";
 
 /** Holds a variable, so that functions can share it. */
-export interface Box {
+export interface LuaCell {
   value: LuaValue;
 }
 
 /** What a function has while it runs. */
-export interface Frame {
-  readonly slots: Box[];
-  readonly upvalues: readonly Box[];
+export interface LuaFrame {
+  readonly slots: LuaCell[];
+  readonly upvalues: readonly LuaCell[];
   readonly varargs: readonly LuaValue[];
 }
 
-export type Evaluate = (frame: Frame) => LuaValue;
-type EvaluateAll = (frame: Frame) => readonly LuaValue[];
+export type Evaluate = (frame: LuaFrame) => LuaValue;
+type EvaluateAll = (frame: LuaFrame) => readonly LuaValue[];
 /** Looks where the value will go, which is done before the value is worked out. */
-type Target = (frame: Frame) => (value: LuaValue) => void;
+type Target = (frame: LuaFrame) => (value: LuaValue) => void;
 
-export interface Expression {
+export interface LuaExpression {
   readonly one: Evaluate;
   /** For calls and `...`, which may give several values, or none. */
   readonly many: EvaluateAll | null;
@@ -29,14 +29,14 @@ export interface Expression {
   readonly naming: Naming;
 }
 
-export function plain(one: Evaluate, naming: Naming = ""): Expression {
+export function plain(one: Evaluate, naming: Naming = ""): LuaExpression {
   return { one, many: null, target: null, isCall: false, naming };
 }
 
-export const VARARGS: Expression = { ...plain((frame) => frame.varargs[0]), many: (frame) => frame.varargs };
+export const VARARGS: LuaExpression = { ...plain((frame) => frame.varargs[0]), many: (frame) => frame.varargs };
 
 /** The last one may give several values, all others give one. */
-export function allOf(list: readonly Expression[], frame: Frame): readonly LuaValue[] {
+export function allOf(list: readonly LuaExpression[], frame: LuaFrame): readonly LuaValue[] {
   const last = list.at(-1);
   if (last === undefined) return [];
   if (list.length === 1 && last.many !== null) return last.many(frame);
@@ -48,17 +48,17 @@ export function allOf(list: readonly Expression[], frame: Frame): readonly LuaVa
 
 // ── variables ──
 
-export function local(name: string, slot: number): Expression {
-  const box = (frame: Frame) => frame.slots[slot] as Box;
-  return { ...plain((frame) => (frame.slots[slot] as Box).value, `local '${name}'`), target: intoBox(box) };
+export function local(name: string, slot: number): LuaExpression {
+  const box = (frame: LuaFrame) => frame.slots[slot] as LuaCell;
+  return { ...plain((frame) => (frame.slots[slot] as LuaCell).value, `local '${name}'`), target: intoBox(box) };
 }
 
-export function upvalue(name: string, index: number): Expression {
-  const box = (frame: Frame) => frame.upvalues[index] as Box;
-  return { ...plain((frame) => (frame.upvalues[index] as Box).value, `upvalue '${name}'`), target: intoBox(box) };
+export function upvalue(name: string, index: number): LuaExpression {
+  const box = (frame: LuaFrame) => frame.upvalues[index] as LuaCell;
+  return { ...plain((frame) => (frame.upvalues[index] as LuaCell).value, `upvalue '${name}'`), target: intoBox(box) };
 }
 
-function intoBox(boxIn: (frame: Frame) => Box): Target {
+function intoBox(boxIn: (frame: LuaFrame) => LuaCell): Target {
   return (frame) => {
     const box = boxIn(frame);
     return (value) => {
@@ -67,7 +67,7 @@ function intoBox(boxIn: (frame: Frame) => Box): Target {
   };
 }
 
-export function global(machine: Machine, name: string, line: number): Expression {
+export function global(machine: Machine, name: string, line: number): LuaExpression {
   const one: Evaluate = () => {
     machine.line = line;
     return machine.index(machine.globals, name);
@@ -79,7 +79,7 @@ export function global(machine: Machine, name: string, line: number): Expression
   return { ...plain(one, `global '${name}'`), target };
 }
 
-export function member(machine: Machine, object: Expression, key: Expression, line: number): Expression {
+export function member(machine: Machine, object: LuaExpression, key: LuaExpression, line: number): LuaExpression {
   const { naming } = object;
   const one: Evaluate = (frame) => {
     const table = object.one(frame);
@@ -100,7 +100,12 @@ export function member(machine: Machine, object: Expression, key: Expression, li
 
 // ── operators ──
 
-export function unary(machine: Machine, op: "not" | "-" | "#", { one, naming }: Expression, line: number): Expression {
+export function unary(
+  machine: Machine,
+  op: "not" | "-" | "#",
+  { one, naming }: LuaExpression,
+  line: number,
+): LuaExpression {
   if (op === "not") return plain((frame) => !truthy(one(frame)));
   return plain((frame) => {
     const value = one(frame);
@@ -109,7 +114,13 @@ export function unary(machine: Machine, op: "not" | "-" | "#", { one, naming }: 
   });
 }
 
-export function binary(machine: Machine, op: string, left: Expression, right: Expression, line: number): Expression {
+export function binary(
+  machine: Machine,
+  op: string,
+  left: LuaExpression,
+  right: LuaExpression,
+  line: number,
+): LuaExpression {
   const [a, b] = [left.one, right.one];
   if (op === "and" || op === "or")
     return plain((frame) => {
@@ -145,7 +156,12 @@ export function binary(machine: Machine, op: string, left: Expression, right: Ex
 
 // ── calls and tables ──
 
-export function call(machine: Machine, callee: Expression, args: readonly Expression[], line: number): Expression {
+export function call(
+  machine: Machine,
+  callee: LuaExpression,
+  args: readonly LuaExpression[],
+  line: number,
+): LuaExpression {
   return callOf((frame) => {
     const target = callee.one(frame);
     const given = allOf(args, frame);
@@ -156,11 +172,11 @@ export function call(machine: Machine, callee: Expression, args: readonly Expres
 
 export function methodCall(
   machine: Machine,
-  object: Expression,
+  object: LuaExpression,
   method: string,
-  args: readonly Expression[],
+  args: readonly LuaExpression[],
   line: number,
-): Expression {
+): LuaExpression {
   return callOf((frame) => {
     const self = object.one(frame);
     machine.line = line;
@@ -172,21 +188,21 @@ export function methodCall(
   });
 }
 
-function callOf(many: EvaluateAll): Expression {
+function callOf(many: EvaluateAll): LuaExpression {
   return { ...plain((frame) => many(frame)[0]), many, isCall: true };
 }
 
-export interface Field {
+export interface LuaField {
   readonly key: Evaluate;
   readonly value: Evaluate;
 }
 
 export function table(
   machine: Machine,
-  items: readonly Expression[],
-  fields: readonly Field[],
+  items: readonly LuaExpression[],
+  fields: readonly LuaField[],
   line: number,
-): Expression {
+): LuaExpression {
   return plain((frame) => {
     const made = new LuaTable();
     machine.step(line);

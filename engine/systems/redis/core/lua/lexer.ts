@@ -8,7 +8,7 @@ const KEYWORDS = new Set(
 );
 const SYMBOLS = ["...", "..", "==", "~=", "<=", ">=", ..."+-*/%^#<>=(){}[];:,.".split("")];
 
-export interface Token {
+export interface LuaToken {
   readonly type: "name" | "number" | "string" | "symbol" | "end";
   /** A keyword is a symbol. */
   readonly text: string;
@@ -45,7 +45,7 @@ export class Lexer {
     throw new LuaSyntaxError(`${this.#chunk}:${line}: ${message}${place}`);
   }
 
-  next(): Token {
+  next(): LuaToken {
     this.#skipBlank();
     const source = this.#source;
     const at = this.#at;
@@ -74,7 +74,7 @@ export class Lexer {
     return this.#token("symbol", symbol, symbol, symbol.length);
   }
 
-  #token(type: Token["type"], text: string, near: string, length = 0): Token {
+  #token(type: LuaToken["type"], text: string, near: string, length = 0): LuaToken {
     this.#at += length;
     return { type, text, number: 0, line: this.line, near };
   }
@@ -119,7 +119,7 @@ export class Lexer {
     return text.replace(/^\r?\n/, "");
   }
 
-  #number(): Token {
+  #number(): LuaToken {
     // Lua takes all that could belong to a number, and only then looks whether it is one.
     const candidate = /[\d.]+(?:[eE][+-]?)?\w*/y;
     candidate.lastIndex = this.#at;
@@ -129,7 +129,7 @@ export class Lexer {
     return { type: "number", text, number: Number(text), line: this.line, near: text };
   }
 
-  #quoted(quote: string): Token {
+  #quoted(quote: string): LuaToken {
     const source = this.#source;
     const start = this.#at;
     let text = "";

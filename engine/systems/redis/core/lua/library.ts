@@ -51,7 +51,7 @@ function caught(value: LuaValue): LuaValue {
   return typeof text === "string" ? text : value;
 }
 
-/** What the library itself writes: refused, it has no place in the script. */
+/** A write by the library itself. Its error has no source position. */
 function write(machine: Machine, table: LuaTable, key: LuaValue, value: LuaValue): void {
   if (table.readonly) machine.placeless(() => machine.rawSet(table, key, value));
   else machine.rawSet(table, key, value);
@@ -113,7 +113,7 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
       const { calls, line, isPlaceless } = machine;
       const [value] = args.values;
       const level = args.whole(1, 1);
-      // The outermost one is called by no script.
+      // The outermost function has no Lua caller.
       const caller = calls.length - (level - 1);
       const at = level === 1 ? machine : level > 1 && caller >= 1 ? calls[caller] : undefined;
       const place = at === undefined || isPlaceless ? "" : `${at.chunk}:${at.line}: `;
@@ -152,7 +152,7 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
     },
     collectgarbage: (args) => {
       const what = args.text(0, "collect");
-      // Nothing has to be cleared away here; a number that looks like one of Redis's.
+      // There is no collector here, so return a plausible number.
       if (what === "count") return [GARBAGE_KB];
       if (what === "step") return [false];
       const known = ["collect", "stop", "restart", "setpause", "setstepmul"];

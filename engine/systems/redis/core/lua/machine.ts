@@ -63,7 +63,7 @@ export class Machine {
     if (this.steps < 0) this.fail("the script has used up its budget of steps");
   }
 
-  /** With the place in front, as all of Lua's own errors. */
+  /** Prefixes the source position, as Lua's own errors do. */
   fail(message: string): never {
     throw new LuaError(this.isPlaceless ? message : `${this.chunk}:${this.line}: ${message}`, this.line);
   }

@@ -6,8 +6,8 @@ import {
   binary,
   call,
   type Evaluate,
-  type Expression,
-  type Field,
+  type LuaExpression,
+  type LuaField,
   global,
   local,
   member,
@@ -19,14 +19,14 @@ import {
   VARARGS,
 } from "./expressions.ts";
 import type { Machine } from "./machine.ts";
-import { Scope } from "./scope.ts";
+import { LuaScope } from "./scope.ts";
 import {
   type Arm,
   assignment,
   branch,
   calling,
   declaration,
-  type Execute,
+  type LuaStatement,
   functionMaker,
   functionOf,
   genericFor,
@@ -37,7 +37,7 @@ import {
   sequence,
   whileLoop,
 } from "./statements.ts";
-import { Tokens } from "./tokens.ts";
+import { LuaTokens } from "./tokens.ts";
 import type { LuaFunction } from "./value.ts";
 
 /** Left and right binding powers, as in Lua's manual. */
@@ -68,14 +68,14 @@ export function compile(source: string, chunk: string, machine: Machine): LuaFun
 }
 
 class Parser {
-  readonly #tokens: Tokens;
+  readonly #tokens: LuaTokens;
   readonly #machine: Machine;
   readonly #chunk: string;
-  #scope = new Scope(null, true);
+  #scope = new LuaScope(null, true);
   #nesting = 0;
 
   constructor(source: string, chunk: string, machine: Machine) {
-    this.#tokens = new Tokens(source, chunk);
+    this.#tokens = new LuaTokens(source, chunk);
     this.#machine = machine;
     this.#chunk = chunk;
   }
@@ -94,7 +94,7 @@ class Parser {
     return result;
   }
 
-  #variable(name: string): Expression {
+  #variable(name: string): LuaExpression {
     const slot = this.#scope.slotOf(name);
     if (slot !== null) return local(name, slot);
     const index = this.#scope.upvalueOf(name);
@@ -104,7 +104,7 @@ class Parser {
 
   // ── statements ──
 
-  #block(): Execute {
+  #block(): LuaStatement {
     return this.#deeper(() => {
       this.#scope.openBlock();
       const body = this.#statements();
@@ -113,8 +113,8 @@ class Parser {
     });
   }
 
-  #statements(): Execute {
-    const statements: Execute[] = [];
+  #statements(): LuaStatement {
+    const statements: LuaStatement[] = [];
     while (!this.#endsBlock()) {
       const isLast = this.#tokens.is("return") || this.#tokens.is("break");
       statements.push(this.#statement());
@@ -129,7 +129,7 @@ class Parser {
     return type === "end" || (type === "symbol" && ["end", "else", "elseif", "until"].includes(text));
   }
 
-  #statement(): Execute {
+  #statement(): LuaStatement {
     const tokens = this.#tokens;
     const { type, text, line } = tokens.at;
     if (type === "symbol") {
@@ -164,7 +164,7 @@ class Parser {
     return this.#expressionStatement(line);
   }
 
-  #if(line: number): Execute {
+  #if(line: number): LuaStatement {
     const tokens = this.#tokens;
     const arms: Arm[] = [];
     do {
@@ -178,13 +178,13 @@ class Parser {
     return branch(arms, otherwise);
   }
 
-  #while(line: number): Execute {
+  #while(line: number): LuaStatement {
     this.#tokens.advance();
     const test = this.#expression().one;
     return whileLoop(this.#machine, test, this.#loopBody("while", line), line);
   }
 
-  #loopBody(opening: string, line: number): Execute {
+  #loopBody(opening: string, line: number): LuaStatement {
     this.#tokens.expect("do");
     this.#scope.loops += 1;
     const body = this.#block();
@@ -193,7 +193,7 @@ class Parser {
     return body;
   }
 
-  #repeat(line: number): Execute {
+  #repeat(line: number): LuaStatement {
     const scope = this.#scope;
     this.#tokens.advance();
     // The condition sees the locals of the body: both are one block.
@@ -207,7 +207,7 @@ class Parser {
     return repeatLoop(this.#machine, body, test, line);
   }
 
-  #for(line: number): Execute {
+  #for(line: number): LuaStatement {
     const tokens = this.#tokens;
     tokens.advance();
     const first = tokens.name();
@@ -218,7 +218,7 @@ class Parser {
     return this.#genericFor(names, line);
   }
 
-  #numericFor(name: string, line: number): Execute {
+  #numericFor(name: string, line: number): LuaStatement {
     const tokens = this.#tokens;
     tokens.advance();
     const parts = [this.#expression().one];
@@ -232,7 +232,7 @@ class Parser {
     return numericFor(this.#machine, slot, parts, body, line);
   }
 
-  #genericFor(names: readonly string[], line: number): Execute {
+  #genericFor(names: readonly string[], line: number): LuaStatement {
     this.#tokens.advance();
     const sources = this.#expressions();
     this.#scope.openBlock();
@@ -243,7 +243,7 @@ class Parser {
   }
 
   /** `function a.b:c()` is an assignment to a member of a member. */
-  #namedFunction(line: number): Execute {
+  #namedFunction(line: number): LuaStatement {
     const tokens = this.#tokens;
     tokens.advance();
     let target = this.#variable(tokens.name());
@@ -255,12 +255,12 @@ class Parser {
     return assignment(this.#machine, [target], [plain(this.#function(line, isMethod))], line);
   }
 
-  #localFunction(line: number): Execute {
+  #localFunction(line: number): LuaStatement {
     const slot = this.#scope.declare(this.#tokens.name());
     return localFunction(slot, this.#function(line, false));
   }
 
-  #local(): Execute {
+  #local(): LuaStatement {
     const tokens = this.#tokens;
     const names = [tokens.name()];
     while (tokens.take(",")) names.push(tokens.name());
@@ -272,14 +272,14 @@ class Parser {
     );
   }
 
-  #return(): Execute {
+  #return(): LuaStatement {
     this.#tokens.advance();
     const values = this.#endsBlock() || this.#tokens.is(";") ? [] : this.#expressions();
     return returning(values);
   }
 
   /** A call, or an assignment. */
-  #expressionStatement(line: number): Execute {
+  #expressionStatement(line: number): LuaStatement {
     const tokens = this.#tokens;
     const first = this.#suffixed();
     if (first.isCall) return calling(first);
@@ -292,13 +292,13 @@ class Parser {
 
   // ── expressions ──
 
-  #expressions(): Expression[] {
+  #expressions(): LuaExpression[] {
     const list = [this.#expression()];
     while (this.#tokens.take(",")) list.push(this.#expression());
     return list;
   }
 
-  #expression(power = 0): Expression {
+  #expression(power = 0): LuaExpression {
     return this.#deeper(() => {
       const tokens = this.#tokens;
       let left = this.#unary();
@@ -313,7 +313,7 @@ class Parser {
     });
   }
 
-  #unary(): Expression {
+  #unary(): LuaExpression {
     const tokens = this.#tokens;
     const op = UNARY.find((symbol) => tokens.take(symbol));
     if (op === undefined) return this.#simple();
@@ -321,7 +321,7 @@ class Parser {
     return unary(this.#machine, op, operand, tokens.lastLine);
   }
 
-  #simple(): Expression {
+  #simple(): LuaExpression {
     const tokens = this.#tokens;
     const { type, text, number, line } = tokens.at;
     if (type === "number" || type === "string") {
@@ -352,7 +352,7 @@ class Parser {
     return this.#suffixed();
   }
 
-  #primary(): Expression {
+  #primary(): LuaExpression {
     const tokens = this.#tokens;
     const { type, text, line } = tokens.at;
     if (type === "name") {
@@ -367,7 +367,7 @@ class Parser {
   }
 
   /** What stands first, with all members and calls behind it. */
-  #suffixed(): Expression {
+  #suffixed(): LuaExpression {
     const tokens = this.#tokens;
     const machine = this.#machine;
     let expression = this.#primary();
@@ -388,7 +388,7 @@ class Parser {
   }
 
   /** The name of a member comes next. */
-  #member(object: Expression): Expression {
+  #member(object: LuaExpression): LuaExpression {
     const name = this.#tokens.name();
     return member(
       this.#machine,
@@ -399,13 +399,13 @@ class Parser {
   }
 
   /** A key in brackets: a string that stands there gives the field its name in errors. */
-  #keyExpression(): Expression {
+  #keyExpression(): LuaExpression {
     const tokens = this.#tokens;
     const naming = tokens.at.type === "string" && tokens.peek().text === "]" ? tokens.at.text : "";
     return plain(this.#expression().one, naming);
   }
 
-  #arguments(line: number): readonly Expression[] {
+  #arguments(line: number): readonly LuaExpression[] {
     const tokens = this.#tokens;
     const { type, text } = tokens.at;
     if (type === "string") {
@@ -420,12 +420,12 @@ class Parser {
     return list;
   }
 
-  #table(): Expression {
+  #table(): LuaExpression {
     const tokens = this.#tokens;
     const { line } = tokens.at;
     tokens.expect("{");
-    const items: Expression[] = [];
-    const fields: Field[] = [];
+    const items: LuaExpression[] = [];
+    const fields: LuaField[] = [];
     while (!tokens.is("}")) {
       if (tokens.take("[")) {
         const key = this.#expression().one;
@@ -458,7 +458,7 @@ class Parser {
       if (!tokens.take(",")) break;
     }
     tokens.expect(")");
-    const scope = new Scope(outer, hasVarargs);
+    const scope = new LuaScope(outer, hasVarargs);
     this.#scope = scope;
     for (const name of names) scope.declare(name);
     if (hasVarargs) scope.declare("arg");

@@ -10,8 +10,8 @@ export interface Upvalue {
   readonly index: number;
 }
 
-export class Scope {
-  readonly parent: Scope | null;
+export class LuaScope {
+  readonly parent: LuaScope | null;
   readonly hasVarargs: boolean;
   usesVarargs = false;
   /** How many loops are open: `break` wants one. */
@@ -21,7 +21,7 @@ export class Scope {
   readonly #blocks: Map<string, number>[] = [new Map()];
   #slots = 0;
 
-  constructor(parent: Scope | null, hasVarargs: boolean) {
+  constructor(parent: LuaScope | null, hasVarargs: boolean) {
     this.parent = parent;
     this.hasVarargs = hasVarargs;
   }

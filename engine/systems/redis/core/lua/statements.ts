@@ -1,14 +1,14 @@
 /** Compiles Lua statements and function bodies to closures over a frame. */
-import { allOf, type Box, type Evaluate, type Expression, type Frame } from "./expressions.ts";
+import { allOf, type LuaCell, type Evaluate, type LuaExpression, type LuaFrame } from "./expressions.ts";
 import { type Machine, toNumber } from "./machine.ts";
 import type { Upvalue } from "./scope.ts";
 import { type LuaFunction, LuaTable, type LuaValue, truthy } from "./value.ts";
 
 /** Undefined: go on. "break", or the values that are returned. */
 type Outcome = undefined | "break" | readonly LuaValue[];
-export type Execute = (frame: Frame) => Outcome;
+export type LuaStatement = (frame: LuaFrame) => Outcome;
 
-export function sequence(statements: readonly Execute[]): Execute {
+export function sequence(statements: readonly LuaStatement[]): LuaStatement {
   return (frame) => {
     for (const statement of statements) {
       const outcome = statement(frame);
@@ -20,30 +20,30 @@ export function sequence(statements: readonly Execute[]): Execute {
 
 export interface Arm {
   readonly test: Evaluate;
-  readonly body: Execute;
+  readonly body: LuaStatement;
 }
 
-export function branch(arms: readonly Arm[], otherwise: Execute | null): Execute {
+export function branch(arms: readonly Arm[], otherwise: LuaStatement | null): LuaStatement {
   return (frame) => {
     for (const { test, body } of arms) if (truthy(test(frame))) return body(frame);
     return otherwise?.(frame);
   };
 }
 
-export function calling({ many }: Expression): Execute {
+export function calling({ many }: LuaExpression): LuaStatement {
   return (frame) => {
     many?.(frame);
     return undefined;
   };
 }
 
-export function returning(values: readonly Expression[]): Execute {
+export function returning(values: readonly LuaExpression[]): LuaStatement {
   return (frame) => allOf(values, frame);
 }
 
 // ── loops ──
 
-export function whileLoop(machine: Machine, test: Evaluate, body: Execute, line: number): Execute {
+export function whileLoop(machine: Machine, test: Evaluate, body: LuaStatement, line: number): LuaStatement {
   return (frame) => {
     while (truthy(test(frame))) {
       machine.step(line);
@@ -54,7 +54,7 @@ export function whileLoop(machine: Machine, test: Evaluate, body: Execute, line:
   };
 }
 
-export function repeatLoop(machine: Machine, body: Execute, test: Evaluate, line: number): Execute {
+export function repeatLoop(machine: Machine, body: LuaStatement, test: Evaluate, line: number): LuaStatement {
   return (frame) => {
     do {
       machine.step(line);
@@ -72,9 +72,9 @@ export function numericFor(
   machine: Machine,
   slot: number,
   parts: readonly Evaluate[],
-  body: Execute,
+  body: LuaStatement,
   line: number,
-): Execute {
+): LuaStatement {
   return (frame) => {
     const [start = 0, limit = 0, step = 1] = parts.map((part, i) => {
       const value = part(frame);
@@ -94,10 +94,10 @@ export function numericFor(
 export function genericFor(
   machine: Machine,
   slots: readonly number[],
-  sources: readonly Expression[],
-  body: Execute,
+  sources: readonly LuaExpression[],
+  body: LuaStatement,
   line: number,
-): Execute {
+): LuaStatement {
   return (frame) => {
     const [next, state, first] = allOf(sources, frame);
     let control = first;
@@ -115,7 +115,7 @@ export function genericFor(
 
 // ── variables ──
 
-export function declaration(slots: readonly number[], values: readonly Expression[]): Execute {
+export function declaration(slots: readonly number[], values: readonly LuaExpression[]): LuaStatement {
   const [slot] = slots;
   const [value] = values;
   if (slots.length === 1 && values.length === 1 && slot !== undefined && value !== undefined)
@@ -131,9 +131,9 @@ export function declaration(slots: readonly number[], values: readonly Expressio
 }
 
 /** Its own name is known in it. */
-export function localFunction(slot: number, made: Evaluate): Execute {
+export function localFunction(slot: number, made: Evaluate): LuaStatement {
   return (frame) => {
-    const box: Box = { value: undefined };
+    const box: LuaCell = { value: undefined };
     frame.slots[slot] = box;
     box.value = made(frame);
     return undefined;
@@ -142,10 +142,10 @@ export function localFunction(slot: number, made: Evaluate): Execute {
 
 export function assignment(
   machine: Machine,
-  targets: readonly Expression[],
-  values: readonly Expression[],
+  targets: readonly LuaExpression[],
+  values: readonly LuaExpression[],
   line: number,
-): Execute {
+): LuaStatement {
   return (frame) => {
     machine.step(line);
     const setters = targets.map(({ target }) => target?.(frame));
@@ -162,7 +162,7 @@ export interface FunctionBody {
   readonly hasVarargs: boolean;
   /** Whether it has its other arguments in a table too, as `arg`: one that does not use `...` does. */
   readonly hasArgTable: boolean;
-  readonly body: Execute;
+  readonly body: LuaStatement;
 }
 
 /** Creates the closure at run time, capturing its upvalues. */
@@ -174,7 +174,7 @@ export function functionMaker(
 ): Evaluate {
   return (frame) => {
     const boxes = upvalues.map(({ fromParentSlot, index }) =>
-      fromParentSlot ? (frame.slots[index] as Box) : (frame.upvalues[index] as Box),
+      fromParentSlot ? (frame.slots[index] as LuaCell) : (frame.upvalues[index] as LuaCell),
     );
     return functionOf(machine, chunk, made, boxes);
   };
@@ -184,13 +184,13 @@ export function functionOf(
   machine: Machine,
   chunk: string,
   { parameters, hasVarargs, hasArgTable, body }: FunctionBody,
-  upvalues: readonly Box[],
+  upvalues: readonly LuaCell[],
 ): LuaFunction {
   return {
     kind: "function",
     call: (args) =>
       machine.enter(chunk, () => {
-        const slots: Box[] = [];
+        const slots: LuaCell[] = [];
         for (let i = 0; i < parameters; i += 1) slots.push({ value: args[i] });
         const varargs = hasVarargs ? args.slice(parameters) : [];
         if (hasVarargs) slots.push({ value: hasArgTable ? argTable(varargs) : undefined });

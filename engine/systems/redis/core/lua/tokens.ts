@@ -1,11 +1,11 @@
 /** The parser's token stream, with one token of lookahead. */
-import { Lexer, type Token } from "./lexer.ts";
+import { Lexer, type LuaToken } from "./lexer.ts";
 
-export class Tokens {
+export class LuaTokens {
   readonly #lexer: Lexer;
-  #ahead: Token | null = null;
+  #ahead: LuaToken | null = null;
   /** The current token. */
-  at: Token;
+  at: LuaToken;
   /** The line of the token before it: Lua puts an operation down to the last token that it read for it. */
   lastLine = 1;
 
@@ -18,7 +18,7 @@ export class Tokens {
     return this.at.type === "symbol" && this.at.text === symbol;
   }
 
-  advance(): Token {
+  advance(): LuaToken {
     const token = this.at;
     this.lastLine = token.line;
     this.at = this.#ahead ?? this.#lexer.next();
@@ -26,7 +26,7 @@ export class Tokens {
     return token;
   }
 
-  peek(): Token {
+  peek(): LuaToken {
     this.#ahead ??= this.#lexer.next();
     return this.#ahead;
   }

@@ -12,7 +12,7 @@ export const NULL: LuaPointer = { kind: "userdata" };
 
 export interface LuaFunction {
   readonly kind: "function";
-  /** Of the library: what it finds wrong when the library itself calls it has no place in the script. */
+  /** A library function. Its errors have no source position when another library function calls it. */
   readonly native?: true;
   call(args: readonly LuaValue[]): readonly LuaValue[];
 }

@@ -4,7 +4,7 @@ import { toolRulesOf } from "../rules.ts";
 import { treeOf, txnRequests } from "../tree/index.ts";
 import { get } from "../tree/keys.ts";
 import { COMMANDS } from "../commands/index.ts";
-import { type CommandSpec, localFlags, nameOf, resolve } from "./command.ts";
+import { type CobraCommand, localFlags, nameOf, resolve } from "./command.ts";
 import { flag, parseFlags } from "./flags.ts";
 import { align, tabbedUsage } from "./tabbed-usage.ts";
 import { usage } from "./usage.ts";
@@ -82,7 +82,7 @@ describe("commands", () => {
   });
 
   it.each(["etcdctl", "etcdutl"] as const)("each command of %s has a program, and each program a command", (tool) => {
-    const names = (of: CommandSpec, above: string): string[] => [
+    const names = (of: CobraCommand, above: string): string[] => [
       ...(of.runnable ? [`${above}${nameOf(of)}`] : []),
       ...of.commands.flatMap((one) => names(one, `${above}${nameOf(of)} `)),
     ];

@@ -5,7 +5,7 @@
 import { type Flag, flag, type FlagValues, parseFlags } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
 
-export interface CommandSpec {
+export interface CobraCommand {
   /** The name, and what its arguments look like. */
   readonly use: string;
   readonly short: string;
@@ -15,7 +15,7 @@ export interface CommandSpec {
   /** Flags of this command that those below it take as well. */
   readonly persistent: readonly Flag[];
   /** In the order used for suggestions. Usage sorts them by name. */
-  readonly commands: readonly CommandSpec[];
+  readonly commands: readonly CobraCommand[];
   /** False for a command that only groups subcommands. */
   readonly runnable: boolean;
   /** The exact number of arguments, if cobra enforces one. */
@@ -31,14 +31,14 @@ export interface CommandSpec {
 }
 
 /** A command and those above it, the root first. */
-export type Path = readonly CommandSpec[];
+export type Path = readonly CobraCommand[];
 
 export const command = (
   use: string,
   short: string,
   flags: readonly Flag[] = [],
-  more: Partial<CommandSpec> = {},
-): CommandSpec => ({
+  more: Partial<CobraCommand> = {},
+): CobraCommand => ({
   use,
   short,
   long: "",
@@ -54,15 +54,19 @@ export const command = (
   ...more,
 });
 
-export const family = (use: string, short: string, commands: readonly CommandSpec[], more: Partial<CommandSpec> = {}) =>
-  command(use, short, [], { commands, runnable: false, ...more });
+export const family = (
+  use: string,
+  short: string,
+  commands: readonly CobraCommand[],
+  more: Partial<CobraCommand> = {},
+) => command(use, short, [], { commands, runnable: false, ...more });
 
-export const nameOf = (of: CommandSpec): string => of.use.split(" ")[0] as string;
+export const nameOf = (of: CobraCommand): string => of.use.split(" ")[0] as string;
 
 /** The names from the root down. */
 export const pathText = (path: Path): string => path.map(nameOf).join(" ");
 
-const last = (path: Path): CommandSpec => path.at(-1) as CommandSpec;
+const last = (path: Path): CobraCommand => path.at(-1) as CobraCommand;
 
 /** `--help` belongs to every command. */
 function helpFlag(path: Path): Flag {
@@ -81,7 +85,7 @@ export function inheritedFlags(path: Path): readonly Flag[] {
 }
 
 /** The commands right below one, as usages list them. */
-export const sorted = (commands: readonly CommandSpec[]) =>
+export const sorted = (commands: readonly CobraCommand[]) =>
   commands.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 
 const byName = (flags: readonly Flag[]) => [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -95,7 +99,7 @@ export type Found =
   | { readonly type: "mistake"; readonly path: Path; readonly error: string };
 
 /** What `args` mean. */
-export function resolve(root: CommandSpec, args: readonly string[]): Found {
+export function resolve(root: CobraCommand, args: readonly string[]): Found {
   const { path, rest } = descend([root], args);
   const spec = last(path);
   const left = withoutFlags(path, rest);
@@ -122,8 +126,8 @@ function missingFlags(path: Path, { changed }: FlagValues): string | null {
   return missing.length === 0 ? null : `required flag(s) ${missing.map(({ name }) => quote(name)).join(", ")} not set`;
 }
 
-/** For `help WORD…`: the command that the words name, or null. A word too many below the root is no matter. */
-export function lookUp(root: CommandSpec, words: readonly string[]): Path | null {
+/** Finds the command for `help WORD…`, or null. Extra words after a subcommand are ignored. */
+export function lookUp(root: CobraCommand, words: readonly string[]): Path | null {
   const { path, rest } = descend([root], words);
   return path.length === 1 && withoutFlags(path, rest).length > 0 ? null : path;
 }
@@ -135,16 +139,16 @@ function descend(path: Path, args: readonly string[]): { readonly path: Path; re
 }
 
 /** By its name, or by a beginning that only one has. */
-function child({ commands }: CommandSpec, word: string): CommandSpec | null {
+function child({ commands }: CobraCommand, word: string): CobraCommand | null {
   const exact = commands.find((of) => nameOf(of) === word);
   if (exact !== undefined) return exact;
   const beginning = commands.filter((of) => nameOf(of).startsWith(word));
-  return beginning.length === 1 ? (beginning[0] as CommandSpec) : null;
+  return beginning.length === 1 ? (beginning[0] as CobraCommand) : null;
 }
 
 /**
- * Whether a flag hides the word after it while the command is looked for. One that is not known here does: it may belong
- * to a command further down. Nor is `--help` known yet: a command gets it when it is found.
+ * Whether a flag consumes the next word during command lookup. An unknown flag does, since it may belong to a
+ * subcommand. `--help` is unknown at this stage, because cobra adds it after the lookup.
  */
 function takesNext(path: Path, word: string): boolean {
   const known = [...last(path).flags, ...last(path).persistent, ...inheritedFlags(path)];

@@ -6,7 +6,7 @@
  */
 import { unreachable } from "../../../../../base/assert.ts";
 import { quote } from "../../go/quote.ts";
-import { parseBool, type Parsed, parseDuration, parseInt64, parseUint64, toFigure } from "../../go/strconv.ts";
+import { parseBool, type Parsed, parseDuration, parseInt64, parseUint64, toSafeNumber } from "../../go/strconv.ts";
 
 export type FlagType = "bool" | "string" | "int" | "int64" | "uint" | "duration" | "stringSlice";
 
@@ -62,7 +62,7 @@ function zeroText(type: FlagType): string {
 }
 
 /** The flag's default value. */
-export function presetOf(of: Flag): FlagValue {
+export function defaultOf(of: Flag): FlagValue {
   if (of.type === "stringSlice")
     return of.default
       .slice(1, -1)
@@ -83,7 +83,7 @@ function read({ type }: Flag, text: string): Parsed<FlagValue> {
     case "int64":
     case "uint": {
       const parsed = type === "uint" ? parseUint64(text, 0) : parseInt64(text, 0);
-      return parsed.ok ? { ok: true, value: toFigure(parsed.value) } : parsed;
+      return parsed.ok ? { ok: true, value: toSafeNumber(parsed.value) } : parsed;
     }
     case "duration":
       return parseDuration(text);
@@ -130,14 +130,14 @@ function invalidArgument(of: Flag, text: string, why: string): string {
   return `invalid argument ${quote(text)} for ${quote(name)} flag: ${why}`;
 }
 
-export type Outcome =
+export type FlagParseResult =
   | ({ readonly ok: true } & FlagValues)
   /** `values`: those set before the mistake. */
   | { readonly ok: false; readonly error: string };
 
 /** Takes the flags out of `args`. Flags may stand anywhere before a bare `--`. */
-export function parseFlags(flags: readonly Flag[], args: readonly string[]): Outcome {
-  const values: Record<string, FlagValue> = Object.fromEntries(flags.map((of) => [of.name, presetOf(of)]));
+export function parseFlags(flags: readonly Flag[], args: readonly string[]): FlagParseResult {
+  const values: Record<string, FlagValue> = Object.fromEntries(flags.map((of) => [of.name, defaultOf(of)]));
   const changed = new Set<string>();
   const words: string[] = [];
   const set = (of: Flag, text: string): string | null => {

@@ -7,7 +7,7 @@
 import { lineOf } from "../../../../../base/releases.ts";
 import type { Flag } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
-import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, sorted } from "./command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, sorted } from "./command.ts";
 import { useLine } from "./usage.ts";
 
 /**
@@ -16,7 +16,7 @@ import { useLine } from "./usage.ts";
  * @param withHelp false: without the flag `--help`, which cobra adds only to the command that runs
  */
 export function tabbedUsage(path: Path, release: string, withHelp = true): string {
-  const spec = path.at(-1) as CommandSpec;
+  const spec = path.at(-1) as CobraCommand;
   const isRoot = path.length === 1;
   const options = localFlags(path).filter(({ name }) => withHelp || name !== "help");
   const inherited = inheritedFlags(path);
@@ -44,7 +44,7 @@ export function tabbedUsage(path: Path, release: string, withHelp = true): strin
 }
 
 /** All that can be run, down to the last, by name. */
-function list(commands: readonly CommandSpec[], above: string): string {
+function list(commands: readonly CobraCommand[], above: string): string {
   return sorted(commands)
     .map(
       (of) =>

@@ -1,6 +1,6 @@
 /** Usage and help as cobra lays them out. */
 import { quote } from "../../go/quote.ts";
-import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, pathText, sorted } from "./command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, pathText, sorted } from "./command.ts";
 import type { Flag, FlagType } from "./flags.ts";
 
 /** At least as wide is the column of names. */
@@ -8,14 +8,14 @@ const NAME_PADDING = 11;
 
 /** The description, then the usage. */
 export function help(path: Path): string {
-  const { long, short } = path.at(-1) as CommandSpec;
+  const { long, short } = path.at(-1) as CobraCommand;
   const description = long || short;
   return `${description === "" ? "" : `${description}\n\n`}${usage(path)}`;
 }
 
 /** @param withHelp false: without the flag `--help`, which cobra adds only to the command that runs */
 export function usage(path: Path, withHelp = true): string {
-  const spec = path.at(-1) as CommandSpec;
+  const spec = path.at(-1) as CobraCommand;
   const below = `${pathText(path)} [command]`;
   const shown = (flags: readonly Flag[]) =>
     flagUsages(flags.filter(({ name, isHidden }) => isHidden !== true && (withHelp || name !== "help")));
@@ -32,7 +32,7 @@ export function usage(path: Path, withHelp = true): string {
 
 const section = (title: string, lines: string) => (lines === "" ? "" : `${title}\n${lines}`);
 
-function commandSections({ commands, groups }: CommandSpec): readonly string[] {
+function commandSections({ commands, groups }: CobraCommand): readonly string[] {
   const width = Math.max(NAME_PADDING, ...commands.map((of) => nameOf(of).length));
   const titled = Object.keys(groups).length > 0 ? groups : { "Available Commands:": commands.map(nameOf) };
   return Object.entries(titled).map(([title, names]) => {
@@ -42,7 +42,7 @@ function commandSections({ commands, groups }: CommandSpec): readonly string[] {
 }
 
 export function useLine(path: Path): string {
-  const spec = path.at(-1) as CommandSpec;
+  const spec = path.at(-1) as CobraCommand;
   const line = `${path
     .slice(0, -1)
     .map((of) => `${nameOf(of)} `)

@@ -1,14 +1,14 @@
 /** `etcdctl auth enable`, `disable` and `status`. */
 import type { Micros } from "../../../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { command, EXIT } from "../ctl.ts";
 import { unary } from "./unary.ts";
 
 /** When root lacks the role root, it is made and granted on the way, and enabling is tried again. */
 interface Enabling {
   readonly pc: "enable" | "make-role" | "grant-role";
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly deadline: Micros;
 }
 

@@ -1,7 +1,7 @@
 /** `etcdctl elect`: campaigns and then leads until Ctrl-C. With `-l` it prints each leader instead. */
 import { RangeResponse } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import type { Leadership } from "../../concurrency/election.ts";
 import { command, EXIT } from "../ctl.ts";
 
@@ -17,7 +17,7 @@ interface State {
   readonly pc: "session" | "observe" | "campaign" | "look" | "lead" | "resign";
   readonly session: number;
   readonly task: number;
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   readonly leadership: Leadership | null;
   readonly expired: boolean;
 }

@@ -4,18 +4,18 @@ import type { Micros } from "../../../../../base/units.ts";
 import { fromText } from "../../api/bytes.ts";
 import type { EtcdError } from "../../api/errors.ts";
 import type { HashKVResponse, StatusResponse } from "../../api/messages.ts";
-import type { Ticket } from "../../client/channel.ts";
-import { command, type Command, type Ctl, errorText, EXIT } from "../ctl.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
+import { command, type CtlCommand, type Ctl, errorText, EXIT } from "../ctl.ts";
 import { durationText } from "../../go/duration.ts";
 import { askList, clientUrls, logIn, noList, refusalOf } from "./endpoints.ts";
 import * as files from "./files.ts";
 
 interface Asking {
   /** Of the member list; null once it is known whom to ask. */
-  readonly listing: Ticket | null;
+  readonly listing: EtcdTicket | null;
   readonly endpoints: readonly string[];
   /** The call to the endpoint at hand, the first of those not yet asked. */
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   /** When it was made. */
   readonly since: Micros;
   readonly asked: number;
@@ -27,7 +27,7 @@ interface Asking {
 type What = "status" | "hash" | "defrag";
 
 /** Calls the endpoints in turn. Failures are printed at once, results at the end. */
-function oneByOne(what: What): Command {
+function oneByOne(what: What): CtlCommand {
   return command<Asking>({
     needs: "client",
     isPerEndpoint: (ctl) => ctl.rules.clientPerEndpoint,
@@ -65,7 +65,7 @@ function oneByOne(what: What): Command {
         const answers = [...state.answers, { endpoint, body: outcome.body }];
         return next(ctl, what, { ...state, answers, asked: state.asked + 1 });
       }
-      ctl.complain(fromText(failure(what, endpoint, outcome.error, took)));
+      ctl.printError(fromText(failure(what, endpoint, outcome.error, took)));
       return next(ctl, what, { ...state, error: outcome.error, asked: state.asked + 1 });
     },
   });

@@ -1,13 +1,13 @@
 /** Helpers for commands that call every endpoint: discovery with `--cluster`, and per-endpoint authentication. */
 import { type EtcdError, errorName } from "../../api/errors.ts";
 import type { ResponseOf } from "../../api/methods.ts";
-import type { Ticket } from "../../client/channel.ts";
-import { type Ctl, errorText, EXIT, type Outcome } from "../ctl.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
+import { type Ctl, errorText, EXIT, type CtlOutcome } from "../ctl.ts";
 import { clientProblem } from "../connect.ts";
 
-export type Ending = Extract<Outcome, { readonly type: "answer" | "failed" }>;
+export type CallResult = Extract<CtlOutcome, { readonly type: "answer" | "failed" }>;
 
-export function askList(ctl: Ctl): Ticket {
+export function askList(ctl: Ctl): EtcdTicket {
   const problem = clientProblem(ctl);
   if (problem !== null) ctl.fail(EXIT.error, problem);
   return ctl.call("Cluster/MemberList", { linearizable: ctl.rules.membersByQuorum }, { deadline: ctl.deadline() });
@@ -21,11 +21,11 @@ export const clientUrls = (body: object): readonly string[] =>
   (body as ResponseOf<"Cluster/MemberList">).members.flatMap((member) => member.clientUrls);
 
 /** Authenticates at one endpoint. Returns null if no user was given. */
-export function logIn(ctl: Ctl, endpoint: string): Ticket | null {
+export function logIn(ctl: Ctl, endpoint: string): EtcdTicket | null {
   if (ctl.user === null) return null;
   return ctl.call("Auth/Authenticate", ctl.user, { deadline: ctl.client.now + ctl.number("dial-timeout"), endpoint });
 }
 
 /** Of `logIn`; null: it may go on. */
-export const refusalOf = (ending: Ending): EtcdError | null =>
+export const refusalOf = (ending: CallResult): EtcdError | null =>
   ending.type === "failed" && errorName(ending.error) !== "AuthNotEnabled" ? ending.error : null;

@@ -5,15 +5,15 @@
 import type { Micros } from "../../../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";
 import type { AlarmResponse } from "../../api/messages.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, errorText, EXIT } from "../ctl.ts";
-import type { Health } from "../format/shown.ts";
+import type { EndpointHealth } from "../format/shown.ts";
 import { durationText } from "../../go/duration.ts";
-import { askList, clientUrls, type Ending, logIn, noList, refusalOf } from "./endpoints.ts";
+import { askList, clientUrls, type CallResult, logIn, noList, refusalOf } from "./endpoints.ts";
 
 interface Probe {
   readonly endpoint: string;
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   /** When the read began, and how long it took; empty before. */
   readonly since: Micros;
   readonly took: string;
@@ -22,7 +22,7 @@ interface Probe {
 interface Checking {
   readonly pending: readonly Probe[];
   /** In the order in which the answers came. */
-  readonly list: readonly Health[];
+  readonly list: readonly EndpointHealth[];
 }
 
 export const health = command<Checking>({
@@ -68,7 +68,7 @@ function read(ctl: Ctl, endpoint: string): Probe {
   return { endpoint, ticket, since: ctl.client.now, took: "" };
 }
 
-function step(ctl: Ctl, probe: Probe, ending: Ending): Probe | Health {
+function step(ctl: Ctl, probe: Probe, ending: CallResult): Probe | EndpointHealth {
   const { endpoint, since } = probe;
   if (ending.method === "Auth/Authenticate") {
     const refusal = refusalOf(ending);
@@ -83,17 +83,17 @@ function step(ctl: Ctl, probe: Probe, ending: Ending): Probe | Health {
   return { ...timed, ticket: ctl.call("Maintenance/Alarm", { action: "GET" }, { deadline, endpoint }) };
 }
 
-function alarmsText(ending: Ending): string {
+function alarmsText(ending: CallResult): string {
   if (ending.type === "failed") return "Unable to fetch the alarm list";
   const { alarms } = ending.body as AlarmResponse;
   return alarms.length === 0 ? "" : `Active Alarm(s): ${alarms.map(({ alarm }) => `${alarm} `).join("")}`;
 }
 
-function verdict({ endpoint, took }: Pick<Probe, "endpoint" | "took">, error: string): Health {
+function verdict({ endpoint, took }: Pick<Probe, "endpoint" | "took">, error: string): EndpointHealth {
   return { endpoint, healthy: error === "", took, error };
 }
 
-/** Ends the run when nobody is waited for. */
+/** Exits once every endpoint has answered. */
 function goOn(ctl: Ctl, state: Checking): Checking {
   const { pending, list } = state;
   if (pending.length > 0) return state;

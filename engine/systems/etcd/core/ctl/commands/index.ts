@@ -1,5 +1,5 @@
 /** Maps each etcdctl and etcdutl command to its implementation. */
-import type { Command } from "../ctl.ts";
+import type { CtlCommand } from "../ctl.ts";
 import * as auth from "./auth.ts";
 import { elect } from "./elect.ts";
 import * as endpoint from "./endpoint.ts";
@@ -20,7 +20,7 @@ import type { Tool } from "../tree/index.ts";
 import { health } from "./health.ts";
 
 /** By the names from below the root, of all releases. */
-const ETCDCTL: Readonly<Record<string, Command>> = {
+const ETCDCTL: Readonly<Record<string, CtlCommand>> = {
   put: kv.put,
   get: kv.get,
   del: kv.del,
@@ -74,11 +74,11 @@ const ETCDCTL: Readonly<Record<string, Command>> = {
   "check perf": others.checkLoad,
   "check datascale": others.checkLoad,
   options: others.options,
-  completion: others.notHere,
-  "completion bash": others.notHere,
-  "completion zsh": others.notHere,
-  "completion fish": others.notHere,
-  "completion powershell": others.notHere,
+  completion: others.unsupported,
+  "completion bash": others.unsupported,
+  "completion zsh": others.unsupported,
+  "completion fish": others.unsupported,
+  "completion powershell": others.unsupported,
 };
 
 const ETCDUTL: typeof ETCDCTL = {
@@ -86,9 +86,9 @@ const ETCDUTL: typeof ETCDCTL = {
   "snapshot restore": restore,
   hashkv: files.hashkv,
   defrag: files.defrag,
-  migrate: others.notHere,
+  migrate: others.unsupported,
   version: others.version,
-  completion: others.notHere,
+  completion: others.unsupported,
 };
 
 export const COMMANDS: Readonly<Record<Tool, typeof ETCDCTL>> = { etcdctl: ETCDCTL, etcdutl: ETCDUTL };

@@ -5,7 +5,7 @@ import { DeleteRangeRequest, PutRequest, RangeRequest, type RangeResponse } from
 import { create } from "../../api/proto.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { quote } from "../../go/quote.ts";
-import { parseInt64, toFigure } from "../../go/strconv.ts";
+import { parseInt64, toSafeNumber } from "../../go/strconv.ts";
 import { unary } from "./unary.ts";
 import { SECOND } from "../../../../../base/units.ts";
 import type { ResponseOf } from "../../api/methods.ts";
@@ -73,7 +73,7 @@ export function getRequest(ctl: Ctl): RangeRequest {
     ...span(ctl),
     limit: ctl.number("limit"),
     revision: Math.max(0, ctl.number("rev")),
-    // keys come in ascending order anyway: the client library does not ask for what would stop the limit from cutting
+    // Keys are already in ascending order, and clientv3 omits the sort so that the server can apply the limit early.
     sortOrder: sortTarget === "KEY" && order === "ASCEND" ? "NONE" : order,
     sortTarget,
     serializable: consistency === "s",
@@ -94,13 +94,13 @@ function bounds(ctl: Ctl, of: "Create" | "Mod"): readonly [number, number] {
   return [min, max];
 }
 
-/** As `delRequest`, but a range is warned of, with time to think again. */
+/** Like `delRequest`, but warns about a range and waits so that the user can interrupt. */
 export function warnedDelRequest(ctl: Ctl): DeleteRangeRequest {
   const request = delRequest(ctl);
   if (!ctl.rules.rangeDeleteWarns || ctl.words.length < 2 || ctl.bool("range")) return request;
   const advice =
     "Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay.";
-  ctl.complain(fromText(`Warning: Keys between ${ctl.words.map(quote).join(" and ")} will be deleted. ${advice}\n`));
+  ctl.printError(fromText(`Warning: Keys between ${ctl.words.map(quote).join(" and ")} will be deleted. ${advice}\n`));
   ctl.sleep(2 * SECOND);
   return request;
 }
@@ -167,7 +167,7 @@ export const del = unary({
 function compactionRevision(ctl: Ctl): number {
   if (ctl.words.length !== 1) return ctl.fail(EXIT.badArgs, "compaction command needs 1 argument");
   const revision = parseInt64(ctl.words[0] as string, 10);
-  return revision.ok ? toFigure(revision.value) : ctl.fail(EXIT.error, revision.error);
+  return revision.ok ? toSafeNumber(revision.value) : ctl.fail(EXIT.error, revision.error);
 }
 
 export const compaction = unary({

@@ -4,10 +4,10 @@ import { fromText } from "../../api/bytes.ts";
 import { errorName, etcdError } from "../../api/errors.ts";
 import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse } from "../../api/messages.ts";
 import { create } from "../../api/proto.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { isHalt } from "../../client/policy.ts";
 import { command, type Ctl, errorText, EXIT } from "../ctl.ts";
-import { parseInt64, toFigure } from "../../go/strconv.ts";
+import { parseInt64, toSafeNumber } from "../../go/strconv.ts";
 import { lease16 } from "../format/ids.ts";
 import { unary } from "./unary.ts";
 
@@ -21,7 +21,7 @@ function leaseOf(ctl: Ctl, missing: string): LeaseId {
 function ttlOf(ctl: Ctl): number {
   if (ctl.words.length !== 1) return ctl.fail(EXIT.badArgs, "lease grant command needs TTL argument");
   const ttl = parseInt64(ctl.words[0] as string, 10);
-  return ttl.ok ? toFigure(ttl.value) : ctl.fail(EXIT.badArgs, `bad TTL (${ttl.error})`);
+  return ttl.ok ? toSafeNumber(ttl.value) : ctl.fail(EXIT.badArgs, `bad TTL (${ttl.error})`);
 }
 
 export const grant = unary({
@@ -68,7 +68,7 @@ const KEPT = "lease keep-alive command needs lease ID as argument";
 interface Keeping {
   readonly id: LeaseId;
   /** Of the stream of `--once`; else the client's keeper does it. */
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
 }
 
 export const keepAlive = command<Keeping>({
@@ -106,7 +106,7 @@ export const keepAlive = command<Keeping>({
   },
 });
 
-function ask(ctl: Ctl, id: LeaseId): Ticket {
+function ask(ctl: Ctl, id: LeaseId): EtcdTicket {
   const ticket = ctl.client.open("Lease/LeaseKeepAlive");
   ctl.client.send(ticket, create(LeaseKeepAliveRequest, { id }));
   return ticket;

@@ -1,7 +1,7 @@
 /** `lock`: holds a lock until Ctrl-C, or while a program runs. */
 import type { RangeResponse } from "../../api/messages.ts";
-import type { Ticket } from "../../client/channel.ts";
-import { command, type Ctl, EXIT, type Outcome } from "../ctl.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
+import { command, type Ctl, EXIT, type CtlOutcome } from "../ctl.ts";
 import { SESSION_TTL } from "../../concurrency/client.ts";
 import { runProgram } from "../../shell/programs.ts";
 
@@ -17,7 +17,7 @@ interface State {
   readonly session: number;
   /** The task of `lock` or `release`. */
   readonly task: number;
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   /** Of the program that was run: why it failed. */
   readonly error: string | null;
   /** The session ended before the lock was shown. */
@@ -74,7 +74,7 @@ export const lock = command<State>({
   },
 });
 
-type Got = Extract<Outcome, { readonly type: "locked" }>;
+type Got = Extract<CtlOutcome, { readonly type: "locked" }>;
 
 function look(ctl: Ctl, state: State, { key }: Got): State {
   return { ...state, pc: "look", ticket: ctl.call("KV/Range", { key }, { deadline: null }) };

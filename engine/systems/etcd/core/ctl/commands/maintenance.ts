@@ -2,7 +2,7 @@
 import type { Micros } from "../../../../../base/units.ts";
 import type { MemberId } from "../../api/ids.ts";
 import type { AlarmMember, AlarmResponse, StatusResponse } from "../../api/messages.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { parseUint64 } from "../../go/strconv.ts";
 import { unary } from "./unary.ts";
@@ -18,7 +18,7 @@ export const alarmList = unary({
 });
 
 interface Disarming {
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly deadline: Micros;
   /** Those still to be disarmed; null until they are known. */
   readonly left: readonly AlarmMember[] | null;
@@ -76,7 +76,7 @@ export const downgrade = (action: "VALIDATE" | "ENABLE" | "CANCEL") =>
 
 interface Moving {
   readonly pc: "look" | "move";
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly deadline: Micros;
   /** The endpoint that is asked whether it leads. */
   readonly at: number;
@@ -89,7 +89,7 @@ function targetOf(ctl: Ctl): MemberId {
   return target.ok ? (target.value as MemberId) : ctl.fail(EXIT.badArgs, target.error);
 }
 
-/** Looks for the leader among the endpoints, and asks it to hand over. */
+/** Finds the leader among the endpoints, and asks it to transfer leadership. */
 export const moveLeader = command<Moving>({
   needs: "client",
   check: (ctl) => void targetOf(ctl),

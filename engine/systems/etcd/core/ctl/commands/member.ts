@@ -3,7 +3,7 @@ import { fromText } from "../../api/bytes.ts";
 import type { MemberId } from "../../api/ids.ts";
 import type { MemberAddResponse, MemberListResponse } from "../../api/messages.ts";
 import type { Of } from "../../api/proto.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { quote } from "../../go/quote.ts";
 import { parseUint64 } from "../../go/strconv.ts";
@@ -24,7 +24,7 @@ function peerUrls(ctl: Ctl): readonly string[] {
   return urls === "" ? ctl.fail(EXIT.badArgs, "member peer urls not provided") : urls.split(",");
 }
 
-/** The client library looks at them before it asks anybody. */
+/** clientv3 validates the URLs before sending the request. */
 function goodUrls(ctl: Ctl, urls: readonly string[]): readonly string[] {
   const problem = urlsProblem(urls, ctl.rules);
   return problem === null ? urls : ctl.fail(EXIT.error, problem);
@@ -33,7 +33,7 @@ function goodUrls(ctl: Ctl, urls: readonly string[]): readonly string[] {
 function isLinearizable(ctl: Ctl): boolean {
   if (!ctl.rules.memberConsistency) return ctl.rules.membersByQuorum;
   const consistency = ctl.text("consistency");
-  // It names the default of `get` instead of what was typed: etcd's own slip.
+  // The real tool prints the default of `get` here, instead of the value given.
   if (consistency !== "l" && consistency !== "s") ctl.fail(EXIT.badFeature, 'unknown consistency flag "l"');
   return consistency === "l";
 }
@@ -64,7 +64,7 @@ function updated(ctl: Ctl): { readonly id: MemberId; readonly peerUrls: readonly
   return { id, peerUrls: peerUrls(ctl) };
 }
 
-export const update = command<Ticket>({
+export const update = command<EtcdTicket>({
   needs: "client",
   check: (ctl) => void updated(ctl),
   start: (ctl) => {
@@ -89,7 +89,7 @@ function newMember(ctl: Ctl): { readonly name: string; readonly urls: readonly s
   return { name: ctl.words[0] as string, urls: peerUrls(ctl) };
 }
 
-export const add = command<Ticket>({
+export const add = command<EtcdTicket>({
   needs: "client",
   check: (ctl) => void newMember(ctl),
   start: (ctl) => {

@@ -31,7 +31,7 @@ export const checkLoad = command<never>({
   start: (ctl) => {
     const load = ctl.text("load");
     if (!LOADS.includes(load)) ctl.fail(EXIT.badFeature, `unknown load option ${load}`);
-    return notInPage(ctl);
+    return failUnsupported(ctl);
   },
 });
 
@@ -40,7 +40,7 @@ export const migrate = command<never>({
   needs: "none",
   start: (ctl) => {
     const transformer = ctl.text("transformer");
-    if (transformer !== "") return notInPage(ctl);
+    if (transformer !== "") return failUnsupported(ctl);
     ctl.print(fromText("using default transformer\n"));
     const folder = ctl.text("data-dir");
     const path = `${folder === "" ? "" : `${folder.replace(/\/+$/, "")}/`}member/snap`;
@@ -54,16 +54,16 @@ export const makeMirror = command<never>({
   needs: "none",
   start: (ctl) => {
     if (ctl.words.length !== 1) ctl.fail(EXIT.badArgs, "make-mirror takes one destination argument");
-    return notInPage(ctl);
+    return failUnsupported(ctl);
   },
 });
 
-function notInPage(ctl: Ctl): never {
+function failUnsupported(ctl: Ctl): never {
   return ctl.fail(EXIT.error, "this command is not available in the page; only its usage is (--help)");
 }
 
 /** For commands that need a second cluster, a disk or a real shell. */
-export const notHere = command<never>({
+export const unsupported = command<never>({
   needs: "none",
-  start: notInPage,
+  start: failUnsupported,
 });

@@ -5,9 +5,9 @@ import { create } from "../../api/proto.ts";
 import { type Ctl, EXIT } from "../ctl.ts";
 import { unary } from "./unary.ts";
 
-function roleOf(ctl: Ctl, deed: "add" | "delete" | "get"): string {
+function roleOf(ctl: Ctl, verb: "add" | "delete" | "get"): string {
   if (ctl.words.length === 1) return ctl.words[0] as string;
-  return ctl.fail(EXIT.badArgs, `role ${deed} command requires role name as its argument`);
+  return ctl.fail(EXIT.badArgs, `role ${verb} command requires role name as its argument`);
 }
 
 export const add = unary({

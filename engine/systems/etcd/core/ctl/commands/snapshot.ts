@@ -1,12 +1,12 @@
 /** `snapshot save`: a member's store as a file of the console. */
 import { fromText } from "../../api/bytes.ts";
 import type { SnapshotResponse } from "../../api/messages.ts";
-import type { Ticket } from "../../client/channel.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT, statusText } from "../ctl.ts";
 import { CODES } from "../../api/errors.ts";
 
 interface Saving {
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly parts: readonly SnapshotResponse[];
 }
 

@@ -10,7 +10,7 @@ import { help, usage } from "../cobra/usage.ts";
 import type { FlagValues } from "../cobra/flags.ts";
 import { type Ctl, EXIT } from "../ctl.ts";
 import { quoteBytes, scanQuoted } from "../../go/quote.ts";
-import { parseInt64, toFigure } from "../../go/strconv.ts";
+import { parseInt64, toSafeNumber } from "../../go/strconv.ts";
 import { txnRequests } from "../tree/index.ts";
 import { unknownTopic } from "../explain.ts";
 import { warnedDelRequest, getRequest, putRequest } from "./kv.ts";
@@ -63,7 +63,7 @@ export function parseCompare(ctl: Ctl, line: Bytes): Compare {
     const parsed = parseInt64(toText(value), 10);
     if (!parsed.ok) return wrong(`invalid txn compare request: ${line}`);
     const result = operatorOf(ctl, operator);
-    return create(Compare, { key, result, target: number[0], [number[1]]: toFigure(parsed.value) });
+    return create(Compare, { key, result, target: number[0], [number[1]]: toSafeNumber(parsed.value) });
   }
   if (target === "val" || target === "value")
     return create(Compare, { key, result: operatorOf(ctl, operator), target: "VALUE", value });
@@ -97,7 +97,7 @@ export function parseRequest(ctl: Ctl, line: Bytes): RequestOp | null {
     case "unknown":
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "mistake":
-      ctl.complain(fromText(`${usage(found.path)}\n`));
+      ctl.printError(fromText(`${usage(found.path)}\n`));
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "help":
       ctl.print(fromText(help(found.path)));
@@ -114,7 +114,7 @@ function request(name: string, flags: FlagValues, ctl: Ctl): RequestOp | null {
   if (name === "del") return create(RequestOp, { requestDeleteRange: warnedDelRequest(inner) });
   const path = lookUp(txnRequests(ctl.rules), flags.words);
   if (path === null) {
-    ctl.complain(fromText(unknownTopic(flags.words) + usage([txnRequests(ctl.rules)], false)));
+    ctl.printError(fromText(unknownTopic(flags.words) + usage([txnRequests(ctl.rules)], false)));
     return null;
   }
   ctl.print(fromText(help(path)));

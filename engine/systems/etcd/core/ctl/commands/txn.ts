@@ -1,7 +1,7 @@
 /** `txn`: compares, requests if they hold, requests if not, each part ended by an empty line. */
 import type { Bytes } from "../../api/bytes.ts";
 import type { Compare, RequestOp, TxnResponse } from "../../api/messages.ts";
-import { type Ticket } from "../../client/channel.ts";
+import { type EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { parseCompare, parseRequest } from "./txn-input.ts";
 
@@ -13,7 +13,7 @@ interface State {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];
   readonly failure: readonly RequestOp[];
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   /** A line produced no request, and the real tool then blocks forever. */
   readonly stuck: boolean;
 }
@@ -74,7 +74,7 @@ function take(ctl: Ctl, state: State, line: Bytes): State {
   return { ...state, part, ticket: ctl.call("KV/Txn", { compare, success, failure }, { deadline: null }) };
 }
 
-/** Without a connection nothing else is left to run, and Go notices. */
+/** Without a connection no other goroutine exists, so the Go runtime reports a deadlock. */
 function stuck(ctl: Ctl, state: State): State {
   if (ctl.rules.connectsLazily && ctl.user === null) ctl.panic("all goroutines are asleep - deadlock!", "fatal error");
   return { ...state, stuck: true };

@@ -1,7 +1,7 @@
 /** A command that makes one call and shows its answer. */
 import type { EtcdError } from "../../api/errors.ts";
 import type { RequestOf, ResponseOf, UnaryMethod } from "../../api/methods.ts";
-import { command, type Command, type Ctl, EXIT } from "../ctl.ts";
+import { command, type CtlCommand, type Ctl, EXIT } from "../ctl.ts";
 
 interface Unary<M extends UnaryMethod> {
   readonly method: M;
@@ -17,7 +17,7 @@ interface Unary<M extends UnaryMethod> {
   readonly refused?: (ctl: Ctl, error: EtcdError) => never;
 }
 
-export function unary<M extends UnaryMethod>(of: Unary<M>): Command {
+export function unary<M extends UnaryMethod>(of: Unary<M>): CtlCommand {
   return command({
     needs: "client",
     check: (ctl) => {

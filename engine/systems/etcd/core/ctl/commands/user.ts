@@ -7,8 +7,8 @@ import {
   UserAddOptions,
 } from "../../api/messages.ts";
 import { create, type Of } from "../../api/proto.ts";
-import type { Ticket } from "../../client/channel.ts";
-import { command, type Command, type Ctl, EXIT } from "../ctl.ts";
+import type { EtcdTicket } from "../../client/channel.ts";
+import { command, type CtlCommand, type Ctl, EXIT } from "../ctl.ts";
 import { unary } from "./unary.ts";
 
 function wordsOf(ctl: Ctl, count: number, missing: string): readonly string[] {
@@ -20,18 +20,18 @@ interface Passworded {
   readonly pc: "first" | "second" | "line" | "call";
   readonly user: string;
   readonly password: string;
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
 }
 
 interface Setting {
   readonly missing: string;
   /** Whether the password is known from the line; null: it must be asked for. */
   readonly known: (ctl: Ctl) => { readonly user: string; readonly password: string } | null;
-  readonly call: (ctl: Ctl, user: string, password: string) => Ticket;
+  readonly call: (ctl: Ctl, user: string, password: string) => EtcdTicket;
   readonly deed: "user-add" | "user-passwd";
 }
 
-function setting(of: Setting): Command {
+function setting(of: Setting): CtlCommand {
   const call = (ctl: Ctl, user: string, password: string): Passworded => ({
     pc: "call",
     user,
@@ -48,7 +48,7 @@ function setting(of: Setting): Command {
     ctl.print("\n");
     if (state.pc === "first") {
       if (typed === "") return ctl.fail(EXIT.badArgs, "empty password");
-      ctl.askSecretly(`Type password of ${state.user} again for confirmation: `);
+      ctl.promptPassword(`Type password of ${state.user} again for confirmation: `);
       return read(ctl, { ...state, pc: "second", password: typed });
     }
     if (typed !== state.password) return ctl.fail(EXIT.badArgs, "given passwords are different");
@@ -65,7 +65,7 @@ function setting(of: Setting): Command {
       const known = of.known(ctl);
       if (known !== null) return call(ctl, known.user, known.password);
       const interactive = ctl.bool("interactive");
-      if (interactive) ctl.askSecretly(`Password of ${user}: `);
+      if (interactive) ctl.promptPassword(`Password of ${user}: `);
       return read(ctl, { pc: interactive ? "first" : "line", user, password: "", ticket: null });
     },
     on: (ctl, state, outcome) => {
@@ -157,7 +157,7 @@ export const revokeRole = unary({
 const GET = "user get command requires user name as its argument";
 
 interface Looking {
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   /** With `--detail`: the roles to be shown, the one that is asked for first; null before. */
   readonly roles: readonly string[] | null;
 }

@@ -56,7 +56,7 @@ export const watch = command<State>({
     const watching = state.watches.find((one) => one.watch === outcome.watch);
     if (watching === undefined) return state;
     if (outcome.type === "watch-events") {
-      told(ctl, watching, outcome.header, outcome.events);
+      printEvents(ctl, watching, outcome.header, outcome.events);
       return state;
     }
     canceled(ctl, outcome);
@@ -118,7 +118,7 @@ function readLines(ctl: Ctl, from: State): State {
 function typed(ctl: Ctl, state: State, line: Bytes): State {
   const words = argify(ctl, line).map(toText);
   const no = (text: Bytes): State => {
-    ctl.complain(`Invalid command${text}\n`);
+    ctl.printError(`Invalid command${text}\n`);
     return state;
   };
   if (words.length === 0) return no(`: ${line} (watch and progress supported)`);
@@ -155,7 +155,7 @@ function fromTyped(ctl: Ctl, line: readonly string[]): Asked {
   };
 }
 
-function told(ctl: Ctl, { program }: Watching, header: ResponseHeader | null, events: readonly Event[]): void {
+function printEvents(ctl: Ctl, { program }: Watching, header: ResponseHeader | null, events: readonly Event[]): void {
   if (events.length === 0) ctl.print(`progress notify: ${header?.revision ?? 0}\n`);
   ctl.show({ type: "watch", response: create(WatchResponse, { header, events }) });
   if (program.length === 0) return;
@@ -169,7 +169,7 @@ function told(ctl: Ctl, { program }: Watching, header: ResponseHeader | null, ev
     });
     ctl.print(ran.stdout);
     if (ran.error === null) continue;
-    ctl.complain(fromText(`command [${program.map(quote).join(" ")}] error (${ran.error})\n`));
+    ctl.printError(fromText(`command [${program.map(quote).join(" ")}] error (${ran.error})\n`));
     ctl.exit(EXIT.error);
   }
 }
@@ -181,7 +181,7 @@ interface Closed {
 }
 
 function canceled(ctl: Ctl, { error, compactRevision, header = null }: Closed): void {
-  ctl.complain(fromText(`watch was canceled (${error?.message ?? "context canceled"})\n`));
+  ctl.printError(fromText(`watch was canceled (${error?.message ?? "context canceled"})\n`));
   // For any end other than compaction, the client library synthesizes a response without a header.
   const own = compactRevision === 0;
   ctl.show({

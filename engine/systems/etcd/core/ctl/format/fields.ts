@@ -3,12 +3,12 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import type * as m from "../../api/messages.ts";
 import { quote, quoteBytes } from "../../go/quote.ts";
-import { PANIC, type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
+import { PANIC, type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
 import type { LeaseId } from "../../api/ids.ts";
 import { when } from "../rules.ts";
 import { hexId, lease16 } from "./ids.ts";
 
-export function fields(shown: Shown, style: Style): Rendered {
+export function fields(shown: Printable, style: Style): Rendered {
   const lines = linesOf(shown, style);
   return "type" in lines ? lines : text(fromText(lines.map((line) => `${line}\n`).join("")));
 }
@@ -39,7 +39,7 @@ function keyValue(prefix: "" | "Prev", kv: m.KeyValue | null, style: Style): rea
   ];
 }
 
-function linesOf(shown: Shown, style: Style): readonly string[] | Rendered {
+function linesOf(shown: Printable, style: Style): readonly string[] | Rendered {
   switch (shown.type) {
     case "get":
       return range(shown.response, style);
@@ -187,7 +187,7 @@ function member(of: m.Member, style: Style): readonly string[] {
 }
 
 function status(endpoint: string, response: m.StatusResponse, style: Style): readonly string[] {
-  const { moreColumns, termToldOnce } = style.rules;
+  const { moreColumns, termPrintedOnce } = style.rules;
   return [
     ...header(response.header, style),
     field("Version", quote(response.version)),
@@ -197,7 +197,7 @@ function status(endpoint: string, response: m.StatusResponse, style: Style): rea
     field("Leader", response.leader),
     field("IsLearner", response.isLearner),
     field("RaftIndex", response.raftIndex),
-    ...when(!termToldOnce, field("RaftTerm", response.raftTerm)),
+    ...when(!termPrintedOnce, field("RaftTerm", response.raftTerm)),
     field("RaftAppliedIndex", response.raftAppliedIndex),
     field("Errors", `[${response.errors.join(" ")}]`),
     field("Endpoint", quote(endpoint)),

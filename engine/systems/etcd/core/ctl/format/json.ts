@@ -7,9 +7,9 @@ import * as m from "../../api/messages.ts";
 import { when } from "../rules.ts";
 import { hexId } from "./ids.ts";
 import { base64, goJson, jsonString, members } from "./go-json.ts";
-import { type Rendered, type Shown, type Style, text } from "./shown.ts";
+import { type Rendered, type Printable, type Style, text } from "./shown.ts";
 
-export function json(shown: Shown, style: Style): Rendered {
+export function json(shown: Printable, style: Style): Rendered {
   return text(fromText(`${jsonLine(shown, style)}\n`));
 }
 
@@ -17,7 +17,7 @@ const header = (of: m.ResponseHeader | null) => (of === null ? [] : members(m.Re
 const object = (parts: readonly string[]) => `{${parts.join(",")}}`;
 const list = <T>(items: readonly T[], each: (item: T) => string) => `[${items.map(each).join(",")}]`;
 
-function jsonLine(shown: Shown, style: Style): string {
+function jsonLine(shown: Printable, style: Style): string {
   const { rules } = style;
   if ("list" in shown && shown.list.length === 0 && rules.noEndpointsAreNull) return "null";
   switch (shown.type) {
@@ -118,7 +118,7 @@ function watch(response: m.WatchResponse, { rules }: Style): string {
   ]);
 }
 
-type LeaseShown = Extract<Shown, { readonly type: "grant" | "time-to-live" | "leases" | "keep-alive" }>;
+type LeaseShown = Extract<Printable, { readonly type: "grant" | "time-to-live" | "leases" | "keep-alive" }>;
 
 function lease(shown: LeaseShown): string {
   const parts = [...header(shown.response.header)];

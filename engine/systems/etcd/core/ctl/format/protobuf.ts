@@ -6,9 +6,9 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fromArray } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
 import { type Descriptor, encode } from "../../api/proto.ts";
-import { PANIC, type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
+import { PANIC, type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
 
-export function protobuf(shown: Shown, { rules }: Style): Rendered {
+export function protobuf(shown: Printable, { rules }: Style): Rendered {
   const bytes = <T>(of: Descriptor<T>, value: T) => text(fromArray(encode(of, value)));
   switch (shown.type) {
     case "get":

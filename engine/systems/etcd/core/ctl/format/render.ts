@@ -3,11 +3,11 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fields } from "./fields.ts";
 import { json } from "./json.ts";
 import { protobuf } from "./protobuf.ts";
-import { PANIC, type Rendered, type Shown, type Style } from "./shown.ts";
+import { PANIC, type Rendered, type Printable, type Style } from "./shown.ts";
 import { simple } from "./simple.ts";
 import { table } from "./table.ts";
 
-export function render(shown: Shown, style: Style): Rendered {
+export function render(shown: Printable, style: Style): Rendered {
   if (shown.type === "member-promote" && style.format !== "simple" && !style.rules.promoteInAllFormats) return PANIC;
   switch (style.format) {
     case "simple":

@@ -2,10 +2,10 @@
 import type * as m from "../../api/messages.ts";
 import { type ToolRules, when } from "../rules.ts";
 import { hexId } from "./ids.ts";
-import type { Health, Shown, SnapshotStatus } from "./shown.ts";
+import type { EndpointHealth, Printable, SnapshotStatus } from "./shown.ts";
 import { humanBytes } from "./size.ts";
 
-export interface Rows {
+export interface TableRows {
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
@@ -14,7 +14,7 @@ type Column<T> = readonly [title: string, cell: (of: T) => string | number | boo
 type At<T> = T & { readonly endpoint: string };
 
 /** Null: this answer has none. */
-export function rowsOf(shown: Shown, rules: ToolRules): Rows | null {
+export function rowsOf(shown: Printable, rules: ToolRules): TableRows | null {
   if (shown.type === "member-list") return laidOut(MEMBER, shown.response.members);
   if (shown.type === "health") return laidOut(HEALTH, shown.list);
   if (shown.type === "status") return laidOut(status(rules), shown.list.map(flat));
@@ -25,7 +25,7 @@ export function rowsOf(shown: Shown, rules: ToolRules): Rows | null {
 
 const flat = <T>({ endpoint, response }: At<{ readonly response: T }>): At<T> => ({ ...response, endpoint });
 
-function laidOut<T>(columns: readonly Column<T>[], items: readonly T[]): Rows {
+function laidOut<T>(columns: readonly Column<T>[], items: readonly T[]): TableRows {
   return {
     head: columns.map(([title]) => title),
     rows: items.map((item) => columns.map(([, cell]) => String(cell(item)))),
@@ -41,7 +41,7 @@ const MEMBER: readonly Column<m.Member>[] = [
   ["IS LEARNER", (of) => of.isLearner],
 ];
 
-const HEALTH: readonly Column<Health>[] = [
+const HEALTH: readonly Column<EndpointHealth>[] = [
   ["ENDPOINT", (of) => of.endpoint],
   ["HEALTH", (of) => of.healthy],
   ["TOOK", (of) => of.took],
@@ -88,7 +88,7 @@ const snapshot = ({ snapshotVersion }: ToolRules): readonly Column<SnapshotStatu
   ...when<Column<SnapshotStatus>>(snapshotVersion, ["VERSION", (of) => of.version]),
 ];
 
-const FILE_HASH: readonly Column<Extract<Shown, { readonly type: "file-hash" }>>[] = [
+const FILE_HASH: readonly Column<Extract<Printable, { readonly type: "file-hash" }>>[] = [
   ["HASH", (of) => of.hash],
   ["HASH REVISION", (of) => of.revision],
   ["COMPACT REVISION", (of) => of.compactRevision],

@@ -13,7 +13,7 @@ export type AuthChange =
   | { readonly deed: "user-passwd" }
   | { readonly deed: "user-grant-role" | "user-revoke-role"; readonly user: string; readonly role: string };
 
-export interface Health {
+export interface EndpointHealth {
   readonly endpoint: string;
   readonly healthy: boolean;
   /** As Go writes a duration; empty when it was not asked. */
@@ -31,7 +31,7 @@ export interface SnapshotStatus {
   readonly version: string;
 }
 
-export type Shown =
+export type Printable =
   | { readonly type: "get"; readonly response: m.RangeResponse }
   | { readonly type: "put"; readonly response: m.PutResponse }
   | { readonly type: "del"; readonly response: m.DeleteRangeResponse }
@@ -51,7 +51,7 @@ export type Shown =
   | { readonly type: "member-update"; readonly response: Of<typeof m.MemberUpdateResponse>; readonly id: MemberId }
   | { readonly type: "member-promote"; readonly response: Of<typeof m.MemberPromoteResponse>; readonly id: MemberId }
   | { readonly type: "member-list"; readonly response: Of<typeof m.MemberListResponse> }
-  | { readonly type: "health"; readonly list: readonly Health[] }
+  | { readonly type: "health"; readonly list: readonly EndpointHealth[] }
   | {
       readonly type: "status";
       readonly list: readonly { readonly endpoint: string; readonly response: m.StatusResponse }[];

@@ -5,15 +5,15 @@ import type { MemberId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
 import { hexId, lease16 } from "./ids.ts";
 import { rowsOf } from "./rows.ts";
-import { type Health, type Rendered, type Shown, type Style, text } from "./shown.ts";
+import { type EndpointHealth, type Rendered, type Printable, type Style, text } from "./shown.ts";
 
-export function simple(shown: Shown, style: Style): Rendered {
-  const joined = (of: Shown) =>
+export function simple(shown: Printable, style: Style): Rendered {
+  const joined = (of: Printable) =>
     linesOf(of, style)
       .map((line) => `${line}\n`)
       .join("");
   if (shown.type !== "health") return text(joined(shown));
-  const isOnStdout = ({ healthy }: Health) => healthy && style.rules.healthyOnStdout;
+  const isOnStdout = ({ healthy }: EndpointHealth) => healthy && style.rules.healthyOnStdout;
   return text(
     joined({ ...shown, list: shown.list.filter(isOnStdout) }),
     joined({ ...shown, list: shown.list.filter((of) => !isOnStdout(of)) }),
@@ -35,7 +35,7 @@ function pair(kv: m.KeyValue | null, { hex, valueOnly }: Style): readonly Bytes[
   return valueOnly ? [value] : [hex ? escaped(kv.key) : kv.key, value];
 }
 
-function linesOf(shown: Shown, style: Style): readonly Bytes[] {
+function linesOf(shown: Printable, style: Style): readonly Bytes[] {
   switch (shown.type) {
     case "get":
       return shown.response.kvs.flatMap((kv) => pair(kv, style));
@@ -73,11 +73,11 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
       return [`Member ${padded16(member?.id)} added${how} to cluster ${padded16(header?.clusterId)}`];
     }
     case "member-remove":
-      return [memberHandler(shown.id, "removed from", shown.response.header)];
+      return [memberLine(shown.id, "removed from", shown.response.header)];
     case "member-update":
-      return [memberHandler(shown.id, "updated in", shown.response.header)];
+      return [memberLine(shown.id, "updated in", shown.response.header)];
     case "member-promote":
-      return [memberHandler(shown.id, "promoted in", shown.response.header)];
+      return [memberLine(shown.id, "promoted in", shown.response.header)];
     case "member-list":
     case "status":
     case "hash":
@@ -95,7 +95,7 @@ function linesOf(shown: Shown, style: Style): readonly Bytes[] {
     case "move-leader":
       return [`Leadership transferred from ${hexId(shown.from)} to ${hexId(shown.to)}`];
     case "deed":
-      return [deed(shown)];
+      return [authChangeLine(shown)];
     case "role-get":
       return role(shown.role, shown.response.perm);
     case "role-list":
@@ -136,11 +136,11 @@ function alarmText({ memberId, alarm }: m.AlarmMember, { rules }: Style): string
   return rules.googleProtobuf ? parts.join("  ") : parts.map((part) => `${part} `).join("");
 }
 
-function memberHandler(id: MemberId, what: string, header: m.ResponseHeader | null): string {
+function memberLine(id: MemberId, what: string, header: m.ResponseHeader | null): string {
   return `Member ${padded16(id)} ${what} cluster ${padded16(header?.clusterId)}`;
 }
 
-function deed(shown: Extract<Shown, { readonly type: "deed" }>): Bytes {
+function authChangeLine(shown: Extract<Printable, { readonly type: "deed" }>): Bytes {
   switch (shown.deed) {
     case "role-add":
       return fromText(`Role ${shown.role} created`);

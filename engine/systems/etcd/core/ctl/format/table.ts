@@ -3,18 +3,18 @@
  * right. With lines; or with `+`, `-` and `|`, and a cell of more than thirty columns wrapped at its spaces.
  */
 import { fromText } from "../../api/bytes.ts";
-import { type Rows, rowsOf } from "./rows.ts";
-import { type Rendered, type Shown, type Style, text, UNSUPPORTED } from "./shown.ts";
+import { type TableRows, rowsOf } from "./rows.ts";
+import { type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
 
 /** Beyond so many columns a cell is wrapped. */
 const WRAP = 30;
 
-export function table(shown: Shown, { rules }: Style): Rendered {
+export function table(shown: Printable, { rules }: Style): Rendered {
   const rows = rowsOf(shown, rules);
   return rows === null ? UNSUPPORTED : text(fromText(rules.linedTables ? lined(rows) : dashed(rows)));
 }
 
-function lined({ head, rows }: Rows): string {
+function lined({ head, rows }: TableRows): string {
   const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => widthOf((row[i] as string).trim()))));
   const rule = ([left, between, end]: string) =>
     `${left}${widths.map((width) => "─".repeat(width + 2)).join(between)}${end}\n`;
@@ -26,7 +26,7 @@ function lined({ head, rows }: Rows): string {
 
 const widthOf = (line: string) => Array.from(line).length;
 
-function dashed({ head, rows }: Rows): string {
+function dashed({ head, rows }: TableRows): string {
   const widths = head.map(widthOf);
   const wrapped = rows.map((row) =>
     row.map((cell, column) => {

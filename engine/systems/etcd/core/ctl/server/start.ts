@@ -7,10 +7,10 @@ import type { Launch } from "../../../../../sim/launch.ts";
 import type { Release } from "../../releases.ts";
 import type { Variables } from "../../shell/expand.ts";
 import type { Files } from "../../shell/files.ts";
-import type { Figures, Rule, Said } from "../../shell/sentences.ts";
+import type { MessageParams, Rule, Said } from "../../shell/sentences.ts";
 import { type DataDir, imageOf, machineAt, readRestored } from "./data-dir.ts";
 
-export interface Surroundings {
+export interface StartContext {
   readonly files: Files;
   readonly env: Variables;
   readonly release: Release;
@@ -30,7 +30,7 @@ export function isServer(word: string): boolean {
   return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
 }
 
-export function startOf(args: readonly string[], { files, env, release, machines }: Surroundings): Start {
+export function startOf(args: readonly string[], { files, env, release, machines }: StartContext): Start {
   const flags = flagsOf(args);
   if (flags === null) return refused("server-usage");
   if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
@@ -74,6 +74,6 @@ function flagsOf(args: readonly string[]): ReadonlyMap<string, string> | null {
   return flags;
 }
 
-function refused(rule: Rule, figures: Figures = {}): Start {
+function refused(rule: Rule, figures: MessageParams = {}): Start {
   return { said: { rule, figures }, code: 1 };
 }

@@ -9,7 +9,7 @@ import type { Files } from "../../shell/files.ts";
 import type { Said } from "../../shell/sentences.ts";
 import { isBackup } from "../snapshot-file.ts";
 import { handOver, waitingFolders } from "./data-dir.ts";
-import { startOf, type Surroundings } from "./start.ts";
+import { startOf, type StartContext } from "./start.ts";
 
 /** The snapshots and restored directories available. Emitted when they change. */
 export interface BackupsEvent {
@@ -21,7 +21,7 @@ export interface BackupsEvent {
 export interface StarterState {
   /** Starts whose machines have not answered yet, oldest first. */
   readonly asked: readonly { readonly folder: string | null; readonly byShell: boolean }[];
-  readonly told: BackupsEvent;
+  readonly lastEmitted: BackupsEvent;
 }
 
 interface Terminal {
@@ -32,7 +32,7 @@ interface Terminal {
 }
 
 export class Starter {
-  state: StarterState = { asked: [], told: { type: "console-backups", backups: [], folders: [] } };
+  state: StarterState = { asked: [], lastEmitted: { type: "console-backups", backups: [], folders: [] } };
   readonly #out: Out;
   readonly #terminal: Terminal;
 
@@ -41,7 +41,7 @@ export class Starter {
     this.#terminal = terminal;
   }
 
-  start(args: readonly string[], surroundings: Surroundings, byShell: boolean): void {
+  start(args: readonly string[], surroundings: StartContext, byShell: boolean): void {
     const start = startOf(args, surroundings);
     if ("launch" in start) {
       this.state = { ...this.state, asked: [...this.state.asked, { folder: start.folder, byShell }] };
@@ -58,18 +58,18 @@ export class Starter {
     this.state = { ...this.state, asked };
     const failed = launched === "already-running";
     if (!failed && first.folder !== null) handOver(files, first.folder);
-    this.tellBackups(files);
+    this.emitBackups(files);
     this.#terminal.say({ rule: `server-${launched}`, figures: { machine } });
     if (first.byShell) this.#terminal.exit(failed ? 1 : 0);
   }
 
-  tellBackups(files: Files): void {
+  emitBackups(files: Files): void {
     const backups = files.names().filter((name) => isBackup(files.read(name) ?? ""));
-    const told: BackupsEvent = { type: "console-backups", backups, folders: waitingFolders(files) };
-    if (JSON.stringify(told) === JSON.stringify(this.state.told)) return;
-    const folder = told.folders.find((name) => !this.state.told.folders.includes(name));
+    const lastEmitted: BackupsEvent = { type: "console-backups", backups, folders: waitingFolders(files) };
+    if (JSON.stringify(lastEmitted) === JSON.stringify(this.state.lastEmitted)) return;
+    const folder = lastEmitted.folders.find((name) => !this.state.lastEmitted.folders.includes(name));
     if (folder !== undefined) this.#terminal.say({ rule: "server-restored", figures: { folder } });
-    this.state = { ...this.state, told };
-    this.#out.emit?.(told);
+    this.state = { ...this.state, lastEmitted };
+    this.#out.emit?.(lastEmitted);
   }
 }

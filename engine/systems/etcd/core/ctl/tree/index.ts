@@ -4,7 +4,7 @@
  *
  * The order of a root's commands is that in which they are guessed.
  */
-import { type CommandSpec, family, nameOf } from "../cobra/command.ts";
+import { type CobraCommand, family, nameOf } from "../cobra/command.ts";
 import { type Flag, flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";
 import * as cluster from "./cluster.ts";
@@ -19,16 +19,16 @@ export type Tool = "etcdctl" | "etcdutl";
 
 export const toolsOf = (rules: ToolRules): readonly Tool[] => ["etcdctl", ...when<Tool>(rules.etcdutl, "etcdutl")];
 
-const made = new Map<ToolRules, CommandSpec>();
+const made = new Map<ToolRules, CobraCommand>();
 
-export function treeOf(tool: Tool, rules: ToolRules): CommandSpec {
+export function treeOf(tool: Tool, rules: ToolRules): CobraCommand {
   if (tool === "etcdutl") return ETCDUTL;
   const tree = made.get(rules) ?? etcdctl(rules);
   made.set(rules, tree);
   return tree;
 }
 
-function etcdctl(rules: ToolRules): CommandSpec {
+function etcdctl(rules: ToolRules): CobraCommand {
   const commands = [
     keys.get(rules),
     keys.PUT,
@@ -73,8 +73,8 @@ const GROUPS = {
 const hidden = (of: Flag): Flag => ({ ...of, isHidden: true });
 
 /** Its help names neither flags nor the commands of a family, but says where they are. */
-function grouped(root: CommandSpec): CommandSpec {
-  const pointing = (of: CommandSpec): CommandSpec =>
+function grouped(root: CobraCommand): CobraCommand {
+  const pointing = (of: CobraCommand): CobraCommand =>
     of.commands.length < 2
       ? of
       : { ...of, long: of.short, short: `${of.short}. Use \`etcdctl ${nameOf(of)} --help\` to see subcommands` };
@@ -103,5 +103,5 @@ const ETCDUTL = family(
 );
 
 /** The requests of a transaction: a tree of its own, whose root has no name. */
-export const txnRequests = (rules: ToolRules): CommandSpec =>
+export const txnRequests = (rules: ToolRules): CobraCommand =>
   family("", "", [keys.PUT, keys.get(rules), keys.del(rules), own.helpOf(""), own.COMPLETION]);

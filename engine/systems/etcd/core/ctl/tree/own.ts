@@ -1,5 +1,5 @@
 /** Commands about the tool itself. */
-import { command, type CommandSpec, family } from "../cobra/command.ts";
+import { command, type CobraCommand, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 
 /** Where a shell's script is loaded from for one session, and where it is kept. */
@@ -67,7 +67,7 @@ To load completions for every new session, add the output of the above command
 to your powershell profile.`,
 } as const;
 
-const completionOf = (shell: keyof typeof COMPLETION_HELP, more: Partial<CommandSpec> = {}) =>
+const completionOf = (shell: keyof typeof COMPLETION_HELP, more: Partial<CobraCommand> = {}) =>
   command(
     shell,
     `Generate the autocompletion script for ${shell}`,
