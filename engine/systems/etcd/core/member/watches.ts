@@ -230,8 +230,8 @@ export class WatchService {
       const why = compactRevision > 0 ? `compacted at ${compactRevision}` : cancelReason;
       emit({ type: "etcd-watch-ended", watch, why: why === "" ? null : why });
     } else if (events.length > 0) {
-      const deliveries = events.map(({ type, kv }) => ({ type, key: kv?.key ?? "", revision: kv?.modRevision ?? 0 }));
-      emit({ type: "etcd-watch-told", watch, events: deliveries, revision: response.header?.revision ?? 0 });
+      const summaries = events.map(({ type, kv }) => ({ type, key: kv?.key ?? "", revision: kv?.modRevision ?? 0 }));
+      emit({ type: "etcd-watch-told", watch, events: summaries, revision: response.header?.revision ?? 0 });
     }
   }
 
