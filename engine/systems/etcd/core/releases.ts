@@ -1,7 +1,6 @@
 /**
- * The releases of etcd that a cluster here can be, and what tells them apart. A rule stands in one place: it is named
- * here by what it says, with the releases that brought it, and looked up where it applies. Another release is another
- * row of `RELEASES`, and the rules that came with it.
+ * The etcd releases that can be simulated, and how their behaviour differs. Each difference is a named rule, listed
+ * with the releases that introduced it. To add a release, extend `RELEASES` and add its rules.
  */
 import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
 
@@ -12,7 +11,7 @@ export const RELEASES = ["3.7.4", "3.4.23"] as const;
 export type Release = (typeof RELEASES)[number];
 export const NEWEST: Release = RELEASES[0];
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   // ── calls ──
   /** MemberList asks the leader first, when its request says so. */
   linearizableMemberList: ["3.5.0"],
@@ -22,14 +21,14 @@ const BROUGHT_BY = {
   downgradeCall: ["3.5.0"],
   /** There is a call RangeStream. */
   rangeStreamCall: ["3.7.0"],
-  /** An order that is none is refused. */
+  /** An unknown sort order is rejected. */
   sortOrderChecked: ["3.6.0"],
-  /** A time limit that ended within the server has gRPC's code for that. */
+  /** A deadline that expires inside the server has the code DeadlineExceeded. */
   deadlineCoded: ["3.5.0"],
-  /** What a learner does not do is a failed precondition; before, it called itself unavailable. */
+  /** A learner rejects unsupported calls with FailedPrecondition; before, with Unavailable. */
   learnerRefusesForGood: ["3.6.0"],
-  /** Status tells the quota, the storage's version and a downgrade as well. */
-  statusTellsMore: ["3.6.0"],
+  /** Status also reports the quota, the storage version and downgrade info. */
+  extendedStatus: ["3.6.0"],
   /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
   statusErrorsTrimmed: ["3.7.0"],
   /** A member may be added while others are down, if a quorum is left with the new one; before, all had to run. */
@@ -54,8 +53,8 @@ const BROUGHT_BY = {
   // ── store ──
   /** HashKV answers at the compacted revision itself. */
   hashAtCompacted: ["3.5.10"],
-  /** HashKV says which revision it was made at. */
-  hashRevisionTold: ["3.6.0"],
+  /** HashKV reports the revision that it hashed. */
+  hashRevisionReported: ["3.6.0"],
   /** What HashKV was at a compaction, before it, is remembered and given again, for the last ten. */
   hashOfCompactionKept: ["3.5.5"],
   /** Keys without their values are read from the index, which knows no leases. */
@@ -70,8 +69,8 @@ const BROUGHT_BY = {
   tombstoneAtCompactedKept: ["3.4.34", "3.5.16"],
   /** Sorting ties fall as Go 1.21 and newer leave them. */
   sortsLikeGo121: ["3.4.28", "3.5.10"],
-  /** A backup says which release made it. */
-  snapshotVersionTold: ["3.6.0"],
+  /** A snapshot reports its storage version. */
+  snapshotVersionReported: ["3.6.0"],
   /** An answer to an alarm has a header. */
   alarmHeader: ["3.5.0"],
 
@@ -80,9 +79,9 @@ const BROUGHT_BY = {
   negativeWatchRefused: ["3.4.38", "3.5.24", "3.6.6"],
   /** A watch from a key on needs the right to all of it; before, to its first key. */
   openWatchGuarded: ["3.5.33", "3.6.14", "3.7.1"],
-  /** Progress is told only when all watches of the stream are synced. */
+  /** Progress notifications are sent only when all watchers of the stream are synced. */
   progressWhenSynced: ["3.4.25", "3.5.8"],
-  /** Nor is it told to a watch that waits for a revision to come. */
+  /** No progress notification is sent to a watcher that starts at a future revision. */
   noProgressAhead: ["3.4.38", "3.5.22", "3.6.2"],
 
   // ── leases ──
@@ -90,21 +89,21 @@ const BROUGHT_BY = {
   expiryVerified: ["3.4.31", "3.5.13"],
 
   // ── users ──
-  /** Calls about leases, members, alarms and the state of a member are for those who have a name; compaction is root's. */
-  nobodyRefused: ["3.5.30", "3.6.9"],
-  /** Whoever asks for the keys of a lease must be allowed to read them. */
+  /** Lease, member, alarm and status calls need an authenticated user, and compaction needs root. */
+  anonymousRefused: ["3.5.30", "3.6.9"],
+  /** Listing a lease's keys needs read permission for them. */
   leaseKeysGuarded: ["3.5.9"],
-  /** A put in a transaction that takes over a lease needs what it needs outside of one. */
+  /** A put with a lease needs the same permissions inside a transaction as outside. */
   txnLeasesGuarded: ["3.5.30", "3.6.11"],
-  /** So does one that asks for the value before it. */
+  /** A put with `prevKv` needs the same permissions inside a transaction as outside. */
   txnPrevKvGuarded: ["3.5.30", "3.6.11"],
-  /** What stands in a nested transaction needs the rights that it needs outside of one. */
+  /** Operations in a nested transaction are checked for permissions. */
   nestedTxnGuarded: ["3.5.28", "3.6.9"],
-  /** Moving the leader and downgrades are root's, and maintenance refuses in the words of the other services. */
+  /** MoveLeader and Downgrade need root, and Maintenance converts auth errors as the other services do. */
   maintenanceGuarded: ["3.6.0"],
-  /** A user that is gone is told so, rather than that it may not. */
-  missingUserTold: ["3.5.0"],
-  /** Role root says that it may do everything. */
+  /** A deleted user gets UserNotFound instead of PermissionDenied. */
+  missingUserReported: ["3.5.0"],
+  /** RoleGet lists full permissions for the root role. */
   rootPermissionShown: ["3.5.0"],
   /** A permission for a span that ends before it begins is refused. */
   permissionRangeChecked: ["3.5.0"],
@@ -112,13 +111,13 @@ const BROUGHT_BY = {
   // ── clients ──
   /** A token is asked for once, wherever the balancer says, instead of one endpoint after another. */
   tokenFromBalancer: ["3.5.0"],
-  /** Whoever waited for a lock reads its own key again before it takes it for its own. */
+  /** A lock waiter rereads its own key before it considers the lock acquired. */
   lockReadsOwnKey: ["3.5.0"],
   /** A mutex can be unlocked once. */
   secondUnlockRefused: ["3.6.0"],
 } as const satisfies BroughtBy;
 
-export type Rules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type Rules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 /** Which rules a release keeps. */
-export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(BROUGHT_BY);
+export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

@@ -1,7 +1,7 @@
 /**
- * All that a member replicates: the store, leases, users, alarms and the membership; and what each request of the log
- * does to them (etcd server/etcdserver/apply). Members that have applied the same entries hold the same, and answer
- * HashKV alike.
+ * The replicated state machine of an etcd member: MVCC store, leases, auth, alarms and membership, and the effect of
+ * each log entry on them (etcd server/etcdserver/apply). Members that have applied the same entries have the same state
+ * and the same HashKV.
  */
 import { ByteReader } from "../../../base/bytes.ts";
 import { NestedWriter } from "../../../base/nested-writer.ts";
@@ -43,8 +43,8 @@ export interface EtcdStateConfig {
   readonly members: readonly ClusterMember[];
 }
 
-/** What an entry came to. */
-export interface Outcome {
+/** The result of applying an entry. */
+export interface ApplyResult {
   /** A response, whose header knows the revision at most; or etcd's error. */
   readonly response: object | EtcdError;
   /** The keys that it changed, for the watches. */
@@ -119,7 +119,7 @@ export class EtcdState {
 
   // ── reading ──
 
-  /** Alarms forbid no reads: etcd answers them past the log, where alarms are looked at. */
+  /** Alarms do not block reads, because etcd checks alarms only when applying log entries. */
   range(request: RangeRequest): RangeResponse | EtcdError {
     const found = this.mvcc.range(request);
     return isError(found) ? found : { ...found.response, header: revisionHeader(found.revision) };
@@ -130,10 +130,7 @@ export class EtcdState {
     return txn(this.mvcc, this.lessor, request);
   }
 
-  /**
-   * Whether the quota leaves room for what the request would add; one that adds nothing needs none. What the backend has
-   * not committed counts for nothing: a burst can go beyond the quota.
-   */
+  /** Whether the request fits in the quota. Uncommitted backend changes are not counted, so a burst can exceed it. */
   hasRoom(request: Partial<InternalRaftRequest>): boolean {
     const cost = this.#costOf(request);
     return cost === 0 || this.#quotaBytes < 0 || this.mvcc.size.total + cost < this.#quotaBytes;
@@ -145,19 +142,19 @@ export class EtcdState {
    * @param index of the entry: it completes a token
    * @param now the member's own clock, by which a leader counts leases
    */
-  apply(request: InternalRaftRequest, index: number, now: Micros): Outcome {
+  apply(request: InternalRaftRequest, index: number, now: Micros): ApplyResult {
     const info: AuthInfo | null =
       request.header === null ? null : { username: request.header.username, revision: request.header.authRevision };
     const refused = this.#capped(request) ?? this.#unpermitted(request, info);
     if (refused !== null) return { response: refused, changes: NONE };
     const room = this.hasRoom(request);
     const outcome = this.#change(request, info, index, now);
-    // Applied all the same: the quota is looked at before, and told after.
+    // As in etcd, a request over the quota is applied and then reported as NoSpace.
     if (!room && !isError(outcome.response)) return { ...outcome, response: etcdError("NoSpace") };
     return outcome;
   }
 
-  /** What alarms forbid. */
+  /** Rejects the requests that an active alarm forbids. */
   #capped(request: InternalRaftRequest): EtcdError | null {
     const { range, put: asked, deleteRange: deleted, txn: asTxn, compaction, leaseGrant, leaseRevoke } = request;
     if (
@@ -191,7 +188,7 @@ export class EtcdState {
     return null;
   }
 
-  #change(request: InternalRaftRequest, info: AuthInfo | null, index: number, now: Micros): Outcome {
+  #change(request: InternalRaftRequest, info: AuthInfo | null, index: number, now: Micros): ApplyResult {
     const { mvcc, lessor } = this;
     const r = request;
     if (r.put !== null) {
@@ -248,7 +245,7 @@ export class EtcdState {
   }
 
   /** The keys go with their lease, in one revision, in the order of their bytes. */
-  #revoke(id: LeaseId): Outcome {
+  #revoke(id: LeaseId): ApplyResult {
     const keys = this.lessor.revoke(id);
     if (isError(keys)) return { response: keys, changes: NONE };
     const { changes } = this.mvcc.write(() => {
@@ -358,7 +355,7 @@ export class EtcdState {
 const NONE: readonly Change[] = [];
 const EVERYTHING = { key: "\0", rangeEnd: "\0" };
 
-function only(response: object): Outcome {
+function only(response: object): ApplyResult {
   return { response, changes: NONE };
 }
 
@@ -371,7 +368,7 @@ function costOf(
   return leaseGrant === null ? 0 : LEASE_OVERHEAD;
 }
 
-/** Of the dearer branch. */
+/** The cost of the more expensive branch. */
 function costOfTxn({ success, failure }: TxnRequest, nested: boolean): number {
   const cost = ({ requestPut, requestTxn }: RequestOp): number => {
     if (requestPut !== null) return costOfPut(requestPut);

@@ -1,4 +1,4 @@
-/** The Lease of `coordination.k8s.io/v1`, and what is said about one over HTTP. There is one namespace. */
+/** The Lease of `coordination.k8s.io/v1` and its HTTP API. There is one namespace. */
 
 export const NAMESPACE = "default";
 export const METHODS = ["GET", "POST", "PUT", "DELETE"] as const;
@@ -11,14 +11,14 @@ export interface LeaseSpec {
   readonly leaseTransitions?: number;
 }
 
-/** Which object, and which state of it. The version is etcd's mod revision of its key. */
-export interface Version {
+/** Identifies an object and its version. The resource version is the mod revision of its etcd key. */
+export interface ObjectVersion {
   readonly uid?: string;
   readonly resourceVersion?: string;
 }
 
 export interface Lease {
-  readonly metadata: Version & { readonly name?: string; readonly namespace?: string };
+  readonly metadata: ObjectVersion & { readonly name?: string; readonly namespace?: string };
   readonly spec: LeaseSpec;
 }
 
@@ -27,7 +27,7 @@ export type ApiRequest =
   | { readonly method: "GET"; readonly name: string }
   | { readonly method: "POST"; readonly lease: Lease }
   | { readonly method: "PUT"; readonly name: string; readonly lease: Lease }
-  | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: Version };
+  | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: ObjectVersion };
 
 /** The object, or what a Status says of a failure; a deletion has neither. */
 export interface ApiResponse {

@@ -1,6 +1,7 @@
 /**
- * A connection as libpq keeps one: a query at a time, to whichever of its hosts takes writes. It never connects again
- * unasked, since a new session has none of the old one's locks. A query that times out takes the connection with it.
+ * A PostgreSQL client connection that behaves like libpq: one query at a time, to the first host that accepts writes.
+ * It never reconnects by itself, because a new session would not hold the old one's locks. A query timeout closes the
+ * connection.
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
@@ -10,9 +11,9 @@ import { type Answer, type ClientMessage, errorIn, type Login, type ServerMessag
 
 export interface Asked {
   readonly sql: string;
-  /** If there is no connection, one is made; without a name, as psql. Left out: the query fails then. */
+  /** Credentials for connecting if there is no connection. Without them the query fails in that case. */
   readonly login?: Login;
-  /** For that: this host, by its place, even if it is a replica. */
+  /** The index of the host to connect to, even if it is a replica. */
   readonly server?: number;
 }
 
@@ -38,7 +39,7 @@ export interface ClientState {
   phase: "connecting" | "idle" | "busy";
   connectBy: Micros;
   /** Why there is no connection. */
-  lastWords: string;
+  disconnectReason: string;
   calls: readonly Call[];
   came: readonly Came[];
 }
@@ -57,7 +58,7 @@ export class PostgresClient {
     connection: null,
     phase: "idle",
     connectBy: 0,
-    lastWords: NO_CONNECTION,
+    disconnectReason: NO_CONNECTION,
     calls: [],
     came: [],
   };
@@ -78,7 +79,7 @@ export class PostgresClient {
     return n;
   }
 
-  /** One that was sent is still answered, with an error if the server was in time. */
+  /** A query that was already sent still gets a response: an error if the cancel request arrived in time. */
   cancel(n: number): void {
     const { calls, phase } = this.state;
     if (calls[0]?.n === n && phase === "busy") return this.#send({ type: "pg-cancel" });
@@ -157,9 +158,9 @@ export class PostgresClient {
     if (call !== undefined) this.#finish({ n: call.n, failure, wasSent: phase === "busy" });
   }
 
-  #hangUp(lastWords: string): void {
+  #hangUp(disconnectReason: string): void {
     if (this.state.connection !== null) this.#env.out.close(this.state.connection);
-    Object.assign(this.state, { connection: null, phase: "idle", lastWords });
+    Object.assign(this.state, { connection: null, phase: "idle", disconnectReason });
   }
 
   #finish(came: Came): void {
@@ -175,7 +176,7 @@ export class PostgresClient {
       if (state.connection !== null) {
         state.phase = "busy";
         this.#send({ type: "pg-query", n: call.n, sql: call.sql });
-      } else if (call.login === undefined) this.#finish({ n: call.n, failure: state.lastWords, wasSent: false });
+      } else if (call.login === undefined) this.#finish({ n: call.n, failure: state.disconnectReason, wasSent: false });
       else {
         state.phase = "connecting";
         state.connectBy = state.now + CONNECT_TIMEOUT;

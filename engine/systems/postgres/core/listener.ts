@@ -1,15 +1,15 @@
-/** The clients' connections to one machine, each with a session of its own or with one that the pool has lent it. */
+/** The client connections of one server. Each has its own session, or borrows one from the pool. */
 import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
 import type { Database } from "./database.ts";
 import { fatal } from "./errors.ts";
-import { heardAt, type Liveness, nextLook } from "./keepalive.ts";
+import { heardAt, type TcpKeepalive, nextProbe } from "./keepalive.ts";
 import type { Pid } from "./locks.ts";
 import { type Pool, QUERY_WAIT_TIMEOUT } from "./pool.ts";
 import type { Answer, ClientMessage, Login, Notice, ServerMessage } from "./protocol.ts";
-import type { Settings } from "./settings.ts";
+import type { PgSettings } from "./settings.ts";
 
-export interface Client {
+export interface PgClientConnection {
   readonly connection: ConnectionId;
   readonly name: string;
   readonly isPooled: boolean;
@@ -19,25 +19,25 @@ export interface Client {
   askedAt: Micros;
   /** That query, while it waits for a session. */
   queued: string | null;
-  /** Its connection has ended. The pool does not look until its turn comes. */
+  /** The client has disconnected. The pool notices only when the client's turn comes. */
   isGone?: true;
-  liveness: Liveness;
+  liveness: TcpKeepalive;
 }
 
 const MAX_CONNECTIONS = 100;
-/** The world has no acknowledgements. An answer so late that its client may be gone asks for one. */
+/** The simulated network has no TCP ACKs. A response this late requests one, since its client may be gone. */
 const LATE: Micros = 100_000;
 
-export class Listener {
+export class PgListener {
   /** In the order of their last queries. */
-  state: Client[] = [];
+  state: PgClientConnection[] = [];
   readonly #database: Database;
   readonly #pool: Pool | null;
-  readonly #settings: Settings;
+  readonly #settings: PgSettings;
   readonly #out: Out;
   readonly #now: Stamp;
 
-  constructor(database: Database, pool: Pool | null, settings: Settings, out: Out, now: Stamp) {
+  constructor(database: Database, pool: Pool | null, settings: PgSettings, out: Out, now: Stamp) {
     this.#database = database;
     this.#pool = pool;
     this.#settings = settings;
@@ -55,7 +55,7 @@ export class Listener {
     } else if (client.pid !== null) this.#database.session(client.pid).signal ??= "cancel";
   }
 
-  heardOf(connection: ConnectionId): Client | undefined {
+  heardOf(connection: ConnectionId): PgClientConnection | undefined {
     const client = this.state.find((one) => one.connection === connection);
     if (client !== undefined) client.liveness = heardAt(this.#now.mono);
     return client;
@@ -80,7 +80,7 @@ export class Listener {
     this.#hangUp(connection);
   }
 
-  /** What a session has said. */
+  /** Sends a session's response to its client. */
   answered(pid: Pid, answer: Answer): void {
     const client = this.state.find((one) => one.pid === pid);
     if (answer.status === null) this.#pool?.forget(pid);
@@ -134,7 +134,7 @@ export class Listener {
     this.#send(connection, { type: "pg-ready", standby: isStandby });
   }
 
-  #passOn(client: Client): boolean {
+  #passOn(client: PgClientConnection): boolean {
     if (client.queued === null) return false;
     client.pid ??= this.#pool?.lend(client.name) ?? null;
     if (client.pid === null) return false;
@@ -144,12 +144,12 @@ export class Listener {
     return true;
   }
 
-  /** What a client sets through the pool concerns the pool's socket, and not its own. */
-  #nextLook({ liveness, isPooled, pid }: Client): ReturnType<typeof nextLook> {
-    return nextLook(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
+  /** A pooled client's settings apply to the pool's server connection, not to its own socket. */
+  #nextLook({ liveness, isPooled, pid }: PgClientConnection): ReturnType<typeof nextProbe> {
+    return nextProbe(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
   }
 
-  #lookAfter(client: Client): void {
+  #lookAfter(client: PgClientConnection): void {
     const { connection, queued, askedAt, liveness } = client;
     const { mono } = this.#now;
     if (queued !== null && askedAt + QUERY_WAIT_TIMEOUT <= mono)

@@ -1,14 +1,13 @@
 /**
- * The keys of one server: 16 numbered databases, expiry by wall time, and word of what changes.
+ * The keyspace: 16 databases, expiry by wall clock, and change notifications.
  *
- * A key whose time is over is hidden at once and removed by the first command that touches it, or by the background
- * cycle; only then is `expired` published (trace 06 to 08). On a replica nothing is removed before the primary says so,
- * and what the primary sends sees keys that are over. Who listens (WATCH, notifications, the replication stream) is the
- * caller's, through `KeyspaceHooks`.
+ * An expired key is hidden at once, and deleted by the first command that touches it or by the active expiry cycle.
+ * Only then is `expired` published (trace 06 to 08). A replica deletes nothing until the primary does, and the
+ * primary's commands still see expired keys. WATCH, notifications and replication attach through `KeyspaceHooks`.
  */
-import { NO_SUCH_KEY, Refused, WRONG_TYPE } from "./reply.ts";
-import { type Collection, copyOf, emptyValue, sizeOf, type Value, type ValueType } from "./values.ts";
-import type { Rules } from "./releases.ts";
+import { NO_SUCH_KEY, RedisCommandError, WRONG_TYPE } from "./reply.ts";
+import { type Collection, copyOf, emptyValue, sizeOf, type RedisValue, type ValueType } from "./values.ts";
+import type { RedisRules } from "./releases.ts";
 
 export const DATABASES = 16;
 
@@ -16,17 +15,17 @@ export const DATABASES = 16;
 export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | "d" | "n" | "m" | "o" | "c";
 
 export interface KeyspaceHooks {
-  /** A key was changed, or only its time: watchers of it must know. */
+  /** A key's value or expiry changed, which WATCH must notice. */
   touched(db: number, key: string): void;
-  /** What clients have cached of a key is out of date; null: of all keys. */
+  /** Client-side caches of the key are invalid; null means all keys. */
   invalidated(key: string | null, hasExpired: boolean): void;
   notify(kind: NotifyClass, event: string, key: string, db: number): void;
-  /** A key was removed because its time was over: replicas and the file are told to delete it. */
+  /** A key expired, and its deletion must be propagated. */
   expired(db: number, key: string): void;
 }
 
 interface Entry {
-  readonly value: Value;
+  readonly value: RedisValue;
   /** Wall time in ms; null: none. */
   readonly expireAt: number | null;
 }
@@ -38,24 +37,21 @@ export interface KeyspaceCheckpoint {
 
 export class Keyspace {
   /** Those of the server's release. */
-  readonly rules: Rules;
+  readonly rules: RedisRules;
   readonly #hooks: KeyspaceHooks;
   #databases = new Map<number, Map<string, Entry>>();
   #epoch = 0;
   #volatile = 0;
-  /** Wall time in ms as the command at hand sees it; it stands still during a script. */
+  /** The current command's wall time in ms. It is frozen during a script. */
   now = 0;
-  /** The database of the command at hand. */
+  /** The current command's database. */
   selected = 0;
-  /** How many changes were made: a command that raised it is passed on to replicas. */
+  /** Counts changes. A command that increases it is propagated. */
   dirty = 0;
-  /**
-   * What happens to a key whose time is over: a primary removes it, a replica hides it, and the primary's own stream
-   * sees it.
-   */
+  /** How expired keys are treated: a primary removes them, a replica hides them, and replicated commands see them. */
   expiry: "remove" | "hide" | "ignore" = "remove";
 
-  constructor(rules: Rules, hooks: KeyspaceHooks) {
+  constructor(rules: RedisRules, hooks: KeyspaceHooks) {
     this.rules = rules;
     this.#hooks = hooks;
   }
@@ -76,26 +72,26 @@ export class Keyspace {
 
   // ── reading ──
 
-  /** The value, or null when there is none or its time is over; counts as a look (`keymiss`). */
-  read(key: string): Value | null {
+  /** The value, or null if the key is missing or expired. A miss sends `keymiss`. */
+  read(key: string): RedisValue | null {
     const value = this.peek(key);
     if (value === null) this.notify("m", "keymiss", key);
     return value;
   }
 
-  /** The same without a word of a miss: for commands that are about to write. */
-  peek(key: string): Value | null {
-    this.#expireIfOver(key);
+  /** Like `read`, without `keymiss`. For commands that are about to write. */
+  peek(key: string): RedisValue | null {
+    this.#expireIfNeeded(key);
     const entry = this.#keys().get(key);
-    return entry === undefined || (this.expiry !== "ignore" && isOver(entry, this.now)) ? null : entry.value;
+    return entry === undefined || (this.expiry !== "ignore" && isExpired(entry, this.now)) ? null : entry.value;
   }
 
-  /** @throws Refused WRONGTYPE when it is of another kind */
-  readAs<T extends ValueType>(key: string, type: T): Extract<Value, { type: T }> | null {
+  /** @throws RedisCommandError WRONGTYPE when it is of another kind */
+  readAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
     return typed(this.read(key), type);
   }
 
-  peekAs<T extends ValueType>(key: string, type: T): Extract<Value, { type: T }> | null {
+  peekAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
     return typed(this.peek(key), type);
   }
 
@@ -103,25 +99,25 @@ export class Keyspace {
     return this.#keys().get(key)?.expireAt ?? null;
   }
 
-  /** With those whose time is over and that nobody has removed. */
+  /** Includes expired keys that have not been removed yet. */
   get size(): number {
     return this.#keys().size;
   }
 
-  /** The keys that can be seen. Looking removes none. */
+  /** The unexpired keys. This does not remove expired ones. */
   visibleKeys(): string[] {
-    return [...this.#keys()].filter(([, entry]) => !isOver(entry, this.now)).map(([key]) => key);
+    return [...this.#keys()].filter(([, entry]) => !isExpired(entry, this.now)).map(([key]) => key);
   }
 
-  /** All, with those whose time is over. */
+  /** Includes expired keys. */
   allKeys(): string[] {
     return [...this.#keys().keys()];
   }
 
-  /** Whether the time of a key is over though it may still be there. */
-  isOver(db: number, key: string): boolean {
+  /** Whether the key has expired but has not been removed yet. */
+  isExpired(db: number, key: string): boolean {
     const entry = this.#databases.get(db)?.get(key);
-    return entry !== undefined && isOver(entry, this.now);
+    return entry !== undefined && isExpired(entry, this.now);
   }
 
   exists(db: number, key: string): boolean {
@@ -130,8 +126,8 @@ export class Keyspace {
 
   // ── writing ──
 
-  /** A value that may be changed in place, made when there is none. The caller tells `changed`. */
-  edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<Value, { type: T }> {
+  /** Returns a mutable value, creating it if needed. The caller must then call `changed`. */
+  edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<RedisValue, { type: T }> {
     const old = this.peekAs(key, type);
     if (old === null) {
       const made = emptyValue(type, this.#epoch);
@@ -140,7 +136,7 @@ export class Keyspace {
       return made;
     }
     if ((old as Collection).epoch === this.#epoch) return old;
-    const copy = copyOf(old, this.#epoch) as Extract<Value, { type: T }>;
+    const copy = copyOf(old, this.#epoch) as Extract<RedisValue, { type: T }>;
     this.#put(key, { value: copy, expireAt: this.expireAt(key) });
     return copy;
   }
@@ -155,7 +151,7 @@ export class Keyspace {
   }
 
   /** Puts a value in place of whatever there was. */
-  put(key: string, value: Value, expireAt: number | null): void {
+  put(key: string, value: RedisValue, expireAt: number | null): void {
     const isNew = this.peek(key) === null;
     this.#put(key, { value, expireAt });
     if (isNew) this.notify("n", "new", key);
@@ -163,12 +159,12 @@ export class Keyspace {
   }
 
   /** The same for commands whose value owes nothing to the old one: that has events of its own. */
-  replace(key: string, value: Value, expireAt: number | null = null): void {
+  replace(key: string, value: RedisValue, expireAt: number | null = null): void {
     this.overwritten(key, this.peek(key), value);
     this.put(key, value, expireAt);
   }
 
-  overwritten(key: string, old: Value | null, value: Value): void {
+  overwritten(key: string, old: RedisValue | null, value: RedisValue): void {
     if (old === null) return;
     this.notify("o", "overwritten", key);
     if (old.type !== value.type) this.notify("c", "type_changed", key);
@@ -188,7 +184,7 @@ export class Keyspace {
     return this.peek(key) !== null && this.drop(key);
   }
 
-  /** Likewise, but without a look at whether its time is over: nothing expires by it. */
+  /** Like `delete`, without checking expiry. */
   drop(key: string): boolean {
     if (!this.#keys().has(key)) return false;
     this.#remove(key);
@@ -221,7 +217,7 @@ export class Keyspace {
       for (const db of [a, b]) this.#hooks.touched(db, key);
   }
 
-  /** A change: `dirty` counts it, watchers hear of it, and it is published. */
+  /** Records a change: increments `dirty`, signals WATCH and sends the notification. */
   changed(kind: NotifyClass, event: string, key: string): void {
     this.dirty += 1;
     this.touched(key);
@@ -237,29 +233,29 @@ export class Keyspace {
     this.#hooks.notify(kind, event, key, this.selected);
   }
 
-  /** @throws Refused ERR no such key */
-  mustExist(key: string): Value {
+  /** @throws RedisCommandError ERR no such key */
+  mustExist(key: string): RedisValue {
     const value = this.peek(key);
-    if (value === null) throw new Refused(NO_SUCH_KEY);
+    if (value === null) throw new RedisCommandError(NO_SUCH_KEY);
     return value;
   }
 
   // ── expiry ──
 
-  /** Whether any key has a time: then there is something for the background cycle to watch. */
+  /** Whether any key has an expiry, so that the active expiry cycle is needed. */
   get hasVolatile(): boolean {
     return this.#volatile > 0;
   }
 
   /**
-   * The background cycle: removes every key whose time is over, those first that were over first. (Redis looks at
-   * samples of 20 until few are over, so that with many keys some linger for a cycle or two; here none does.)
+   * The active expiry cycle: removes all expired keys, oldest first. Redis samples 20 keys at a time until few are
+   * expired, so with many keys some linger for a cycle or two there.
    */
   expireAll(): void {
     const over: { readonly db: number; readonly key: string; readonly at: number }[] = [];
     for (const [db, keys] of this.#databases)
       for (const [key, entry] of keys)
-        if (entry.expireAt !== null && isOver(entry, this.now)) over.push({ db, key, at: entry.expireAt });
+        if (entry.expireAt !== null && isExpired(entry, this.now)) over.push({ db, key, at: entry.expireAt });
     over.sort((a, b) => a.at - b.at);
     for (const { db, key } of over) this.#expire(db, key);
   }
@@ -269,10 +265,10 @@ export class Keyspace {
     for (const [db, keys] of this.#databases) for (const [key, entry] of keys) yield { db, key, ...entry };
   }
 
-  #expireIfOver(key: string): void {
+  #expireIfNeeded(key: string): void {
     if (this.expiry !== "remove") return;
     const entry = this.#keys().get(key);
-    if (entry !== undefined && isOver(entry, this.now)) this.#expire(this.selected, key);
+    if (entry !== undefined && isExpired(entry, this.now)) this.#expire(this.selected, key);
   }
 
   #expire(db: number, key: string): void {
@@ -306,12 +302,12 @@ export class Keyspace {
   }
 }
 
-/** Over is strictly after its time, as in Redis. */
-function isOver({ expireAt }: Entry, now: number): boolean {
+/** As in Redis, a key expires strictly after its expiry time. */
+function isExpired({ expireAt }: Entry, now: number): boolean {
   return expireAt !== null && now > expireAt;
 }
 
-function typed<T extends ValueType>(value: Value | null, type: T): Extract<Value, { type: T }> | null {
-  if (value !== null && value.type !== type) throw new Refused(WRONG_TYPE);
-  return value as Extract<Value, { type: T }> | null;
+function typed<T extends ValueType>(value: RedisValue | null, type: T): Extract<RedisValue, { type: T }> | null {
+  if (value !== null && value.type !== type) throw new RedisCommandError(WRONG_TYPE);
+  return value as Extract<RedisValue, { type: T }> | null;
 }

@@ -1,11 +1,11 @@
 /**
- * What travels on connections of Redis: RESP2 as plain data, and the replication stream.
+ * Messages on Redis connections: RESP2 as plain data, and the replication stream.
  *
- * The stream counts bytes, as Redis does: an offset grows by the length of each command in RESP.
+ * As in Redis, a replication offset grows by the RESP length of each command.
  */
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Reply } from "./reply.ts";
-import type { Value } from "./values.ts";
+import type { RedisValue } from "./values.ts";
 
 /** From a client. `n` comes back with the answer. Args are byte strings. */
 export interface ClientCommand {
@@ -34,7 +34,7 @@ export interface StreamPart {
 export interface SnapshotEntry {
   readonly db: number;
   readonly key: string;
-  readonly value: Value;
+  readonly value: RedisValue;
   readonly expireAt: number | null;
 }
 
@@ -56,5 +56,5 @@ export type PrimaryMessage =
     }
   | { readonly type: "continue"; readonly replid: string }
   | { readonly type: "stream"; readonly part: StreamPart }
-  /** The one asked is a replica without a link of its own: ask again later. */
+  /** The server is a replica whose own link is down. Retry later. */
   | { readonly type: "not-now" };

@@ -1,8 +1,8 @@
 /**
- * A Redis server as a process of the world: connections, the append-only file, replication, and the cycle of time.
+ * The Redis server process: connections, the append-only file, replication and timers.
  *
- * Wall time decides when keys are over, as in Redis: a clock that jumps ends locks. The cycle (`hz`) runs only while
- * there is something for it to do. What differs from Redis is said where it stands; there are no snapshot files (RDB).
+ * As in Redis, keys expire by the wall clock, so a clock jump can end a lock. The periodic cycle (`hz`) runs only while
+ * it has work. There are no RDB snapshots; other differences are noted where they occur.
  */
 import { present } from "../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
@@ -14,12 +14,12 @@ import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
 import type { RedisEvent, RoleReason } from "./events.ts";
 import { Executor, type ExecutorCheckpoint } from "./executor.ts";
-import { Options } from "./options.ts";
+import { RedisOptions } from "./options.ts";
 import type { ClientCommand, PrimaryMessage, ReplicaMessage, ServerMessage } from "./protocol.ts";
-import { type Link, newReplid, Stream, type StreamCheckpoint } from "./replication.ts";
+import { type Link, newReplid, ReplicationStream, type StreamCheckpoint } from "./replication.ts";
 import type { Reply } from "./reply.ts";
-import { serverCommand, type ServerView } from "./server-commands.ts";
-import type { Session } from "./session.ts";
+import { serverCommand, type RedisServerView } from "./server-commands.ts";
+import type { RedisSession } from "./session.ts";
 import { copyOf } from "./values.ts";
 import { NEWEST, rulesOf } from "./releases.ts";
 import {
@@ -28,13 +28,13 @@ import {
   afterSyncEnded,
   afterWrite,
   type Durability,
-  type Mark,
+  type AofPosition,
   NOTHING_WRITTEN,
   syncedOffset,
 } from "./durability.ts";
 import { progress } from "./waits.ts";
 
-/** What waits for the disk: an answer must not be there before its write. */
+/** A reply held back until its write has been fsynced. */
 interface Held {
   readonly connection: ConnectionId;
   readonly data: unknown;
@@ -78,16 +78,16 @@ interface State {
 const CRON: Micros = SECOND;
 const NO_LINK_HEARD = 0;
 
-export class RedisServer implements Process, ServerView {
+export class RedisServer implements Process, RedisServerView {
   readonly id: ProcessId;
   readonly config: RedisServerConfig;
   readonly release: string;
-  readonly options: Options;
+  readonly options: RedisOptions;
   readonly executor: Executor;
   readonly #out: Out;
   readonly #emit: ((event: RedisEvent) => void) | null;
   readonly #file: AppendOnlyFile;
-  readonly #stream: Stream;
+  readonly #stream: ReplicationStream;
   #rng: Rng;
   #now: Micros = 0;
   #outbox: Held[] = [];
@@ -119,8 +119,8 @@ export class RedisServer implements Process, ServerView {
     this.#emit = env.out.emit;
     this.#rng = env.rng;
     this.#file = new AppendOnlyFile(env.out);
-    this.#stream = new Stream("");
-    this.options = new Options(rulesOf(this.release));
+    this.#stream = new ReplicationStream("");
+    this.options = new RedisOptions(rulesOf(this.release));
     this.options.read(config.options);
     this.executor = new Executor({
       release: this.release,
@@ -199,7 +199,7 @@ export class RedisServer implements Process, ServerView {
     }
     this.#emit?.({ type: "redis-started", keys: keys.size, tornBytes });
     const { replicaOf } = this.config;
-    if (replicaOf === null) this.#tellRole({ rule: "configured" });
+    if (replicaOf === null) this.#emitRole({ rule: "configured" });
     else this.follow(replicaOf, { rule: "configured" });
   }
 
@@ -324,7 +324,7 @@ export class RedisServer implements Process, ServerView {
 
   // ── answers and the disk ──
 
-  #answer(session: Session, n: number, reply: Reply): void {
+  #answer(session: RedisSession, n: number, reply: Reply): void {
     this.#send(session.id, { type: "reply", n, reply } satisfies ServerMessage);
     this.executor.answered();
     const closing = this.#state.closing.indexOf(session.id);
@@ -334,7 +334,7 @@ export class RedisServer implements Process, ServerView {
     this.executor.closed(session.id);
   }
 
-  hangUp(session: Session, asker: Session): void {
+  hangUp(session: RedisSession, asker: RedisSession): void {
     if (session === asker) {
       this.#state.closing.push(session.id);
       return;
@@ -347,7 +347,7 @@ export class RedisServer implements Process, ServerView {
     this.#outbox.push({ connection, data, close: false });
   }
 
-  /** The end of a batch: what it wrote goes to the file, and what it says leaves when the file allows. */
+  /** Ends a batch: writes to the AOF, and sends the replies once the fsync policy allows. */
   #write(): void {
     const state = this.#state;
     const policy = this.options.text("appendfsync");
@@ -390,7 +390,7 @@ export class RedisServer implements Process, ServerView {
     else this.#out.transmit(connection, data);
   }
 
-  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): Mark {
+  #propagate(db: number, commands: readonly (readonly string[])[], file: boolean): AofPosition {
     if (file) this.#append(db, commands);
     if (file && !this.#stream.isActive && this.executor.keys.rules.waitAof && this.options.flag("appendonly"))
       this.#stream.skip(commands.length);
@@ -465,7 +465,7 @@ export class RedisServer implements Process, ServerView {
     stream.add(connection, { id: replica, acked: parts === null ? 0 : acked, synced: -1, heardAt: this.#now });
   }
 
-  /** Those whose writes enough replicas have, or whose time is over. */
+  /** Unblocks the WAIT and WAITAOF calls that are satisfied or have timed out. */
   #serveWaits(): void {
     for (const session of this.executor.sessions) {
       const { blocked } = session;
@@ -475,7 +475,7 @@ export class RedisServer implements Process, ServerView {
     }
   }
 
-  /** WAIT asks those that have not told yet. */
+  /** Asks the replicas for their offsets, for WAIT. */
   requestAcks(): void {
     if (this.#stream.isActive) this.#feed(-1, [["REPLCONF", "GETACK", "*"]]);
     else if (this.executor.keys.rules.waitAof) this.#stream.skip(1);
@@ -483,7 +483,7 @@ export class RedisServer implements Process, ServerView {
 
   // ── replica ──
 
-  /** Follows another from now on. What it holds stays until the other has sent its own. */
+  /** Becomes a replica. The data stays until the primary sends a full resync. */
   follow(primary: ProcessId, why: RoleReason): void {
     const { link } = this.#state;
     if (link?.primary === primary) return;
@@ -492,7 +492,7 @@ export class RedisServer implements Process, ServerView {
     this.#state.link = { primary, state: "connect", connection: null, heardAt: NO_LINK_HEARD, downSince: this.#now };
     this.executor.keys.expiry = "hide";
     this.#dropFollowers();
-    this.#tellRole(why);
+    this.#emitRole(why);
     this.#state.cronAt = this.#now + CRON;
     this.#connect();
   }
@@ -507,10 +507,10 @@ export class RedisServer implements Process, ServerView {
     this.#stream.promote(newReplid(this.#rng));
     // Followers of this one have the same stream under its old id: they are asked to go on from there.
     this.#dropFollowers();
-    this.#tellRole(why);
+    this.#emitRole(why);
   }
 
-  #tellRole(why: RoleReason): void {
+  #emitRole(why: RoleReason): void {
     const { link } = this.#state;
     const primary = link?.primary ?? null;
     this.#emit?.({
@@ -622,7 +622,7 @@ export class RedisServer implements Process, ServerView {
   get link(): Link | null {
     return this.#state.link;
   }
-  get stream(): Stream {
+  get stream(): ReplicationStream {
     return this.#stream;
   }
   get durability(): Durability {

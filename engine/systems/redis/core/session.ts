@@ -1,15 +1,15 @@
-/** What a server knows of one connection, as plain data. */
+/** The server's state for one client connection. */
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { Micros } from "../../../base/units.ts";
 
-export interface Watched {
+export interface WatchedKey {
   readonly db: number;
   readonly key: string;
-  /** Its time was over already at WATCH: that it goes away is then no change. */
-  readonly wasOver: boolean;
+  /** The key had already expired at WATCH, so its removal is not a change. */
+  readonly wasExpired: boolean;
 }
 
-/** What a connection waits for; nothing else that it sends is looked at meanwhile. */
+/** What a blocked client waits for. Its further commands are queued meanwhile. */
 export type Blocked =
   | {
       readonly type: "wait";
@@ -36,12 +36,12 @@ export type TrackingFlag = (typeof TRACKING_FLAGS)[number];
 
 export interface TrackingMode {
   readonly flags: readonly TrackingFlag[];
-  /** The number of the connection that is told; 0: none. */
+  /** The client ID that receives invalidations; 0 for none. */
   readonly redirect: number;
   readonly prefixes: readonly string[];
 }
 
-export interface Session {
+export interface RedisSession {
   readonly id: ConnectionId;
   readonly number: number;
   name: string;
@@ -50,7 +50,7 @@ export interface Session {
   queue: readonly (readonly string[])[] | null;
   /** A command was refused since MULTI: EXEC will not run. */
   aborted: boolean;
-  watched: readonly Watched[];
+  watched: readonly WatchedKey[];
   /** A watched key was changed. */
   broken: boolean;
   channels: readonly string[];
@@ -65,7 +65,7 @@ export interface Session {
   pending: readonly { readonly n: number; readonly args: readonly string[] }[];
 }
 
-export function newSession(id: ConnectionId, number: number): Session {
+export function newSession(id: ConnectionId, number: number): RedisSession {
   return {
     id,
     number,
@@ -85,6 +85,6 @@ export function newSession(id: ConnectionId, number: number): Session {
   };
 }
 
-export function subscriptions({ channels, patterns }: Session): number {
+export function subscriptions({ channels, patterns }: RedisSession): number {
   return channels.length + patterns.length;
 }

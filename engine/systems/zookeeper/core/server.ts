@@ -1,14 +1,13 @@
 /**
- * One ZooKeeper member, on a log that somebody else replicates.
+ * A ZooKeeper server on top of a replicated log.
  *
- * Raft stands in ZAB's place, as in ClickHouse Keeper: this file proposes commands and is given those that were agreed
- * on, each once and in the order of the log. It answers reads from its own tree, which may be behind; it keeps its own
- * clients' connections, requests and watches; while its member leads it watches over the sessions of all.
+ * Raft replaces ZAB, as in ClickHouse Keeper: this class proposes commands and applies the committed ones, once each
+ * and in order. It serves reads from its own tree, which may be stale, and owns its clients' connections, requests and
+ * watches. The leader also expires sessions.
  *
- * Kept from ZooKeeper: a client's requests are answered in order, a read waits for the writes before it; an event goes
- * out before any reply that shows its change; a member whose leader is gone drops its clients, who come back with their
- * session; a client that has seen more than this member is turned away. Stronger than ZooKeeper: `sync` goes through
- * the log.
+ * As in ZooKeeper, a client's requests are answered in order, a read waits for the client's earlier writes, and a watch
+ * event precedes any reply that shows its change. A member that loses its leader disconnects its clients, and a client
+ * that has seen a newer zxid is refused. `sync` goes through the log, which is stronger than in ZooKeeper.
  */
 import { running } from "../../../sim/timers.ts";
 import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
@@ -18,7 +17,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../../sim/process.ts";
 import type { Answer, Call, Credentials, ReadCall, SessionId, ToClient, ToServer, Zxid } from "./api.ts";
 import { isWrite } from "./api.ts";
-import { type Applied, ZooKeeperMachine } from "./machine.ts";
+import { type ZkApplyResult, ZooKeeperMachine } from "./machine.ts";
 import type { Command as LogCommand } from "../../../replica/command.ts";
 import { type Body, decodeCommand, labelOf } from "./command.ts";
 import type { ZooKeeperReason, ZooKeeperServerEvent } from "./events.ts";
@@ -26,11 +25,11 @@ import { ExpiryQueue } from "./expiry.ts";
 import { callLabel } from "./label.ts";
 import { Outbox, type OutboxState } from "./outbox.ts";
 import { PACKET_MAX, requestLength } from "./packet-length.ts";
-import { tellApplied } from "./record.ts";
+import { emitApplied } from "./record.ts";
 import { type Touch, TouchReport, type TouchReportState } from "./touches.ts";
-import type { Change, TreeOptions } from "./tree.ts";
-import { type Notice, type WatchSet, Watches } from "./watches.ts";
-import { NEWEST, type Rules, rulesOf } from "./releases.ts";
+import type { ZnodeChange, TreeOptions } from "./tree.ts";
+import { type WatchNotification, type WatchSet, ZkWatchManager } from "./watches.ts";
+import { NEWEST, type ZkRules, rulesOf } from "./releases.ts";
 
 export interface ZooKeeperConfig {
   /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
@@ -54,8 +53,8 @@ export const DEFAULT_ZOOKEEPER: ZooKeeperConfig = {
   tree: { overflow: "wraps", counters: {} },
 };
 
-/** A follower tells the leader which sessions it heard of; what is not acknowledged is told again. Datagrams. */
-export type PeerMessage =
+/** Datagrams in which a follower reports touched sessions to the leader. Unacknowledged reports are resent. */
+export type ZkPeerMessage =
   | {
       readonly type: "touched";
       readonly report: number;
@@ -65,13 +64,13 @@ export type PeerMessage =
 
 /** What a member needs of the replica that it runs on. Calls take effect in the order in which they are made. */
 export interface ZooKeeperHost {
-  /** Hands a command to whoever leads. It may come to nothing, silently, and may come twice. */
+  /** Proposes a command. It may be lost silently, or applied twice. */
   propose(command: Uint8Array): void;
   transmit(connection: ConnectionId, packet: ToClient): void;
   close(connection: ConnectionId): void;
   /** A datagram to another member: it may be lost, doubled or overtaken. */
-  tell(member: ProcessId, message: PeerMessage): void;
-  /** Null when nobody listens. */
+  sendToPeer(member: ProcessId, message: ZkPeerMessage): void;
+  /** Null when tracing is off. */
   readonly emit: ((event: ZooKeeperServerEvent) => void) | null;
 }
 
@@ -87,7 +86,7 @@ interface Client {
   readonly session: SessionId | null;
   readonly timeout: Micros;
   readonly waiting: readonly Waiting[];
-  /** What it has shown of itself, beside its address. */
+  /** The client's authenticated IDs, apart from its address. */
   readonly ids: readonly Id[];
 }
 
@@ -104,10 +103,10 @@ export interface ServerCheckpoint {
 export class ZooKeeperServer {
   readonly #id: ProcessId;
   readonly #config: ZooKeeperConfig;
-  readonly #rules: Rules;
+  readonly #rules: ZkRules;
   readonly #host: ZooKeeperHost;
   readonly #machine: ZooKeeperMachine;
-  readonly #watches: Watches;
+  readonly #watches: ZkWatchManager;
   readonly #clients = new Map<ConnectionId, Client>();
   /** Its own commands that are on their way. */
   readonly #outbox = new Outbox();
@@ -116,9 +115,9 @@ export class ZooKeeperServer {
   /** Used only while another one leads. */
   readonly #touches: TouchReport;
   #leader: ProcessId | null = null;
-  /** When the leader last looked for what is to be cleaned away, on its monotonic clock. */
+  /** When the leader last checked for expired containers and TTL nodes, on its monotonic clock. */
   #cleanedAt: Micros = 0;
-  /** Of the input at hand. */
+  /** The time of the current input. */
   #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
 
   constructor(id: ProcessId, config: ZooKeeperConfig, host: ZooKeeperHost) {
@@ -127,7 +126,7 @@ export class ZooKeeperServer {
     this.#host = host;
     this.#rules = rulesOf(config.release ?? NEWEST);
     this.#machine = new ZooKeeperMachine(config.tree, this.#rules);
-    this.#watches = new Watches(this.#rules);
+    this.#watches = new ZkWatchManager(this.#rules);
     this.#expiry = new ExpiryQueue(config.tick);
     this.#touches = new TouchReport(Math.floor(config.tick / 2));
   }
@@ -142,7 +141,7 @@ export class ZooKeeperServer {
     this.#outbox.boot(incarnation);
   }
 
-  /** Its replica follows another leader, itself, or none. */
+  /** Called when the replica's leader changes. */
   follows(leader: ProcessId | null, stamp: Stamp): void {
     this.#stamp = stamp;
     if (leader === this.#leader) return;
@@ -184,14 +183,14 @@ export class ZooKeeperServer {
     this.#forget(connection);
   }
 
-  heard(from: ProcessId, message: PeerMessage, stamp: Stamp): void {
+  heard(from: ProcessId, message: ZkPeerMessage, stamp: Stamp): void {
     this.#stamp = stamp;
     switch (message.type) {
       case "touched":
         if (this.#leader !== this.#id) return;
         for (const [session, timeout, age] of message.sessions)
           this.#recount(session, timeout, () => this.#expiry.touchPast(session, timeout, stamp.mono - age));
-        return this.#host.tell(from, { type: "touched-ack", report: message.report });
+        return this.#host.sendToPeer(from, { type: "touched-ack", report: message.report });
       case "touched-ack":
         return this.#touches.acknowledged(message.report);
       default:
@@ -205,7 +204,7 @@ export class ZooKeeperServer {
     const command = logged.as(decodeCommand);
     const applied = this.#machine.apply(command);
     if (applied.type === "passed-over") return;
-    if (this.#emit !== null) tellApplied(this.#emit, this.#machine.tree, command.member, applied);
+    if (this.#emit !== null) emitApplied(this.#emit, this.#machine.tree, command.member, applied);
     const origin = this.#outbox.arrived(command, this.#id, stamp.awake);
     if ("changes" in applied) this.#tellWatchers(applied.changes);
     this.#followSession(applied);
@@ -213,7 +212,7 @@ export class ZooKeeperServer {
     this.#closeConnectionsOf(applied, origin);
   }
 
-  /** What is due: sessions that ran out, reports, commands that got lost. Called at `wakeAt`, and may be at any time. */
+  /** Expires sessions, sends reports and re-proposes lost commands. It is safe to call at any time. */
   tick(stamp: Stamp): void {
     this.#stamp = stamp;
     for (const session of this.#expiry.expire(stamp.mono)) {
@@ -223,7 +222,7 @@ export class ZooKeeperServer {
     }
     this.#clean();
     const report = this.#leader === this.#id ? null : this.#touches.due(stamp.mono);
-    if (report !== null && this.#leader !== null) this.#host.tell(this.#leader, report);
+    if (report !== null && this.#leader !== null) this.#host.sendToPeer(this.#leader, report);
     for (const bytes of this.#outbox.again(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
   }
 
@@ -236,7 +235,7 @@ export class ZooKeeperServer {
     ]);
   }
 
-  /** On the leader, once a minute: containers and nodes with a ttl whose time is over. */
+  /** Once a minute, the leader deletes empty containers and expired TTL nodes. */
   #clean(): void {
     const { mono, wall } = this.#stamp;
     if (this.#leader !== this.#id || mono < this.#cleanAt()) return;
@@ -249,7 +248,7 @@ export class ZooKeeperServer {
     return this.#machine.tree.hasTransient ? this.#cleanedAt + CLEAN_EVERY : Number.POSITIVE_INFINITY;
   }
 
-  // ── what others show ──
+  // ── inspection ──
 
   label(command: LogCommand): string {
     return labelOf(command.as(decodeCommand));
@@ -263,13 +262,13 @@ export class ZooKeeperServer {
     return this.#machine;
   }
 
-  // ── keeping ──
+  // ── snapshots and checkpoints ──
 
   snapshot(): Uint8Array {
     return this.#machine.snapshot();
   }
 
-  /** From a snapshot of the log. Its clients' watches cannot be told what they missed: they are dropped. */
+  /** Restores a snapshot. Clients are disconnected, because their watches may have missed changes. */
   restore(snapshot: Uint8Array): void {
     for (const connection of this.#clients.keys()) this.#drop(connection, { rule: "snapshot-installed" });
     this.#machine.restore(snapshot);
@@ -409,7 +408,7 @@ export class ZooKeeperServer {
       case "setWatches": {
         const events = this.#watches.set(call, connection, tree);
         for (const event of events)
-          if (!this.#rules.setWatchesGuarded || this.#mayHear(connection, tree.aclOf(event.path)))
+          if (!this.#rules.setWatchesGuarded || this.#mayNotify(connection, tree.aclOf(event.path)))
             this.#fire({ connection, event });
         for (const { path, kind, mode } of this.#watches.all().filter((watch) => watch.connection === connection)) {
           this.#emit?.({ type: "watch-set", client: client.id, path, kind, mode });
@@ -433,7 +432,7 @@ export class ZooKeeperServer {
     }
   }
 
-  /** A scheme that nobody knows ends the connection, after the answer. */
+  /** An unknown scheme closes the connection after the reply. */
   #addAuth(
     connection: ConnectionId,
     client: Client,
@@ -462,14 +461,14 @@ export class ZooKeeperServer {
 
   // ── the log ──
 
-  /** `connection`: who is told what comes of it. */
+  /** `connection` receives the result. */
   #propose(connection: ConnectionId | null, body: Body): void {
     const time = Math.floor(this.#stamp.wall / MS);
     this.#host.propose(this.#outbox.add({ member: this.#id, time, body }, connection, this.#stamp.awake));
   }
 
-  /** Tells the client what came of its command, and what waited for that. */
-  #answer(connection: ConnectionId, applied: Applied): void {
+  /** Sends a command's result, and answers the reads queued behind it. */
+  #answer(connection: ConnectionId, applied: ZkApplyResult): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     if (applied.type === "opened") return this.#joined(connection, applied.credentials);
@@ -491,7 +490,7 @@ export class ZooKeeperServer {
   }
 
   /** Those of a session that has ended. The one that asked for it has its reply by now. */
-  #closeConnectionsOf(applied: Applied, origin: ConnectionId | null): void {
+  #closeConnectionsOf(applied: ZkApplyResult, origin: ConnectionId | null): void {
     if (applied.type !== "ended") return;
     const { session, why } = applied;
     for (const [connection, client] of this.#clients) {
@@ -500,21 +499,21 @@ export class ZooKeeperServer {
     }
   }
 
-  #tellWatchers(changes: readonly Change[]): void {
+  #tellWatchers(changes: readonly ZnodeChange[]): void {
     for (const change of changes)
       for (const notice of this.#watches.trigger(change)) {
         const acl = notice.event.type === "NodeChildrenChanged" ? change.parentAcl : change.acl;
-        if (this.#mayHear(notice.connection, acl)) this.#fire(notice);
+        if (this.#mayNotify(notice.connection, acl)) this.#fire(notice);
       }
   }
 
-  /** A watch tells nothing to whom the node may not be read by; it is used up all the same. */
-  #mayHear(connection: ConnectionId, acl: readonly Acl[] | null): boolean {
+  /** A watch does not notify a client that may not read the node, but is still consumed. */
+  #mayNotify(connection: ConnectionId, acl: readonly Acl[] | null): boolean {
     const client = this.#clients.get(connection);
     return acl === null || client === undefined || allows(acl, PERMS.read, idsOf(client.ids));
   }
 
-  #fire({ connection, event }: Notice): void {
+  #fire({ connection, event }: WatchNotification): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     const { type, path } = event;
@@ -524,7 +523,7 @@ export class ZooKeeperServer {
 
   // ── sessions ──
 
-  /** A member that begins to lead has heard nobody: each session has the whole of its timeout from now. */
+  /** A new leader gives every session its full timeout. */
   #countSessions(): void {
     const { sessions } = this.#machine;
     for (const [session, { timeout }] of sessions)
@@ -532,7 +531,7 @@ export class ZooKeeperServer {
     this.#emit?.({ type: "session-timers-restarted", sessions: sessions.size });
   }
 
-  #followSession(applied: Applied): void {
+  #followSession(applied: ZkApplyResult): void {
     if (this.#leader !== this.#id) return;
     const { mono } = this.#stamp;
     if (applied.type === "opened") {
@@ -549,7 +548,7 @@ export class ZooKeeperServer {
     else this.#touches.add(session, timeout, this.#stamp.mono);
   }
 
-  /** Tells a new end of a session's time: what is heard within one tick makes no other. */
+  /** Emits an event if the session's expiry changed. Touches within one tick do not change it. */
   #recount(session: SessionId, timeout: Micros, count: () => void): void {
     const before = this.#expiry.endOf(session);
     count();
@@ -578,7 +577,7 @@ function bodyOf(call: Call, session: SessionId, ids: readonly Id[]): Body | null
   return call.call === "closeSession" ? { type: "close", session, why: "asked" } : null;
 }
 
-function answerOf(applied: Applied): Answer {
+function answerOf(applied: ZkApplyResult): Answer {
   if (applied.type === "written") return applied.answer;
   return applied.type === "synced" ? { err: "OK", result: { path: applied.path } } : OK;
 }

@@ -1,13 +1,13 @@
 /**
- * Calls and streams of a client over connections to the members, as gRPC's channel and clientv3's interceptors have them
- * (client/v3/client.go, retry_interceptor.go). Which connections there are, and whose turn it is, is in `connections.ts`.
+ * A client's unary calls and streams, with retries, deadlines and auth tokens. It models gRPC's channel and clientv3's
+ * interceptors (client/v3/client.go, retry_interceptor.go). Load balancing is in `connections.ts`. A call's states:
  *
- *     waiting    for a connection that is ready, or for a token; it has surely not been sent
- *     back-off   an attempt failed and may be repeated: a pause, then waiting again
- *     sent       on a connection; its loss fails a write with an unknown outcome, sends a read elsewhere, and ends a
- *                stream, unless it is repeatable and has brought nothing yet
+ * |waiting    for a ready connection or a token; not sent yet
+ *     back-off   an attempt failed and will be retried after a delay
+ *     sent       if the connection is lost, a write fails with an unknown outcome, a read is retried elsewhere,
+ *                and a stream ends unless it is repeatable and has received nothing
  *
- * Calls wait for a connection as long as their deadline lets them (gRPC's WaitForReady, which clientv3 sets).
+ * Calls wait for a connection until their deadline (gRPC's WaitForReady, which clientv3 sets).
  */
 import { assert, present } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
@@ -33,10 +33,10 @@ import {
 import { tooLarge } from "./sizes.ts";
 
 /** Names a call or a stream of this client. */
-export type Ticket = number;
+export type EtcdTicket = number;
 
 export interface CallOptions {
-  /** From now until the call fails with DeadlineExceeded; null: never. Left out: the client's. */
+  /** Time until the call fails with DeadlineExceeded. Null: no deadline. Default: the client's `requestTimeout`. */
   readonly timeout?: Micros | null;
   /** Only to this member, whether it is among the endpoints or not. */
   readonly endpoint?: ProcessId;
@@ -46,26 +46,26 @@ export interface CallOptions {
 export type ChannelOutcome =
   | {
       readonly type: "answer";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly method: UnaryMethod;
       readonly body: object;
       readonly member: ProcessId;
     }
-  /** `unknown`: it may have been carried out, or may yet be. */
+  /** `unknown`: the request may have been applied, or may still be. */
   | {
       readonly type: "failed";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly method: UnaryMethod;
       readonly error: EtcdError;
       readonly unknown: boolean;
     }
-  | { readonly type: "message"; readonly ticket: Ticket; readonly body: object; readonly member: ProcessId }
-  /** A stream is over: in order when there is no error. */
-  | { readonly type: "ended"; readonly ticket: Ticket; readonly error: EtcdError | null }
+  | { readonly type: "message"; readonly ticket: EtcdTicket; readonly body: object; readonly member: ProcessId }
+  /** The stream ended; `error` is null for a normal end. */
+  | { readonly type: "ended"; readonly ticket: EtcdTicket; readonly error: EtcdError | null }
   | { readonly type: "connection"; readonly member: ProcessId; readonly ready: boolean };
 
 interface Common {
-  readonly ticket: Ticket;
+  readonly ticket: EtcdTicket;
   readonly endpoint: ProcessId | null;
   readonly hasLeader: boolean;
   readonly deadline: Micros | null;
@@ -91,15 +91,15 @@ interface UnaryCall extends Common {
 interface StreamCall extends Common {
   readonly kind: "stream";
   readonly method: StreamMethod;
-  /** What waits for a connection; with a stream that may be opened again, all that was sent. */
+  /** Messages not sent yet. While the stream is repeatable, also those already sent. */
   queue: readonly object[];
-  /** Repeatable, and nothing has come of it yet: after an error it may be opened again. */
+  /** Repeatable and without a response so far, so it may be reopened after an error. */
   readonly isFresh: boolean;
-  /** Why it is opened again: what its owner is told if no token can be had for that. */
+  /** The error that caused the reopening. It is reported if no new token can be obtained. */
   readonly cause: EtcdError | null;
   readonly halfClosed: boolean;
-  /** Bytes that were taken up and not given back to the window yet. */
-  takenUp: number;
+  /** Bytes consumed since the last window update. */
+  consumedBytes: number;
 }
 
 type Call = UnaryCall | StreamCall;
@@ -107,15 +107,15 @@ type Call = UnaryCall | StreamCall;
 interface State {
   tickets: number;
   wires: number;
-  calls: Map<Ticket, Call>;
-  /** `none`: not needed, or the members do not want any. */
+  calls: Map<EtcdTicket, Call>;
+  /** `none`: no user is configured, or auth is disabled. */
   auth: "none" | "wanted" | "asking" | "known";
   token: string | null;
   /** See `tokenCall`. */
   tokenTurn: number;
 }
 
-/** Calls are changed in place where that happens at every message. */
+/** Copies each call, because the hot path mutates calls in place. */
 function copyOf(state: State): State {
   return { ...state, calls: new Map(Array.from(state.calls, ([ticket, call]) => [ticket, { ...call }])) };
 }
@@ -160,7 +160,7 @@ export class Channel {
     });
   }
 
-  /** Its monotonic time at the input at hand: deadlines go on while the process is paused, as they do under Go's timers. */
+  /** Monotonic time of the current input. As with Go's timers, deadlines keep running while the process is paused. */
   get now(): Micros {
     return this.#now;
   }
@@ -169,14 +169,14 @@ export class Channel {
     return this.#rng;
   }
 
-  call(method: UnaryMethod, body: object, options: CallOptions = {}): Ticket {
+  call(method: UnaryMethod, body: object, options: CallOptions = {}): EtcdTicket {
     return this.#unary(method, body, options, false);
   }
 
   /** A stream; what is sent on it waits until it has a connection. */
-  open(method: StreamMethod, options: CallOptions = {}): Ticket {
+  open(method: StreamMethod, options: CallOptions = {}): EtcdTicket {
     const common = this.#common(options, null);
-    // A token may have run out since, and a stream is not repeated (etcd issue 11954).
+    // The token may have expired, and a stream is not retried (etcd issue 11954).
     if (this.#state.auth === "known") this.#state.auth = "wanted";
     this.#state.calls.set(common.ticket, {
       ...common,
@@ -186,34 +186,34 @@ export class Channel {
       isFresh: isRepeatableStream(method),
       cause: null,
       halfClosed: false,
-      takenUp: 0,
+      consumedBytes: 0,
     });
     this.#pump();
     return common.ticket;
   }
 
-  send(ticket: Ticket, body: object): void {
+  send(ticket: EtcdTicket, body: object): void {
     const call = this.#state.calls.get(ticket);
     if (call?.kind !== "stream" || call.halfClosed) return;
     if (call.state === "sent") this.#transmit(call, { type: "send", call: call.wire, body });
     if (call.state !== "sent" || call.isFresh) this.#state.calls.set(ticket, { ...call, queue: [...call.queue, body] });
   }
 
-  halfClose(ticket: Ticket): void {
+  halfClose(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call?.kind !== "stream" || call.halfClosed) return;
     if (call.state === "sent") this.#transmit(call, { type: "half-close", call: call.wire });
     this.#state.calls.set(ticket, { ...call, halfClosed: true });
   }
 
-  /** Gives a call or stream up; its outcome comes as for any other end. */
-  cancel(ticket: Ticket): void {
+  /** Cancels a call or stream. It still produces an outcome. */
+  cancel(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call !== undefined) this.#giveUp(call, CANCELED);
   }
 
-  /** As `cancel`, but nobody wants to hear of it. */
-  discard(ticket: Ticket): void {
+  /** Like `cancel`, but produces no outcome. */
+  discard(ticket: EtcdTicket): void {
     const call = this.#state.calls.get(ticket);
     if (call === undefined) return;
     if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
@@ -275,9 +275,9 @@ export class Channel {
 
   // ── calls ──
 
-  #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): Ticket {
+  #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): EtcdTicket {
     const { ticket, endpoint, hasLeader, deadline } = this.#common(options, this.config.requestTimeout);
-    // Field by field: an object that is spread and then grows is slow to make, and this is every call of every client.
+    // Fields are listed one by one, because spreading and then extending an object is slow on this hot path.
     this.#state.calls.set(ticket, {
       kind: "unary",
       method,
@@ -315,7 +315,7 @@ export class Channel {
     };
   }
 
-  /** Sends what waits, as far as there are connections, and asks for those that are missing. */
+  /** Sends the waiting calls that have a connection, and dials for the others. */
   #pump(): void {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "waiting") continue;
@@ -335,7 +335,7 @@ export class Channel {
     return false;
   }
 
-  /** False when there is nobody left to ask. */
+  /** Returns false when no endpoint is left to try. */
   #askForToken(turn: number, timeout: Micros): boolean {
     const options = tokenCall(this.config, turn, timeout);
     if (options === null) return false;
@@ -381,30 +381,30 @@ export class Channel {
     this.#state.calls.delete(ticket);
     const revision = (body as { readonly header?: ResponseHeader | null }).header?.revision ?? 0;
     this.#emit?.({ type: "call-answered", call: ticket, method, member, revision });
-    if (own) return this.#tokenCame((body as ResponseOf<"Auth/Authenticate">).token);
+    if (own) return this.#onToken((body as ResponseOf<"Auth/Authenticate">).token);
     this.#outcomes.push({ type: "answer", ticket, method, body, member });
   }
 
-  #tokenCame(token: string | null): void {
+  #onToken(token: string | null): void {
     this.#state.auth = token === null ? "none" : "known";
     this.#state.token = token;
     if (token !== null) this.#emit?.({ type: "token-renewed", user: this.config.user?.name ?? "" });
   }
 
-  /** An attempt ended with an error: another one, or the end. */
+  /** Retries after a failed attempt, or fails the call. */
   #failed(call: UnaryCall, error: EtcdError): void {
     const { method, attempt, own, endpoint } = call;
     const unknown = call.unknown || (call.state === "sent" && mayHaveHappened(method, error));
     const renew = !own && this.#mayRenew(error);
-    // Who asks one endpoint after the other for a token has an attempt at each.
+    // When endpoints are asked for a token in turn, each gets one attempt.
     const endpoints = own && endpoint !== null ? 1 : this.config.endpoints.length;
     if ((renew || isSafeRetry(method, error, endpoints)) && attempt < ATTEMPTS_MAX)
       return this.#again({ ...call, unknown }, error, renew);
     this.#fail(call, error, unknown);
   }
 
-  /** A stream ended with an error: opened again with all that was sent, if it may be, or the end. */
-  #brokeOff(call: StreamCall, error: EtcdError): void {
+  /** Reopens a failed stream and resends its messages if that is safe; otherwise ends it. */
+  #streamFailed(call: StreamCall, error: EtcdError): void {
     const renew = call.isFresh && this.#mayRenew(error);
     if (renew || (call.isFresh && isSafeRetry(call.method, error, this.config.endpoints.length)))
       return this.#again({ ...call, cause: error }, error, renew);
@@ -434,10 +434,13 @@ export class Channel {
     this.#outcomes.push({ type: "failed", ticket, method, error, unknown });
   }
 
-  /** Members that do not want tokens get none; else, with no endpoint left, nothing that waits for one can be sent. */
+  /**
+   * Authenticate failed. Continues without a token if auth is disabled, tries the next endpoint, or fails the waiting
+   * calls.
+   */
   #noToken({ deadline }: UnaryCall, error: EtcdError): void {
     const state = this.#state;
-    if (errorName(error) === "AuthNotEnabled") return this.#tokenCame(null);
+    if (errorName(error) === "AuthNotEnabled") return this.#onToken(null);
     if (this.#askForToken(state.tokenTurn + 1, deadline === null ? 0 : deadline - this.#now)) return;
     state.auth = "wanted";
     for (const call of state.calls.values()) {
@@ -453,21 +456,21 @@ export class Channel {
     this.#outcomes.push({ type: "ended", ticket, error });
   }
 
-  /** From this side: by its deadline, or by its owner. */
+  /** Ends a call from the client side: by its deadline or by cancellation. */
   #giveUp(call: Call, error: EtcdError): void {
     if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
     if (call.kind === "stream") return this.#endStream(call, error);
     this.#fail(call, error, call.unknown || (call.state === "sent" && mayHaveHappened(call.method, error)));
   }
 
-  // ── what comes ──
+  // ── incoming frames ──
 
   #received(id: ConnectionId, frame: ServerFrame): void {
     if (frame.type === "settings") return this.#connections.ready(id);
-    const member = this.#connections.heard(id);
+    const member = this.#connections.recordActivity(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);
-    if (call === null) return; // it was given up meanwhile
+    if (call === null) return; // The call was cancelled.
     const excess = "body" in frame ? tooLarge(this.config, "receive", call.method, frame.body) : null;
     if (excess !== null) return this.#giveUp(call, excess);
     if (call.kind === "unary") {
@@ -477,18 +480,18 @@ export class Channel {
     }
     if (frame.type === "message") {
       if (call.isFresh) this.#state.calls.set(call.ticket, { ...call, isFresh: false, queue: [] });
-      if (call.method === "Watch/Watch") this.#tookUp(call, frame.body as WatchResponse);
+      if (call.method === "Watch/Watch") this.#consumed(call, frame.body as WatchResponse);
       this.#outcomes.push({ type: "message", ticket: call.ticket, body: frame.body, member });
-    } else if (frame.type === "error") this.#brokeOff(call, frame.error);
+    } else if (frame.type === "error") this.#streamFailed(call, frame.error);
     else if (frame.type === "end") this.#endStream(call, null);
   }
 
-  /** Room is given back to the member as messages are taken up. */
-  #tookUp(call: StreamCall, response: WatchResponse): void {
-    const bytes = call.takenUp + watchBytes(response);
+  /** Sends a window update once enough bytes have been consumed. */
+  #consumed(call: StreamCall, response: WatchResponse): void {
+    const bytes = call.consumedBytes + watchBytes(response);
     const isDue = bytes >= GIVE_BACK_BYTES;
     if (isDue) this.#transmit(call, { type: "window", call: call.wire, bytes });
-    call.takenUp = isDue ? 0 : bytes;
+    call.consumedBytes = isDue ? 0 : bytes;
   }
 
   /** Its connection is gone. */
@@ -496,7 +499,7 @@ export class Channel {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "sent" || call.member !== member) continue;
       if (call.kind === "unary") this.#failed(call, error);
-      else this.#brokeOff(call, error);
+      else this.#streamFailed(call, error);
     }
   }
 

@@ -1,13 +1,13 @@
 /**
- * A client of etcd, as a library for programs that are stepped: what it is asked returns a ticket at once, what comes of
- * it is an outcome of a later input. A process owns one: it passes on its inputs with `on`, acts on the outcomes, and
- * asks the world to be woken at `wakeAt()`.
+ * An etcd client library for simulated processes. A request returns a ticket at once, and its result arrives as an
+ * outcome of a later input. The owning process passes its inputs to `on`, handles the outcomes, and schedules a wake-up
+ * at `wakeAt()`.
  *
- *     channel.ts        calls and streams over connections: balancing, retries, deadlines, tokens
- *     watcher.ts        watches that outlive a stream
- *     lease-keeper.ts   leases kept alive
+ * |channel.ts        calls and streams: balancing, retries, deadlines, tokens
+ *     watcher.ts        watches that survive a broken stream
+ *     lease-keeper.ts   lease keep-alives
  *
- * Sessions, locks, elections and transactional memory over it are in `../concurrency/client.ts`.
+ * Sessions, locks, elections and STM are in `../concurrency/client.ts`.
  */
 import { rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -18,7 +18,7 @@ import type { LeaseId } from "../api/ids.ts";
 import type { RequestOf, StreamMethod, UnaryMethod } from "../api/methods.ts";
 import { UNARY } from "../api/methods.ts";
 import { create, type Descriptor } from "../api/proto.ts";
-import { type CallOptions, Channel, type ChannelOutcome, type Ticket } from "./channel.ts";
+import { type CallOptions, Channel, type ChannelOutcome, type EtcdTicket } from "./channel.ts";
 import type { EtcdClientConfig } from "./config.ts";
 import { type KeeperOutcome, LeaseKeeper } from "./lease-keeper.ts";
 import { Watcher, type WatchOptions, type WatchOutcome } from "./watcher.ts";
@@ -36,46 +36,46 @@ export class EtcdClient {
   readonly #channel: Channel;
   readonly #watcher: Watcher;
   readonly #keeper: LeaseKeeper;
-  /** Awake less monotonic time: how long its process has been paused, below zero. */
+  /** Awake time minus monotonic time: the total pause duration, negated. */
   #paused: Micros = 0;
 
-  /** It draws from a generator of its own, begun from the state of `env.rng`, which it leaves alone. */
+  /** Derives its own RNG from the state of `env.rng`, without advancing that one. */
   constructor(config: EtcdClientConfig, env: Env) {
     this.#channel = new Channel(config, env, rngFromState(saltedState(env.rng.state())));
     this.#watcher = new Watcher(this.#channel, env.out.emit);
     this.#keeper = new LeaseKeeper(this.#channel, env.out.emit);
   }
 
-  /** Its monotonic time at the input at hand. */
+  /** Monotonic time of the current input. */
   get now(): Micros {
     return this.#channel.now;
   }
 
   /** One request; fields that are left out have their zero values. Ends in an `answer` or a `failed` of this ticket. */
-  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, options?: CallOptions): Ticket {
+  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, options?: CallOptions): EtcdTicket {
     return this.#channel.call(method, create(UNARY[method].request as Descriptor<object>, body), options);
   }
 
   /** A stream: `message`s, and then `ended`. */
-  open(method: StreamMethod, options?: CallOptions): Ticket {
+  open(method: StreamMethod, options?: CallOptions): EtcdTicket {
     return this.#channel.open(method, options);
   }
 
-  send(ticket: Ticket, body: object): void {
+  send(ticket: EtcdTicket, body: object): void {
     this.#channel.send(ticket, body);
   }
 
-  halfClose(ticket: Ticket): void {
+  halfClose(ticket: EtcdTicket): void {
     this.#channel.halfClose(ticket);
   }
 
-  /** Gives a call or a stream up: it ends with Canceled at the next input. */
-  cancel(ticket: Ticket): void {
+  /** Cancels a call or stream, which ends with Canceled at the next input. */
+  cancel(ticket: EtcdTicket): void {
     this.#channel.cancel(ticket);
   }
 
   /** As `cancel`, without an outcome. */
-  discard(ticket: Ticket): void {
+  discard(ticket: EtcdTicket): void {
     this.#channel.discard(ticket);
   }
 
@@ -97,7 +97,7 @@ export class EtcdClient {
     this.#watcher.requestProgress();
   }
 
-  /** `kept-alive` for each answer until `keep-alive-ended`. Each call wants its own `releaseLease`. */
+  /** Produces `kept-alive` for each response until `keep-alive-ended`. Each call needs a matching `releaseLease`. */
   keepAlive(lease: LeaseId): void {
     this.#keeper.keep(lease);
   }
@@ -106,12 +106,12 @@ export class EtcdClient {
     this.#keeper.release(lease);
   }
 
-  /** By this client's clock, a lease that is kept alive has ended then. */
+  /** The time, on this client's clock, at which it will consider the lease expired. */
   leaseDeadline(lease: LeaseId): Micros | null {
     return this.#keeper.deadline(lease);
   }
 
-  /** Takes an input, its own or not, and what has come of what was asked. */
+  /** Processes any input of the owning process and returns the resulting outcomes. */
   on(input: Input, stamp: Stamp): readonly ClientOutcome[] {
     this.#paused = stamp.awake - stamp.mono;
     this.#channel.on(input, stamp);
@@ -120,7 +120,7 @@ export class EtcdClient {
     return this.take();
   }
 
-  /** What came of things without another input: what was cancelled, what failed at once. */
+  /** Outcomes that need no further input, such as cancellations and immediate failures. */
   take(): readonly ClientOutcome[] {
     const others = this.#channel.take().filter((one) => !this.#watcher.take(one) && !this.#keeper.take(one));
     const watched = this.#watcher.outcomes();
@@ -145,7 +145,7 @@ export class EtcdClient {
     return mono === null ? null : mono + this.#paused;
   }
 
-  /** Its owner has taken all outcomes by then, as it does at the end of each batch. */
+  /** The owner must have taken all outcomes first, as it does at the end of each batch. */
   checkpoint(): unknown {
     const saved: Checkpoint = {
       channel: this.#channel.checkpoint(),

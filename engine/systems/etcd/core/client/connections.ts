@@ -1,6 +1,6 @@
 /**
- * The connections of a client to its members, and which of them a call takes (gRPC's balancers). Each is opened when it is
- * wanted, used, lost, and tried again after a while.
+ * A client's connections to the members, and the balancer that picks one for each call (gRPC's round_robin and
+ * pick_first). Connections are opened on demand and reopened with back-off.
  */
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -14,15 +14,15 @@ import { CONNECTION_LOST, PING_UNANSWERED } from "./policy.ts";
 
 interface Connection {
   readonly member: ProcessId;
-  /** Idle: nobody asked for it. `back-off`: it was lost, or refused, and waits. */
+  /** `idle`: not requested yet. `back-off`: waiting to reconnect after a failure. */
   readonly state: "idle" | "opening" | "ready" | "back-off";
   readonly id: ConnectionId | null;
   /** When opening is given up, or the back-off ends. */
   readonly until: Micros | null;
   /** Failures to connect since it was last ready. */
   readonly failures: number;
-  /** When something last came from the member. */
-  heardAt: Micros;
+  /** When the last frame arrived from the member. */
+  lastReceivedAt: Micros;
   /** The ping that is not answered yet. */
   pingedAt: Micros | null;
 }
@@ -38,14 +38,14 @@ interface State {
 
 export type ConnectionsCheckpoint = Readonly<State>;
 
-/** Whoever sends calls over them. */
+/** The channel that uses these connections. */
 interface Owner {
   now(): Micros;
   rng(): Rng;
   /** Whether calls are under way there. */
   isUsed(member: ProcessId): boolean;
   changed(member: ProcessId, ready: boolean): void;
-  /** What was sent there has no answer to come. */
+  /** Calls sent to this member will get no response. */
   lost(member: ProcessId, error: EtcdError): void;
 }
 
@@ -144,7 +144,7 @@ export class Connections {
     this.#emit?.({ type: "connection-opening", member });
   }
 
-  // ── what comes of them ──
+  // ── connection events ──
 
   /** The member's kernel has accepted. gRPC sends no call before the server's first frame, which `ready` reports. */
   connected(id: ConnectionId): void {
@@ -155,17 +155,17 @@ export class Connections {
     const connection = this.#byId(id);
     if (connection?.state !== "opening") return;
     const { member } = connection;
-    this.#state.members.set(member, { ...idle(member), state: "ready", id, heardAt: this.#owner.now() });
+    this.#state.members.set(member, { ...idle(member), state: "ready", id, lastReceivedAt: this.#owner.now() });
     if (this.#config.balance === "pick-first") this.#state.turn = Math.max(0, this.#config.endpoints.indexOf(member));
     this.#emit?.({ type: "connection-ready", member });
     this.#owner.changed(member, true);
   }
 
-  /** Something came over it. @returns from which member; null: it was given up meanwhile */
-  heard(id: ConnectionId): ProcessId | null {
+  /** Records activity on a connection. Returns its member, or null if the connection has been dropped. */
+  recordActivity(id: ConnectionId): ProcessId | null {
     const connection = this.#byId(id);
     if (connection === null) return null;
-    connection.heardAt = this.#owner.now();
+    connection.lastReceivedAt = this.#owner.now();
     connection.pingedAt = null;
     return connection.member;
   }
@@ -235,15 +235,15 @@ export class Connections {
    * When a ping is to be sent, or its answer is too late; null when pings are off. Only a connection that carries calls is
    * pinged (gRPC, without PermitWithoutStream).
    */
-  #pingDue({ state, member, heardAt, pingedAt }: Connection): Micros | null {
+  #pingDue({ state, member, lastReceivedAt, pingedAt }: Connection): Micros | null {
     const { keepAlive } = this.#config;
     if (keepAlive === null || state !== "ready" || !this.#owner.isUsed(member)) return null;
-    return pingedAt === null ? heardAt + keepAlive.time : pingedAt + keepAlive.timeout;
+    return pingedAt === null ? lastReceivedAt + keepAlive.time : pingedAt + keepAlive.timeout;
   }
 }
 
 function idle(member: ProcessId): Connection {
-  return { member, state: "idle", id: null, until: null, failures: 0, heardAt: 0, pingedAt: null };
+  return { member, state: "idle", id: null, until: null, failures: 0, lastReceivedAt: 0, pingedAt: null };
 }
 
 /** gRPC's connection back-off: 1.6 times longer with each failure, a fifth up or down. */
@@ -255,7 +255,7 @@ function backOff(failures: number, { backOffMin, backOffMax }: EtcdClientConfig,
   return rng.between(span - jitter, span + jitter);
 }
 
-/** Connections are changed in place where that happens at every message. */
+/** Copies each connection, because the hot path mutates connections in place. */
 function copyOf(state: Readonly<State>): State {
   return { ...state, members: new Map(Array.from(state.members, ([member, one]) => [member, { ...one }])) };
 }

@@ -1,6 +1,6 @@
 /**
- * What a client of etcd tells the trace: where it is connected, what became of each call and attempt, what its watches
- * and leases do, and where it stands in a lock's queue. `call` is the client's own number for a call or stream.
+ * Trace events of an etcd client: connections, calls and their attempts, watches, leases and lock queues. `call` is the
+ * client's own number for a call or stream.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
@@ -38,7 +38,7 @@ export type ChannelEvent =
       /** Of the answer's header; 0 without one. */
       readonly revision: number;
     }
-  /** It will be sent again: nothing that it does would hurt twice, or it was surely not done. */
+  /** The call will be retried, because it is idempotent or was certainly not applied. */
   | {
       readonly type: "call-retried";
       readonly call: number;
@@ -47,7 +47,7 @@ export type ChannelEvent =
       readonly error: EtcdError;
       readonly retryIn: Micros;
     }
-  /** `unknown`: it may have been carried out, or may yet be; it is not sent again for just that reason. */
+  /** `unknown`: the request may have been applied, or may still be, so it is not retried. */
   | {
       readonly type: "call-failed";
       readonly call: number;
@@ -79,11 +79,11 @@ export type WatcherEvent =
 
 export type KeeperEvent =
   | { readonly type: "keep-alive-sent"; readonly lease: LeaseId }
-  /** `deadline`: its own clock's instant after which it counts the lease as lost without another answer. */
+  /** `deadline`: the time on the client's clock at which the lease counts as lost without another response. */
   | { readonly type: "keep-alive-answered"; readonly lease: LeaseId; readonly ttl: number; readonly deadline: Micros }
   | { readonly type: "keep-alive-lost"; readonly lease: LeaseId; readonly why: KeepAliveLoss };
 
-/** `expired`: the member says that there is no such lease. `no-answer`: none came within the lease's time. */
+/** `expired`: the member reported that the lease does not exist. `no-answer`: no response within the TTL. */
 export type KeepAliveLoss = "expired" | "no-answer" | "halted";
 
 export type ConcurrencyEvent =

@@ -1,16 +1,16 @@
 /**
- * Keeps leases alive, all on one stream: the first request at once, then one each third of the lease's time
+ * Keeps leases alive over one shared stream: a first request at once, then one every third of the TTL
  * (client/v3/lease.go).
  *
- * It counts by its own clock: a lease for which no answer came within its time is lost, whatever the members think. And
- * it is lost when a member answers that there is none (TTL 0).
+ * A lease counts as lost when a member reports TTL 0, or when no response arrives within the TTL on the client's own
+ * clock, even if the lease still exists on the server.
  */
 import { MS, type Micros, SECOND } from "../../../../base/units.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import type { EtcdError } from "../api/errors.ts";
-import type { Channel, ChannelOutcome, Ticket } from "./channel.ts";
+import type { Channel, ChannelOutcome, EtcdTicket } from "./channel.ts";
 import type { KeepAliveLoss, KeeperEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
@@ -26,7 +26,7 @@ export type KeeperOutcome =
 
 interface Kept {
   readonly lease: LeaseId;
-  /** How many want it kept: each `keep` is ended by a `release`. */
+  /** Reference count: each `keep` is matched by a `release`. */
   readonly holders: number;
   readonly next: Micros;
   readonly deadline: Micros;
@@ -34,12 +34,12 @@ interface Kept {
 
 interface State {
   leases: Map<LeaseId, Kept>;
-  stream: Ticket | null;
+  stream: EtcdTicket | null;
   /** When it opens another stream; null when it has one, or needs none. */
   reopenAt: Micros | null;
 }
 
-/** Until the first answer has told the lease's time (clientv3, defaultTTL). */
+/** Used until the first response reports the TTL (clientv3, defaultTTL). */
 const FIRST_TIMEOUT: Micros = 5 * SECOND;
 /** Between a break and the next stream, and between requests that got no answer (clientv3, retryConnWait). */
 const RETRY_WAIT: Micros = 500 * MS;
@@ -65,7 +65,7 @@ export class LeaseKeeper {
     this.#sendDue();
   }
 
-  /** The lease goes on until its time is over; its end is not told. */
+  /** Stops renewing. The lease lives until its TTL runs out, and no outcome reports that. */
   release(lease: LeaseId): void {
     const { leases } = this.#state;
     const known = leases.get(lease);
@@ -75,7 +75,7 @@ export class LeaseKeeper {
     this.#leaveWhenEmpty();
   }
 
-  /** By its own clock, the lease has ended then; null when it is not kept. */
+  /** When the lease expires by the client's clock; null if it is not being kept alive. */
   deadline(lease: LeaseId): Micros | null {
     return this.#state.leases.get(lease)?.deadline ?? null;
   }

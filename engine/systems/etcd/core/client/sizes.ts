@@ -1,11 +1,11 @@
-/** gRPC's limits on the size of a message, which the client itself sees to. */
+/** gRPC's client-side limits on message size. */
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../api/methods.ts";
 import { type Descriptor, encodeGiven } from "../api/proto.ts";
 import type { EtcdClientConfig } from "./config.ts";
 
 const METHODS = { ...UNARY, ...STREAMS };
-const WORDS = { send: "trying to send", receive: "grpc: received" };
+const ERROR_PREFIX = { send: "trying to send", receive: "grpc: received" };
 
 /** Null: it fits. */
 export function tooLarge(
@@ -19,6 +19,6 @@ export function tooLarge(
   if (length <= bytesMax[way]) return null;
   return {
     code: CODES.ResourceExhausted,
-    message: `${WORDS[way]} message larger than max (${length} vs. ${bytesMax[way]})`,
+    message: `${ERROR_PREFIX[way]} message larger than max (${length} vs. ${bytesMax[way]})`,
   };
 }

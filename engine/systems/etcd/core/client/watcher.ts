@@ -1,9 +1,9 @@
 /**
- * Watches of a client, all on one stream, that outlive it: after a break they are opened again, on whichever member,
- * from the revision after the last one seen (client/v3/watch.go).
+ * A client's watches, multiplexed on one stream. When the stream breaks, they resume on any member from the revision
+ * after the last one seen (client/v3/watch.go).
  *
- * Members answer the creations of a stream in order, so one is under way at a time; what comes for a watch is handed on
- * in order, with fragments put together, so that a revision is never split.
+ * Members answer create requests in order, so only one is outstanding at a time. Events are delivered in order, and
+ * fragments are reassembled so that a revision is never split.
  */
 import { assert } from "../../../../base/assert.ts";
 import { MS, type Micros } from "../../../../base/units.ts";
@@ -19,17 +19,17 @@ import {
   type WatchResponse,
 } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import type { Channel, ChannelOutcome, Ticket } from "./channel.ts";
+import type { Channel, ChannelOutcome, EtcdTicket } from "./channel.ts";
 import type { WatcherEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
 export type WatchOptions = Partial<Omit<WatchCreateRequest, "key" | "watchId">> & {
-  /** Tell when a member has taken it (WithCreatedNotify). */
+  /** Report when a member has created the watch (WithCreatedNotify). */
   readonly createdNotify?: boolean;
 };
 
 export type WatchOutcome =
-  /** Taken by a member; told once, if it was asked for. */
+  /** Reported once, and only with `createdNotify`. */
   | { readonly type: "watch-created"; readonly watch: number; readonly header: ResponseHeader | null }
   /** Whole revisions, in order; no events: a progress notification, everything up to the header's revision was seen. */
   | {
@@ -38,7 +38,7 @@ export type WatchOutcome =
       readonly header: ResponseHeader | null;
       readonly events: readonly Event[];
     }
-  /** It has ended: the error says why; null when it was cancelled by its owner. `compactRevision` when that was it. */
+  /** The watch ended. `error` is null if its owner cancelled it; `compactRevision` is set after a compaction. */
   | {
       readonly type: "watch-closed";
       readonly watch: number;
@@ -52,7 +52,7 @@ interface Watch {
   readonly watch: number;
   readonly request: WatchCreateRequest;
   readonly notify: boolean;
-  /** Where it goes on after a break; 0 until a member has said what now is. */
+  /** The revision to resume from; 0 until a member has reported its current revision. */
   nextRevision: number;
   /** The member's id for it on the present stream; null until it is created there. */
   readonly id: number | null;
@@ -66,14 +66,14 @@ interface State {
   /** Watches that wait to be created on the present stream; the first one is under way when `asked`. */
   creating: number[];
   asked: boolean;
-  stream: Ticket | null;
+  stream: EtcdTicket | null;
   count: number;
   /** When it opens another stream; null when it has one, or needs none. */
   reopenAt: Micros | null;
   backOff: Micros;
 }
 
-/** One changes in place at every message. */
+/** Copies each watch, because the hot path mutates watches in place. */
 function copyOf(watches: ReadonlyMap<number, Watch>): Map<number, Watch> {
   return new Map(Array.from(watches, ([watch, known]) => [watch, { ...known }]));
 }
@@ -122,7 +122,7 @@ export class Watcher {
     return watch;
   }
 
-  /** The owner wants no more of it: it ends at once. */
+  /** Cancels a watch, which ends at once. */
   cancel(watch: number): void {
     const known = this.#state.watches.get(watch);
     if (known === undefined) return;
@@ -131,7 +131,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-closed", watch, error: null, compactRevision: 0, header: null });
   }
 
-  /** As `cancel`, but nobody wants to hear of it. */
+  /** Like `cancel`, but produces no outcome. */
   discard(watch: number): void {
     const state = this.#state;
     const known = state.watches.get(watch);
@@ -150,7 +150,7 @@ export class Watcher {
     this.#channel.send(stream, create(WatchRequest, { progressRequest: create(WatchProgressRequest) }));
   }
 
-  /** Whether the outcome was this part's. */
+  /** Returns whether the outcome belonged to the watch stream. */
   take(outcome: ChannelOutcome): boolean {
     const { stream } = this.#state;
     if (stream === null || outcome.type === "connection" || outcome.ticket !== stream) return false;
@@ -284,7 +284,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-events", watch: known.watch, header, events });
   }
 
-  /** The stream is gone: all watches go on with another one, unless the error says that it would be no better. */
+  /** Resumes all watches on a new stream, unless the error is fatal. */
   #broken(error: EtcdError | null): void {
     const state = this.#state;
     state.stream = null;
@@ -310,7 +310,7 @@ export class Watcher {
     this.#outcomes.push({ type: "watch-closed", watch: known.watch, error, compactRevision, header });
   }
 
-  /** The last watch takes the stream with it. */
+  /** Closes the stream after the last watch. */
   #leaveWhenEmpty(): void {
     const state = this.#state;
     if (state.watches.size > 0) return;

@@ -1,10 +1,7 @@
 /**
- * A client that keeps an etcd cluster busy: one call at a time, drawn from a mix, and watches beside it. All that it
- * does and gets to know goes into the trace as a history, for checks to judge (as the traffic of etcd's robustness
- * tests does).
- *
- *     think   a moment between two calls
- *     call    one is under way
+ * A load-generating client: it makes one random call at a time, with a think time between calls, and keeps some watches
+ * open. Every operation and result goes into the trace as a history for the checkers, like the traffic in etcd's
+ * robustness tests.
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
@@ -29,13 +26,13 @@ import {
 } from "../api/messages.ts";
 import type { RequestOf, ResponseOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import type { Ticket } from "./channel.ts";
+import type { EtcdTicket } from "./channel.ts";
 import { type ClientOutcome, EtcdClient } from "./client.ts";
 import type { EtcdClientConfig } from "./config.ts";
 
 export interface WorkloadConfig {
   readonly client: EtcdClientConfig;
-  /** How many keys all clients share: few, so that they meet. */
+  /** Number of keys shared by all clients. Few keys cause contention. */
   readonly keys: number;
   /** The longest pause between two calls. */
   readonly thinkMax: Micros;
@@ -52,7 +49,7 @@ export type WorkloadEvent =
       readonly body: object;
     }
   | { readonly type: "operation-answered"; readonly operation: number; readonly body: object }
-  /** `unknown`: it may have happened, or may yet; else it was refused and has not. */
+  /** `unknown`: the operation may have been applied, or may still be. Otherwise it was rejected. */
   | {
       readonly type: "operation-failed";
       readonly operation: number;
@@ -83,7 +80,7 @@ export type WorkloadMethod =
   | "Lease/LeaseGrant"
   | "Lease/LeaseRevoke";
 
-/** What it may do next, and how often. */
+/** Relative weight of each operation. */
 const MIX = {
   put: 28,
   "put-with-lease": 6,
@@ -103,7 +100,7 @@ const MIX = {
 type Act = keyof typeof MIX;
 
 const TOTAL = Object.values(MIX).reduce((sum, weight) => sum + weight, 0);
-/** Long: leases of this workload end by revocation only, at an instant that the history knows. */
+/** Long, so that leases end only by revocation, at a time that the history records. */
 const LEASE_TTL = 3_600;
 const PREFIX = "w/";
 const PREFIX_END = "w0";
@@ -112,9 +109,9 @@ interface State {
   incarnation: number;
   operations: number;
   /** Null while it thinks. */
-  ticket: Ticket | null;
+  ticket: EtcdTicket | null;
   thinkUntil: Micros | null;
-  /** The newest revision that it was told. */
+  /** The highest revision seen in a response. */
   revision: number;
   /** Where it last saw each key. */
   modRevisions: Map<Bytes, number>;
@@ -153,13 +150,13 @@ export class Workload implements Process {
       this.#state.incarnation = input.incarnation;
       this.#think();
     }
-    for (const outcome of outcomes) this.#heard(outcome);
+    for (const outcome of outcomes) this.#onOutcome(outcome);
     const { thinkUntil } = this.#state;
     if (thinkUntil !== null && thinkUntil <= stamp.mono) this.#act();
   }
 
   flush(): void {
-    for (const outcome of this.#client.take()) this.#heard(outcome);
+    for (const outcome of this.#client.take()) this.#onOutcome(outcome);
     const timers = this.#client.timers([this.#state.thinkUntil]);
     this.#env.out.wake(nearest(timers), timers);
   }
@@ -274,7 +271,7 @@ export class Workload implements Process {
     this.#emit?.({ type: "watch-asked", watch, request });
   }
 
-  #heard(outcome: ClientOutcome): void {
+  #onOutcome(outcome: ClientOutcome): void {
     switch (outcome.type) {
       case "answer":
         if (outcome.ticket === this.#state.ticket) this.#answered(outcome.method, outcome.body);

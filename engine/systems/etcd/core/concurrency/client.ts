@@ -1,8 +1,8 @@
 /**
- * Sessions, locks, elections and transactional memory for a program that has an `EtcdClient`: it runs the routines of
- * this folder over the client's calls and watches.
+ * clientv3's concurrency package: sessions, locks, elections and STM. It drives the state machines of this folder over
+ * an `EtcdClient`.
  *
- * Its owner hands it what the client's `on` and `take` gave, and gets back what was not for it, and its own outcomes.
+ * The owner passes in the client's outcomes, and gets back the unrelated ones plus the outcomes of sessions and tasks.
  */
 import { assert, present, unreachable } from "../../../../base/assert.ts";
 import { type Micros, SECOND } from "../../../../base/units.ts";
@@ -12,7 +12,7 @@ import type { LeaseId } from "../api/ids.ts";
 import type { Compare, ResponseHeader } from "../api/messages.ts";
 import type { ResponseOf } from "../api/methods.ts";
 import { type ClientOutcome, earliest, type EtcdClient } from "../client/client.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import type { ConcurrencyEvent, SessionEnd } from "../client/events.ts";
 import { CANCELED, DEADLINE_EXCEEDED } from "../client/policy.ts";
 import {
@@ -43,13 +43,15 @@ import {
   unlockRefused,
   RELEASED_KEY,
 } from "./mutex.ts";
-import { call, type CallStep, type Reply, type Step, type WatchStep } from "./routine.ts";
-import { beginStm, type Committed, type Isolation, stm, type Stm, type StmState } from "./stm.ts";
+import { call, type CallStep, type RoutineReply, type RoutineStep, type WatchStep } from "./routine.ts";
+import { beginStm, type Committed, type StmIsolation, stm, type Stm, type StmState } from "./stm.ts";
 import { NEWEST, type Release, type Rules, rulesOf } from "../releases.ts";
 
 export const SESSION_TTL = 60;
 
-/** Transactions by name, so that one under way is plain data. They must do the same for the same reads and arguments. */
+/**
+ * STM functions are looked up by name, so that a running transaction can be checkpointed. They must be deterministic.
+ */
 export type StmFunctions = Readonly<Record<string, (stm: Stm, args: unknown) => void>>;
 
 export interface TaskOptions {
@@ -59,7 +61,7 @@ export interface TaskOptions {
 
 export type ConcurrencyOutcome =
   | { readonly type: "session"; readonly session: number; readonly lease: LeaseId }
-  /** It could not be granted; else it has ended. */
+  /** The session's lease could not be granted. */
   | { readonly type: "session-failed"; readonly session: number; readonly error: EtcdError }
   | { readonly type: "session-ended"; readonly session: number; readonly why: SessionEnd }
   | ({ readonly type: "locked"; readonly task: number } & Locked)
@@ -76,7 +78,7 @@ interface SessionState {
   readonly ttl: number;
   readonly lease: LeaseId | null;
   /** Its grant, or its revocation. */
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   readonly state: "granting" | "alive" | "closing" | "over";
 }
 
@@ -92,11 +94,11 @@ interface Task {
   readonly task: number;
   readonly work: Work;
   readonly deadline: Micros | null;
-  readonly ticket: Ticket | null;
+  readonly ticket: EtcdTicket | null;
   readonly watch: number | null;
 }
 
-/** A lock that was got: what `unlock` and `ownerCompare` need. */
+/** An acquired lock, as `unlock` and `ownerCompare` need it. */
 interface Held {
   readonly prefix: Bytes;
   /** Null once it was released. */
@@ -150,7 +152,7 @@ export class Concurrency {
     return this.#state.sessions.get(session)?.lease ?? null;
   }
 
-  /** Keeps its lease alive no more: it lives on for as long as it has. */
+  /** Stops the keep-alives without revoking the lease. */
   orphan(session: number): void {
     const known = this.#state.sessions.get(session);
     if (known?.state === "alive") this.#endSession(known, "orphaned");
@@ -184,7 +186,7 @@ export class Concurrency {
     return task;
   }
 
-  /** Holds in a txn while the lock is owned by the one who got it with that task. */
+  /** A txn comparison that succeeds while the given task still owns the lock. */
   ownerCompare(locked: number): Compare {
     const { key, ownRevision } = present(this.#state.held.get(locked), "a lock that was got");
     return isOwner(key ?? RELEASED_KEY, key === null ? -1 : ownRevision);
@@ -209,7 +211,7 @@ export class Concurrency {
     return this.#begin({ kind: "leader" }, call("KV/Range", leaderRequest(name)), options);
   }
 
-  /** Tells leaders until it is abandoned, or fails. */
+  /** Reports each leader until the task is abandoned or fails. */
   observe(name: Bytes, options: TaskOptions = {}): number {
     const { state, step } = beginObserve(name);
     return this.#begin({ kind: "observe", state }, step, options);
@@ -217,12 +219,17 @@ export class Concurrency {
 
   // ── transactional memory ──
 
-  stm(name: string, args: unknown, isolation: Isolation = "serializable-snapshot", options: TaskOptions = {}): number {
+  stm(
+    name: string,
+    args: unknown,
+    isolation: StmIsolation = "serializable-snapshot",
+    options: TaskOptions = {},
+  ): number {
     const { state, step } = beginStm(isolation, this.#function(name, args));
     return this.#begin({ kind: "stm", state, name, args }, step, options);
   }
 
-  /** The caller's context is cancelled: what waits is given up, and its key taken back. */
+  /** Models a cancelled context: stops waiting and deletes the task's key. */
   abandon(task: number, error: EtcdError = CANCELED): void {
     const known = this.#state.tasks.get(task);
     if (known === undefined) return;
@@ -236,7 +243,7 @@ export class Concurrency {
     } else this.#go(this.#drop(known), { type: "failed", error });
   }
 
-  /** After the client's `on` or `take`: what of its outcomes was for somebody else, and what came of sessions and tasks. */
+  /** Consumes the client outcomes that belong to sessions and tasks. Returns the rest, followed by its own. */
   take(outcomes: readonly ClientOutcome[]): readonly (ClientOutcome | ConcurrencyOutcome)[] {
     const others = outcomes.filter((outcome) => !this.#mine(outcome));
     const { now } = this.#client;
@@ -276,21 +283,21 @@ export class Concurrency {
     return (access) => apply(access, args);
   }
 
-  #begin(work: Work, step: Step<unknown>, { timeout = null }: TaskOptions): number {
+  #begin(work: Work, step: RoutineStep<unknown>, { timeout = null }: TaskOptions): number {
     const task = this.#next();
     const deadline = timeout === null ? null : this.#client.now + timeout;
     this.#go({ task, work, deadline, ticket: null, watch: null }, step);
     return task;
   }
 
-  /** Nothing of what was under way matters any more. */
+  /** Discards the task's outstanding call and watch. */
   #drop(task: Task): Task {
     if (task.ticket !== null) this.#client.discard(task.ticket);
     if (task.watch !== null) this.#client.discardWatch(task.watch);
     return { ...task, ticket: null, watch: null, deadline: null };
   }
 
-  #go(task: Task, step: Step<unknown>): void {
+  #go(task: Task, step: RoutineStep<unknown>): void {
     const { tasks } = this.#state;
     if (step.type === "watch-on") {
       tasks.set(task.task, task);
@@ -303,7 +310,7 @@ export class Concurrency {
         return;
       case "watch":
         tasks.set(task.task, { ...task, ticket: null, watch: this.#watch(step) });
-        return this.#tellWaiting(task.task, task.work);
+        return this.#emitWaiting(task.task, task.work);
       case "done":
         tasks.delete(task.task);
         return this.#done(task, step.result);
@@ -317,8 +324,8 @@ export class Concurrency {
     }
   }
 
-  /** Without a limit of its own: the task's is the one that counts, as one context serves the whole of it. */
-  #ask({ method, body }: CallStep): Ticket {
+  /** No per-call timeout: the task's deadline covers all its calls, like one Go context. */
+  #ask({ method, body }: CallStep): EtcdTicket {
     return this.#client.call(method, body, { timeout: null });
   }
 
@@ -326,12 +333,12 @@ export class Concurrency {
     return this.#client.watch(key, { rangeEnd, startRevision });
   }
 
-  /** Whether it was for a task or a session of this one. */
+  /** Handles an outcome if it belongs to a task or session, and returns whether it did. */
   #mine(outcome: ClientOutcome): boolean {
     switch (outcome.type) {
       case "answer":
       case "failed": {
-        const reply: Reply =
+        const reply: RoutineReply =
           outcome.type === "answer" ? { type: "answer", body: outcome.body } : { type: "error", error: outcome.error };
         for (const session of this.#state.sessions.values())
           if (session.ticket === outcome.ticket) return this.#sessionReply(session, reply);
@@ -363,7 +370,7 @@ export class Concurrency {
     }
   }
 
-  #watchReply(watch: number, reply: Reply): boolean {
+  #watchReply(watch: number, reply: RoutineReply): boolean {
     for (const task of this.#state.tasks.values()) {
       if (task.watch !== watch) continue;
       return this.#reply(reply.type === "watch-ended" ? { ...task, watch: null } : task, reply);
@@ -371,7 +378,7 @@ export class Concurrency {
     return false;
   }
 
-  #reply(task: Task, reply: Reply): true {
+  #reply(task: Task, reply: RoutineReply): true {
     const { work } = task;
     switch (work.kind) {
       case "lock": {
@@ -385,8 +392,8 @@ export class Concurrency {
         return true;
       }
       case "observe": {
-        const { state, step, told } = observe(work.state, reply);
-        for (const seen of told) this.#outcomes.push({ type: "leader", task: task.task, ...seen });
+        const { state, step, observed } = observe(work.state, reply);
+        for (const seen of observed) this.#outcomes.push({ type: "leader", task: task.task, ...seen });
         this.#go({ ...task, work: { ...work, state } }, step);
         return true;
       }
@@ -413,13 +420,13 @@ export class Concurrency {
         const locked = result as Locked;
         const { prefix } = work.state;
         this.#state.held.set(task, { prefix, key: locked.key, ownRevision: locked.ownRevision });
-        this.#tellOwned(task, "lock", locked.key, locked.ownRevision);
+        this.#emitOwned(task, "lock", locked.key, locked.ownRevision);
         this.#outcomes.push({ type: "locked", task, ...locked });
         return;
       }
       case "campaign": {
         const elected = result as Elected;
-        this.#tellOwned(task, "campaign", elected.leadership.key, elected.leadership.revision);
+        this.#emitOwned(task, "campaign", elected.leadership.key, elected.leadership.revision);
         this.#outcomes.push({ type: "elected", task, ...elected });
         return;
       }
@@ -454,11 +461,11 @@ export class Concurrency {
     }
   }
 
-  #tellOwned(task: number, kind: "lock" | "campaign", key: Bytes, revision: number): void {
+  #emitOwned(task: number, kind: "lock" | "campaign", key: Bytes, revision: number): void {
     this.#emit?.({ type: "queue-owned", task, kind, key, revision });
   }
 
-  #tellWaiting(task: number, work: Work): void {
+  #emitWaiting(task: number, work: Work): void {
     if (work.kind !== "lock" && work.kind !== "campaign") return;
     const watching = work.state.wait?.watching ?? null;
     if (this.#emit === null || watching === null) return;
@@ -479,7 +486,7 @@ export class Concurrency {
 
   // ── sessions ──
 
-  #sessionReply(session: SessionState, reply: Reply): true {
+  #sessionReply(session: SessionState, reply: RoutineReply): true {
     if (session.state === "closing") {
       this.#over(session, "closed");
       return true;

@@ -1,9 +1,9 @@
-/** What Tab would complete, which words may stand without the tool's name in front, and what another release would take. */
+/** Tab completion, recognition of subcommands typed without `etcdctl`, and hints for commands from another release. */
 import { NEWEST, type Release } from "../releases.ts";
 import { wordsOf } from "../shell/expand.ts";
 import { readCommand } from "../shell/grammar.ts";
 import type { Said } from "../shell/sentences.ts";
-import { type CommandSpec, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
+import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
 import { toolRulesOf } from "./rules.ts";
 import { toolsOf, treeOf } from "./tree/index.ts";
 
@@ -12,20 +12,20 @@ const API_2 = ["set", "ls", "mk", "mkdir", "rm", "rmdir", "update", "cluster-hea
 const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
 
 /**
- * `loosely`: a flag, a word that resembles a command, or a command of a later release is for the tool too: it says what is
- * wrong with it.
+ * The tool that a leading word belongs to. With `loosely`, flags, near misses and commands of later releases match too,
+ * so that the tool prints its own error.
  */
-export function whose(word: string, loosely: boolean, release: Release): string | null {
+export function toolFor(word: string, loosely: boolean, release: Release): string | null {
   if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
   if (!loosely) return null;
   const found = resolve(etcdctlOf(release), [word]);
   return found.type !== "unknown" || found.error.includes("Did you mean this?")
     ? "etcdctl"
-    : whose(word, false, NEWEST);
+    : toolFor(word, false, NEWEST);
 }
 
-/** Of a line that was written for another release: what to do here. The tool itself only shows its usage. */
-export function instead(tool: string, args: readonly string[], release: Release): Said | null {
+/** A hint for a command written for another release, where the real tool would only print its usage. */
+export function releaseHint(tool: string, args: readonly string[], release: Release): Said | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
   const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
@@ -52,14 +52,14 @@ export function completions(text: string, release: Release = NEWEST): readonly s
   const rules = toolRulesOf(release);
   const tools = toolsOf(rules);
   const path = pathOf(treeOf(tools.find((tool) => before.includes(tool)) ?? "etcdctl", rules), before);
-  const { commands, choices } = path.at(-1) as CommandSpec;
+  const { commands, choices } = path.at(-1) as CobraCommand;
   const all = typed.startsWith("-")
     ? [...localFlags(path), ...inheritedFlags(path)].map(({ name, type }) => `--${name}${type === "bool" ? "" : "="}`)
     : [...commands.map(nameOf), ...choices, ...(before.length === 0 ? tools : [])];
   return all.filter((name) => name.startsWith(typed)).sort();
 }
 
-function pathOf(root: CommandSpec, words: readonly string[]): Path {
+function pathOf(root: CobraCommand, words: readonly string[]): Path {
   const path = [root];
   for (const word of words) {
     const below = path.at(-1)?.commands.find((of) => nameOf(of) === word);

@@ -1,31 +1,30 @@
 /**
- * One run of etcdctl, as its commands see it: the line that was typed, what is on standard input, the client, and where
- * output goes.
+ * The context of an etcdctl command: arguments, standard input, client and output.
  *
- * A command is stepped: it keeps plain data, is told what came of what it asked for, and leaves by throwing an `Exit`,
- * as the tool may anywhere with os.Exit. What it wrote until then counts.
+ * A command is a state machine over plain data that receives the outcomes of its requests. It exits by throwing `Exit`,
+ * which models os.Exit.
  */
 import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { codeName, CODES, type EtcdError } from "../api/errors.ts";
 import type { RequestOf, UnaryMethod } from "../api/methods.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import type { ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { Concurrency, ConcurrencyOutcome } from "../concurrency/client.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { FlagValues } from "./cobra/flags.ts";
 import type { Files } from "../shell/files.ts";
 import { render } from "./format/render.ts";
-import type { Format, Shown } from "./format/shown.ts";
+import type { Format, Printable } from "./format/shown.ts";
 import type { Stdin } from "../shell/stdin.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import type { Release } from "../releases.ts";
 import { type ToolRules, toolRulesOf } from "./rules.ts";
 import type { Tool } from "./tree/index.ts";
 import type { Said } from "../shell/sentences.ts";
-import { misleadingIn, plainSpaces } from "../shell/signs.ts";
+import { findLookalikeInLine, plainSpaces } from "../shell/signs.ts";
 
-/** How the tool ends (etcdctl/ctlv3/command/error.go). */
+/** Exit codes (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
   success: 0,
   error: 1,
@@ -46,39 +45,39 @@ export class Exit {
   }
 }
 
-export type Outcome =
+export type CtlOutcome =
   | ClientOutcome
   | ConcurrencyOutcome
   /** More has come on standard input, or its end. */
   | { readonly type: "input" };
 
 /** A command's program over its own plain state `S`. */
-export interface Command<S = unknown> {
-  /** What is settled before there is a client. False: more input is needed. */
+export interface CtlCommand<S = unknown> {
+  /** Validates the arguments before a client is created. Returns false if more input is needed. */
   readonly check?: (ctl: Ctl) => boolean | void;
   readonly needs: "client" | "none";
   readonly start: (ctl: Ctl) => S;
   /** @returns the state after the outcome */
-  readonly on?: (ctl: Ctl, state: S, outcome: Outcome) => S;
-  /** False: `--debug` tells nothing of it. */
+  readonly on?: (ctl: Ctl, state: S, outcome: CtlOutcome) => S;
+  /** False if `--debug` prints nothing for this command. */
   readonly debugs?: (ctl: Ctl) => boolean;
-  /** It makes a client for each endpoint: of none it does not complain. */
+  /** The command creates one client per endpoint, so an empty endpoint list is not an error. */
   readonly isPerEndpoint?: (ctl: Ctl) => boolean;
-  /** The user was not let in, where the command has its own way with that. */
+  /** Overrides the handling of a failed authentication. */
   readonly refused?: (ctl: Ctl, error: EtcdError) => S;
   /** Whether lines that were meant for it are still to be read. Null: it has not started. */
   readonly isReading?: (state: S | null) => boolean;
-  /** Ctrl-C, where the command has its own way with it; null: it ends at once. */
+  /** Overrides the handling of Ctrl-C. Returning null exits at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
 }
 
-/** Commands of different states, as one kind: whoever runs one gives it back its own. */
-export const command = <S>(of: Command<S>): Command => of as Command;
+/** Erases the state type. The runner only ever passes a command its own state. */
+export const command = <S>(of: CtlCommand<S>): CtlCommand => of as CtlCommand;
 
-export interface Surroundings {
+export interface CtlEnvironment {
   readonly tool: Tool;
   readonly release: Release;
-  /** For hints to the person at the shell; null: no person typed this. */
+  /** Shows a hint to the user. Null if the command was not typed at the shell. */
   readonly say: ((said: Said) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
@@ -89,11 +88,11 @@ export interface Surroundings {
   readonly stdin: Stdin;
   readonly files: Files;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  /** Who listens at `host:port`. */
+  /** Maps `host:port` to a process. */
   readonly resolve: (endpoint: string) => ProcessId;
 }
 
-/** How an error reads: what a member says in words for which the client library knows no error of its own, as gRPC puts it. */
+/** Formats an error as clientv3 does: errors that it does not recognize keep gRPC's "rpc error" form. */
 export function errorText(error: EtcdError): string {
   const { code, message } = error;
   const isForeign =
@@ -123,15 +122,15 @@ export class Ctl {
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: Stdin;
   readonly files: Files;
-  readonly #around: Surroundings;
+  readonly #around: CtlEnvironment;
   format: Format = "simple";
   valueOnly = false;
-  /** Who was named, whether the members want to know or not. */
+  /** The credentials given, whether or not auth is enabled. */
   user: EtcdClientConfig["user"] = null;
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
 
-  constructor(around: Surroundings) {
+  constructor(around: CtlEnvironment) {
     this.#around = around;
     this.tool = around.tool;
     this.release = around.release;
@@ -163,7 +162,7 @@ export class Ctl {
     return this.#concurrency;
   }
 
-  /** What it does next waits so long; a program is then told to look at its input. */
+  /** Suspends the command, which then receives an `input` outcome. */
   sleep(span: Micros): void {
     this.#around.sleep(span);
   }
@@ -211,7 +210,7 @@ export class Ctl {
     const line = this.stdin.line();
     if (line === null || this.#around.say === null) return line;
     const plain = plainSpaces(toText(line));
-    const found = misleadingIn(plain);
+    const found = findLookalikeInLine(plain);
     if (found !== null) this.hint({ rule: "look", figures: { ...found } });
     return fromText(plain);
   }
@@ -223,7 +222,7 @@ export class Ctl {
     return this.client.now + Math.max(0, this.number("command-timeout"));
   }
 
-  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, { deadline, endpoint }: CallLimits): Ticket {
+  call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, { deadline, endpoint }: CallLimits): EtcdTicket {
     const timeout = deadline === null ? null : Math.max(0, deadline - this.client.now);
     const where = endpoint === undefined ? {} : { endpoint: this.resolve(endpoint) };
     return this.client.call(method, body, { timeout, ...where });
@@ -235,7 +234,7 @@ export class Ctl {
     this.#around.write("stdout", text);
   }
 
-  complain(text: Bytes): void {
+  printError(text: Bytes): void {
     this.#around.write("stderr", text);
   }
 
@@ -244,18 +243,18 @@ export class Ctl {
   }
 
   /** Asks for a password: the echo is switched off, and on again, with `stty`, which wants a terminal. */
-  askSecretly(prompt: string): void {
+  promptPassword(prompt: string): void {
     this.print(fromText(prompt));
-    if (!this.stdin.isTerminal) this.complain("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
+    if (!this.stdin.isTerminal) this.printError("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   }
 
   /** In the format that was asked for; ends the run when this answer has none. */
-  show(shown: Shown): void {
+  show(shown: Printable): void {
     const style = { format: this.format, hex: this.bool("hex"), valueOnly: this.valueOnly, rules: this.rules };
     const rendered = render(shown, style);
     if (rendered.type === "text") {
       this.print(rendered.stdout);
-      return this.complain(rendered.stderr);
+      return this.printError(rendered.stderr);
     }
     if (rendered.type === "panic")
       return this.panic("runtime error: invalid memory address or nil pointer dereference");
@@ -269,13 +268,13 @@ export class Ctl {
   }
 
   fail(code: number, error: string | EtcdError): never {
-    this.complain(fromText(`Error: ${typeof error === "string" ? error : errorText(error)}\n`));
+    this.printError(fromText(`Error: ${typeof error === "string" ? error : errorText(error)}\n`));
     throw new Exit(code);
   }
 
-  /** What a Go program says when it breaks down. */
+  /** Prints a Go panic and exits. */
   panic(why: string, kind: "panic" | "fatal error" = "panic"): never {
-    this.complain(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
+    this.printError(fromText(`${kind}: ${why}\n\ngoroutine 1 [running]:\nmain.main()\n`));
     throw new Exit(EXIT.badConnection);
   }
 }

@@ -1,10 +1,10 @@
 /**
- * What tells the releases of etcdctl apart, as `../releases.ts` has it for the servers: by rule, the release that brought it.
- * Patches that took a rule back to an older line are not listed.
+ * Behaviour that differs between etcdctl releases, each with the release that introduced it. Backports are not listed.
+ * `../releases.ts` does the same for the server.
  */
 import { type BroughtBy, rulesFrom } from "../../../../base/releases.ts";
 
-const BROUGHT_BY = {
+const INTRODUCED_IN = {
   // ── commands and flags ──
   /** `get --count-only`. */
   countOnly: ["3.5.0"],
@@ -62,7 +62,7 @@ const BROUGHT_BY = {
   socketPaths: ["3.6.0"],
 
   // ── output ──
-  /** Who is healthy is told on standard output. */
+  /** Healthy endpoints are printed on standard output. */
   healthyOnStdout: ["3.5.0"],
   /** `defrag` tells how long it took. */
   defragTimed: ["3.6.0"],
@@ -77,7 +77,7 @@ const BROUGHT_BY = {
   /** `-w fields` leaves out a revision that is none. */
   noZeroRevision: ["3.6.0"],
   /** `endpoint status -w fields` tells the term once. */
-  termToldOnce: ["3.7.0"],
+  termPrintedOnce: ["3.7.0"],
   /** `member … -w json` writes ids as `--hex` says. */
   hexInJson: ["3.7.0"],
   /** The parts of a transaction have their names of the protocol in JSON. */
@@ -100,9 +100,9 @@ const BROUGHT_BY = {
   groupedHelp: ["3.7.0"],
 } as const satisfies BroughtBy;
 
-export type ToolRules = Readonly<Record<keyof typeof BROUGHT_BY, boolean>>;
+export type ToolRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
-export const toolRulesOf: (release: string) => ToolRules = rulesFrom(BROUGHT_BY);
+export const toolRulesOf: (release: string) => ToolRules = rulesFrom(INTRODUCED_IN);
 
 /** Items of a list that only some releases have. */
 export const when = <T>(rule: boolean, ...items: readonly T[]): readonly T[] => (rule ? items : []);

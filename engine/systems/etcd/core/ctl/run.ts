@@ -1,12 +1,11 @@
 /**
- * One run of etcdctl or etcdutl from its line to its exit code: which command it is, what is settled before it has a client, and
- * its program, stepped. All of it is plain data at every moment.
+ * One invocation of etcdctl or etcdutl, from its arguments to its exit code. It can be checkpointed in every phase:
  *
- *     check      words and flags; `put` and its like wait for standard input
- *     checked    it sleeps, so that it can be interrupted
- *     password   it is typed, since `--user` came without one
- *     token      the password is tried, as clientv3.New does
- *     program    the command's own steps
+ * |check      validate the arguments; `put` and similar commands wait for standard input
+ *     checked    sleep, to give the user time to interrupt
+ *     password   prompt, because `--user` had no password
+ *     token      authenticate, as clientv3.New does
+ *     program    run the command's own state machine
  */
 import { assert, present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -15,7 +14,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { Env, Input, Out, Stamp } from "../../../../sim/process.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
-import type { Ticket } from "../client/channel.ts";
+import type { EtcdTicket } from "../client/channel.ts";
 import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
@@ -26,14 +25,14 @@ import {
   checkCertificates,
   clientProblem,
   clientConfig,
-  type Credentials,
+  type CtlCredentials,
   credentials,
   printDebug,
   refuseConflicts,
   settleFormat,
   withEnvironment,
 } from "./connect.ts";
-import { type Command, Ctl, Exit, EXIT, type Outcome, type Surroundings } from "./ctl.ts";
+import { type CtlCommand, Ctl, Exit, EXIT, type CtlOutcome, type CtlEnvironment } from "./ctl.ts";
 import type { Files } from "../shell/files.ts";
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
@@ -43,7 +42,7 @@ import type { Release } from "../releases.ts";
 import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 
 /** What a run needs of the process that it runs in. */
-export interface Host extends Pick<Env, "engine"> {
+export interface CtlHost extends Pick<Env, "engine"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
@@ -54,7 +53,7 @@ export interface Host extends Pick<Env, "engine"> {
   readonly release: Release;
   readonly resolve: (endpoint: string) => ProcessId;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: Surroundings["say"];
+  readonly say: CtlEnvironment["say"];
   /** Numbers the clients that were made in this process: their connections must not have the same names. */
   readonly number: () => number;
 }
@@ -71,7 +70,7 @@ type Phase =
   /** `turn`: see `tokenCall`. */
   | ({
       readonly at: "token";
-      readonly ticket: Ticket;
+      readonly ticket: EtcdTicket;
       readonly turn: number;
       readonly deadline: Micros;
     } & Authenticating)
@@ -95,15 +94,15 @@ interface Saved {
   readonly concurrency: unknown;
 }
 
-export class Run {
+export class CtlInvocation {
   readonly tool: Tool;
   readonly args: readonly string[];
   readonly stdin: Stdin;
-  readonly #host: Host;
+  readonly #host: CtlHost;
   readonly #ctl: Ctl | null = null;
   readonly #path: Path = [];
   readonly #given: readonly string[] = [];
-  readonly #command: Command | null = null;
+  readonly #command: CtlCommand | null = null;
   #phase: Phase = { at: "check" };
   #link: Link | null = null;
   #client: EtcdClient | null = null;
@@ -114,7 +113,7 @@ export class Run {
   /** How it ended; null while it goes on. */
   #code: number | null = null;
 
-  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: Host) {
+  constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: CtlHost) {
     this.tool = tool;
     this.args = args;
     this.stdin = stdin;
@@ -139,7 +138,7 @@ export class Run {
     return this.#code;
   }
 
-  /** It ended since its line, or what was typed into it, could not be read: nobody was asked for anything. */
+  /** Whether it exited because of invalid arguments or input, before sending any request. */
   get wasWrong(): boolean {
     if (this.#ctl === null) return this.#code === EXIT.error;
     const state = this.#phase.at === "program" ? this.#phase.state : null;
@@ -216,9 +215,9 @@ export class Run {
     return saved;
   }
 
-  static restore(checkpoint: unknown, host: Host, keyboard: Keyboard): Run {
+  static restore(checkpoint: unknown, host: CtlHost, keyboard: Keyboard): CtlInvocation {
     const { tool, sleepsUntil, user, args, stdin, phase, format, link, client, concurrency } = checkpoint as Saved;
-    const run = new Run(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
+    const run = new CtlInvocation(tool, args, new Stdin(stdin, stdin.isTerminal ? keyboard : null), host);
     run.#phase = phase;
     run.#sleepsUntil = sleepsUntil;
     if (run.#ctl !== null) {
@@ -266,7 +265,7 @@ export class Run {
     if (command.debugs?.(ctl) !== false) printDebug(ctl, this.#path);
     const user = credentials(ctl);
     if (user.password === null) {
-      ctl.askSecretly("Password: ");
+      ctl.promptPassword("Password: ");
       this.#phase = { at: "password", name: user.name };
       return this.#password(user.name, stamp);
     }
@@ -281,7 +280,7 @@ export class Run {
   }
 
   /** Without a name, or without a password, the client library asks for no token. */
-  #connect({ name, password }: Credentials, stamp: Stamp): void {
+  #connect({ name, password }: CtlCredentials, stamp: Stamp): void {
     const user = name === "" || password === null || password === "" ? null : { name, password };
     const [ctl, command] = [this.#ctl, this.#command];
     assert(ctl !== null && command !== null, "who connects is a command");
@@ -295,7 +294,7 @@ export class Run {
     this.#askForToken(user, 0, this.#clientThere().now + ctl.number("dial-timeout"));
   }
 
-  /** False when there is nobody left to ask. */
+  /** Returns false when no endpoint is left to try. */
   #askForToken({ name, password }: Authenticating, turn: number, deadline: Micros): boolean {
     const client = this.#clientThere();
     const { config } = present(this.#link, "the link of a run that has a client");
@@ -336,7 +335,7 @@ export class Run {
     this.#settle(stamp);
   }
 
-  /** What came of things without another input. */
+  /** Delivers the outcomes that need no further input. */
   #settle(stamp: Stamp): void {
     if (this.#client !== null) this.#deliver(this.#client.take(), stamp);
   }
@@ -346,7 +345,7 @@ export class Run {
     for (;;) {
       const own = this.#concurrency?.take(pending) ?? pending;
       for (const outcome of own) {
-        if (this.#phase.at === "token") this.#tokenCame(outcome, stamp);
+        if (this.#phase.at === "token") this.#onToken(outcome, stamp);
         else this.#program(outcome);
       }
       pending = this.#client?.take() ?? [];
@@ -354,12 +353,12 @@ export class Run {
     }
   }
 
-  #program(outcome: Outcome): void {
+  #program(outcome: CtlOutcome): void {
     if (this.#phase.at !== "program" || this.#command?.on === undefined || this.#ctl === null) return;
     this.#phase = { at: "program", state: this.#command.on(this.#ctl, this.#phase.state, outcome) };
   }
 
-  #tokenCame(outcome: Outcome, stamp: Stamp): void {
+  #onToken(outcome: CtlOutcome, stamp: Stamp): void {
     const phase = this.#phase;
     if (phase.at !== "token" || (outcome.type !== "answer" && outcome.type !== "failed")) return;
     if (outcome.ticket !== phase.ticket) return;

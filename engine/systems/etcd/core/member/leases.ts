@@ -1,9 +1,9 @@
 /**
- * Leases where they live: on the leader, which counts them by its own clock and ends them through the log. A member that
- * does not lead passes renewals and questions on to it, past the log (`forwarder.ts`).
+ * Lease expiry and renewal on a member. The leader tracks expiry on its own clock and revokes through the log. A
+ * follower forwards renewals and TTL queries to it (`forwarder.ts`).
  *
- * Time here is the monotonic clock: it goes on while the process is stopped, as Go's does, so a leader that was paused
- * finds leases over when it wakes. Since 3.5.13 it then makes sure first that it still leads.
+ * Expiry uses the monotonic clock, which, like Go's, keeps running during a pause. So a leader that resumes can find
+ * its leases expired. Since 3.5.13 it first confirms that it is still the leader.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
@@ -13,9 +13,9 @@ import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import { EXPIRY_LOOK } from "../lease/lessor.ts";
+import { EXPIRY_CHECK_INTERVAL } from "../lease/lessor.ts";
 import { forwardRetryInterval, requestTimeout } from "./config.ts";
-import { type Core, NO_METADATA, NOBODY, sooner } from "./core.ts";
+import { type MemberCore, NO_METADATA, NOBODY, sooner } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { LeaseMessage, LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
@@ -40,11 +40,11 @@ interface Waiting {
   readonly lease: LeaseId;
 }
 
-export class Leases {
-  readonly #core: Core;
+export class LeaseService {
+  readonly #core: MemberCore;
   readonly #forwarder: Forwarder;
   readonly #propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void;
-  /** Asks for a round that proves who leads; `lookAgain` follows. */
+  /** Starts a ReadIndex round to confirm leadership; `verified` follows. */
   readonly #verify: (stamp: Stamp) => void;
   readonly #replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
   #leads = false;
@@ -52,11 +52,11 @@ export class Leases {
   readonly #forwards = new Map<number, Forward>();
   #waiting: Waiting[] = [];
   #serials = 0;
-  /** How much longer it has run than it was awake, when it last knew that it leads. */
+  /** Total pause time when leadership was last confirmed. */
   #paused: Micros = 0;
 
   constructor(
-    core: Core,
+    core: MemberCore,
     forwarder: Forwarder,
     propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void,
     verify: (stamp: Stamp) => void,
@@ -75,13 +75,13 @@ export class Leases {
     this.#leads = leads;
     const { state, timers, config } = this.#core;
     if (!leads) {
-      // The one that looks for leases does not wait for the one that hears who leads: before 3.5.13 it finds them over
-      // when both wake, and what it then asks for goes on to the new leader, who has renewed them.
-      if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#look(stamp);
+      // etcd's expiry loop races with the leadership change. Before 3.5.13 a resumed leader finds the leases expired,
+      // and its revocations are forwarded to the new leader, which has renewed them.
+      if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#expireLeases(stamp);
       state.lessor.demote();
       timers.expiry = null;
-      // Whoever leads now may give these leases their time again.
-      for (const { node, serial } of this.#waiting) this.#tell(node, serial, null, stamp);
+      // The next leader may extend these leases.
+      for (const { node, serial } of this.#waiting) this.#sendReply(node, serial, null, stamp);
       this.#waiting = [];
       this.#core.emit?.({ type: "etcd-leases-uncounted" });
       return;
@@ -89,33 +89,33 @@ export class Leases {
     this.#paused = stamp.mono - stamp.awake;
     state.lessor.promote(config.electionTimeout, stamp.mono);
     for (const lease of state.lessor.ids()) this.#counted(lease, "leader-change", stamp);
-    timers.expiry = stamp.awake + EXPIRY_LOOK;
+    timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
   }
 
   /** Looks for leases whose time is over, every half second while it leads. */
   due(stamp: Stamp): void {
     if (!this.#leads) return;
-    this.#core.timers.expiry = stamp.awake + EXPIRY_LOOK;
+    this.#core.timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
     if (this.#wasPaused(stamp) && this.#core.state.rules.expiryVerified) return this.#verify(stamp);
-    this.#look(stamp);
+    this.#expireLeases(stamp);
   }
 
-  /** For three of etcd's ticks, since it last knew that it leads. */
+  /** Whether it was paused for more than three ticks since leadership was last confirmed. */
   #wasPaused({ mono, awake }: Stamp): boolean {
     return mono - awake - this.#paused > (3 * this.#core.config.electionTimeout) / 10;
   }
 
-  /** It leads still. */
+  /** Called when leadership has been confirmed. */
   verified(stamp: Stamp): void {
     this.#paused = stamp.mono - stamp.awake;
-    if (this.#leads) this.#look(stamp);
+    if (this.#leads) this.#expireLeases(stamp);
   }
 
   granted(lease: LeaseId, stamp: Stamp): void {
     if (this.#leads) this.#counted(lease, "grant", stamp);
   }
 
-  /** One has been ended: renewals have waited for that, and others that are over for their turn. */
+  /** Answers the renewals that waited for this revocation, and revokes the next expired leases. */
   revoked(lease: LeaseId, stamp: Stamp): void {
     if (!this.#leads) return;
     const gone: LeaseReply = { type: "renewed", lease, ttl: 0 };
@@ -125,14 +125,14 @@ export class Leases {
     }
     const ended = this.#waiting.filter((each) => each.lease === lease);
     this.#waiting = this.#waiting.filter((each) => each.lease !== lease);
-    for (const { node, serial } of ended) this.#tell(node, serial, gone, stamp);
+    for (const { node, serial } of ended) this.#sendReply(node, serial, gone, stamp);
     const { state, config } = this.#core;
     this.#revoke(state.lessor.takeMore(stamp.mono, requestTimeout(config)), stamp);
   }
 
   /**
-   * @param refusal the reply once a leader is known; given only while there is none
-   * @returns under which number `replied` will tell, or the reply itself where this member leads
+   * @param refusal the error to return once a leader is known; given only while there is none
+   * @returns the reply if this member is the leader, or else the serial that `replied` will receive
    */
   ask(question: LeaseQuestion, stamp: Stamp, refusal: EtcdError | null = null): number | LeaseReply {
     const own = this.#leads ? this.#answer(question, stamp) : null;
@@ -161,7 +161,8 @@ export class Leases {
     if (message.type === "lease-ask") {
       const { question } = message;
       const reply = this.#leads ? this.#answer(question, stamp) : null;
-      if (!this.#leads || reply !== null || question.type !== "renew") return this.#tell(from, serial, reply, stamp);
+      if (!this.#leads || reply !== null || question.type !== "renew")
+        return this.#sendReply(from, serial, reply, stamp);
       const isKnown = this.#waiting.some((each) => each.node === from && each.serial === serial);
       if (!isKnown) this.#waiting.push({ node: from, serial, lease: question.lease });
       return;
@@ -205,7 +206,7 @@ export class Leases {
     this.#paused = paused;
   }
 
-  #look(stamp: Stamp): void {
+  #expireLeases(stamp: Stamp): void {
     const { state, config } = this.#core;
     this.#revoke(state.lessor.takeExpired(stamp.mono, requestTimeout(config)), stamp);
     if (!config.leaseCheckpoints) return;
@@ -228,20 +229,20 @@ export class Leases {
     this.#propose({ leaseCheckpoint: { checkpoints } }, stamp);
   }
 
-  #tell(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
+  #sendReply(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
     const message = { type: "lease-reply", serial, reply } satisfies LeaseMessage;
     if (predates(9, this.#core)) this.#core.host.send(to, message);
     else this.#forwarder.reply(to, message, stamp);
   }
 
-  /** On the leader. Null: the lease is over, and whether it ends the log will tell. */
+  /** Runs on the leader. Returns null if the lease has expired and its revocation is not applied yet. */
   #answer(question: LeaseQuestion, stamp: Stamp): LeaseReply | null {
     const { lessor } = this.#core.state;
     if (question.type === "renew") {
       const ttl = lessor.renew(question.lease, stamp.mono);
       if (ttl === null && lessor.has(question.lease)) return null;
       if (ttl !== null) {
-        // Or who leads next would count from the checkpoint.
+        // Resets the checkpoint, or the next leader would use the old remaining TTL.
         if (lessor.isCheckpointed(question.lease)) this.#checkpoint([{ id: question.lease, remaining: 0 }], stamp);
         this.#counted(question.lease, "keep-alive", stamp);
       }

@@ -1,11 +1,11 @@
 /**
- * The order in which Go's `sort.Sort` leaves what compares as equal: it shows in etcd, whose ranges sorted by anything but
- * the key have ties.
+ * A reimplementation of Go's `sort.Sort`. It is unstable, and the order of ties is visible in etcd ranges that are
+ * sorted by anything but the key.
  *
- * Since Go 1.19 that is a pattern-defeating quicksort (https://arxiv.org/abs/2106.05123, and the paper's own names below):
- * up to twelve by insertion, which is stable; more by quicksort with a median for a pivot; runs that look sorted are tried
- * as such; a bad pivot is met by stirring a few elements with a generator that starts from the length; too many bad ones by
- * a heapsort. Nothing of it is left to chance, so it can be done again here, swap by swap.
+ * Since Go 1.19 it is pattern-defeating quicksort (https://arxiv.org/abs/2106.05123): stable insertion sort up to
+ * twelve elements, quicksort with a median pivot above that, a partial insertion sort for runs that look sorted, a
+ * shuffle seeded by the length after a bad pivot, and heapsort after too many. It is deterministic, so it can be
+ * reproduced swap for swap.
  */
 
 /** Whether the one must come before the other. */
@@ -19,9 +19,9 @@ export const SHIFTS_GO_1_21: GoShifts = [7n, 17n];
 const INSERTION_MAX = 12;
 /** From this length on the pivot is a median of medians. */
 const NINTHER_MIN = 50;
-/** From this length on a few places that are out of order are mended by hand. */
-const MEND_MIN = 50;
-const MENDS_MAX = 5;
+/** The minimum length at which partial insertion sort shifts elements. */
+const SHIFT_MIN = 50;
+const SHIFTS_MAX = 5;
 /** All comparisons of a median of medians went the other way: the range runs downwards. */
 const SWAPS_MAX = 12;
 
@@ -58,7 +58,7 @@ class Sorter<T> {
       if (length <= INSERTION_MAX) return this.#insertion(a, b);
       if (left === 0) return this.#heap(a, b);
       if (!wasBalanced) {
-        this.#stir(a, b);
+        this.#breakPatterns(a, b);
         left -= 1;
       }
       let { at: pivot, hint } = this.#choosePivot(a, b);
@@ -67,7 +67,7 @@ class Sorter<T> {
         pivot = b - 1 - (pivot - a);
         hint = "rising";
       }
-      if (wasBalanced && wasPartitioned && hint === "rising" && this.#mend(a, b)) return;
+      if (wasBalanced && wasPartitioned && hint === "rising" && this.#partialInsertionSort(a, b)) return;
       if (a > 0 && !this.#less(a - 1, pivot)) {
         // Nothing here is less than the pivot: those that equal it are done.
         a = this.#partitionEqual(a, b, pivot);
@@ -133,7 +133,7 @@ class Sorter<T> {
     }
   }
 
-  #stir(a: number, b: number): void {
+  #breakPatterns(a: number, b: number): void {
     const length = b - a;
     if (length < 8) return;
     const [right, left] = this.#shifts;
@@ -176,13 +176,13 @@ class Sorter<T> {
     return [j, i];
   }
 
-  /** Mends a few places that are out of order; @returns whether all of it is sorted then. */
-  #mend(a: number, b: number): boolean {
+  /** Fixes a few out-of-order elements. Returns whether the range is then sorted. */
+  #partialInsertionSort(a: number, b: number): boolean {
     let i = a + 1;
-    for (let mends = 0; mends < MENDS_MAX; mends += 1) {
+    for (let shifted = 0; shifted < SHIFTS_MAX; shifted += 1) {
       while (i < b && !this.#less(i, i - 1)) i += 1;
       if (i === b) return true;
-      if (b - a < MEND_MIN) return false;
+      if (b - a < SHIFT_MIN) return false;
       this.#swap(i, i - 1);
       // Go looks further down than where the range begins; what stands there is no greater.
       if (i - a >= 2) this.#sink(i - 1, 1);

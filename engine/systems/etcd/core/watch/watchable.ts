@@ -1,10 +1,10 @@
 /**
- * The watches of one member: who is told of which changes (etcd server/storage/mvcc, watchable_store.go and watcher.go).
+ * Delivers store changes to a member's watchers (etcd server/storage/mvcc, watchable_store.go and watcher.go).
  *
- * A watch that has been told everything up to now is synced, and hears of each transaction as it is applied. One that
- * starts in the past is unsynced and catches up in batches. One whose stream takes no more is a victim: it keeps what it
- * was to be told until there is room, and is unsynced from then on. Each carries the next revision that it wants, so
- * nothing is told twice, out of order or not at all; the changes of one revision always come together.
+ * A synced watcher is up to date and receives each transaction as it is applied. An unsynced watcher starts in the past
+ * and catches up in batches. A victim is a watcher whose stream is full: it holds its events until there is room, and
+ * then catches up. Each watcher tracks the next revision that it needs, so no event is duplicated, reordered or lost,
+ * and a revision is never split.
  */
 import { assert } from "../../../../base/assert.ts";
 import { FROM_KEY } from "../api/bytes.ts";
@@ -19,7 +19,7 @@ import { WatcherGroup } from "./watcher-group.ts";
 /** Names a stream: its connection and call. */
 export type StreamId = string;
 
-/** How often those that lag are looked after, and how many of them and of the past are taken at once. */
+/** The interval of the sync loop. The two constants below limit one pass. */
 export const SYNC_EVERY_MS = 100;
 const WATCHERS_PER_SYNC = 512;
 const REVISIONS_PER_SYNC = 1_000;
@@ -27,7 +27,7 @@ const REVISIONS_PER_SYNC = 1_000;
 const NO_WATCH = -1;
 
 interface Watcher extends Span {
-  /** Watches are told in the order in which they were created. */
+  /** Watchers are notified in creation order. */
   readonly serial: number;
   readonly stream: StreamId;
   readonly id: number;
@@ -39,9 +39,9 @@ interface Watcher extends Span {
   readonly startRevision: number;
   /** The next revision that it wants. */
   minRevision: number;
-  /** `compacted`: it was told so and hears no more, but keeps its id until its client cancels it too. */
+  /** `compacted`: cancelled by the server, but its ID stays in use until the client cancels too. */
   state: "synced" | "unsynced" | "victim" | "compacted";
-  /** What a victim has not been told for lack of room. */
+  /** The events that a victim could not send. */
   held: readonly Change[] | null;
   /** Nothing was sent since the last progress notification was due. */
   quiet: boolean;
@@ -59,11 +59,11 @@ export interface Told {
   readonly response: WatchResponse;
 }
 
-/** Whether a stream has room for a response; if so it must be given to it. */
+/** Reserves room for a response on a stream. If it returns true, the response must be sent. */
 type Takes = (stream: StreamId, response: WatchResponse) => boolean;
 
 /** A watch that has become a victim, or is none any more. */
-export interface Slowed {
+export interface SlowWatcherChange {
   readonly stream: StreamId;
   readonly id: number;
   readonly slow: boolean;
@@ -80,7 +80,7 @@ export interface WatchableCheckpoint {
   }[];
 }
 
-const NOTHING_TOLD: readonly Told[] = [];
+const NO_DELIVERIES: readonly Told[] = [];
 
 export class Watchable {
   readonly #store: Mvcc;
@@ -91,7 +91,7 @@ export class Watchable {
   readonly #unsynced = new Set<Watcher>();
   readonly #victims = new Set<Watcher>();
   readonly #takes: Takes;
-  #slowed: Slowed[] = [];
+  #slowed: SlowWatcherChange[] = [];
 
   constructor(store: Mvcc, rules: Rules, takes: Takes = () => true) {
     this.#store = store;
@@ -111,7 +111,7 @@ export class Watchable {
   }
 
   /** Which watches became slow, or are no longer, since the last time. */
-  takeSlowed(): readonly Slowed[] {
+  takeSlowed(): readonly SlowWatcherChange[] {
     if (this.#slowed.length === 0) return this.#slowed;
     const taken = this.#slowed;
     this.#slowed = [];
@@ -174,8 +174,8 @@ export class Watchable {
   }
 
   /**
-   * What a progress request is answered: since 3.5.8 nothing unless the stream has watches and all are synced, since
-   * 3.5.22 nor while one waits for a revision that is still to come.
+   * The response to a progress request. Since 3.5.8 there is none unless the stream has watchers and all are synced,
+   * and since 3.5.22 none while a watcher starts at a future revision.
    */
   progress(id: StreamId): WatchResponse | null {
     const watchers = [...(this.#streams.get(id)?.watchers.values() ?? [])];
@@ -186,7 +186,7 @@ export class Watchable {
 
   /** Progress notifications are due: for those that asked for them, are synced and were sent nothing since the last. */
   notifyProgress(): readonly Told[] {
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     for (const [stream, { watchers }] of this.#streams) {
       for (const watcher of watchers.values()) {
         const due = watcher.progressNotify && watcher.quiet && this.#hasProgress(watcher);
@@ -194,19 +194,19 @@ export class Watchable {
         if (!due) continue;
         const header = this.#header(this.#store.revision);
         const response = create(WatchResponse, { header, watchId: watcher.id });
-        if (this.#takes(stream, response)) told.push({ stream, response });
+        if (this.#takes(stream, response)) deliveries.push({ stream, response });
       }
     }
-    return told;
+    return deliveries;
   }
 
   #hasProgress({ state, startRevision }: Watcher): boolean {
     return state === "synced" && (!this.#rules.noProgressAhead || startRevision <= this.#store.revision);
   }
 
-  /** A transaction has been applied: those that are synced are told. */
+  /** Notifies the synced watchers of an applied transaction. */
   notify(changes: readonly Change[]): readonly Told[] {
-    if (this.#streams.size === 0) return NOTHING_TOLD;
+    if (this.#streams.size === 0) return NO_DELIVERIES;
     const wanted = new Map<Watcher, Change[]>();
     for (const change of changes) {
       this.#synced.each(change.kv.key, (watcher) => {
@@ -216,37 +216,37 @@ export class Watchable {
         else sofar.push(change);
       });
     }
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     const { revision } = this.#store;
     for (const [watcher, its] of [...wanted].sort(([a], [b]) => a.serial - b.serial)) {
       watcher.minRevision = revision + 1;
-      if (!this.#tell(watcher, its, revision, told)) this.#makeVictim(watcher, its);
+      if (!this.#send(watcher, its, revision, deliveries)) this.#makeVictim(watcher, its);
     }
-    return told;
+    return deliveries;
   }
 
-  /** A stream has room again: its victims are told what they kept, and catch up with what has happened since. */
-  relieve(stream: StreamId): readonly Told[] {
-    const told: Told[] = [];
+  /** Sends the held events of a stream's victims once the stream has room again. */
+  moveVictims(stream: StreamId): readonly Told[] {
+    const deliveries: Told[] = [];
     const { revision } = this.#store;
     for (const watcher of Array.from(this.#victims)) {
       if (watcher.stream !== stream) continue;
-      if (!this.#tell(watcher, watcher.held ?? [], revision, told)) break;
+      if (!this.#send(watcher, watcher.held ?? [], revision, deliveries)) break;
       this.#victims.delete(watcher);
       this.#slowed.push({ stream, id: watcher.id, slow: false });
       watcher.held = null;
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
       this.#keep(watcher);
     }
-    return told;
+    return deliveries;
   }
 
-  /** Lets those that lag catch up: some of them, by some of the past. Whoever still lags then stands behind the others. */
+  /** One pass of the sync loop. Watchers that are still unsynced move to the back of the queue. */
   sync(): readonly Told[] {
     const { revision, compactRevision } = this.#store;
     const chosen = [...this.#unsynced].slice(0, WATCHERS_PER_SYNC);
     const batches = this.#batchesFor(chosen.filter(({ minRevision }) => minRevision >= compactRevision));
-    const told: Told[] = [];
+    const deliveries: Told[] = [];
     for (const watcher of chosen) {
       this.#unsynced.delete(watcher);
       if (watcher.minRevision < compactRevision) {
@@ -255,20 +255,20 @@ export class Watchable {
         const response = create(WatchResponse, { header, watchId, canceled: true, compactRevision });
         if (this.#takes(stream, response)) {
           watcher.state = "compacted";
-          told.push({ stream, response });
+          deliveries.push({ stream, response });
         } else this.#keep(watcher);
         continue;
       }
       const batch = batches.get(watcher);
       watcher.minRevision = batch?.more ?? revision + 1;
-      if (batch !== undefined && !this.#tell(watcher, batch.changes, revision, told)) {
+      if (batch !== undefined && !this.#send(watcher, batch.changes, revision, deliveries)) {
         this.#makeVictim(watcher, batch.changes);
         continue;
       }
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
       this.#keep(watcher);
     }
-    return told;
+    return deliveries;
   }
 
   #makeVictim(watcher: Watcher, held: readonly Change[]): void {
@@ -299,7 +299,7 @@ export class Watchable {
     return batches;
   }
 
-  /** The store was replaced by a snapshot: all catch up, each from the revision that it wants next. */
+  /** After a snapshot restore, watchers that are behind become unsynced and catch up. */
   restored(): void {
     for (const { watchers } of this.#streams.values()) {
       for (const watcher of watchers.values()) {
@@ -311,7 +311,6 @@ export class Watchable {
     }
   }
 
-  /** For a picture: every watch. */
   *all(): Iterable<Readonly<Watcher>> {
     for (const { watchers } of this.#streams.values()) yield* watchers.values();
   }
@@ -352,7 +351,7 @@ export class Watchable {
   // ── inside ──
 
   /** @returns false when its stream takes no more */
-  #tell(watcher: Watcher, changes: readonly Change[], revision: number, told: Told[]): boolean {
+  #send(watcher: Watcher, changes: readonly Change[], revision: number, deliveries: Told[]): boolean {
     const events: Event[] = [];
     for (const change of changes) {
       const event = this.#eventFor(watcher, change);
@@ -363,7 +362,7 @@ export class Watchable {
     const response = create(WatchResponse, { header: this.#header(revision), watchId, events });
     if (!this.#takes(stream, response)) return false;
     watcher.quiet = false;
-    told.push({ stream, response });
+    deliveries.push({ stream, response });
     return true;
   }
 
@@ -403,7 +402,7 @@ export class Watchable {
   }
 }
 
-/** What a watch that lags is told next. */
+/** The next events for an unsynced watcher. */
 interface Batch {
   readonly changes: Change[];
   /** How many there are; their changes always come together. */

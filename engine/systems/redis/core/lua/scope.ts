@@ -1,6 +1,6 @@
 /**
- * Where the names of a function are while it is read. A local variable has a slot in its function's frame; what a nested
- * function uses of those around it is an upvalue, which it takes along when it is made.
+ * Resolves variable names during parsing. A local has a slot in its function's frame. A variable of an enclosing
+ * function is an upvalue, captured when the closure is created.
  */
 
 export interface Upvalue {
@@ -10,8 +10,8 @@ export interface Upvalue {
   readonly index: number;
 }
 
-export class Scope {
-  readonly parent: Scope | null;
+export class LuaScope {
+  readonly parent: LuaScope | null;
   readonly hasVarargs: boolean;
   usesVarargs = false;
   /** How many loops are open: `break` wants one. */
@@ -21,7 +21,7 @@ export class Scope {
   readonly #blocks: Map<string, number>[] = [new Map()];
   #slots = 0;
 
-  constructor(parent: Scope | null, hasVarargs: boolean) {
+  constructor(parent: LuaScope | null, hasVarargs: boolean) {
     this.parent = parent;
     this.hasVarargs = hasVarargs;
   }

@@ -1,12 +1,12 @@
 /**
- * Flags as pflag, the library under etcdctl, has them: types, defaults, shorthands, and the error for each mistake.
+ * Flag parsing as in pflag, which etcdctl uses: types, defaults, shorthands and error messages.
  *
- * The words are the ones that people meet: outside evidence compares them. A well-kept parser for JavaScript does not
- * imitate pflag to the letter, so this is our own. (pkg.go.dev/github.com/spf13/pflag)
+ * Conformance tests compare the messages with the real tool's, which no JavaScript parser reproduces exactly.
+ * (pkg.go.dev/github.com/spf13/pflag)
  */
 import { unreachable } from "../../../../../base/assert.ts";
 import { quote } from "../../go/quote.ts";
-import { parseBool, type Parsed, parseDuration, parseInt64, parseUint64, toFigure } from "../../go/strconv.ts";
+import { parseBool, type Parsed, parseDuration, parseInt64, parseUint64, toSafeNumber } from "../../go/strconv.ts";
 
 export type FlagType = "bool" | "string" | "int" | "int64" | "uint" | "duration" | "stringSlice";
 
@@ -30,7 +30,7 @@ export interface FlagValues {
   readonly values: Readonly<Record<string, FlagValue>>;
   /** Names of those that were given. */
   readonly changed: readonly string[];
-  /** The words that are no flags. */
+  /** Positional arguments. */
   readonly words: readonly string[];
 }
 
@@ -61,8 +61,8 @@ function zeroText(type: FlagType): string {
   }
 }
 
-/** What a flag is worth when nobody gives it. */
-export function presetOf(of: Flag): FlagValue {
+/** The flag's default value. */
+export function defaultOf(of: Flag): FlagValue {
   if (of.type === "stringSlice")
     return of.default
       .slice(1, -1)
@@ -83,7 +83,7 @@ function read({ type }: Flag, text: string): Parsed<FlagValue> {
     case "int64":
     case "uint": {
       const parsed = type === "uint" ? parseUint64(text, 0) : parseInt64(text, 0);
-      return parsed.ok ? { ok: true, value: toFigure(parsed.value) } : parsed;
+      return parsed.ok ? { ok: true, value: toSafeNumber(parsed.value) } : parsed;
     }
     case "duration":
       return parseDuration(text);
@@ -130,14 +130,14 @@ function invalidArgument(of: Flag, text: string, why: string): string {
   return `invalid argument ${quote(text)} for ${quote(name)} flag: ${why}`;
 }
 
-export type Outcome =
+export type FlagParseResult =
   | ({ readonly ok: true } & FlagValues)
   /** `values`: those set before the mistake. */
   | { readonly ok: false; readonly error: string };
 
 /** Takes the flags out of `args`. Flags may stand anywhere before a bare `--`. */
-export function parseFlags(flags: readonly Flag[], args: readonly string[]): Outcome {
-  const values: Record<string, FlagValue> = Object.fromEntries(flags.map((of) => [of.name, presetOf(of)]));
+export function parseFlags(flags: readonly Flag[], args: readonly string[]): FlagParseResult {
+  const values: Record<string, FlagValue> = Object.fromEntries(flags.map((of) => [of.name, defaultOf(of)]));
   const changed = new Set<string>();
   const words: string[] = [];
   const set = (of: Flag, text: string): string | null => {

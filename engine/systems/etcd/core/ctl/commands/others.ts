@@ -25,22 +25,22 @@ export const options = command<never>({
 
 const LOADS = ["s", "small", "m", "medium", "l", "large", "xl", "xLarge"];
 
-/** A load of its size takes a real cluster minutes; the page's is none to measure. */
+/** The real benchmark takes minutes, and measuring a simulated cluster would be meaningless. */
 export const checkLoad = command<never>({
   needs: "none",
   start: (ctl) => {
     const load = ctl.text("load");
     if (!LOADS.includes(load)) ctl.fail(EXIT.badFeature, `unknown load option ${load}`);
-    return notInPage(ctl);
+    return failUnsupported(ctl);
   },
 });
 
-/** A member of the page keeps no store of API 2: what is looked for is never there. */
+/** Simulated members have no v2 store, so this always fails. */
 export const migrate = command<never>({
   needs: "none",
   start: (ctl) => {
     const transformer = ctl.text("transformer");
-    if (transformer !== "") return notInPage(ctl);
+    if (transformer !== "") return failUnsupported(ctl);
     ctl.print(fromText("using default transformer\n"));
     const folder = ctl.text("data-dir");
     const path = `${folder === "" ? "" : `${folder.replace(/\/+$/, "")}/`}member/snap`;
@@ -54,16 +54,16 @@ export const makeMirror = command<never>({
   needs: "none",
   start: (ctl) => {
     if (ctl.words.length !== 1) ctl.fail(EXIT.badArgs, "make-mirror takes one destination argument");
-    return notInPage(ctl);
+    return failUnsupported(ctl);
   },
 });
 
-function notInPage(ctl: Ctl): never {
+function failUnsupported(ctl: Ctl): never {
   return ctl.fail(EXIT.error, "this command is not available in the page; only its usage is (--help)");
 }
 
-/** It needs what a page has not: a second cluster, a disk, a shell. Says so instead of pretending. */
-export const notHere = command<never>({
+/** For commands that need a second cluster, a disk or a real shell. */
+export const unsupported = command<never>({
   needs: "none",
-  start: notInPage,
+  start: failUnsupported,
 });

@@ -1,6 +1,6 @@
 /**
- * What is typed into `txn`: compares and requests. Read as the tool reads it, by a regular expression and Go's Sscanf,
- * with what is odd about that.
+ * Parses the compares and requests typed into `etcdctl txn`. Like the real tool, it uses a regular expression and Go's
+ * Sscanf, quirks included.
  */
 import { type Bytes, fromText, toText } from "../../api/bytes.ts";
 import { Compare, RequestOp } from "../../api/messages.ts";
@@ -10,14 +10,14 @@ import { help, usage } from "../cobra/usage.ts";
 import type { FlagValues } from "../cobra/flags.ts";
 import { type Ctl, EXIT } from "../ctl.ts";
 import { quoteBytes, scanQuoted } from "../../go/quote.ts";
-import { parseInt64, toFigure } from "../../go/strconv.ts";
+import { parseInt64, toSafeNumber } from "../../go/strconv.ts";
 import { txnRequests } from "../tree/index.ts";
 import { unknownTopic } from "../explain.ts";
 import { warnedDelRequest, getRequest, putRequest } from "./kv.ts";
 
 /**
- * The words of a line. Of one in single quotes an old tool keeps the bytes from the second on up to the number of words
- * less one: it counts the wrong thing.
+ * Splits a line into words. Older releases have a bug that cuts a single-quoted word at the word count minus one,
+ * instead of at its own length.
  */
 export function argify(ctl: Ctl, line: Bytes): readonly Bytes[] {
   const words = line.match(/"(?:[^"\\]|\\[^\n])*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/g) ?? [];
@@ -63,7 +63,7 @@ export function parseCompare(ctl: Ctl, line: Bytes): Compare {
     const parsed = parseInt64(toText(value), 10);
     if (!parsed.ok) return wrong(`invalid txn compare request: ${line}`);
     const result = operatorOf(ctl, operator);
-    return create(Compare, { key, result, target: number[0], [number[1]]: toFigure(parsed.value) });
+    return create(Compare, { key, result, target: number[0], [number[1]]: toSafeNumber(parsed.value) });
   }
   if (target === "val" || target === "value")
     return create(Compare, { key, result: operatorOf(ctl, operator), target: "VALUE", value });
@@ -97,7 +97,7 @@ export function parseRequest(ctl: Ctl, line: Bytes): RequestOp | null {
     case "unknown":
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "mistake":
-      ctl.complain(fromText(`${usage(found.path)}\n`));
+      ctl.printError(fromText(`${usage(found.path)}\n`));
       return ctl.fail(EXIT.invalidInput, `invalid txn request: ${toText(line)}`);
     case "help":
       ctl.print(fromText(help(found.path)));
@@ -114,7 +114,7 @@ function request(name: string, flags: FlagValues, ctl: Ctl): RequestOp | null {
   if (name === "del") return create(RequestOp, { requestDeleteRange: warnedDelRequest(inner) });
   const path = lookUp(txnRequests(ctl.rules), flags.words);
   if (path === null) {
-    ctl.complain(fromText(unknownTopic(flags.words) + usage([txnRequests(ctl.rules)], false)));
+    ctl.printError(fromText(unknownTopic(flags.words) + usage([txnRequests(ctl.rules)], false)));
     return null;
   }
   ctl.print(fromText(help(path)));

@@ -1,13 +1,16 @@
-/** `etcd …` at the console: which machine that starts, and from what. It returns at once, as a service manager would. */
+/**
+ * Handles `etcd …` at the console: decides which machine to start and from which data. Like a service manager, it
+ * returns at once.
+ */
 import type { ProcessId } from "../../../../../sim/command.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
 import type { Release } from "../../releases.ts";
 import type { Variables } from "../../shell/expand.ts";
 import type { Files } from "../../shell/files.ts";
-import type { Figures, Rule, Said } from "../../shell/sentences.ts";
+import type { MessageParams, Rule, Said } from "../../shell/sentences.ts";
 import { type DataDir, imageOf, machineAt, readRestored } from "./data-dir.ts";
 
-export interface Surroundings {
+export interface StartContext {
   readonly files: Files;
   readonly env: Variables;
   readonly release: Release;
@@ -20,14 +23,14 @@ export type Start =
   | { readonly said: Said; readonly code: number }
   | { readonly printed: string };
 
-/** Those that say who and where a member is. A machine has its addresses, and a cluster knows its members. */
+/** Accepted flags. Most have no effect, because a machine's addresses and the cluster's members are already known. */
 const TAKEN = /^(?:name|data-dir|initial-cluster(?:-state|-token)?|[a-z-]+-(?:peer|client)-urls|log-[a-z]+|logger)$/u;
 
 export function isServer(word: string): boolean {
   return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
 }
 
-export function startOf(args: readonly string[], { files, env, release, machines }: Surroundings): Start {
+export function startOf(args: readonly string[], { files, env, release, machines }: StartContext): Start {
   const flags = flagsOf(args);
   if (flags === null) return refused("server-usage");
   if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
@@ -71,6 +74,6 @@ function flagsOf(args: readonly string[]): ReadonlyMap<string, string> | null {
   return flags;
 }
 
-function refused(rule: Rule, figures: Figures = {}): Start {
+function refused(rule: Rule, figures: MessageParams = {}): Start {
   return { said: { rule, figures }, code: 1 };
 }
