@@ -1,4 +1,7 @@
-/** `lockstep/etcd`: a simulated cluster inside a test. docs/faults.md has an example and the fault grammar. */
+/**
+ * `lockstep/etcd`: a simulated cluster inside a test. docs/guides/fault-injection.md has an example and the fault
+ * grammar.
+ */
 
 export interface EtcdOptions {
   /** Fixes the cluster's timeouts, delays and ids. Default: 1. */

@@ -1,6 +1,7 @@
 /**
- * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries (docs/listings.md).
- * Words choose languages. `--planted` puts a mistake into each listing, and passes those that the compiler refuses.
+ * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries
+ * (docs/internals/listings.md). Words choose languages. `--planted` puts a mistake into each listing, and passes those
+ * that the compiler refuses.
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";

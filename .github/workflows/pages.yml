@@ -1,4 +1,5 @@
-# Publishes the site on GitHub Pages; see docs/publishing.md. To publish each push, add `push: { branches: [main] }` under `on`.
+# Publishes the site on GitHub Pages; see docs/guides/installing.md.
+# To publish each push, add `push: { branches: [main] }` under `on`.
 name: Publish
 
 on:

@@ -1,6 +1,6 @@
 /**
- * What a host page and a frame say to each other; docs/protocol.md has an example of each. Within a version things are
- * only added. Times are seconds of the story.
+ * What a host page and a frame say to each other; docs/reference/embed-api.md has an example of each. Within a version
+ * things are only added. Times are seconds of the story.
  */
 import type { Command } from "./command.ts";
 

@@ -27,13 +27,14 @@ function expectMatch([english, chinese]: Localized, inEnglish: RegExp, inChinese
   expect(chinese).toMatch(inChinese);
 }
 
-const docOf = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), "utf8");
+const docOf = (name: string): string =>
+  readFileSync(new URL(`../../docs/reference/${name}.md`, import.meta.url), "utf8");
 
 describe("Redisson", () => {
   it("keeps its replica check off after the replica returns", () => {
     const staysOff = /(?:stays|remains) off[^.]*returns/;
     expectMatch(chapterText("redisson-replica", "alone"), staysOff, /恢复[^。]*不会[^。]*开启/);
-    expect(docOf("redisson")).toMatch(staysOff);
+    expect(docOf("redis")).toMatch(staysOff);
     for (const key of ["lab.note.redisson-replicas", "labstory.redisson-failover-no-replica.about"] as const)
       expectMatch([redissonEn.EN[key], redissonZh.ZH[key]], /ever after|not turn it on again/, /不再/);
   });

@@ -122,7 +122,7 @@ function withoutAliases(key: string, value: unknown): unknown {
 function listOfFaults(): string {
   const lists = Object.entries(vocabulary(DEFAULT_CONFIG)).map(([rule, forms]) => [rule, ...forms].join("\n  "));
   const intro = `A line is "TRIGGER, FAULT" or "TRIGGER, FAULT for TIME". A TIME is 200ms, 1.5s or 2min, and an ID is n1, n2 …
-Case, articles and the comma are optional. docs/faults.md lists the synonyms.`;
+Case, articles and the comma are optional. docs/guides/fault-injection.md lists the synonyms.`;
   return [intro, ...lists].join("\n\n");
 }
 

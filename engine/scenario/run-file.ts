@@ -1,4 +1,4 @@
-/** Serializes a run for a shared link or a run file. docs/links.md describes the fields. */
+/** Serializes a run for a shared link or a run file. docs/reference/links.md describes the fields. */
 import type { RunSpec } from "./config.ts";
 import { type Branch, type Branches, divergenceOf } from "./branches.ts";
 import { ENGINE_VERSION, HASH_RECIPE } from "./version.ts";

@@ -1,4 +1,7 @@
-/** The story format: a run, its scripted steps, its alternative branches and its narration. See docs/stories.md. */
+/**
+ * The story format: a run, its scripted steps, its alternative branches and its narration. See
+ * docs/guides/writing-stories.md.
+ */
 import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";

@@ -1,24 +1,31 @@
 /**
- * What rots in docs, held: links and anchors lead somewhere, files, commands and stories that they name are there, and so
- * are the pages that the code names.
+ * Checks that the docs' links, anchors, paths, npm scripts and story ids exist, and that the code names only existing
+ * pages.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
-import { ROOT } from "../lib/files.mjs";
+import { listFiles, ROOT } from "../lib/files.mjs";
 
-const PAGES = ["README.md", "ARCHITECTURE.md", ...readdirSync(join(ROOT, "docs")).map((name) => `docs/${name}`)];
+const DOCS = listFiles(join(ROOT, "docs"));
+const PAGES = [
+  "README.md",
+  "ARCHITECTURE.md",
+  "CONTRIBUTING.md",
+  "engine/harness/recordings/README.md",
+  ...DOCS.filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`),
+];
 const TOP = /^(?:app|engine|e2e|docs|public|recordings|scripts|bin|\.ci)\//;
 /** @type {{ scripts: Record<string, string> }} */
 const { scripts } = JSON.parse(read("package.json"));
-/** The last is the example of a story that somebody writes. */
+/** `my-pause` is a tutorial's example. */
 const stories = new Set([...ALL_STORIES.map(({ id }) => id), "my-pause"]);
 
 describe.each(PAGES)("%s", (page) => {
   const text = read(page);
 
-  it("links to files and headings that are there", () => {
+  it("links to existing files and headings", () => {
     const broken = all(text, /\]\((?!https?:)([^)\s]+)\)/g).filter((link) => {
       const [path = "", heading] = link.split("#");
       const file = path === "" ? page : join(dirname(page), path);
@@ -27,12 +34,12 @@ describe.each(PAGES)("%s", (page) => {
     expect(broken).toEqual([]);
   });
 
-  it("names files and folders that are there", () => {
+  it("names existing files and folders", () => {
     const named = all(text, /`([\w./-]+)`/g).filter((path) => TOP.test(path));
     expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
 
-  it("names commands that npm has", () => {
+  it("names existing npm scripts", () => {
     const named = [...all(text, /npm run ([\w:-]+)/g), ...all(text, /npm (start|test)\b/g)];
     expect(named.filter((name) => !Object.hasOwn(scripts, name))).toEqual([]);
   });
@@ -41,15 +48,29 @@ describe.each(PAGES)("%s", (page) => {
     expect(all(text, /(npx (?!--no-install )\S+|npm (?:i|install|exec) (?:-\S+ )*lockstep(?![\w-]))/g)).toEqual([]);
   });
 
-  it("names stories that can be told", () => {
+  it("names existing stories", () => {
     const named = all(text, /[?&]story=([\w.-]*\w)/g);
     expect(named.filter((id) => !stories.has(id))).toEqual([]);
   });
 });
 
-it("the code names pages that are there", () => {
+it("the index lists every page", () => {
+  const index = read("docs/README.md");
+  expect(DOCS.filter((name) => /\/.+\.md$/.test(name) && !index.includes(`](${name})`))).toEqual([]);
+});
+
+it("every image is used", () => {
+  const text = PAGES.map(read).join("\n");
+  expect(DOCS.filter((name) => name.startsWith("images/") && !text.includes(`${name})`))).toEqual([]);
+});
+
+it.each(["adding-a-lock", "extending", "faults", "links", "stories"])("the released path docs/%s.md exists", (name) => {
+  expect(DOCS).toContain(`${name}.md`);
+});
+
+it("the code names existing pages", () => {
   const files = ["package.json", ...["app", "engine", "scripts", "bin"].flatMap(sources)];
-  const named = files.flatMap((file) => all(read(file), /\b(docs\/[\w-]+\.md)\b/g));
+  const named = files.flatMap((file) => all(read(file), /\b(docs\/[\w/-]+\.md)\b/g));
   expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });
 
@@ -67,7 +88,7 @@ function all(text, pattern) {
 }
 
 /**
- * As GitHub makes them of headings.
+ * Returns the anchors that GitHub generates for a page's headings.
  *
  * @param {string} text
  */

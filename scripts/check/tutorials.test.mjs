@@ -46,7 +46,7 @@ const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((stor
 console.log(JSON.stringify({ ...Object.fromEntries(told), command: en["command.nudge"] }));
 `;
 
-/** Uses the fault of docs/extending.md in a fault line and in each fuzzer. */
+/** Uses the fault of docs/guides/extending.md in a fault line and in each fuzzer. */
 const INJECT = `
 import { en } from "./app/i18n/en.ts";
 import { readFaults } from "./engine/gateway/faults/file.ts";
@@ -95,7 +95,7 @@ function add(path, line, imports = "") {
 
 /** Each snippet of "A fault" begins with a comment that names its file and its place there. */
 const FAULT_SNIPPETS = [
-  ...readFileSync(join(ROOT, "docs/extending.md"), "utf8").matchAll(
+  ...readFileSync(join(ROOT, "docs/guides/extending.md"), "utf8").matchAll(
     /```ts\s+\/\/ (\S+), (?:at the top|after: (.+?))\r?\n([^`]+)```/g,
   ),
 ].map(([, path = "", anchor = "", code = ""]) => ({ path, anchor, code }));
@@ -114,7 +114,7 @@ beforeAll(async () => {
   for (const name of ["engine", "app", "package.json", "tsconfig.base.json"])
     await cp(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
-  for (const page of ["docs/adding-a-lock.md", "docs/stories.md"])
+  for (const page of ["docs/guides/adding-a-lock.md", "docs/guides/writing-stories.md"])
     for (const [, source = ""] of readFileSync(join(ROOT, page), "utf8").matchAll(
       /```ts\s+(\/\/ engine\/labs\/[^`]+)```/g,
     ))

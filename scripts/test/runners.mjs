@@ -87,7 +87,7 @@ function oneTest(exit) {
 }
 
 /**
- * Finds conformance data that is not part of the repository; docs/testing.md describes the folder.
+ * Finds conformance data that is not part of the repository; docs/internals/testing.md describes the folder.
  *
  * @param {string} name
  */
@@ -103,7 +103,8 @@ export const external =
   (suite, name, isWanted = () => true) =>
   async (context) => {
     const folder = externalData(name);
-    if (folder === null) return result({ skipped: ["optional conformance data is not here (see docs/testing.md)"] });
+    if (folder === null)
+      return result({ skipped: ["optional conformance data is not here (see docs/internals/testing.md)"] });
     const files = listFiles(folder)
       .map((file) => join(folder, file))
       .filter((file) => /\.(?:jsonl|txt)$/.test(file) && isWanted(file));

@@ -1,4 +1,4 @@
-/** Links rest on these. What to do when one fails: docs/working.md, "Golden runs". */
+/** Links rest on these. What to do when one fails: docs/internals/testing.md, "Golden runs". */
 import { describe, expect, it } from "vitest";
 import { ENGINE_VERSION, OLDEST_EXACT_ENGINE } from "../../scenario/version.ts";
 import { goldenHashes, goldenRuns, replay } from "./golden.ts";

@@ -3,7 +3,7 @@
  * names the line's program steps and `!notes`. `[show]` and `[hide]`, each on a line of its own, exclude imports and
  * boilerplate.
  *
- * @see docs/listings.md
+ * @see docs/internals/listings.md
  */
 export interface MarkedLine {
   readonly text: string;

@@ -2,7 +2,7 @@
  * Builds the code listings of the lock programs from the files under `locks/NAME/listings/`. The caller supplies the
  * files: the page gets them from the bundler and the compile checks from disk. Workers never load them.
  *
- * @see docs/listings.md
+ * @see docs/internals/listings.md
  */
 import { applyDiff, parseDiff } from "./diff.ts";
 import { type MarkedLine, shownLines } from "./lines.ts";

@@ -1,6 +1,6 @@
 /**
- * The interfaces that a command implements: a handler and its metadata. docs/extending.md has an example. The field
- * names are public, because users add commands of their own.
+ * The interfaces that a command implements: a handler and its metadata. docs/guides/extending.md has an example. The
+ * field names are public, because users add commands of their own.
  */
 import type { GenericSchema } from "valibot";
 import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId, Refusal } from "../command.ts";

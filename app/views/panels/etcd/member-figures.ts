@@ -1,4 +1,4 @@
-/** The figures on a member's card, each with its words. docs/extending.md adds one. */
+/** The figures on a member's card, each with its words. docs/guides/extending.md adds one. */
 import { type EtcdMemberView, isDown, LOG_WINDOW, type LogView, type MemberView } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";

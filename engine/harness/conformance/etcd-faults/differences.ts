@@ -1,8 +1,11 @@
-/** The cells in which Lockstep is known to differ from etcd. The table in docs/etcd.md is the only list of them. */
+/**
+ * The cells in which Lockstep is known to differ from etcd. The table in docs/reference/etcd.md is the only list of
+ * them.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const DOCUMENT = join(import.meta.dirname, "../../../../docs/etcd.md");
+const DOCUMENT = join(import.meta.dirname, "../../../../docs/reference/etcd.md");
 /** | release | `condition` | `cell`, `cell` | reason | */
 const ROW = /^\| *(3\.[\d.]+) *\| *`([\w-]+)` *\|([^|]+)\|/gmu;
 

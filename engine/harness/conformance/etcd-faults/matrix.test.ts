@@ -12,7 +12,7 @@ const RECORDED = new Map(
 );
 
 describe("the fault matrix", () => {
-  it.each(FILES)("%s differs from etcd only where docs/etcd.md says so", async (name, text) => {
+  it.each(FILES)("%s differs from etcd only where docs/reference/etcd.md says so", async (name, text) => {
     expect(await faultMatrixSuite.run(name, text)).toBeNull();
   });
 

@@ -45,7 +45,7 @@ export function compare(
         `differs\n  etcd:     ${real.map((each) => JSON.stringify(each)).join(" or ")}\n  Lockstep: ${JSON.stringify(own)}`,
       );
     else if (real.includes(own) && documented.includes(cell))
-      problems.set(cell, "matches etcd: remove it from the differences in docs/etcd.md");
+      problems.set(cell, "matches etcd: remove it from the differences in docs/reference/etcd.md");
   }
   return problems;
 }

@@ -1,0 +1,164 @@
+/** `npm run screenshots`: regenerates the guides' screenshots and the README's animation in docs/images. */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { chromium, expect } from "@playwright/test";
+import { UserError } from "../bin/errors.mjs";
+import { folderSite, listen, siteHandler } from "../bin/server.mjs";
+import { ensureChromium } from "./lib/browsers.mjs";
+import { ROOT } from "./lib/files.mjs";
+import { parseFlags } from "./lib/flags.mjs";
+import { log } from "./lib/log.mjs";
+import { main as picture } from "./picture.mjs";
+
+/** @typedef {import("@playwright/test").Page} Page */
+
+const USAGE = `Usage: npm run screenshots -- [NAME…] [--site FOLDER]
+
+  NAME            only these images, such as "story" or "leader-crash". Default: all
+  --site FOLDER   the built site. Default: dist`;
+
+const IMAGES = join(ROOT, "docs/images");
+const ANIMATION = "leader-crash";
+const VIEWPORT = { width: 1_200, height: 720 };
+/** Progress messages, such as "Loading…", end with an ellipsis. */
+const IN_PROGRESS = /…$/;
+
+/**
+ * Each function brings the page into the state to capture. Controls are found by URL, role, key or data attribute, so
+ * that rewording a label does not break them.
+ *
+ * @type {Record<string, (page: Page) => Promise<void>>}
+ */
+const SCREENSHOTS = {
+  async story(page) {
+    await page.goto("/?story=pause-open-write&autoplay=0");
+    await page.getByRole("slider").waitFor();
+  },
+  async sandbox(page) {
+    await openSandbox(page, "raft");
+    await page.keyboard.press("l");
+    await page.locator("[data-liveness=crashed]").first().waitFor();
+    await page.locator("[data-role=leader]").waitFor();
+    await page.keyboard.press("Space");
+    await openPanel(page, "log", 1);
+  },
+  async console(page) {
+    await openSandbox(page, "etcd");
+    await openPanel(page, "console", 2);
+    for (const [line, output] of /** @type {const} */ ([
+      ["put greeting hello", /OK/],
+      ["get greeting", /get greeting.*hello/s],
+    ])) {
+      await page.locator("#console-line").fill(line);
+      await page.keyboard.press("Enter");
+      await page.getByRole("log").filter({ hasText: output }).waitFor();
+    }
+  },
+  async locks(page) {
+    await page.goto("/?sandbox&story=fair-lock&speed=1");
+    await page.locator("[data-standing=waits]").first().waitFor();
+    await page.keyboard.press("Space");
+    await openPanel(page, "code", 2);
+  },
+  async "space-time"(page) {
+    await page.goto("/?story=pause-open-write&autoplay=0");
+    await page.getByRole("slider").press("End");
+    await page.getByRole("button", { name: /\?$/ }).and(page.locator("[aria-haspopup=dialog]")).first().click();
+    await page.getByRole("dialog").getByRole("listitem").first().waitFor();
+  },
+  async branches(page) {
+    await page.goto("/?story=figure-8&autoplay=0");
+    await page.getByRole("slider").press("End");
+    await page.locator("[role=group] > button:has(> svg)").first().click();
+    await page.locator("section[tabindex]").getByRole("slider").waitFor();
+  },
+  async embed(page) {
+    await page.goto("/examples/article/");
+    await expect(page.locator("lockstep-story img:visible").first()).toHaveJSProperty("complete", true);
+  },
+  async talk(page) {
+    await page.goto("/?present&story=pause-open-write");
+    await page.getByRole("heading").first().waitFor();
+  },
+};
+
+/** @param {string[]} args */
+export async function main(args) {
+  const { values, positionals } = parseFlags(
+    { args, allowPositionals: true, options: { site: { type: "string" } } },
+    USAGE,
+  );
+  const all = [...Object.keys(SCREENSHOTS), ANIMATION];
+  const unknown = positionals.find((name) => !all.includes(name));
+  if (unknown !== undefined) throw new UserError(`There is no image "${unknown}". Choose from: ${all.join(", ")}.`);
+  const names = positionals.length === 0 ? all : positionals;
+  const screenshots = Object.entries(SCREENSHOTS).filter(([name]) => names.includes(name));
+  if (screenshots.length > 0) await capture(resolve(ROOT, values.site ?? "dist"), screenshots);
+  if (names.includes(ANIMATION))
+    await picture([
+      "crash-the-leader",
+      join(IMAGES, `${ANIMATION}.gif`),
+      "--from",
+      "scene:1",
+      "--to",
+      "scene:5",
+      "--seconds",
+      "12",
+    ]);
+}
+
+/**
+ * @param {string} site
+ * @param {[name: string, prepare: (page: Page) => Promise<void>][]} screenshots
+ */
+async function capture(site, screenshots) {
+  if (!existsSync(join(site, "index.html"))) throw new UserError(`${site} has no site. Run "npm run build" first.`);
+  const browser = await chromium.launch({ executablePath: await ensureChromium(), args: ["--disable-gpu"] });
+  const { server, host } = await listen(0);
+  server.on("request", siteHandler(folderSite(site)));
+  try {
+    for (const [name, prepare] of screenshots) {
+      const page = await browser.newPage({
+        baseURL: `http://${host}`,
+        viewport: VIEWPORT,
+        locale: "en-US",
+        colorScheme: "light",
+      });
+      await prepare(page);
+      await expect(page.locator("p, [role=status]").filter({ hasText: IN_PROGRESS })).toHaveCount(0, {
+        timeout: 60_000,
+      });
+      await page.mouse.move(0, 0);
+      await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
+      await page.close();
+      log(`docs/images/${name}.png`);
+    }
+  } finally {
+    await browser.close();
+    server.close().closeAllConnections();
+  }
+}
+
+/**
+ * Opens a sandbox, and waits for its first leader.
+ *
+ * @param {Page} page
+ * @param {string} subject
+ */
+async function openSandbox(page, subject) {
+  await page.goto(`/?sandbox=${subject}&seed=7&speed=1`);
+  await page.locator("[data-role=leader]").first().waitFor();
+}
+
+/**
+ * @param {Page} page
+ * @param {string} id the panel's id, as links store it
+ * @param {number} tab the index of its tab
+ */
+async function openPanel(page, id, tab) {
+  await page.getByRole("tab").nth(tab).click();
+  const panel = page.locator(`[data-panel=${id}]`);
+  await panel.waitFor();
+  const folded = panel.locator("> h2 > [aria-expanded=false]");
+  if (await folded.isVisible()) await folded.click();
+}
