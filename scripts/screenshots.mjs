@@ -56,6 +56,7 @@ const SCREENSHOTS = {
   },
   async locks(page) {
     await page.goto("/?sandbox&story=fair-lock&speed=1");
+    await page.locator("[data-standing=holds]").first().waitFor();
     await page.locator("[data-standing=waits]").first().waitFor();
     await page.keyboard.press("Space");
     await openPanel(page, "code", 2);
