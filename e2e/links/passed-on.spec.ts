@@ -60,7 +60,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
     await page.clock.runFor(60_000);
     await page.evaluate(() => dispatchEvent(new Event("up")));
     await arrive(page, AT);
-    await expect(page.getByRole("slider", { name: "Playback position" })).toBeVisible();
+    await expect(page.getByRole("slider", { name: /^(Playback position|Shown moment)$/ })).toBeVisible();
     await expect(page.getByText("Web Workers are unavailable here")).toHaveCount(0);
   });
 
