@@ -1,11 +1,11 @@
-/** The page as a person meets it: by role and by name. English, unless a test says otherwise. */
+/** Playwright helpers for the Raft sandbox. They find elements by role and accessible name, in English by default. */
 import { inflateRawSync } from "node:zlib";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expect } from "./harness.ts";
 
 type Root = Page | FrameLocator;
 
-/** Seeds are fixed: the run that a test sees is the same each time. */
+/** A fixed seed gives each test the same run every time. */
 export const SEED = 7;
 
 export function member(root: Root, id: string): Locator {
@@ -26,7 +26,7 @@ export async function openCluster(page: Page, query: Record<string, string> = {}
   await expect(leader(page)).toHaveCount(1);
 }
 
-/** Who leads, and in which term, as its name says. */
+/** Reads the leader's id and term from its accessible name. */
 export async function whoLeads(root: Root): Promise<{ readonly id: string; readonly term: number }> {
   const name = (await leader(root).getAttribute("aria-label")) ?? "";
   const [, id = "", term = "0"] = /^(n\d): leader, term (\d+)/.exec(name) ?? [];
@@ -59,7 +59,7 @@ const PANELS = {
   Cluster: ["Settings", "cluster"],
 } as const;
 
-/** Opens a panel's tab, and unfolds it. While another subject is on its way, the tabs are still those of the last. */
+/** Opens and expands a panel. It retries, because the previous sandbox's tabs remain while another one loads. */
 export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<Locator> {
   const [tab, id] = PANELS[name];
   const panel = page.locator(`[data-panel=${id}]`);
@@ -72,7 +72,7 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
   return panel;
 }
 
-/** @param through the member that the client asks; whoever leads when left out */
+/** @param through the member that the client contacts. Default: the leader */
 export async function write(page: Page, value: string, through?: string): Promise<void> {
   await openPanel(page, "Write");
   const panel = page.getByRole("region", { name: "Write" });
@@ -81,7 +81,7 @@ export async function write(page: Page, value: string, through?: string): Promis
   await panel.getByRole("button", { name: "Write" }).click();
 }
 
-/** How far a write has come on each member, as the list of writes says: `n1: applied`. */
+/** A write's progress on each member, as the list of writes shows it: `n1: applied`. */
 export async function progressOf(page: Page, value: string): Promise<Record<string, string>> {
   await openPanel(page, "Write");
   const row = page.getByRole("table", { name: "Writes" }).getByRole("row").filter({ hasText: value });
@@ -89,7 +89,7 @@ export async function progressOf(page: Page, value: string): Promise<Record<stri
   return Object.fromEntries(cells.map((cell) => cell.trim().split(": ")).map(([id = "", stage = ""]) => [id, stage]));
 }
 
-/** What the table of logs says of each member, its name left out: equal rows are equal logs. */
+/** Each member's row in the log table, without its name, so that equal rows mean equal logs. */
 export async function logRows(page: Page): Promise<readonly string[]> {
   const figures = (await openPanel(page, "Log")).locator("details");
   if ((await figures.getAttribute("open")) === null) await figures.locator("summary").click();
@@ -98,7 +98,7 @@ export async function logRows(page: Page): Promise<readonly string[]> {
   return texts.slice(1).map((text) => text.replace(/^\s*n\d\s*/, "").replaceAll(/\s+/g, " "));
 }
 
-/** Pauses and gives the link that replays the run up to here. */
+/** Pauses, and returns the link that replays the run up to this point. */
 export async function shareLink(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog", { name: "Share" });
@@ -107,7 +107,7 @@ export async function shareLink(page: Page): Promise<string> {
   return link;
 }
 
-/** The hash that a link carries: over every event of the run up to the moment shown. */
+/** The link's trace hash, which covers every event up to the shared position. */
 export function hashIn(link: string): string {
   const [, packed = ""] = /#s=1\.([\w-]+)/.exec(link) ?? [];
   const body: unknown = JSON.parse(inflateRawSync(Buffer.from(packed, "base64url")).toString());

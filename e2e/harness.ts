@@ -1,6 +1,6 @@
 /**
- * What every end-to-end test stands on: a page on which nothing may go wrong unseen. An error on the console (which is
- * where a broken policy shows), an exception, or a request to anywhere else than the page's own server fails the test.
+ * The base fixtures of every end-to-end test. A test fails on a console error (which includes Content-Security-Policy
+ * violations), an uncaught exception, or a request to anywhere but the page's own server.
  */
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -14,7 +14,7 @@ import { SITE } from "./site.ts";
 export { expect };
 
 export const test = base.extend<{ readonly faultless: void }, { readonly prefixed: string }>({
-  /** The address of the site on a server that has it under `/a/b/`, and nothing else. It outlasts every page that uses it. */
+  /** The site's URL on a server that serves it only under `/a/b/`. The server outlasts every page that uses it. */
   prefixed: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads what a fixture needs from this pattern
     async ({}, use) => {
@@ -47,7 +47,7 @@ export const test = base.extend<{ readonly faultless: void }, { readonly prefixe
 /** The built site, and the one that `npm start` serves. */
 const OWN_SERVERS = "http://127.0.0.1:";
 
-/** Local schemes reach nobody; the two made-up hosts are served by the test itself. */
+/** Local schemes make no network request, and the test itself serves the two example hosts. */
 function isOurs(url: string): boolean {
   return (
     /^(?:file|data|blob|about):/.test(url) || [OWN_SERVERS, HOST, PUBLISHED].some((place) => url.startsWith(place))
@@ -55,19 +55,19 @@ function isOurs(url: string): boolean {
 }
 
 const EMBED_PATH = join(SITE, "embed.html");
-/** The single file as somebody has it on a disk. */
+/** The single-file embed, opened from disk. */
 export const EMBED_FILE = pathToFileURL(EMBED_PATH).href;
 
-/** A page of somebody else's, on which the embed stands. */
+/** The third-party page that contains the embed. */
 const HOST = "https://host.example/";
-/** Where the embed comes from, for that page: a server that sends no special headers. */
+/** The server that the embed is loaded from. It sends no special headers. */
 const PUBLISHED = "https://lockstep.example/";
 
 /**
- * Opens a stranger's page that holds the embed in a frame which may run scripts and nothing else: its origin is opaque,
- * and there is no storage.
+ * Opens a third-party page with the embed in a sandboxed iframe that allows only scripts, so its origin is opaque and
+ * it has no storage.
  *
- * @param query what stands behind the embed's address, with its `?` or `#`
+ * @param query the embed URL's query or fragment, including the `?` or `#`
  */
 export async function openSandboxed(page: Page, query: string, width: number): Promise<FrameLocator> {
   const src = `${PUBLISHED}embed.html${query}`;

@@ -1,6 +1,6 @@
 import type { ChildProcess } from "node:child_process";
 
-/** Of `npm start` and `lockstep`. */
+/** Waits for the URL that `npm start` or `lockstep` prints. */
 export function printedAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let printed = "";

@@ -1,6 +1,7 @@
 /**
- * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries (docs/listings.md).
- * Words choose languages. `--planted` puts a mistake into each listing, and passes those that the compiler refuses.
+ * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries
+ * (docs/listings.md). Arguments select languages. `--planted` injects an error into each listing and checks that the
+ * compiler rejects it.
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -61,10 +62,10 @@ async function check(compiler) {
 }
 
 /**
- * Fetches again only when the pins have changed.
+ * Downloads again only when the pinned versions have changed.
  *
  * @param {Compiler} compiler
- * @returns {Promise<string>} the folder that has them
+ * @returns {Promise<string>} the folder with the libraries
  */
 async function fetchLibraries({ name, pins, fetch }) {
   const folder = join(CACHE, name.toLowerCase());
@@ -83,11 +84,11 @@ async function fetchLibraries({ name, pins, fetch }) {
 }
 
 /**
- * Each variant as a whole file, also those that are diffs.
+ * Writes each variant as a whole file, including those that are stored as diffs.
  *
  * @param {Compiler} compiler
  * @param {string} folder
- * @returns {readonly string[]} their paths in it
+ * @returns {readonly string[]} their paths in the folder
  */
 function writeSources({ language, plant }, folder) {
   const variants = [...variantsIn(files).values()].filter(

@@ -1,4 +1,4 @@
-/** `npm run picture`: a moment as SVG or PNG, a stretch as GIF or WebM. */
+/** `npm run picture`: exports one frame of a run as SVG or PNG, or a time range as GIF or WebM. */
 import { readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -103,7 +103,7 @@ async function webm(video) {
   const executablePath = await findChromium();
   if (executablePath === null)
     throw new Error("WebM needs Chromium or Chrome. Install one, set CHROMIUM_PATH, or make a GIF.");
-  // Only a secure page has the encoder: a file is one, about:blank is not.
+  // The video encoder needs a secure context, which a file URL is and about:blank is not.
   const empty = join(ROOT, ".tmp/empty.html");
   write(empty, "<!doctype html>");
   const browser = await (await import("@playwright/test")).chromium.launch({ executablePath });

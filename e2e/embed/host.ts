@@ -1,4 +1,7 @@
-/** Somebody else's site beside ours: two real servers, so two origins, and a browser's real cache. */
+/**
+ * Playwright fixtures for embedding tests. Lockstep's site and a third-party site run on two real servers, so the
+ * origins differ and the browser's cache is used.
+ */
 import { once } from "node:events";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
@@ -21,18 +24,18 @@ declare global {
 export const DIST = pathToFileURL(`${SITE}/`);
 
 interface Hosts {
-  /** Ours, under a sub-path. */
+  /** The URL of Lockstep's site, under a sub-path. */
   readonly site: string;
-  /** The paths that it was asked for. */
+  /** The paths requested from Lockstep's site. */
   readonly fetched: string[];
-  /** What it sends besides. */
+  /** Extra response headers for Lockstep's site. */
   readonly headers: Record<string, string>;
-  /** The stranger's: it has the examples, which there name our site. */
+  /** The URL of the examples on the third-party site. They embed from Lockstep's site. */
   readonly examples: string;
-  /** The address of a page of his with this body. */
+  /** Serves a third-party page with this body, and returns its URL. */
   page(body: string, lang?: string): string;
   frame(fragment: string, width?: number, height?: number): string;
-  /** On such a page, as `mounted`, with its events in `heard`. */
+  /** Mounts an embed on a third-party page. The page has it as the global `mounted`, and its events in `heard`. */
   mount(page: Page, options: Options): Promise<void>;
 }
 
@@ -79,7 +82,7 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
   },
 });
 
-/** It ends with the worker, so after every page that may still fetch from it. */
+/** The server lives as long as the Playwright worker, so it outlasts every page that may fetch from it. */
 async function listen(listener: RequestListener): Promise<string> {
   const server = createServer(listener).unref();
   await once(server.listen(0, "127.0.0.1"), "listening");

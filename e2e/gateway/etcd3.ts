@@ -1,4 +1,4 @@
-/** npm's etcd3 on the endpoints of the environment. */
+/** A client program for gateway tests. It runs npm's etcd3 against the endpoints in the environment. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { Etcd3 } from "etcd3";

@@ -1,4 +1,4 @@
-/** The gateway's page with real programs beside it. */
+/** Playwright fixtures that serve the gateway's page and run real client programs against it. */
 import type { ChildProcess } from "node:child_process";
 import { start as spawn, which } from "../../scripts/lib/process.mjs";
 import { findEtcd } from "../../engine/harness/conformance/etcd/installed.ts";
@@ -15,7 +15,7 @@ export interface Ended {
 type Start = (command: readonly string[], env?: Readonly<Record<string, string>>) => Promise<Ended>;
 
 export const test = base.extend<{ start: Start; gateway: Launched & { readonly start: Start } }, { served: Launched }>({
-  /** It outlasts every page that uses it. Each page has a cluster of its own. */
+  /** The server outlasts every page that uses it. Each page has its own cluster. */
   served: [
     async ({ browserName: _any }, use) => {
       const served = await launch(WITH_PAGE);

@@ -1,4 +1,4 @@
-/** Links that released pages gave out, with what they showed. None is ever recorded again to make it pass. */
+/** Loads the links that released versions produced, and what each showed. Never re-record one to make a test pass. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { present } from "../../engine/base/assert.ts";

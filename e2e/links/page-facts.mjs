@@ -1,4 +1,6 @@
-/** What a page shows, as facts that do not hang on wording: read from its accessible names, English or Chinese. */
+/**
+ * Reads a page's state from its accessible names, in English or Chinese, as values that do not depend on the wording.
+ */
 import { inflateRawSync } from "node:zlib";
 import { expect } from "@playwright/test";
 
@@ -14,12 +16,13 @@ const ROLES = {
   follower: /follower|跟随者/,
 };
 const OF_THE_MACHINE = /^(Workers do not start here|Web Workers are unavailable here|Worker 在这里无法启动)/;
-/** By then the summaries for screen readers are written. */
+/** The screen reader summaries have been updated after this delay. */
 const SUMMARY_MS = 3_600;
 const HOLDS = /holds the lock|believes that it holds|持有锁|持有该锁|认为自己持有/;
 
 /**
- * Null for an address without a run in it.
+ * Decodes the run in a URL. Null if the URL has none.
+ *
  * @param {string} address
  * @returns {LinkBody | null}
  */
@@ -29,7 +32,8 @@ export function unpack(address) {
 }
 
 /**
- * Waits until the clock shows this instant of the run and no replay is on its way.
+ * Waits until the clock shows this time and no replay is loading.
+ *
  * @param {Page} page
  * @param {number} at
  */
@@ -46,7 +50,8 @@ export async function arrive(page, at) {
 }
 
 /**
- * Stops at the start, and goes on by so many steps of a kind. The story view has no steps: there they are scenes.
+ * Seeks to the start, then steps forward `count` times. The story view has no steps, so it advances by scenes.
+ *
  * @param {Page} page
  * @param {{ kind: number; count: number }} stand
  */
@@ -70,7 +75,8 @@ async function isStoryView(page) {
 }
 
 /**
- * All at once, for a checker that knows no better than to look once: what must stay, and how it is said.
+ * Reads everything in one call, without retries: the state that must not change, and the page's wording.
+ *
  * @param {Page} page
  * @param {boolean} embed
  */
@@ -110,7 +116,8 @@ export function lookOf(page) {
 }
 
 /**
- * Summaries for screen readers are written once in a while: ask until they fit.
+ * Screen reader summaries are updated only periodically, so callers should poll.
+ *
  * @param {Page} page
  */
 export async function stageOf(page) {
@@ -155,7 +162,8 @@ export async function consoleOf(page) {
 }
 
 /**
- * By sharing it again.
+ * Reads the page's run by sharing it again.
+ *
  * @param {Page} page
  */
 export async function runOf(page) {
@@ -170,7 +178,8 @@ export async function runOf(page) {
 }
 
 /**
- * As in `paused leader t2`.
+ * Summarises a member's accessible name, for example as `paused leader t2`.
+ *
  * @param {string} name
  */
 function standing(name) {

@@ -1,4 +1,4 @@
-/** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
+/** Checks a story's narration against the oracle, without using the code that places scenes or monitors claims. */
 import type { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly, type ReplayState } from "../../app/playback/replay/state.ts";
 import type { Micros } from "../../engine/index.ts";
@@ -73,7 +73,7 @@ function isMet(is: string, values: readonly boolean[]): boolean {
   return is === "eventually" ? values.includes(true) : !values.includes(is === "never");
 }
 
-/** A claim about data that the film omits is a problem too, whatever its value. */
+/** A claim about data that the replay omits is a problem too, whatever its value. */
 function declaredIn(claims: readonly Claim[], replay: Replay): Statement[] {
   return claims.map((claim) => {
     const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };

@@ -1,4 +1,4 @@
-/** Drives a narrator as a user would, with the actions that the stage offers. */
+/** Drives a story's player as a user would, with the actions that the stage offers. */
 import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";

@@ -1,4 +1,6 @@
-/** The test's own account of a run. It reads the simulation, and uses neither the film nor the story's facts. */
+/**
+ * An independent record of a run's state. It reads the simulation, and uses neither the replay nor the story's facts.
+ */
 import { linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import type { TraceEvent } from "../../engine/sim/events.ts";

@@ -1,4 +1,4 @@
-/** What facts, sentences and turns mean in terms of the oracle's snapshots. */
+/** Evaluates a story's facts, sentences and turns against the oracle's snapshots. */
 import { clientName, linkKey, type Micros, type ProcessId } from "../../engine/index.ts";
 import { type Fact, type Replay, hasFile, hostsAt, isSo } from "../../engine/replay.ts";
 import type { Snapshot } from "./oracle.ts";
@@ -7,7 +7,7 @@ const STATUS = { runs: "running", frozen: "paused", down: "down" } as const;
 
 const statusOf = ({ processes }: Snapshot, id: string) => processes.get(id as ProcessId)?.status;
 
-/** Facts about the cluster, processes and the lock are decided by the oracle. Logs, messages and keys come from the film. */
+/** The oracle decides facts about the cluster, processes and the lock. Logs, messages and keys come from the replay. */
 export function isTrue(fact: Fact, state: Snapshot, replay: Replay, at: Micros): boolean {
   return decide(fact, state, replay, at) ?? isSo(fact, replay, at);
 }

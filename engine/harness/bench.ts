@@ -1,8 +1,8 @@
 /**
- * `bench [--json] [--only NAME]… [--long]`: measures what DESIGN.md has a budget for.
+ * `npm run bench`: runs the benchmarks and compares each result with its performance budget.
  *
- * A benchmark that misses its budget is no failure: it is what the table is for. The exit code is 1 only when one could
- * not be run. Progress goes to standard error.
+ * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a benchmark could not run.
+ * Progress goes to stderr.
  */
 import { type Benchmark, type Measured, type Result, resultOf, rounded } from "./bench/benchmark.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
@@ -12,7 +12,7 @@ import { UsageError } from "../node/usage.ts";
 
 interface Options {
   readonly json: boolean;
-  /** Takes the hour that a budget speaks of, where a shorter run is extrapolated otherwise. */
+  /** Runs for the full hour that a budget covers, instead of extrapolating from a shorter run. */
   readonly long: boolean;
   readonly only: readonly string[];
 }
@@ -30,7 +30,7 @@ export async function bench(args: readonly string[]): Promise<number> {
   const rows: Row[] = [];
   let failed = 0;
   for (const benchmark of chosen) {
-    // One after the other: two at a time would measure each other.
+    // Concurrent benchmarks would distort each other's results.
     // oxlint-disable-next-line no-await-in-loop
     const measured = await run(benchmark);
     if (measured === null) {

@@ -1,9 +1,10 @@
 /**
- * `conformance SUITE [PATH…]`: runs recorded cases, prints how each failing one differs, and counts. Without a path it runs
- * the project's own recordings, of the releases that hold. With `--live` it makes its own cases
- * and asks the real library or server.
+ * `npm run conformance`: replays recorded test cases against the simulated systems, and prints how each failure
+ * differs.
  *
- * A case is a file. A folder stands for all case files below it, in order of their paths.
+ * A case is a file, and a folder stands for all case files below it, sorted by path. Without a path, it replays the
+ * repository's recordings of the required releases. `--live` generates random cases and compares with the real library
+ * or server, and `--record` writes recordings.
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -25,7 +26,7 @@ const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
 
 type Run = (args: readonly string[]) => Promise<number>;
 
-/** Those that make their own cases. */
+/** The `--live` and `--record` modes of each suite. */
 const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>> = {
   raft: () => import("./conformance/raft/live.ts"),
   postgres: () => import("./conformance/postgres/live.ts"),
@@ -40,7 +41,7 @@ const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>>
 
 export async function conformance([name = "", ...given]: readonly string[]): Promise<number> {
   const load = SUITES[name];
-  // What go.etcd.io/raft said is not the project's own.
+  // The repository has no recordings of go.etcd.io/raft, so that suite needs a path.
   if (load === undefined || (name === "raft" && given.length === 0))
     throw new UsageError(
       `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}; raft needs a path`,

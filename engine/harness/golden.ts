@@ -1,4 +1,6 @@
-/** `golden`: writes the golden files that the present numbers lack. One that is there is never written again. */
+/**
+ * `npm run golden`: writes the missing golden files for the current engine and hash recipe. It never overwrites one.
+ */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { folderOf, goldenRuns, hashesFile, replay, runsFile } from "./golden/golden.ts";

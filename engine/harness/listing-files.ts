@@ -1,4 +1,4 @@
-/** The listings as they lie on the disk, for whoever compiles or runs them. */
+/** Reads the lock programs' code listings from disk, for the tools that compile or run them. */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { present } from "../base/assert.ts";
@@ -13,7 +13,7 @@ export function readListings(): ListingFiles {
   return Object.fromEntries(paths.map((path) => [path, readFileSync(join(LOCKS, path), "utf8")]));
 }
 
-/** The whole file, with what the page hides. */
+/** The whole file, including the lines that the page hides. */
 export function listingSource(program: string, language: ListingLanguage): string {
   const files = readListings();
   return sourceOf(files, present(variantsIn(files).get(program), `a listing of ${program}`), language);

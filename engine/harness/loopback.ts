@@ -1,10 +1,10 @@
-/** What suites need that put their questions to a real server, too: it listens on this machine, and takes its time. */
+/** Helpers for suites that run real servers on this machine: free ports, sleeping and polling. */
 import { createServer } from "node:net";
 
 const RECENT_PORTS_MAX = 2_000;
 const recentPorts: number[] = [];
 
-/** A port that nobody had a moment ago. A recent one is not given out again: its server may only be down for a while. */
+/** A port that was free a moment ago. Recent ports are not reused, because their servers may only be restarting. */
 export async function freePort(): Promise<number> {
   const port = await unboundPort();
   if (recentPorts.includes(port)) return await freePort();
@@ -27,11 +27,15 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Looks again and again. @returns whether it came within so many milliseconds */
+/**
+ * Polls the condition.
+ *
+ * @returns whether it became true in time
+ */
 export async function until(condition: () => boolean | Promise<boolean>, withinMs: number): Promise<boolean> {
   const end = Date.now() + withinMs;
   for (;;) {
-    // One look after the other.
+    // Polls are sequential.
     // oxlint-disable-next-line no-await-in-loop
     if (await condition()) return true;
     if (Date.now() > end) return false;

@@ -1,6 +1,4 @@
-/**
- * The command line: `tsx engine/harness/main.ts COMMAND …`. A command is loaded when it is asked for.
- */
+/** The entry point of the test harnesses: `tsx engine/harness/main.ts COMMAND …`. Commands are loaded on demand. */
 import { UsageError } from "../node/usage.ts";
 
 type Command = (args: readonly string[]) => Promise<number>;

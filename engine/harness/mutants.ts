@@ -1,8 +1,8 @@
 /**
- * `mutants [--system raft|etcd|invariants|locks] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]`: plants each known fault and shows what caught it.
+ * `npm run mutants`: mutation testing. It injects each known bug into the engine and reports which check catches it.
  *
- * First the engine as it is must pass what the mutants fail. Ends with 1 when a mutant lives, or only something else
- * than what was meant to has caught it.
+ * The unmodified engine must pass those checks first. The exit code is 1 if a mutant survives, or is caught only by
+ * checks other than the expected one.
  */
 import { mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -23,7 +23,7 @@ const SYSTEMS = ["raft", "etcd", "invariants", "locks"] as const;
 const USAGE =
   "usage: mutants [--system raft|etcd|invariants|locks] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]";
 
-/** One that a written case is meant to catch. */
+/** A mutant that a specific test case must catch. */
 interface CaseMutant extends Change {
   readonly meant: string;
   /** Passed to the trial. Without one, a trial runs all of its cases. */
@@ -38,7 +38,7 @@ const CATALOGUES: readonly { system: Options["system"]; trial: CaseTrial; mutant
 ];
 
 interface Options {
-  /** Null: all. */
+  /** Null selects all systems. */
   readonly system: (typeof SYSTEMS)[number] | null;
   readonly only: string;
   readonly seeds: number;
@@ -46,7 +46,7 @@ interface Options {
   readonly json: boolean;
 }
 
-/** How a mutant fared: what of that which was meant to has caught it, and what else did. */
+/** The result for one mutant: the expected check that caught it, and any other checks that did. */
 export interface Row {
   readonly mutant: { readonly name: string; readonly meant: readonly string[] };
   readonly caughtBy: string | null;
@@ -99,7 +99,11 @@ function parse(args: readonly string[]): Options {
   return { system, only, seeds, transcripts, json };
 }
 
-/** Null, or what a check finds where there is nothing to find. */
+/**
+ * Runs the Raft checks without a mutant.
+ *
+ * @returns the failure, or null
+ */
 async function soundEngine(folder: string, { transcripts }: Options, wanted: boolean): Promise<string | null> {
   if (!wanted) return null;
   const program = await plant(null, folder, "sound");
@@ -127,7 +131,11 @@ async function tryAll(chosen: readonly Mutant[], folder: string, options: Option
   });
 }
 
-/** Null, or what a case finds where there is nothing to find. */
+/**
+ * Runs a trial's cases without a mutant.
+ *
+ * @returns the failures, or null
+ */
 async function soundCases(folder: string, trial: CaseTrial, wanted: boolean): Promise<string | null> {
   if (!wanted) return null;
   const { failed } = await runCases(await plant(null, folder, `sound-${trial}`, trial));
@@ -155,7 +163,7 @@ function tryCases(
   });
 }
 
-/** As many at once as there are processors. */
+/** Runs one item per processor at a time, and at most four. */
 async function inParallel<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> {
   const results: R[] = [];
   const waiting = [...items];

@@ -1,7 +1,8 @@
 /**
- * What real servers answered: `engine/harness/recordings/SYSTEM/RELEASE/NAME.jsonl`, in the form that `engine/harness/recordings/README.md` tells.
+ * Finds the recordings of real servers, `engine/harness/recordings/SYSTEM/RELEASE/NAME.jsonl`. Their format is in
+ * `engine/harness/recordings/README.md`.
  *
- * The same programs are recorded of several releases, so that two folders side by side show what changed.
+ * The same programs are recorded for several releases, so a diff of two folders shows what changed.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -17,8 +18,8 @@ export type RecordedSystem =
   | "zookeeper";
 
 /**
- * The releases that hold: the tests fail when anything there comes out otherwise. What else is recorded can be looked at with
- * `npm run conformance SYSTEM FOLDER`.
+ * The releases whose recordings the tests must match. Other recorded releases can be replayed with `npm run conformance
+ * SYSTEM FOLDER`.
  */
 const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
@@ -33,12 +34,11 @@ const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
 
 export const RECORDINGS = join(import.meta.dirname, "recordings");
 
-/** The folders of a system's releases that hold. */
 export function foldersThatHold(system: RecordedSystem): readonly string[] {
   return HOLD[system].map((release) => join(RECORDINGS, system, release));
 }
 
-/** For a test's table: the name that it shows, and the text. */
+/** The recordings of the required releases, as rows for a parameterised test. */
 export function recordingsThatHold(system: RecordedSystem): readonly (readonly [name: string, text: string])[] {
   return foldersThatHold(system).flatMap((folder) =>
     readdirSync(folder).map((name) => {

@@ -1,4 +1,4 @@
-/** A real server as a child of this program, with a free port and a folder of its own. */
+/** Runs a real server as a child process, with a free port and a temporary folder. */
 import { type ChildProcess, spawn, type SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
@@ -20,12 +20,12 @@ export class ServerProcess {
     this.port = port;
   }
 
-  /** Not started yet. Whoever makes one removes it. */
+  /** Does not start the server. The caller must remove it when done. */
   static async make(endsBy: NodeJS.Signals = "SIGKILL"): Promise<ServerProcess> {
     return new ServerProcess(await freePort(), endsBy);
   }
 
-  /** One that runs is killed first; its files stay. */
+  /** Kills the server first if it is running, and keeps its files. */
   async start(
     program: string,
     args: readonly string[],

@@ -1,9 +1,9 @@
-/** What a built site needs so that publishing is copying its folder. */
+/** Adapts the built site to static hosts, so that publishing only requires copying its folder. */
 import { basename } from "node:path";
 import { withInlineScript } from "../vite/policy.mjs";
 
 /**
- * The address of the site's root, with its last slash; null for what is none.
+ * Normalises the site's root URL to end with a slash. Null if the URL is invalid.
  *
  * @param {string} given
  */
@@ -15,10 +15,10 @@ export function siteUrl(given) {
 /** Some hosts serve a folder's page at its bare name, from where every relative path leads one level too high. */
 const KEEP_SLASH = String.raw`/\/(index)?$|\.html$/.test(location.pathname)||history.replaceState(null,"",location.href.replace(/[?#]|$/,"/$&"))`;
 
-/** The Chinese page of a story says so in its address, where every script and every way on looks for it. */
+/** A story's Chinese page adds `lang` to its URL, because scripts and links read the language from there. */
 const IN_CHINESE = `/[?&]lang=/.test(location.search)||history.replaceState(null,"","?lang=zh-CN"+location.search.replace("?","&")+location.hash)`;
 
-/** What mends a page's address, before anything else reads it. */
+/** Scripts that correct a page's URL before anything else reads it. */
 const FIRST_SCRIPTS = new Map([
   ["index.html", KEEP_SLASH],
   ["zh.html", IN_CHINESE],

@@ -1,4 +1,7 @@
-/** What hosts load: `lockstep.js` and `lockstep-reveal.js` for a script tag, and `sdk/` with its types for the package's exports. */
+/**
+ * Builds the embedding SDK: `lockstep.js` and `lockstep-reveal.js` for script tags, and `sdk/` with its types for the
+ * package's exports.
+ */
 import { join } from "node:path";
 import { UserError } from "../../bin/errors.mjs";
 import { ROOT, write } from "../lib/files.mjs";
@@ -15,7 +18,7 @@ export async function buildSdk({ files }) {
 }
 
 /**
- * The byte order mark keeps its Chinese whole in a page of another encoding, whatever the host's headers say.
+ * The byte order mark keeps the Chinese text intact in a page with another encoding, whatever the host's headers say.
  *
  * @param {string} entry
  */

@@ -11,10 +11,10 @@ import { cruise } from "dependency-cruiser";
 import { folderCycles } from "./folder-cycles.mjs";
 import { forbidden, MAY, options } from "../../.dependency-cruiser.mjs";
 
-/** Texts that the page shows, and no modules of the project. */
+/** Code listings are displayed as text, and are not modules of the project. */
 const LISTINGS = /^engine\/labs\/locks\/[^/]+\/listings\//;
 
-// The cruiser asks swc to read TypeScript and says nothing of TSX, at which swc stops.
+// dependency-cruiser does not enable TSX when it calls swc, which then fails to parse those files.
 const { parseFileSync } = swc;
 Object.assign(swc, {
   parseFileSync: (/** @type {string} */ path, /** @type {import("@swc/core").ParseOptions} */ how) =>

@@ -1,14 +1,15 @@
 /**
  * Finds the folders of `engine/labs/locks/`, and writes their indexes to `engine/labs/generated/`, which git ignores.
  *
- * Node and the compiler know no `import.meta.glob`, hence files. There is one for each kind, so that a worker gets no words
- * and a link's reader no programs. Run by `npm install`, the npm scripts, Vite and vitest; by hand: `npm run prepare`.
+ * The indexes are files because Node and tsc do not support `import.meta.glob`. There is one per kind of module, so
+ * that workers load no UI strings and the link parser loads no programs. `npm install`, the npm scripts, Vite and
+ * vitest run this. To run it manually, use `npm run prepare`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./files.mjs";
 
-/** By index: which files it lists, each under the key in brackets, and what they export. */
+/** For each index: a pattern for its files, whose capture group is the key, and the name that they export. */
 const INDEXES = {
   lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
@@ -29,7 +30,7 @@ export function indexLocks(root = ROOT) {
   mkdirSync(generated, { recursive: true });
   for (const [kind, index] of Object.entries(INDEXES)) {
     const [file, text] = [join(generated, `${kind}.ts`), textOf(index, paths)];
-    // A file that is written again would reload whoever watches it.
+    // Rewriting an unchanged file would trigger file watchers.
     if (!existsSync(file) || readFileSync(file, "utf8") !== text) writeFileSync(file, text);
   }
 }

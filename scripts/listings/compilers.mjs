@@ -1,4 +1,7 @@
-/** How each language fetches its libraries, which the files beside this one pin, and compiles all listings at once. */
+/**
+ * For each language, how to fetch its libraries and compile all listings at once. The files in this folder pin the
+ * versions.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { run, runPackage, TOOLS, which } from "../lib/process.mjs";
@@ -62,7 +65,7 @@ export const COMPILERS = [
 
 /** @type {Compiler["compile"]} */
 function javac(cwd, files) {
-  // Every class is called Listing, so each gets a package: on its first line, which keeps the lines' numbers.
+  // Every class is called Listing, so each gets its own package. It goes on the first line, to keep the line numbers.
   for (const [i, file] of files.entries())
     writeFileSync(join(cwd, file), `package listing${i}; ${readFileSync(join(cwd, file), "utf8")}`);
   const env = { CLASSPATH: readFileSync(join(cwd, "../classpath"), "utf8") };
@@ -77,7 +80,7 @@ function tsc(cwd, files) {
 }
 
 /**
- * Bash reads one file a run. Of a here-document without an end it only warns, so whatever it says counts.
+ * Bash checks one file per run. It only warns about an unterminated here-document, so any output is a failure.
  *
  * @type {Compiler["compile"]}
  */
@@ -88,7 +91,7 @@ async function bash(cwd, files) {
 }
 
 /**
- * Of methods, on the lines of steps: the syntax stays right, and only types can tell.
+ * Misspells the method calls on lines with a step marker. The syntax stays valid, so only type checking can notice.
  *
  * @param {string} source
  */

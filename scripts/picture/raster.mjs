@@ -1,4 +1,4 @@
-/** From SVG to pixels in Node, with the fonts of this machine. */
+/** Rasterises SVG in Node, with this machine's fonts. */
 import { copyFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { renderAsync } from "@resvg/resvg-js";
@@ -22,10 +22,10 @@ const FONTS = {
 };
 
 /**
- * Without a font all signs come out alike: as nothing, or as a box.
+ * Detects a missing font, with which all characters render identically: blank or as a box.
  *
  * @param {keyof typeof FONTS} lang
- * @param {string} svg a picture in that language, which names its fonts
+ * @param {string} svg an image in that language, which names its fonts
  */
 export async function needFont(lang, svg) {
   const { signs, name, debian } = FONTS[lang];
@@ -40,7 +40,7 @@ export async function needFont(lang, svg) {
 }
 
 /**
- * Each is drawn once, and kept under the hash of its SVG.
+ * Each preview is rendered once, and cached under the hash of its SVG.
  *
  * @param {string} site the folder of a built site
  * @param {readonly (readonly [path: string, svg: string])[]} previews

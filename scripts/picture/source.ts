@@ -1,4 +1,4 @@
-/** For `npm run picture`: from a story's id, a link or a run file, and the moments that are named, to what can be drawn. */
+/** Resolves the arguments of `npm run picture` (a story id, link or run file, and a time range) to drawable scenery. */
 import { existsSync, openAsBlob } from "node:fs";
 import { runTitle } from "../../app/features/export/run-title.ts";
 import { plainScenery, type Scenery, sceneryOf } from "../../app/features/export/scenery.ts";
@@ -23,11 +23,11 @@ export * from "../../app/features/export/scenery.ts";
 export interface Asked {
   readonly source: string;
   readonly lang: Lang;
-  /** A still has only its moment, as `to`. */
+  /** A still image uses only `to`. */
   readonly still: boolean;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
-  /** For how long a run without scenes is watched. */
+  /** The playback duration of a run without scenes. */
   readonly seconds?: number | undefined;
 }
 
@@ -36,15 +36,15 @@ interface Found {
   readonly span: Span;
 }
 
-/** Instants are the run's own. */
+/** A run without scenes. Its times are the run's own. */
 interface Plain extends RecordedStory {
   readonly story: Story | undefined;
-  /** The run differs from the story, so the story's title may be false of it. */
+  /** The run differs from the story, so the story's title may not describe it. */
   readonly isEdited?: boolean;
   readonly endsAt: Micros;
 }
 
-/** Throws a sentence for whoever asked. */
+/** Throws an error with a message for the user. */
 export async function find(asked: Asked): Promise<Found> {
   const story = storyNamed(asked.source);
   if (story === undefined) return await ofRun(await read(asked.source), asked);
@@ -52,7 +52,7 @@ export async function find(asked: Asked): Promise<Found> {
   return await ofRun({ ...perform(ALL_SYSTEMS, story, []), spec: story.spec, story }, asked);
 }
 
-/** The chapter of the scene that is named, or else the first. */
+/** Uses the chapter of the named scene, or else the first chapter. */
 function ofScript(story: ScriptedStory, asked: Asked): Found {
   const { script } = story;
   const named = Number(/scene:(\d+)/.exec(`${asked.from} ${asked.to}`)?.[1] ?? 1) - 1;

@@ -1,6 +1,6 @@
-/** What a benchmark is, and the little arithmetic that all of them share. */
+/** The types of a benchmark and its result, and shared timing and statistics helpers. */
 
-/** What was measured, and in what state: the figures that show that the state was reached. */
+/** A measured value, with a note on the conditions under which it was measured. */
 export interface Measured {
   readonly value: number;
   readonly note: string;
@@ -9,7 +9,7 @@ export interface Measured {
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** From DESIGN.md's table; null for a figure that is only reported. */
+  /** Null if the value is only reported. */
   readonly budget: number | null;
   readonly better: "lower" | "higher";
   readonly measure: (say: (line: string) => void) => Promise<Measured>;
@@ -30,12 +30,12 @@ export function resultOf({ name, unit, budget, better }: Benchmark, { value }: M
   return { name, value: rounded(value), unit, budget, better, ok };
 }
 
-/** Four significant digits: no machine repeats more. */
+/** Rounds to four significant digits, because measurements are not repeatable beyond that. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Starts to measure a piece of work. @returns milliseconds since then */
+/** @returns a function that gives the milliseconds elapsed since this call */
 export function stopwatch(): () => number {
   const from = performance.now();
   return () => performance.now() - from;
@@ -45,7 +45,11 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** @param part 0 to 1; between two values the nearer to the middle of the order counts */
+/**
+ * Interpolates linearly between the two nearest values.
+ *
+ * @param part from 0 to 1
+ */
 export function quantile(values: readonly number[], part: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   const at = (sorted.length - 1) * part;
@@ -54,7 +58,7 @@ export function quantile(values: readonly number[], part: number): number {
   return below + (above - below) * (at - Math.floor(at));
 }
 
-/** Several of them as a note: the spread tells how quiet the machine was. */
+/** Describes the spread of the values, which shows how noisy the machine was. */
 export function spread(values: readonly number[], digits = 0): string {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   return `${values.length} runs, ${low.toFixed(digits)} to ${high.toFixed(digits)}`;

@@ -1,4 +1,4 @@
-/** A Chromium, and the page in it as a person would have it. */
+/** Launches Chromium and opens pages for the browser benchmarks. */
 import { existsSync, readFileSync } from "node:fs";
 import { env } from "node:process";
 import { type Browser, type BrowserContext, type CDPSession, chromium, type Page } from "@playwright/test";
@@ -10,15 +10,15 @@ export interface Opened {
   readonly context: BrowserContext;
 }
 
-/** Site and browser of one benchmark. */
+/** The site and the browser that one benchmark uses. */
 export interface Stand {
   readonly site: Site;
   readonly browser: Browser;
-  /** A page in a context of its own, with nothing in its cache; not yet at any address. */
+  /** Opens a blank page in a new browser context with an empty cache. */
   readonly newPage: () => Promise<Opened>;
 }
 
-/** `scripts/cli.mjs` names the browser; where nobody does, it is Debian's, or Playwright's own. */
+/** The fallback if `scripts/cli.mjs` has not chosen a browser. If this one is missing too, Playwright's is used. */
 const DEBIANS = "/usr/bin/chromium";
 
 export async function withStand<T>(say: (line: string) => void, work: (stand: Stand) => Promise<T>): Promise<T> {
@@ -53,18 +53,18 @@ export async function withBrowser<T>(work: (browser: Browser) => Promise<T>): Pr
 async function newPage(browser: Browser): Promise<Opened> {
   const context = await browser.newContext({ viewport: { width: 1_280, height: 800 }, locale: "en-US" });
   const page = await context.newPage();
-  // The loader that runs this file marks functions with their names; those that are sent to the page too.
+  // The loader wraps functions in calls to `__name`, including the functions that are sent to the page.
   await page.addInitScript("globalThis.__name = (what) => what");
   return { page, context, cdp: await context.newCDPSession(page) };
 }
 
-/** Seconds of main-thread tasks since the page began: processor time of that thread, once `threadTicks` are asked for. */
+/** Seconds spent in main-thread tasks since the page loaded. This is CPU time if `threadTicks` is enabled. */
 export async function taskSeconds(cdp: CDPSession): Promise<number> {
   const { metrics } = await cdp.send("Performance.getMetrics");
   return metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN;
 }
 
-/** Linux's own account of what a process shares with nobody. */
+/** The private (unshared) memory of a process, as Linux reports it. */
 export function privateMb(pid: number): number {
   const text = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");
   const kb = [...text.matchAll(/^Private_(?:Clean|Dirty):\s+(\d+) kB/gm)].map(([, figure]) => Number(figure));

@@ -1,11 +1,11 @@
-/** The example article with its ten stories, while the first is clicked and plays. */
+/** Benchmarks the example article, which embeds ten stories, while the first one is clicked and plays. */
 import { type Measured, median, spread } from "./benchmark.ts";
 import { privateMb, type Stand } from "./browser.ts";
 
 const VISITS = 5;
 const PLAYS_MS = 3_000;
 
-/** From the click to the frame after the one in which it plays. */
+/** Measures the time from the click to the frame after playback starts. */
 const CLICK = `new Promise((resolve) => {
   const from = performance.now();
   addEventListener("lockstep-playing", () => requestAnimationFrame(() => resolve(performance.now() - from)));

@@ -1,7 +1,8 @@
 /**
- * What `engine.ts` bundles and runs: one benchmark or one recording. In a worker it is named by a message and answered by
- * one; in Node it is named on the command line and printed as JSON. It imports nothing of Node's, so that it is bundled
- * like the product.
+ * The entry point that `engine.ts` bundles. It runs one benchmark or makes one recording.
+ *
+ * In a worker, it receives the name in a message and posts the result. In Node, it takes the name from the command line
+ * and prints JSON. It imports no Node modules, so that it is bundled like the product.
  */
 import type { Measured } from "./benchmark.ts";
 import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
@@ -63,7 +64,7 @@ async function main([name, argument]: readonly string[]): Promise<unknown> {
 }
 
 if (typeof process === "undefined") {
-  // A rejection stays in a worker; an error that is reported reaches who started it.
+  // An unhandled rejection stays inside the worker, whereas a reported error reaches the worker's parent.
   addEventListener(
     "message",
     ({ data }: MessageEvent<readonly string[]>) => void main(data).then(postMessage, reportError),

@@ -1,7 +1,9 @@
 /**
- * The benchmarks of the engine by itself, on a bundle made as the product's is: what a loader for development puts around
- * functions would be measured otherwise. What is timed runs where readers have it, in a worker of a browser, each in a
- * browser of its own; what is counted in bytes runs in Node, which tells them.
+ * Benchmarks of the engine alone. They use a production bundle, because the development loader wraps functions and that
+ * overhead would be measured.
+ *
+ * Timings run in a Web Worker, as they do for users, each in a fresh browser. Memory measurements run in Node, which
+ * reports heap sizes.
  */
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -16,12 +18,12 @@ import type { RecordedRun } from "./recordings.ts";
 const ENTRY = fileURLToPath(new URL("engine-program.ts", import.meta.url));
 const FOLDER = fileURLToPath(new URL("../../../.tmp/bench/", import.meta.url));
 const NODE_FLAGS = ["--expose-gc", "--max-old-space-size=3000"];
-/** A young generation that holds a whole batch, so that what a batch allocates can be read off the heap. */
+/** The young generation must hold a whole batch, so that the batch's allocations can be read from the heap size. */
 const LARGE_YOUNG_GENERATION = "--max-semi-space-size=64";
 
 let program: Promise<string> | null = null;
 
-/** Runs one part of the engine's program in a worker and gives what it answered. */
+/** Runs one task of `engine-program.ts` in a Web Worker and returns its result. */
 async function runInBrowser(name: string): Promise<unknown> {
   program ??= bundle();
   const code = readFileSync(await program, "utf8");
@@ -41,7 +43,7 @@ async function runInBrowser(name: string): Promise<unknown> {
   });
 }
 
-/** Runs one part of the engine's program in Node and gives what it printed. */
+/** Runs one task of `engine-program.ts` in Node and returns its output. */
 async function runInNode(args: readonly string[], flags: readonly string[] = []): Promise<unknown> {
   program ??= bundle();
   const path = await program;
@@ -69,7 +71,7 @@ async function bundle(): Promise<string> {
   return path;
 }
 
-/** A run to look at in the page, made by the same program. */
+/** Records a run for a page benchmark to open. */
 export async function recordingOf(name: "crowded" | "busy" | "contending"): Promise<RecordedRun> {
   return (await runInNode(["recording", name])) as RecordedRun;
 }

@@ -1,4 +1,4 @@
-/** Real connections to the gateway, in both forms, and to a real etcd of one member in the same run. */
+/** Benchmarks the gateway over real connections, with and without its page, and a single real etcd for comparison. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
@@ -50,7 +50,7 @@ function once<T>(measure: () => Promise<T>): () => Promise<T> {
   return () => (measured ??= measure());
 }
 
-/** Each connection puts one value of 100 bytes after the other. */
+/** Each connection puts 100-byte values sequentially. */
 async function load(endpoints: readonly string[]): Promise<Load> {
   const took: number[] = [];
   const elapsed = stopwatch();
@@ -92,7 +92,7 @@ async function onRealEtcd(): Promise<Load | null> {
   }
 }
 
-/** The session as the page's worker has it, with checkpoints, by a clock that is turned by hand. */
+/** Runs the session with checkpoints, as the page's worker does, on a manual clock. */
 async function hourOfRenewals(): Promise<Measured> {
   setFlagsFromString("--expose-gc");
   const run = new Run(gatewaySpec(1, [1, 2, 3]), [], undefined, ALL_SYSTEMS);

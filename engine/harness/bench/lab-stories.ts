@@ -1,9 +1,8 @@
 /**
- * How long a lock story takes to be told, headless, in this thread. A story of more than a minute counts by its minutes,
- * a shorter one as it is.
+ * Measures how long each lock story takes to simulate, headless and in this thread.
  *
- * First each is told once, in the order in which they are offered, in a process that has told none: so a person comes to
- * them. Then again, when the engine is warm: after two more rounds V8 has compiled what it is going to compile.
+ * For the cold measurement, each story runs once, in catalogue order, in a fresh process, as it would for a user. The
+ * warm measurement follows two more rounds, after which V8 has finished optimising.
  */
 import { LAB_STORIES } from "../../labs/all-stories.ts";
 import type { LabStory } from "../../labs/story.ts";
@@ -38,7 +37,7 @@ export function measureLabStories(what: "median" | "worst" | "first"): Measured 
   return { value, note: `${timed.length} stories, ${over} over 50; ${named.join(", ")}` };
 }
 
-/** Milliseconds for a minute of the story, or for all of a shorter one. */
+/** Milliseconds per simulated minute, or for the whole story if it is shorter than a minute. */
 function timeOf(story: LabStory): number {
   const spent = stopwatch();
   runLabStory(story);

@@ -1,4 +1,4 @@
-/** The list of stories: how soon it stands, and how soon a story that is chosen there. */
+/** Measures the load time of the story catalogue, and of a story that is opened from it. */
 import type { Page } from "@playwright/test";
 import { type Measured, median, spread } from "./benchmark.ts";
 import type { Stand } from "./browser.ts";
@@ -6,7 +6,7 @@ import { SLOW_4G } from "./story.ts";
 
 const VISITS = 5;
 
-/** Milliseconds from the navigation to a frame that has it. */
+/** Milliseconds from navigation to the first frame that shows the selector. */
 async function shown(page: Page, selector: string): Promise<number> {
   const found = await page.waitForFunction((wanted) => document.querySelector(wanted) && performance.now(), selector);
   return Number(await found.jsonValue());

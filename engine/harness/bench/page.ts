@@ -1,4 +1,4 @@
-/** The benchmarks of the product as people meet it: the built page, in Chromium. */
+/** Benchmarks of the built page in Chromium: frame times, main-thread load and memory. */
 import type { Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
 import { type Benchmark, type Measured, median, quantile, spread } from "./benchmark.ts";
@@ -57,7 +57,7 @@ const STORY_MS = 30_000;
 const frameTime = (stand: Stand, say: Say): Promise<Measured> =>
   frames(stand, say, { recording: "crowded", speed: 0.1 });
 
-/** The lock view: queue, beliefs over truth, the resource; beside it the stage with all clients, and the timeline. */
+/** The lock view (queue, believed and actual holders, resource), with the stage of all clients and the timeline. */
 const frameTimeOfLocks = (stand: Stand, say: Say): Promise<Measured> =>
   frames(stand, say, { recording: "contending", speed: 1 });
 
@@ -90,7 +90,7 @@ async function frames({ site, newPage }: Stand, say: Say, { recording, speed }: 
   };
 }
 
-/** From its first picture to its fourth scene, while the engine starts beside it. */
+/** Covers the first paint to the fourth scene, while the engine starts in the background. */
 async function frameTimeOfStory({ site, newPage }: Stand): Promise<Measured> {
   const { page } = await newPage();
   await page.goto(site.address);
@@ -145,14 +145,16 @@ async function mainThread({ site, newPage }: Stand): Promise<Measured> {
 
 // ── memory ──
 
-/** Long enough for the recorder to have all the checkpoints that it keeps. */
+/** Long enough for the recorder to reach its maximum number of checkpoints. */
 const SCALED_S = 120;
 const SPEED = 10;
 
 /**
- * What the page's renderer holds for itself (workers are threads of it), all of it: heaps, code, canvases. It is run
- * under load at ten times real time, or as near to it as the machine comes. Most of what it holds is garbage that waits
- * for its collection; growth is therefore told from two moments after a forced one, and goes on for the hour.
+ * Measures the private memory of the page's renderer process: heaps, code and canvases, including those of the workers,
+ * which are its threads. The page runs under load at ten times real time, or as fast as the machine allows.
+ *
+ * Most of that memory is uncollected garbage, so growth is measured between two forced collections and extrapolated to
+ * an hour.
  */
 async function memory({ site, browser, newPage }: Stand, say: Say, spanS: number): Promise<Measured> {
   const run = await recordingOf("busy");
@@ -194,13 +196,15 @@ async function memory({ site, browser, newPage }: Stand, say: Say, spanS: number
   };
 }
 
-// ── in common ──
+// ── shared helpers ──
 
 function leader(page: Page) {
   return page.getByRole("button", { name: /^n\d: leader, term \d+/ });
 }
 
-/** Opens a recording, and waits until it plays on from its moment: a long one is shown on its way there. */
+/**
+ * Opens a recorded run and waits until it plays from its position. A long run is also displayed while it catches up.
+ */
 async function play(page: Page, site: Stand["site"], speed: number, run: RecordedRun): Promise<void> {
   await page.goto(`${site.address}?autoplay=1&speed=${speed}${linkTo(run)}`);
   await page.waitForFunction(

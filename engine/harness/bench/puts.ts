@@ -1,7 +1,9 @@
 /**
- * What one put costs: three replicas (Raft, write-ahead log, state machine) and their disks in one thread, with no time
- * between them. Puts come in batches, as group commit takes them; one is done when the machine of all three has it and
- * its client is answered. Snapshots and compaction are on, at etcd's own figures.
+ * Measures the cost of one put on three replicas (Raft, write-ahead log, state machine) and their disks, in one thread
+ * and with no latency.
+ *
+ * Puts arrive in batches, as with group commit. A put is complete when all three have applied it and its client has a
+ * response. Snapshots and compaction use etcd's defaults.
  */
 import { assert, present } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
@@ -28,7 +30,7 @@ const CONNECTION = "c1/1/1";
 const BATCH = 256;
 const VALUE_BYTES = 64;
 
-/** What is put, and into what. */
+/** The workload, and the state machine that it is applied to. */
 interface Load {
   readonly service: () => Service;
   readonly request: (n: number, value: string) => object;
@@ -44,7 +46,7 @@ const REGISTER: Load = {
 
 const ETCD_KEYS = 1_000;
 
-/** Over a thousand keys, so that each has a history. */
+/** Puts are spread over 1,000 keys, so that each key has a history. */
 const ETCD: Load = {
   service: () => new EtcdMember(etcdMemberConfig({ ...DEFAULT_CONFIG, timing: "etcd", members: 3 })),
   request: (call, value) => ({
@@ -100,7 +102,7 @@ class Member {
     this.replica = new Replica(config, service(), { id, rng: rngFor(1, id), out });
   }
 
-  /** Takes all that has come in as one batch. False when nothing had. */
+  /** Processes all queued inputs as one batch. Returns false if there were none. */
   run(): boolean {
     const inputs = this.inbox.splice(0);
     if (inputs.length === 0) return false;
@@ -124,7 +126,7 @@ class Trio {
     const settings = startSettings(DEFAULT_CONFIG);
     for (const { inbox } of this.members) inbox.push({ type: "boot", incarnation: 1, files: [], settings });
     this.settle();
-    // Time passes until the first timer has run out; nobody else's does before the election is over.
+    // Advance to the earliest election timeout. No other timer fires before the election is over.
     const first = present(
       this.members.toSorted((a, b) => (a.wakeAt ?? 0) - (b.wakeAt ?? 0))[0],
       "a member that stands for election",
@@ -154,7 +156,7 @@ class Trio {
     }
   }
 
-  /** Puts that many, in batches; checks that all were applied and answered. */
+  /** Sends puts in batches, and checks that all were applied and answered. */
   put(count: number): void {
     const { leader } = this;
     const before = leader.answered;
@@ -169,21 +171,21 @@ class Trio {
       this.settle();
     }
     assert(leader.answered - before === count, "every put was answered");
-    // A heartbeat a tick carries the last commit to the followers, as time does elsewhere.
+    // One heartbeat per tick carries the last commit index to the followers, as it would if time were running.
     for (const { stamp } of this.members) stamp.awake = stamp.mono = stamp.wall = stamp.awake + 100 * MS;
     leader.inbox.push({ type: "wake" });
     this.settle();
   }
 }
 
-/** @returns µs a put, over that many of them */
+/** @returns the mean microseconds per put */
 function cost(trio: Trio, count: number): number {
   const spent = stopwatch();
   trio.put(count);
   return (spent() * 1_000) / count;
 }
 
-/** Two trios before it have made the code warm. */
+/** Runs two other clusters first, to warm up the JIT compiler. */
 function warmTrio(load: Load = REGISTER): Trio {
   for (let i = 0; i < 2; i += 1) new Trio(load).put(30_000);
   return new Trio(load);
@@ -195,7 +197,7 @@ export function measurePuts(): Measured {
   return { value: median(rates), note: `batches of ${BATCH}, ${trio.puts} puts; ${spread(rates)}` };
 }
 
-/** Three etcd members: committed and applied to the store of all three. */
+/** Puts that are committed and applied to the stores of three etcd members. */
 export function measureEtcdPuts(): Measured {
   const trio = warmTrio(ETCD);
   const rates = Array.from({ length: 5 }, () => 1_000_000 / cost(trio, 10_000));
@@ -206,7 +208,7 @@ export function measurePutCost(): Measured {
   const WINDOW = 2_000;
   const early: number[] = [];
   warmTrio();
-  // A young log lasts for one window only: several of them.
+  // A log is short for only one measurement window, so each sample uses a new cluster.
   for (let i = 0; i < 15; i += 1) {
     const trio = new Trio();
     trio.put(1_000);
@@ -214,7 +216,7 @@ export function measurePutCost(): Measured {
   }
   const old = new Trio();
   old.put(1_000_000);
-  // As many entries as lie between two snapshots, so that one of those is in it too, by parts.
+  // The windows together span a snapshot interval, so that the cost of a snapshot is included.
   const late = Array.from({ length: 15 }, () => cost(old, WINDOW));
   const [at1k, at1m] = [median(early), median(late)];
   return {
@@ -264,7 +266,7 @@ export async function measurePutMemory(): Promise<Memory> {
   };
 }
 
-/** How many objects come into being meanwhile, by V8's sampling profiler set to miss none. */
+/** Counts the objects that `work` allocates, with V8's sampling heap profiler set to sample every allocation. */
 async function countAllocations(work: () => void): Promise<number> {
   const { Session } = process.getBuiltinModule("node:inspector/promises");
   const session = new Session();
@@ -276,7 +278,7 @@ async function countAllocations(work: () => void): Promise<number> {
   });
   work();
   const { profile } = (await session.post("HeapProfiler.stopSampling")) as unknown as {
-    /** One for each object that was seen to come into being. */
+    /** One sample per allocation. */
     readonly profile: { readonly samples: readonly unknown[] };
   };
   session.disconnect();

@@ -1,4 +1,4 @@
-/** Runs to be looked at in the page, brought there by a link. */
+/** Generates the runs that the page benchmarks open through a link. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../../scenario/config.ts";
@@ -8,7 +8,7 @@ import type { LinkQuality, ProcessId, Recorded } from "../../sim/command.ts";
 import { recordOf } from "../../story/record.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
 
-/** As a link carries it; what follows the moment is carried out when its time comes. */
+/** A run as a link stores it. Commands after the position are executed when playback reaches them. */
 export interface RecordedRun {
   readonly spec: RunSpec;
   readonly commands: readonly Recorded[];
@@ -25,7 +25,7 @@ export async function makeRecording(name: string): Promise<RecordedRun> {
   throw new Error(`no such recording: ${name}`);
 }
 
-/** A link takes 10,000 commands; some are for the network. */
+/** A link holds at most 10,000 commands, and some are needed for the network settings. */
 const WRITES = 9_900;
 const BURST = 100;
 const LATENCY: LinkQuality = {
@@ -36,7 +36,7 @@ const LATENCY: LinkQuality = {
   reorderPerMillion: 0,
 };
 
-/** Nine members whose logs have some 10,000 entries, and then so long a way between them that hundreds of messages fly. */
+/** Nine members with about 10,000 log entries, and a latency so high that hundreds of messages are in flight. */
 async function crowded(): Promise<RecordedRun> {
   const config: RunConfig = {
     ...DEFAULT_CONFIG,
@@ -49,7 +49,7 @@ async function crowded(): Promise<RecordedRun> {
   const run = new Run({ seed: 7, config });
   await run.advance(2 * SECOND);
   await writeAll(run, WRITES);
-  // Little by little: heartbeats go on arriving, and the leader stays.
+  // The latency rises gradually, so that heartbeats keep arriving and the leader is not replaced.
   for (let extra = 20 * MS; extra <= 1_700 * MS; extra += 20 * MS) {
     const quality = { ...LATENCY, latencyMin: extra, latencyMax: extra + 20 * MS };
     present(run.command({ type: "network", quality }) === null ? quality : null, "latency can be set");
@@ -66,7 +66,7 @@ async function crowded(): Promise<RecordedRun> {
   return { spec: run.spec, commands: run.commands, n, at, hash: run.hash, note };
 }
 
-/** Five members, and writes without end: bursts as large as a client takes, for as long as a link can tell. */
+/** Five members under continuous writes: bursts of the largest size a client accepts, as many as fit in a link. */
 async function busy(): Promise<RecordedRun> {
   const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
   await run.advance(2 * SECOND);
@@ -77,10 +77,10 @@ async function busy(): Promise<RecordedRun> {
   return { spec: run.spec, commands: run.commands, n, at, hash, note };
 }
 
-/** How long before its first client a lock story is shown. */
+/** The view opens this long before a lock story's first client starts. */
 const LEAD = 300 * MS;
 
-/** Fifty clients that come for one lock within seconds, each waking all who wait when it lets go; the story lies ahead. */
+/** Fifty clients contend for one lock within seconds, and each release wakes all waiters. Opens before they start. */
 async function contending(): Promise<RecordedRun> {
   const { spec, commands } = recordOf("fifty-herd");
   const lab = present(spec.config.lab, "the story's lab");
@@ -91,13 +91,13 @@ async function contending(): Promise<RecordedRun> {
   return { spec, commands, n, at, hash: run.hash, note };
 }
 
-/** Bursts at one moment each: they deflate to next to nothing. */
+/** All writes of a burst share one timestamp, so the link compresses well. */
 async function writeAll(run: Run, writes: number): Promise<void> {
   const client: ProcessId = present(clientIds(run.spec.config)[0], "a client");
   for (let written = 0; written < writes; written += BURST) {
     for (let i = 0; i < BURST; i += 1) run.command({ type: "write", client, member: null, value: "v" });
     const before = run.position.at;
-    // The next burst comes when this one is through.
+    // Wait for this burst to complete before the next one.
     do {
       // oxlint-disable-next-line no-await-in-loop
       await run.advance(run.position.at + 200 * MS);
@@ -106,7 +106,7 @@ async function writeAll(run: Run, writes: number): Promise<void> {
   }
 }
 
-/** The whole picture: a seek to where the run stands gives a keyframe. */
+/** Returns the full state. Seeking to the current position makes the next delta a keyframe. */
 function look(run: Run) {
   run.seek(run.position.at);
   const delta = run.delta();

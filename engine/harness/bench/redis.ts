@@ -1,4 +1,4 @@
-/** What a SET or a GET costs one Redis server, with no world around it: commands come in batches, as pipelining brings them. */
+/** Measures SET and GET on one Redis server, without the simulator. Commands arrive in batches, as with pipelining. */
 import { rngFor } from "../../base/rng.ts";
 import { RedisServer } from "../../systems/redis/core/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
@@ -41,7 +41,7 @@ class Bench {
     this.#server.flush(this.#stamp);
   }
 
-  /** @returns commands a second */
+  /** @returns commands per second */
   rate(make: (i: number) => readonly string[]): number {
     const spent = stopwatch();
     for (let done = 0; done < COUNT; done += BATCH) {

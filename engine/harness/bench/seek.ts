@@ -1,4 +1,4 @@
-/** How long it takes to show any moment of a long recording. */
+/** Measures the time to seek to an arbitrary position in a long recording. */
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
@@ -10,7 +10,7 @@ const EVENTS = 100_000;
 const MOMENTS = 60;
 const TIMES = 5;
 
-/** The worst of many moments, each the median of several tries; far moments and near ones in turn. */
+/** Reports the slowest of many positions, each the median of several tries. Long and short seeks alternate. */
 export async function measureSeek(): Promise<Measured> {
   const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
   const client = present(clientIds(DEFAULT_CONFIG)[0], "a client");

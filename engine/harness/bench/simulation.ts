@@ -1,4 +1,4 @@
-/** How fast virtual time passes: five members and a client, in one thread. */
+/** Measures simulation speed (virtual time per real time) for five members and a client in one thread. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import { build, worldConfig } from "../../scenario/build.ts";
@@ -14,13 +14,13 @@ import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
 interface Setting {
   readonly timing: TimingProfile;
   readonly writesPerS: number;
-  /** Written before the clock starts. */
+  /** Log entries that are written before the measurement starts. */
   readonly entries: number;
-  /** With the trace, its hash, the checks, the fold, checkpoints, and a delta for each frame, as the page takes them. */
+  /** Whether to do all that the page needs: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
   readonly recorded: boolean;
 }
 
-/** A world that goes on, and counts. */
+/** A running simulation with an event counter. */
 interface Simulated {
   readonly runTo: (at: number) => Promise<void> | void;
   readonly now: () => number;
@@ -39,7 +39,7 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   await world.runTo(5 * SECOND);
   for (let written = 0; written < entries; written += BURST) {
     for (let i = 0; i < BURST; i += 1) world.write(`fill ${written + i}`);
-    // The client writes one after the other: each burst is given its time.
+    // The client writes sequentially, so each burst needs time to complete.
     // oxlint-disable-next-line no-await-in-loop
     await world.runTo(world.now() + BURST * 150 * MS);
   }

@@ -1,4 +1,4 @@
-/** The built site, served as a static host would: compressed, from memory. */
+/** Builds the site and serves it compressed from memory, like a static host. */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -24,7 +24,7 @@ interface File {
 
 export interface Site {
   readonly address: string;
-  /** Gzip bytes of a path that is served; 0 for one that is not. */
+  /** The gzipped size of a path, or 0 if it is not served. */
   readonly bytesOf: (path: string) => number;
   readonly close: () => void;
 }

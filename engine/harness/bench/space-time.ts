@@ -1,4 +1,4 @@
-/** The space-time diagram of a long run, in the built page: its frames, and its answers. */
+/** Benchmarks the space-time diagram of a long run in the built page: frame times, and the latency of "Why?". */
 import type { Page } from "@playwright/test";
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
@@ -12,7 +12,7 @@ import type { RecordedRun } from "./recordings.ts";
 
 const EVENTS = 100_000;
 
-/** Ten writes a second, and every ten seconds the next member is down for one. */
+/** Ten writes per second. Every ten seconds, the next member goes down for one second. */
 async function longRun(): Promise<RecordedRun> {
   const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
   const [client, members] = [present(clientIds(DEFAULT_CONFIG)[0], "a client"), memberIds(DEFAULT_CONFIG)];
@@ -43,7 +43,7 @@ async function opened({ site, newPage }: Stand): Promise<Opened & { readonly not
 
 const diagram = (page: Page) => page.getByRole("application", { name: "Space-time" });
 
-/** With each frame it is dragged and zoomed: from the whole run to some 40 ms and back, three times. */
+/** Pans and zooms on every frame, from the whole run to about 40 ms and back, three times. */
 export async function diagramFrames(stand: Stand): Promise<Measured> {
   const { page, cdp, note } = await opened(stand);
   const before = await taskSeconds(cdp);
@@ -71,7 +71,7 @@ export async function diagramFrames(stand: Stand): Promise<Measured> {
   };
 }
 
-/** From the key or the click until the answer is drawn: events all over the run, and the questions offered there. */
+/** The time from a key press or click to the drawn answer, for the suggested questions of events across the run. */
 export async function diagramAnswers(stand: Stand): Promise<Measured> {
   const { page, note } = await opened(stand);
   const times: number[] = [];

@@ -1,4 +1,4 @@
-/** What etcd's store costs by itself, with no Raft and no world around it: puts and reads, watches, checkpoints, memory. */
+/** Benchmarks etcd's store without Raft or the simulator: puts, reads, watches, checkpoints and memory. */
 import { assert, present } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
 import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
@@ -24,7 +24,7 @@ function freshState(): EtcdState {
   return new EtcdState({ release: NEWEST, minLeaseTtl: 2, quotaBytes: -1, members: [] });
 }
 
-/** Puts each of the keys once, as entries of the log. */
+/** Puts each key once, by applying a log entry. */
 function filled(keys: number): EtcdState {
   const state = freshState();
   for (let n = 0; n < keys; n += 1) putOne(state, n);
@@ -36,20 +36,20 @@ function putOne(state: EtcdState, n: number, lease?: LeaseId): ReturnType<EtcdSt
   return state.apply(create(InternalRaftRequest, { put }), n, 0);
 }
 
-/** Which keys are touched, in an order without order, made before the clock runs. */
+/** A random sequence of keys, generated before timing starts. */
 function chosen(count: number, keys: number): readonly number[] {
   const rng = rngFor(1, "store");
   return Array.from({ length: count }, () => rng.below(keys));
 }
 
-/** Times a second. */
+/** Operations per second. */
 function rate(count: number, work: () => void): number {
   const spent = stopwatch();
   work();
   return count / (spent() / 1_000);
 }
 
-/** A request of its own, a response, the history and the index, for each. */
+/** Each put includes its own request, its response, and the updates of the history and the index. */
 export function measureStorePuts(): Measured {
   const COUNT = 100_000;
   const state = filled(KEYS);
@@ -59,7 +59,7 @@ export function measureStorePuts(): Measured {
       for (const key of keys) putOne(state, key);
     });
   round();
-  // What compaction would take away weighs on the collector: each round begins as the first.
+  // Each round starts with a new store, because uncompacted history slows the garbage collector.
   const rates = Array.from({ length: ROUNDS }, () => {
     state.mvcc.compact(state.mvcc.revision);
     return round();
@@ -105,7 +105,7 @@ export function measureStoreRange(): Measured {
   return { value: median(times), note: `${LENGTH} of ${KEYS} keys; ${spread(times, 3)}` };
 }
 
-/** Each watch its own key; puts go to keys that are watched in both. */
+/** Compares few watchers with many. Each watches its own key, and puts go to keys that are watched in both cases. */
 export function measureStoreWatchers(): Measured {
   const COUNT = 50_000;
   const costWith = (watchers: number): (() => number) => {
@@ -132,7 +132,7 @@ export function measureStoreWatchers(): Measured {
   return { value: b / a, note: `${a.toFixed(2)} µs a put with 10, ${b.toFixed(2)} with 10,000` };
 }
 
-/** 10,000 keys, each on a lease of its own, and a history ten times as long. */
+/** 10,000 keys, each with its own lease, and 100,000 changes in the history. */
 export function measureStoreCheckpoint(): Measured {
   const state = freshState();
   for (let n = 0; n < 10_000; n += 1) {
@@ -152,7 +152,7 @@ export function measureStoreCheckpoint(): Measured {
   return { value: median(times), note: `10,000 keys and leases, 100,000 changes; ${spread(times, 2)}` };
 }
 
-/** A put to the bytes that Raft carries, and back: once by the leader, once by each member. */
+/** Encodes a put as a Raft entry and decodes it. The leader encodes each put once, and every member decodes it. */
 export function measureProposalCoding(): Measured {
   const COUNT = 100_000;
   let bytes = 0;
@@ -179,7 +179,7 @@ export function measureStoreMemory(): Measured {
   const state = filled(10_000);
   collect();
   const before = heap();
-  // Values that differ, as a client's do: one string for all would count once.
+  // The values must differ, because a shared string would be counted only once.
   for (let n = 0; n < COUNT; n += 1) {
     const value = `${String(n).padStart(8, "0")}${VALUE.slice(8)}`;
     state.apply(create(InternalRaftRequest, { put: create(PutRequest, { key: keyOf(n % 10_000), value }) }), n, 0);

@@ -1,4 +1,4 @@
-/** The first view: how soon it stands, what it needs for that, and how soon it answers. */
+/** Benchmarks the first page load: time to first paint, script size, and time to respond to a click. */
 import type { Page } from "@playwright/test";
 import { type Measured, median, spread } from "./benchmark.ts";
 import type { Stand } from "./browser.ts";
@@ -14,7 +14,7 @@ type Network = typeof SLOW_4G | null;
 
 const VISITS = 7;
 
-/** Notes the frame after the one with the servers in it, clicks the leader then, and notes when that one is down. */
+/** Records the frame after the servers appear, clicks the leader, and records when the leader is shown as down. */
 const WATCH = `{
   const until = (selector, then) => requestAnimationFrame(() => {
     const found = document.querySelector(selector);
@@ -27,7 +27,7 @@ const WATCH = `{
   });
 }`;
 
-/** In milliseconds: from the address to the picture, and from there to the answer. */
+/** Milliseconds from navigation to first paint, and from first paint to the response to the click. */
 interface Seen {
   readonly picture: number;
   readonly answer: number;
@@ -51,7 +51,7 @@ export async function firstView({ site, newPage }: Stand, what: keyof Seen, netw
   return { value: median(times), note: `the first story; cold cache, ${spread(times)}` };
 }
 
-/** On the slow network nothing that is asked for after the picture is there a frame later. */
+/** Uses the slow network, so that files requested after first paint cannot arrive within a frame and be counted. */
 export async function initialScripts({ site, newPage }: Stand): Promise<Measured> {
   const { page, cdp } = await newPage();
   await cdp.send("Network.enable");

@@ -1,14 +1,14 @@
 /**
- * How many strictly ordered steps a second the coordinator drives over a worker for each member.
+ * Measures how many strictly ordered steps per second the coordinator drives when each member has its own worker.
  *
- * A second coordinator is started in the page from the very program that the page started its own from, and spoken to in
- * Comlink's words. Nearly every event of the world is one step that is awaited before the next.
+ * It starts a second coordinator from the page's own worker script, and calls it with Comlink messages. Nearly every
+ * simulation event is one step, which is awaited before the next.
  */
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { type Measured, median, spread } from "./benchmark.ts";
 import type { Stand } from "./browser.ts";
 
-/** Keeps the program of the page's workers, which the page has as a blob. */
+/** Captures the page's worker script, which the page holds as a blob. */
 const KEEP_PROGRAM = `{
   const make = URL.createObjectURL.bind(URL);
   URL.createObjectURL = (blob) => {
@@ -49,7 +49,7 @@ export async function measureWorkerSteps({ site, newPage }: Stand): Promise<Meas
           worker.postMessage({ id, type: "APPLY", path: [name], argumentList });
         });
       await call("open", "bench", spec, [], null);
-      // The first moments run in the coordinator's thread, until the members' threads are up.
+      // Members run in the coordinator's thread until their workers have started.
       let warm: Moment;
       const patience = performance.now() + 10_000;
       do warm = await call("advance", "bench", Number.MAX_SAFE_INTEGER, 100);

@@ -1,4 +1,4 @@
-/** `--live` and `--record` as far as they are alike for Redis and ZooKeeper. */
+/** The parts of `--live` and `--record` that several conformance suites share. */
 /* oxlint-disable no-await-in-loop -- one server at a time */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -12,8 +12,8 @@ import { UsageError } from "../../node/usage.ts";
 const COUNT = "100";
 
 /**
- * @param compare null, or what differs
- * @param atOnce for programs that mostly sleep
+ * @param compare returns the difference, or null
+ * @param atOnce the concurrency, for programs that mostly sleep
  * @returns the exit code
  */
 export async function compareSeeds(
@@ -43,9 +43,9 @@ export async function compareSeeds(
 }
 
 /**
- * A recording is its own program: what the oldest of each name asks is put to the server again.
+ * Records the oldest recording of each name again, using its requests as the program.
  *
- * @param record the same trace with this server's answers
+ * @param record returns the same trace with this server's responses
  * @returns the exit code
  */
 export async function recordAgain(
@@ -76,9 +76,9 @@ export async function recordAgain(
 }
 
 /**
- * Writes a recording, unless another release answered the same: then that one's first line says so.
+ * Writes a recording. If another release gave identical responses, adds this release to that file's header instead.
  *
- * @returns which of the two it was
+ * @returns a description of what was done
  */
 export function keep(root: string, name: string, release: string, [head, ...steps]: readonly Line[]): string {
   const own = join(root, release, `${name}.jsonl`);

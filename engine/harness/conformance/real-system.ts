@@ -1,39 +1,36 @@
-/**
- * Finds a real server: the one that is installed, or else one that is fetched, once, and kept in the user's
- * cache.
- */
+/** Finds a real server: the installed one, or else one that is downloaded once into the user's cache. */
 import { homedir } from "node:os";
 import { join } from "node:path";
 import spawn from "cross-spawn";
 import { UsageError } from "../../node/usage.ts";
 
 export interface Installed {
-  /** As the server itself says it. */
+  /** The version that the server reports. */
   readonly release: string;
-  /** What starts it: a program, or a class path. */
+  /** An executable or a class path. */
   readonly path: string;
 }
 
 export interface RealSystem {
-  /** Of its suite, and of its folder of recordings. */
+  /** The name of its suite and of its folder of recordings. */
   readonly name: string;
   readonly newest: string;
-  /** The variable of the environment that may name a path. */
+  /** The environment variable that overrides its path. */
   readonly variable: string;
   /** Where a package installs it. */
   readonly usualPath: string;
-  /** In place of the user's. */
+  /** Replaces the user's cache folder. */
   readonly cache?: string;
   pathIn(folder: string): string;
-  /** Undefined: there is none that runs. */
+  /** Undefined if no working server is at that path. */
   releaseAt(path: string): string | undefined;
-  /** @returns why it could not be fetched */
+  /** @returns the error, or null on success */
   fetch(release: string, folder: string): string | null;
 }
 
 const FETCH_WITHIN_MS = 300_000;
 
-/** Takes `--release X` out of the arguments. */
+/** Removes `--release X` from the arguments. */
 export function releaseAmong(args: readonly string[]): { readonly release?: string; readonly rest: readonly string[] } {
   const at = args.indexOf("--release");
   if (at < 0) return { rest: args };
@@ -42,7 +39,11 @@ export function releaseAmong(args: readonly string[]): { readonly release?: stri
   return { release, rest: args.toSpliced(at, 2) };
 }
 
-/** Says in a line which it is, or why there is none. @param release no other will do */
+/**
+ * Prints which server was found, or why none was.
+ *
+ * @param release requires exactly this release
+ */
 export function findServer(system: RealSystem, release: string | undefined): Installed | null {
   const found = installed(system, release) ?? kept(system, release ?? system.newest);
   process.stdout.write(typeof found === "string" ? `skipped: ${found}\n` : `against ${system.name} ${found.release}\n`);
@@ -73,7 +74,11 @@ function kept(system: RealSystem, release: string): Installed | string {
   return typeof found === "string" ? `${system.name} ${release} is not installed, and ${found}` : found;
 }
 
-/** Runs the first of these package managers that is there. @returns what went wrong */
+/**
+ * Runs the first of these package managers that is installed.
+ *
+ * @returns the error, or null on success
+ */
 export function fetchWith(tools: readonly string[], args: readonly string[]): string | null {
   const tool = tools.find((one) => spawn.sync(one, ["--version"]).status === 0);
   if (tool === undefined) return `fetching it needs ${tools.join(" or ")}`;

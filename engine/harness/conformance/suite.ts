@@ -1,7 +1,7 @@
-/** One kind of external cases. */
+/** A conformance suite: recognises and runs one system's recorded test cases. */
 export interface Suite {
-  /** Whether a file found in a folder is a case; a file that is named is always one. */
+  /** Whether a file found in a folder is a test case. A file named on the command line always is. */
   isCase(path: string): boolean;
-  /** Null, or what went wrong, for people. Throws only for a bug of the suite. */
+  /** Returns a description of the failure, or null. Throws only for a bug in the suite. */
   run(path: string, text: string): Promise<string | null>;
 }

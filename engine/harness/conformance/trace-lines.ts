@@ -1,4 +1,4 @@
-/** What the traces of Redis and ZooKeeper have in common: one JSON object a line, and the first says who answered. */
+/** The JSON-lines format that Redis and ZooKeeper traces share. The first line identifies the recorded server. */
 
 export interface Line {
   readonly op: string;
@@ -12,12 +12,12 @@ export function linesOf(text: string): Line[] {
     .map((line) => JSON.parse(line) as Line);
 }
 
-/** Numbers the lines anew. */
+/** Serialises and renumbers the lines. */
 export function textOf(lines: readonly Line[]): string {
   return lines.map(({ i: _i, ...line }, i) => `${JSON.stringify({ i, ...line })}\n`).join("");
 }
 
-/** The release that a first line names (8.8.0 of `redis 8.8.0`), and those that answered the same. */
+/** The release in the header (8.8.0 for `redis 8.8.0`), and the releases that gave identical responses. */
 export function releasesIn(head: Line | undefined, otherwise: string): readonly string[] {
   const named = /\d+\.\d+\.\d+/.exec(String(head?.["server"]))?.[0];
   return [named ?? otherwise, ...((head?.["same"] ?? []) as readonly string[])];

@@ -1,4 +1,4 @@
-/** The least gRPC client, on Node's own HTTP/2: for tests and benchmarks of the gateway, and of the real etcd beside it. */
+/** A minimal gRPC client on Node's HTTP/2, for tests and benchmarks of the gateway and of a real etcd. */
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http2";
 import { fromArray } from "../../systems/etcd/core/api/bytes.ts";
 import { type AnyMethod, METHODS, type RequestOf, type ResponseOf } from "../../systems/etcd/core/api/methods.ts";

@@ -1,4 +1,4 @@
-/** Either form of the gateway in a process of its own, on free ports: for tests and benchmarks. */
+/** Starts the gateway, with or without its page, as a child process on free ports. For tests and benchmarks. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
@@ -8,7 +8,7 @@ export const WITH_PAGE = ["--gateway", "--ports", "0,0,0", "--port", "0", "--no-
 export interface Launched {
   readonly child: ChildProcess;
   readonly endpoints: readonly string[];
-  /** Of its page; empty without one. */
+  /** The page's URL. Empty if there is no page. */
   readonly address: string;
 }
 

@@ -1,4 +1,4 @@
-/** For tests: a gateway session on a clock of its own. Client `n` is named A, B or C and has connection `n`. */
+/** A gateway session on a manual clock, for tests. Client `n` is named A, B or C and uses connection `n`. */
 import * as v from "valibot";
 import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
 import * as m from "../../systems/etcd/core/api/messages.ts";
@@ -38,7 +38,7 @@ export class TestSession<R extends SessionRun> {
     );
   }
 
-  /** The slots that the session has last told the ports to avoid. */
+  /** The client slots that the session last reported as faulted, which new connections avoid. */
   get faulted(): readonly string[] {
     return this.heard.findLast((one) => one.is === "faulted")?.slots ?? [];
   }

@@ -1,8 +1,8 @@
 /**
- * Golden runs: recordings whose facts and hash hold from release to release.
+ * Golden runs: recorded runs whose results and trace hashes must not change between releases.
  *
- * `engine-8/KIND.jsonl` has the runs with their facts, which hold as long as the engine has that number;
- * `engine-8/KIND.recipe-2.json` has their hashes, which hold as long as the recipe has its number too.
+ * `engine-8/KIND.jsonl` holds the runs and their results (`facts`), which are fixed for that engine version.
+ * `engine-8/KIND.recipe-2.json` holds their hashes, which are fixed for that engine version and hash recipe.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -49,7 +49,7 @@ export async function replay({ spec, commands, endsAt }: NamedRun) {
     if (event.type === "outside-heard") responses.push(`${at} ${describeResponse(event)}`);
   };
   await run.advance(endsAt);
-  // A rule that breaks stops a run once.
+  // An invariant violation stops a run once, so it has to be resumed.
   await run.advance(endsAt);
   return { facts: { ...factsOf(run.keyframe()), ...(responses.length > 0 && { responses }) }, hash: run.hash };
 }
@@ -60,7 +60,7 @@ function describeResponse({ method, frame }: RelayEvent & { type: "outside-heard
   return `${method} ${Buffer.from(encode(METHODS[method].response, frame.body)).toString("hex")}`;
 }
 
-/** What a reader would see. No number of a trace event is among them: those move with the recipe. */
+/** The results that a user would see. Trace event ids are left out, because they change with the hash recipe. */
 function factsOf({ n, violation, leaderships, members = [], parts }: Delta) {
   const [etcd, lab] = [parts?.etcd?.fields, parts?.lab?.fields];
   const span = ({ client, token, from, to }: Hold): string => `${client} #${token} ${from}..${to}`;

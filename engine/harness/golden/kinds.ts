@@ -1,4 +1,4 @@
-/** What golden runs are made of, a dozen or more of each kind. Once written, they depend on none of this. */
+/** Generates the golden runs, a dozen or more per kind. Golden files that already exist do not depend on this code. */
 import { SECOND } from "../../base/units.ts";
 import { LAB_STORIES } from "../../labs/all-stories.ts";
 import { familyOf, type LabConfig } from "../../labs/config.ts";
@@ -59,12 +59,12 @@ async function typed(name: string, etcd: RunConfig["etcd"], text: string): Promi
   return { name, endsAt: 15 * SECOND, spec: run.spec, commands: run.commands };
 }
 
-/** A lock that brings its own client library is a kind of its own. */
+/** A lock with its own client library is a separate kind. */
 function libraryOf({ system, variant }: LabConfig): string {
   return programNamed(`${system}-${variant}`).driver === undefined ? familyOf(system) : system;
 }
 
-/** Of each program the story in which most is done, and further ones up to a dozen. */
+/** For each lock program, the story with the most steps, plus further stories up to a dozen. */
 function lockStories(system: string): NamedRun[] {
   const stories = LAB_STORIES.filter(({ lab }) => libraryOf(lab) === system && lab.clients.length <= 10).toSorted(
     (a, b) => b.steps.length - a.steps.length,

@@ -1,4 +1,4 @@
-/** Short plays that lead straight to what a rule forbids. Each runs a world with every check on. */
+/** Short Raft scenarios, each designed to make certain mutants violate an invariant. All invariant checks are on. */
 import { assert } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
 import { type Micros, MS, SECOND } from "../../base/units.ts";
@@ -21,7 +21,7 @@ class Stage {
   readonly members: readonly ProcessId[];
   readonly #leads = new Set<ProcessId>();
   #values = 0;
-  /** The type of message that is waited for, and the first one that came since. */
+  /** The message type being waited for, and the first such message since the wait began. */
   #watched = "";
   #seen: MessageId = 0;
 
@@ -59,7 +59,7 @@ class Stage {
     return this;
   }
 
-  /** Runs until somebody leads, besides those who are not asked about. */
+  /** Runs until there is a leader other than those in `not`. */
   leader(not: readonly ProcessId[] = []): ProcessId {
     for (let i = 0; i < 1_000 && !this.broken; i += 1) {
       const found = [...this.#leads].find((member) => !not.includes(member));
@@ -73,7 +73,7 @@ class Stage {
     return this.members.filter((member) => !not.includes(member));
   }
 
-  /** Runs until a message of this type is on its way, and holds back a copy of it. */
+  /** Runs until a message of this type is in flight, and holds back a copy of it. */
   holdCopyOf(type: string): MessageId {
     this.#watched = type;
     while (this.#seen === 0 && this.#world.now < 60 * SECOND && !this.broken) this.run(MS);
@@ -112,7 +112,7 @@ const spawn = (member: string): Command => ({ type: "spawn", process: id(member)
 const [C1, C2] = [id("c1"), id("c2")];
 
 const CASES = {
-  /** Members crash and come back in the middle of elections, again and again. */
+  /** Members repeatedly crash and restart during elections. */
   restarts: (seed) => {
     const stage = new Stage(seed, { members: 5, preVote: false });
     const rng = rngFor(seed, "restarts");
@@ -126,13 +126,13 @@ const CASES = {
     }
     return stage;
   },
-  /** Two of four: half, and no majority. */
+  /** Two of four members are half of the cluster, but not a quorum. */
   even: (seed) => {
     const stage = new Stage(seed, { members: 4, preVote: false });
     const [a, b, c, d] = stage.members as [ProcessId, ProcessId, ProcessId, ProcessId];
     return stage.apart([a, b], [c, d]).run(3 * SECOND);
   },
-  /** A leader alone writes what nobody gets; another one writes on; then they meet. */
+  /** An isolated leader appends entries, a new leader appends others, and then the partition heals. */
   conflict: (seed) => {
     const stage = new Stage(seed, { members: 3 });
     const old = stage.leader();
@@ -153,7 +153,7 @@ const CASES = {
       stage.do({ type: "crash", process }, { type: "restart", process }).run(500 * MS);
     return stage.write(null, "c2").run(3 * SECOND);
   },
-  /** A leader that is cut off appends two entries; one of another leader replaces both, and it is restarted. */
+  /** An isolated leader appends two entries. A new leader's entry replaces both, and the old leader restarts. */
   replaced: (seed) => {
     const stage = new Stage(seed, { clients: 3 });
     const old = stage.leader();
@@ -169,7 +169,7 @@ const CASES = {
       .do({ type: "crash", process: old });
     return stage.do({ type: "restart", process: old }).run(SECOND);
   },
-  /** A snapshot that was held up arrives when its receiver has long passed it. */
+  /** A delayed snapshot arrives when the follower's log is far past it. */
   "late-snapshot": (seed) => {
     const stage = new Stage(seed, { snapshotEntries: 10 });
     const leader = stage.leader();
@@ -181,7 +181,7 @@ const CASES = {
     for (let i = 0; i < 60; i += 1) stage.write(leader).run(60 * MS);
     return stage.do({ type: "release", message: copy }).run(SECOND);
   },
-  /** Crashes in the middle of writes, with disks that tear. */
+  /** Members crash during writes, on disks with torn writes. */
   torn: (seed) => {
     const stage = new Stage(seed, { disk: { fsyncMin: 5 * MS, fsyncMax: 20 * MS, tornWrites: true } });
     const rng = rngFor(seed, "torn");
@@ -196,7 +196,7 @@ const CASES = {
     }
     return stage;
   },
-  /** Of two voters one is cut off; the learner alone must not make a majority. */
+  /** One of two voters is isolated. The learner must not count towards the quorum. */
   learner: (seed) => {
     const stage = new Stage(seed, { members: 2 });
     const leader = stage.leader();
@@ -206,13 +206,13 @@ const CASES = {
       .write(leader)
       .run(SECOND);
   },
-  /** A learner that hears from nobody. */
+  /** An isolated learner. */
   "learner-alone": (seed) => {
     const stage = new Stage(seed, { members: 2 });
     stage.do(spawn("n3")).membership(stage.leader(), "auto", learn("n3")).run(SECOND);
     return stage.apart([id("n3")], [...stage.members, C1, C2]).run(3 * SECOND);
   },
-  /** In a joint configuration the old half is cut off. */
+  /** The outgoing voters of a joint configuration are isolated. */
   joint: (seed) => {
     const stage = new Stage(seed, {});
     const leader = stage.leader();
@@ -226,7 +226,7 @@ const CASES = {
       .write(leader)
       .run(SECOND);
   },
-  /** The same, and the new half has to elect. */
+  /** As `joint`, but the incoming voters have to elect a leader. */
   "joint-election": (seed) => {
     const stage = new Stage(seed, { preVote: false });
     const leader = stage.leader();
@@ -243,7 +243,7 @@ const CASES = {
     stage.run(SECOND).do(spawn("n4"), spawn("n5"));
     return stage.membership(leader, "auto", add("n4")).membership(leader, "auto", add("n5")).run(SECOND);
   },
-  /** A member was away while the membership changed and the log was compacted: it gets a snapshot, and is restarted. */
+  /** A member is down during a membership change and log compaction. It receives a snapshot and then restarts. */
   "snapshot-conf": (seed) => {
     const stage = new Stage(seed, { snapshotEntries: 10 });
     const leader = stage.leader();
@@ -257,7 +257,7 @@ const CASES = {
       .run(2 * SECOND);
     return stage.do({ type: "crash", process: leader }, { type: "restart", process: leader }).run(2 * SECOND);
   },
-  /** A leader that was cut off, and does not know that others have written since. */
+  /** An isolated leader serves reads, unaware of newer writes. */
   "old-leader-reads": (seed) => {
     const stage = new Stage(seed, {});
     const old = stage.leader();
@@ -272,7 +272,7 @@ const CASES = {
       .read(old)
       .run(2 * SECOND);
   },
-  /** A leader stands still, others write, and it wakes up with a question waiting. */
+  /** A leader is paused while others write, and resumes with a read waiting. */
   "lease-after-pause": (seed) => {
     const stage = new Stage(seed, { checkQuorum: true });
     const old = stage.leader();
@@ -286,7 +286,7 @@ const CASES = {
       .run(100 * MS);
     return stage.do({ type: "resume", process: old }).run(SECOND);
   },
-  /** A new leader is asked before it can know what its predecessor committed. */
+  /** A new leader receives a read before it knows what its predecessor committed. */
   "early-read": (seed) => {
     const stage = new Stage(seed, { disk: { fsyncMin: 30 * MS, fsyncMax: 60 * MS, tornWrites: false } });
     for (let i = 0; i < 20 && !stage.broken; i += 1) {
@@ -304,7 +304,7 @@ const CASES = {
     }
     return stage;
   },
-  /** One that the leader cannot reach asks to lead. */
+  /** A member that the leader cannot reach requests a leadership transfer. */
   "transfer-lagging": (seed) => {
     const stage = new Stage(seed, {});
     const leader = stage.leader();

@@ -1,9 +1,9 @@
 /**
- * Known ways to get Raft wrong, each as a change of one place in the sources.
+ * Known Raft bugs for mutation testing, each a single text replacement in the sources.
  *
- * `find` stands exactly once in its file (a test sees to that) and gives way to `replace`. `meant` names what must catch
- * the mutant: rules of `check/`, `liveness` (the cluster does not get on once all is well), or `transcripts` (those of
- * go.etcd.io/raft, for what no invariant forbids). `stage` is a case of `cases.ts` that leads straight to it.
+ * `find` occurs exactly once in its file, which a test checks. `meant` lists the checks that must catch the mutant:
+ * invariants of `check/`, `liveness` (the cluster makes no progress after all faults end), or `transcripts` (those of
+ * go.etcd.io/raft, for bugs that violate no invariant). `stage` names a scenario in `cases.ts` that exposes the bug.
  */
 import type { RuleName } from "../../check/violation.ts";
 import type { CaseName } from "./cases.ts";
@@ -347,7 +347,7 @@ export const MUTANTS: readonly Mutant[] = [
     meant: ["durable-is-kept"],
   },
 
-  // Machines, answers, reads
+  // State machines, responses, reads
   {
     name: "applies what is not committed",
     file: "raft/log.ts",

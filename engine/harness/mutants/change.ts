@@ -1,9 +1,9 @@
-/** One place in the sources that is changed. */
+/** A text replacement in one source file. */
 export interface Change {
   readonly name: string;
-  /** Below engine/. */
+  /** Relative to engine/. */
   readonly file: string;
-  /** Stands exactly once in the file. */
+  /** Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
 }

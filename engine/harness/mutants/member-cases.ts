@@ -1,6 +1,6 @@
 /**
- * Short stories of whole etcd clusters, and of clients whose members a story plays, that lead straight to what a rule
- * forbids. What must come of each is written out here.
+ * Test cases that catch the mutants in `member-catalogue.ts`. They run whole etcd clusters, or a client against
+ * scripted members, and compare with explicit expected results.
  */
 import { MS, SECOND } from "../../base/units.ts";
 import { CODES, etcdError } from "../../systems/etcd/core/api/errors.ts";
@@ -17,7 +17,6 @@ const messageOf = (answer: object | null): string | null =>
   answer !== null && "message" in answer ? String(answer.message) : null;
 const header = (revision: number): m.ResponseHeader => create(m.ResponseHeader, { revision });
 
-/** The members but one. */
 function others(than: ProcessId): ProcessId[] {
   return [N1, N2, N3].filter((member) => member !== than);
 }
@@ -31,7 +30,7 @@ function eventsNamed(cluster: Cluster, type: string): readonly object[] {
 }
 
 const CASES = {
-  /** A write is answered when it is applied here, and not before a quorum has it. */
+  /** A write is answered once this member has applied it, and never before a quorum has it. */
   replies(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -47,7 +46,7 @@ const CASES = {
     );
   },
 
-  /** A linearizable read at a member that is cut off must not tell what it has. */
+  /** An isolated member must not serve a linearizable read from its local state. */
   "linearizable reads"(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -63,7 +62,9 @@ const CASES = {
     return first(["a read", cluster.answer(read), null], ["a transaction of reads", cluster.answer(txn), null]);
   },
 
-  /** A read that comes while a round is under way may be younger than the answer that is on its way. */
+  /**
+   * A read that arrives during a ReadIndex round must wait for the next round, because this one may be stale for it.
+   */
   "read rounds"(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -87,7 +88,7 @@ const CASES = {
     return first(["a read that began after the write was answered", kvs.map(({ value }) => value), ["new"]]);
   },
 
-  /** A round that the old leader was asked is answered as such when another one leads. */
+  /** A read that waits on the old leader fails with "leader changed" once there is a new one. */
   "leader changes"(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -102,7 +103,7 @@ const CASES = {
     );
   },
 
-  /** Renewals at a follower reach the leader: the lease lives, and no longer than it is renewed. */
+  /** A follower forwards renewals to the leader. The lease lives as long as it is renewed, and no longer. */
   renewals(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -123,7 +124,7 @@ const CASES = {
     );
   },
 
-  /** A leader that was deposed without hearing of it renews nothing. */
+  /** A leader that does not know that it was deposed must not renew leases. */
   "deposed leader"(): Wrong {
     const cluster = new Cluster(3);
     const old = cluster.leader as ProcessId;
@@ -136,7 +137,7 @@ const CASES = {
     return first(["another leads", cluster.leader === old, false], ["what the old one answered", alive.got, []]);
   },
 
-  /** One revocation for a lease whose time is over, however long that takes. */
+  /** An expired lease is revoked once, however long the revocation takes. */
   expiry(): Wrong {
     const cluster = new Cluster(3);
     const { follower } = cluster;
@@ -150,7 +151,7 @@ const CASES = {
     return first(["revocations", found, 1], ["events", eventsOf(stream), ["DELETE a@3"]]);
   },
 
-  /** A leader that was stopped for longer than a lease makes sure that it still leads. */
+  /** A leader that was paused for longer than a lease's TTL confirms that it is still the leader. */
   "paused leader"(): Wrong {
     const cluster = new Cluster(3);
     const old = cluster.leader as ProcessId;
@@ -165,11 +166,11 @@ const CASES = {
     return first(["what it ended before it knew better", expired.length, 0]);
   },
 
-  /** Leases that a member makes ids for are others in each of its lives. */
+  /** A member generates different lease ids after each restart. */
   "generated ids"(): Wrong {
     const cluster = new Cluster(1);
     const grant = (): unknown => cluster.call<m.LeaseGrantResponse>(N1, "Lease/LeaseGrant", { ttl: 600 });
-    // A restart uses up a serial for the member's publication, so only two restarts are alike.
+    // A restart uses a serial number to publish the member, so only ids after two restarts are comparable.
     const [one, two] = [1, 2].map(() => {
       cluster.order({ type: "crash", process: N1 });
       cluster.order({ type: "restart", process: N1 });
@@ -180,13 +181,13 @@ const CASES = {
     return first(["the second is granted", messageOf(two), null], ["the same id", one.id === two.id, false]);
   },
 
-  /** The alarm holds until it is taken back, whatever room there is. */
+  /** The quota alarm stays active until it is disarmed, even if there is space again. */
   quota(): Wrong {
     const cluster = new Cluster(1, { etcd: { quotaBytes: 64 * 1024 } });
     const value = "x".repeat(10_000);
     for (let i = 0; i < 9; i += 1) {
       cluster.call(N1, "KV/Put", { key: "k", value });
-      // The backend commits, and the quota sees it.
+      // The quota sees the new size only after the backend commits.
       cluster.pass(100 * MS);
     }
     const raised = cluster.call<m.AlarmResponse>(N1, "Maintenance/Alarm", { action: "GET" }).alarms;
@@ -204,7 +205,7 @@ const CASES = {
     );
   },
 
-  /** Who demands a leader hears at once that there is none; streams of such after three election timeouts. */
+  /** Without a leader, require-leader requests fail at once, and such streams end after three election timeouts. */
   "no leader"(): Wrong {
     const cluster = new Cluster(3);
     const stream = cluster.open(N1, "Watch/Watch", DEMANDING);
@@ -224,7 +225,7 @@ const CASES = {
     );
   },
 
-  /** A write that came without a leader goes through when there is one; one that comes in vain is told so in time. */
+  /** A write sent while there is no leader succeeds once one is elected, and otherwise times out. */
   waiting(): Wrong {
     const cluster = new Cluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
@@ -242,7 +243,7 @@ const CASES = {
     );
   },
 
-  /** A client that is gone waits for no lock. */
+  /** A disconnected client is removed from the lock's queue. */
   "abandoned waiters"(): Wrong {
     const cluster = new Cluster(1);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
@@ -255,7 +256,7 @@ const CASES = {
     return first(["keys under the lock", kvs.map(({ key }) => key), ["m/1"]]);
   },
 
-  /** What is applied once is not applied again after a restart, and the others agree. */
+  /** A watch on a member that catches up from a snapshot receives each event once. */
   "restored watches"(): Wrong {
     const cluster = new Cluster(3, { snapshotEntries: 20 });
     const watching = cluster.follower;
@@ -269,7 +270,7 @@ const CASES = {
     return first(["events over a snapshot", eventsOf(stream), all]);
   },
 
-  /** A client that takes nothing up costs a bounded amount of memory, and misses nothing. */
+  /** A client that does not read its watch stream uses bounded memory and misses no events. */
   "slow watches"(): Wrong {
     const cluster = new Cluster(1);
     const stream = cluster.watch(N1, { key: "a" });
@@ -288,7 +289,7 @@ const CASES = {
     );
   },
 
-  /** A client gives back to the window what it has taken up. */
+  /** A client returns flow-control credit for the data that it has read. */
   "client windows"(): Wrong {
     const bench = new Bench(["n1"]);
     bench.client.watch("k");
@@ -305,7 +306,7 @@ const CASES = {
     return first(["most of 38 kB is given back", back > 20_000 && back < 45_000, true]);
   },
 
-  /** A learner serves local reads and its status, nothing else. */
+  /** A learner serves only local reads and its status. */
   learners(): Wrong {
     const cluster = new Cluster(1);
     const n4 = "n4" as ProcessId;
@@ -323,7 +324,7 @@ const CASES = {
 
   // ── clients ──
 
-  /** A watch goes on behind the last event that its client has seen. */
+  /** A watch resumes after the last event that its client received. */
   "client watches"(): Wrong {
     const bench = new Bench(["n1", "n2"]);
     bench.client.watch("k");
@@ -344,7 +345,7 @@ const CASES = {
     );
   },
 
-  /** A write that was sent is never sent again; a read is. */
+  /** The client retries reads, but never a write that it has already sent. */
   "client retries"(): Wrong {
     const bench = new Bench(["n1", "n2"]);
     bench.client.call("KV/Put", { key: "a" });
@@ -367,7 +368,7 @@ const CASES = {
     );
   },
 
-  /** A backup is opened again until it has brought something; 3.4 goes from endpoint to endpoint for a token. */
+  /** A snapshot stream is reopened until it has delivered data. The 3.4 client tries each endpoint for a token. */
   "client streams"(): Wrong {
     const bench = new Bench(["n1", "n2"]);
     bench.client.open("Maintenance/Snapshot");
@@ -389,7 +390,7 @@ const CASES = {
     );
   },
 
-  /** A client counts its leases by its own clock, and does not keep alive what was closed. */
+  /** A client times its leases by its own clock, and stops renewing a lease that was closed. */
   "client leases"(): Wrong {
     const bench = new Bench(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
@@ -448,7 +449,7 @@ interface RequestedLeases {
 export type MemberCase = keyof typeof CASES;
 export const MEMBER_CASES = Object.keys(CASES) as readonly MemberCase[];
 
-/** What is wrong, or null. A case that cannot go on, or in which a process fails, counts too. */
+/** @returns the failure, or null. A case also fails if it cannot continue or if a process panics. */
 export function playMemberCase(name: MemberCase): Wrong {
   try {
     return CASES[name]();
@@ -457,7 +458,7 @@ export function playMemberCase(name: MemberCase): Wrong {
   }
 }
 
-/** What a leader says of a write that it took just before it lost its majority. */
+/** The leader's response to a write that it accepted just before it lost its quorum. */
 function uncommitted(): string | null {
   const cluster = new Cluster(3);
   const leader = cluster.leader as ProcessId;

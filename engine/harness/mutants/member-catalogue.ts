@@ -1,6 +1,6 @@
 /**
- * Known ways to get etcd's member and its client wrong, as `catalogue.ts` has them for Raft: `find` stands exactly once in
- * its file and gives way to `replace`. `meant` is the case of `member-cases.ts` that must catch the mutant.
+ * Known bugs of an etcd member and client for mutation testing, in the format of `catalogue.ts`. `meant` names the case
+ * in `member-cases.ts` that must catch the mutant.
  */
 import type { Change } from "./change.ts";
 import type { MemberCase } from "./member-cases.ts";

@@ -1,9 +1,10 @@
-/** One trial of etcd's member and client as they are bundled here, perhaps with a mutant in it: every case. Prints one line of JSON. */
+/**
+ * The program that `plant.ts` bundles to test etcd's member and client. It runs every case and prints one line of JSON.
+ */
 import { argv } from "node:process";
 import { MEMBER_CASES, type MemberCase, playMemberCase } from "./member-cases.ts";
 
 export interface MemberTrialResult {
-  /** The cases that failed, and what was wrong in each. */
   readonly failed: readonly { readonly name: MemberCase; readonly wrong: string }[];
 }
 

@@ -1,4 +1,4 @@
-/** Plants a mutant: bundles the trial with one source changed in memory, and runs it in a process of its own. */
+/** Bundles a trial (a test program) with one source file mutated in memory, and runs it in a child process. */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,14 +18,14 @@ const TRIALS = {
   lock: "lock-trial.ts",
 } as const;
 export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
-/** A mutant may loop forever; that is a way to be caught too, but nobody's meaning. */
+/** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
 
 export function sourceOf({ file }: Change): string {
   return readFileSync(join(ENGINE, file), "utf8");
 }
 
-/** How often what the mutant changes stands in its file: it must be once. */
+/** Counts the occurrences of `find` in its file. There must be exactly one. */
 export function matches(mutant: Change): number {
   return sourceOf(mutant).split(mutant.find).length - 1;
 }
@@ -44,7 +44,7 @@ function plugin(mutant: Change): Plugin {
   };
 }
 
-/** The trial's program, with the mutant in it. */
+/** Bundles the trial with the mutant applied. */
 export async function plant(
   mutant: Change | null,
   folder: string,
@@ -84,7 +84,7 @@ export async function runCases(program: string, request: object = {}): Promise<C
   return JSON.parse(out) as CasesResult;
 }
 
-/** What it printed, and how it ended if not well. */
+/** Returns the program's output, and the failure if it did not exit normally. */
 function run(program: string, request: object): Promise<{ readonly out: string; readonly failure: string | null }> {
   return new Promise((resolve) => {
     const child = spawn(execPath, [program, JSON.stringify(request)], {

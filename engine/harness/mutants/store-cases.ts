@@ -1,6 +1,6 @@
 /**
- * Short programs on etcd's store that lead straight to what a rule forbids: on `EtcdState`, `Watchable` and `Lessor`,
- * without a world around them. What must come of each is written out here, not asked of the store.
+ * Test cases that catch the mutants in `store-catalogue.ts`. They call `EtcdState`, `Watchable` and `Lessor` directly,
+ * without the simulator. Expected results are explicit, never derived from the store.
  */
 import { crc32c } from "../../base/bytes.ts";
 import { SECOND } from "../../base/units.ts";
@@ -24,7 +24,7 @@ import { type Told, Watchable } from "../../systems/etcd/core/watch/watchable.ts
 import type { NodeId } from "../../raft/types.ts";
 import { first, type Wrong } from "./wrong.ts";
 
-/** A store with a stream of watches. */
+/** A store with one watch stream. */
 class Watching extends Bench {
   readonly watchable = new Watchable(this.state.mvcc, RULES);
   readonly #told: Told[] = [];
@@ -48,7 +48,7 @@ class Watching extends Bench {
     this.#told.push(...this.watchable.sync());
   }
 
-  /** Each answer since the last time: `id@revision:+key@revision,-key@revision`. */
+  /** The responses since the last call, as `id@revision:+key@revision,-key@revision`. */
   heard(): readonly string[] {
     return this.#told.splice(0).map(({ response: { watchId, header, events, canceled } }) => {
       const shown = events.map(({ type, kv }) => `${type === "PUT" ? "+" : "-"}${kv?.key}@${kv?.modRevision}`);
@@ -59,14 +59,14 @@ class Watching extends Bench {
 
 const ALL = { rangeEnd: "\0" };
 
-/** A row as `key=value c m v`. */
+/** Formats each row as `key=value createRevision modRevision version`. */
 const rows = (kvs: readonly KeyValue[]): readonly string[] =>
   kvs.map(
     ({ key, value, createRevision, modRevision, version }) =>
       `${key}=${value} ${createRevision} ${modRevision} ${version}`,
   );
 
-/** HashKV of changes, computed apart from the store. */
+/** Computes HashKV independently of the store. */
 function hashOf(
   changes: readonly (readonly [main: number, sub: number, kv: Partial<KeyValue>, dead?: boolean])[],
 ): number {
@@ -97,7 +97,7 @@ const member = (n: number, isLearner = false): ClusterMember => ({
   node: `n${n}` as NodeId,
 });
 
-/** Leases 1 to `count` of `ttl` seconds, counted from 0. */
+/** A primary lessor with leases 1 to `count`, each granted at time 0 for `ttl` seconds. */
 function counting(count: number, ttl: number): Lessor {
   const lessor = new Lessor(2);
   lessor.promote(0, 0);
@@ -174,7 +174,7 @@ const CASES = {
       ["keys that are known", mvcc.keyCount, 3],
     );
   },
-  /** A tombstone at the compacted revision stays for watches from there on, and does not count in the hash. */
+  /** A tombstone at the compacted revision is kept for watches that start there, but is excluded from the hash. */
   tombstone: () => {
     const bench = new Watching();
     bench.put("a");
@@ -275,7 +275,7 @@ const CASES = {
       ["both", holds("a", { ...ALL, target: "VERSION", result: "EQUAL", version: 1 }), true],
     );
   },
-  /** A put takes a key off its lease, a delete too; the end of a lease takes its keys in one revision, in order. */
+  /** A put or delete detaches a key from its lease. Revoking a lease deletes its keys in order, in one revision. */
   "lease-keys": () => {
     const bench = new Watching();
     bench.grant(1);
@@ -416,7 +416,7 @@ const CASES = {
       ["its id is still taken", bench.watch("a", { watchId: 7 }).canceled, true],
     );
   },
-  /** A member that lags gets a snapshot: its watches go on from where they were. */
+  /** When a lagging member receives a snapshot, its watches resume where they were. */
   "watch-restored": () => {
     const ahead = new Bench();
     const behind = new Watching();
@@ -544,7 +544,7 @@ const CASES = {
 export type StoreCase = keyof typeof CASES;
 export const STORE_CASES = Object.keys(CASES) as readonly StoreCase[];
 
-/** What is wrong, or null. What the store itself finds wrong counts too. */
+/** @returns the failure, or null. A failed assertion in the store counts too. */
 export function playStoreCase(name: StoreCase): Wrong {
   try {
     return CASES[name]();

@@ -1,9 +1,8 @@
-/** One trial of etcd's store as it is bundled here, perhaps with a mutant in it: every case. Prints one line of JSON. */
+/** The program that `plant.ts` bundles to test etcd's store. It runs every case and prints one line of JSON. */
 import { argv } from "node:process";
 import { playStoreCase, STORE_CASES, type StoreCase } from "./store-cases.ts";
 
 export interface StoreTrialResult {
-  /** The cases that failed, and what was wrong in each. */
   readonly failed: readonly { readonly name: StoreCase; readonly wrong: string }[];
 }
 

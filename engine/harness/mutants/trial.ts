@@ -1,6 +1,6 @@
 /**
- * One trial of the engine as it is bundled here, perhaps with a mutant in it: the case that leads to it, random seeds,
- * then transcripts, until what is meant to has caught it. Prints one line of JSON.
+ * The program that `plant.ts` bundles to test Raft. It runs the mutant's scenario, then random seeds, then transcripts,
+ * until an expected check fails. Prints one line of JSON.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,15 +15,15 @@ export interface TrialRequest {
   readonly meant: readonly Catcher[];
   readonly stage: CaseName | null;
   readonly seeds: number;
-  /** A folder of transcripts; null for none. */
+  /** A folder of transcripts, or null to skip them. */
   readonly transcripts: string | null;
 }
 
 export interface TrialResult {
   readonly caughtBy: Catcher | null;
-  /** Where: the case, the seeds or the transcripts, and how many it took. */
+  /** Which phase caught the mutant (scenario, seeds or transcripts), and after how many runs. */
   readonly how: string;
-  /** What else caught it before. */
+  /** Other checks that failed earlier. */
   readonly also: readonly string[];
 }
 

@@ -1,7 +1,7 @@
-/** What is wrong, in words; null when all is as it must be. */
+/** A description of a test case's failure, or null if it passed. */
 export type Wrong = string | null;
 
-/** The first of several that is not as it must be. Each: what it is, what was found, what must be. */
+/** Describes the first check whose actual value differs from the expected one, comparing them as JSON. */
 export function first(...each: readonly (readonly [what: string, found: unknown, must: unknown])[]): Wrong {
   for (const [what, found, must] of each) {
     const [a, b] = [JSON.stringify(found), JSON.stringify(must)];

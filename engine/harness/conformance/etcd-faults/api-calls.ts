@@ -1,4 +1,4 @@
-/** One or more calls of every API family, and the data that they expect in the store. */
+/** The fault matrix's calls, one or more for every etcd API family, and the data that they expect in the store. */
 import { type MemberId, NO_MEMBER } from "../../../systems/etcd/core/api/ids.ts";
 import * as m from "../../../systems/etcd/core/api/messages.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";

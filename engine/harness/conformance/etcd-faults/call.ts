@@ -1,4 +1,4 @@
-/** The shape of one row of the matrix, and builders that turn a request into a row with a comparable result. */
+/** A call is one row of the fault matrix. The builders here turn a request into a call with a comparable result. */
 import { on } from "node:events";
 import type { IncomingMessage } from "node:http";
 import type { LeaseId } from "../../../systems/etcd/core/api/ids.ts";

@@ -1,4 +1,4 @@
-/** The states of the cluster in which the matrix makes its calls. */
+/** The conditions of the fault matrix: the cluster states in which its calls are made. */
 import { API_CALLS } from "./api-calls.ts";
 import type { Call } from "./call.ts";
 import { ALARM_PROBES, AUTH_CALLS, PROTOCOL_CALLS } from "./protocol-calls.ts";

@@ -1,4 +1,6 @@
-/** The cells in which Lockstep is known to differ from etcd. The table in docs/etcd.md is the only list of them. */
+/**
+ * The fault matrix cells in which Lockstep is known to differ from etcd. The table in docs/etcd.md is the only list.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 

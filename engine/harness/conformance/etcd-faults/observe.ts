@@ -1,4 +1,4 @@
-/** Runs one condition of the matrix against a fresh cluster, and reports the outcome of every call. */
+/** Runs one condition of the fault matrix against a fresh cluster, and reports the outcome of every call. */
 import { present } from "../../../base/assert.ts";
 import type { Member } from "../../../systems/etcd/core/api/messages.ts";
 import { API_CALLS, FIRST_READ, populate, RECOVERY_CALLS } from "./api-calls.ts";

@@ -1,4 +1,7 @@
-/** The file of one condition: for each cell, the outcomes that a real cluster gave, and how often. */
+/**
+ * Reads and writes a fault matrix recording. For each cell of one condition, it holds the outcomes that a real cluster
+ * gave, and how often.
+ */
 import type { Condition } from "./conditions.ts";
 import type { Outcomes } from "./observe.ts";
 

@@ -33,7 +33,7 @@ export interface SimulationOptions {
 /** Time advances in small steps after traffic, and in growing ones while nothing happens. */
 const [STEP_MS_MIN, STEP_MS_MAX] = [2, 128];
 const LIMIT_MS = 180_000;
-/** Node's HTTP/2 and the switchboard each defer their writes by one turn of the event loop. */
+/** Node's HTTP/2 and the connection manager each defer their writes by one turn of the event loop. */
 const IDLE_TURNS = 3;
 /** They only appear in the members' URLs. */
 const PORTS = [2379, 22379, 32379];

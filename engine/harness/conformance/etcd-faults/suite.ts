@@ -25,7 +25,7 @@ export function replay({ name, etcd }: Recording, options: Partial<SimulationOpt
   return observeSimulated(condition, { release: releaseOf(etcd), ...options });
 }
 
-/** @returns by cell: an outcome that etcd never gave, or a documented difference that is none */
+/** @returns the problems by cell: an outcome that etcd never gave, or a documented difference that does not occur */
 export function compare(
   { name, etcd, cells }: Recording,
   simulated: Outcomes,

@@ -1,6 +1,6 @@
 /**
- * An etcd cluster in a world of its own, spoken to directly: for conformance, where a request goes out when its line says
- * so. Time passes only when something is waited for.
+ * A simulated etcd cluster for replaying recordings. Requests go directly to a member, without a client library, and
+ * time advances only while the caller waits.
  */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
@@ -23,14 +23,14 @@ import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import { Probe } from "./probe.ts";
 
 const PROBE = "c1" as ProcessId;
-/** Longer than any answer takes, a lost leader's included. */
+/** Longer than any response takes, even after the loss of a leader. */
 const PATIENCE: Micros = 60 * SECOND;
 
 export type Answer = { readonly body: object } | { readonly error: EtcdError };
 
 export interface OpenStream {
   readonly call: number;
-  /** What has come and was not taken. */
+  /** Responses that have not been consumed yet. */
   readonly got: object[];
   ended: boolean;
   error: EtcdError | null;
@@ -48,7 +48,7 @@ export class EtcdCluster {
   readonly #answers = new Map<number, Answer>();
   readonly #streams = new Map<number, OpenStream>();
 
-  /** @param isQuick its network is as quick as loopback */
+  /** @param isQuick whether the network is as fast as loopback */
   constructor(members: number, etcd: EtcdOptions, isQuick = false) {
     const config = {
       ...DEFAULT_CONFIG,
@@ -73,7 +73,7 @@ export class EtcdCluster {
     this.#connect();
   }
 
-  /** Until the member that is asked knows a leader and answers. */
+  /** Waits until the target member knows a leader and serves requests. */
   #connect(): void {
     this.until(() => {
       if (this.#connected) return true;
@@ -118,7 +118,7 @@ export class EtcdCluster {
     this.world.outOf(PROBE).transmit(this.#connection, frame);
   }
 
-  /** Runs until `condition` holds. False when it does not in time. */
+  /** Runs until `condition` is true. Returns false on timeout. */
   until(condition: () => boolean, limit: Micros = PATIENCE): boolean {
     const end = this.world.now + limit;
     while (!condition()) {
@@ -141,7 +141,11 @@ export class EtcdCluster {
     return call;
   }
 
-  /** What follows is asked as this user; null: as nobody. @returns why not */
+  /**
+   * Sends later requests as this user, or unauthenticated if `name` is null.
+   *
+   * @returns the error, or null
+   */
   logIn(name: string | null, password: string): string | null {
     this.#metadata = { ...this.#metadata, token: null };
     if (name === null) return null;
@@ -193,7 +197,7 @@ export class EtcdCluster {
 
   // ── faults ──
 
-  /** Every member stops and comes back on its disk. A graceful stop has nothing unsynced left; a kill does not wait. */
+  /** Restarts every member from its disk. A graceful stop syncs the disk first, and a kill does not. */
   restart(mode: "graceful" | "kill"): void {
     if (mode === "graceful") this.pass(100 * MS);
     for (const process of this.#members) this.#command({ type: "crash", process });

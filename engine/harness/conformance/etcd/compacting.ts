@@ -1,11 +1,13 @@
 /**
- * HashKV while a compaction is under way: a real etcd has two right answers then.
+ * Computes the other valid results of HashKV while a compaction is in progress.
  *
- * A compaction that is not `physical` is answered before anything is removed, and what it removed is committed with the
- * backend's next batch, up to 100 ms later. HashKV leaves out what is bound to go, but only if some key is left (3.4,
- * mvcc/kvstore.go, HashByRev). So with every key deleted its answer tells whether the compaction has got through, which
- * a recording on a wall clock cannot settle. The page's store compacts at once; here is what the hash is before that,
- * exactly: any other one is still a difference.
+ * etcd answers a non-`physical` compaction before it removes anything, and commits the removal with the backend's next
+ * batch, up to 100 ms later. HashKV skips the revisions that will be removed, but only if some key remains (3.4,
+ * mvcc/kvstore.go, HashByRev). So when every key is deleted, the hash depends on whether the compaction has finished,
+ * which a real-time recording cannot control.
+ *
+ * The simulated store compacts at once, so this class computes the exact hash from before the compaction. Any other
+ * hash is still a difference.
  */
 import { toArray } from "../../../systems/etcd/core/api/bytes.ts";
 import type { SnapshotResponse } from "../../../systems/etcd/core/api/messages.ts";
@@ -16,14 +18,18 @@ import type { EtcdCluster } from "./cluster.ts";
 
 export class Compacting {
   readonly #cluster: EtcdCluster;
-  /** What was stored before each compaction that may still be under way, oldest first. */
+  /** The store's contents before each compaction that may still be in progress, oldest first. */
   #before: (readonly Change[])[] = [];
 
   constructor(cluster: EtcdCluster) {
     this.#cluster = cluster;
   }
 
-  /** A compaction is about to be asked for. @returns what to tell when it was not refused */
+  /**
+   * Call this before requesting a compaction.
+   *
+   * @returns a function to call if the request succeeds
+   */
   begin(isPhysical: boolean): () => void {
     if (isPhysical) return () => this.settled();
     const before = this.#stored();
@@ -32,17 +38,17 @@ export class Compacting {
     };
   }
 
-  /** The real one has been waited for: by a physical compaction, which comes after all others, or for long enough. */
+  /** Marks all compactions as finished: after a physical compaction, which waits for the others, or a long pause. */
   settled(): void {
     this.#before = [];
   }
 
-  /** What HashKV tells of a revision while compactions are under way, if that is something else. */
+  /** The other hashes that HashKV may return for a revision while compactions are in progress. */
   hashes(revision: number): readonly number[] {
     if (this.#before.length === 0) return [];
     const found: number[] = [];
     const stored = new Map<string, Change>();
-    // The last of them alone is not through; the last two; and so on.
+    // Assume that the last compaction is unfinished, then the last two, and so on.
     for (const part of [this.#stored(), ...this.#before.toReversed()]) {
       for (const change of part) stored.set(`${change.main}_${change.sub}`, change);
       const changes = [...stored.values()].toSorted((a, b) => a.main - b.main || a.sub - b.sub);
@@ -51,7 +57,7 @@ export class Compacting {
     return found.slice(1);
   }
 
-  /** By way of a backup; nothing when that is refused. */
+  /** Reads the store through a snapshot. Empty if the snapshot request is refused. */
   #stored(): readonly Change[] {
     const stream = this.#cluster.open("Maintenance/Snapshot");
     this.#cluster.send(stream, {});

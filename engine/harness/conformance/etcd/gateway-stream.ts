@@ -1,4 +1,4 @@
-/** A call through etcd's JSON gateway whose answer is a stream: one line of JSON after the other. */
+/** A streaming call through etcd's JSON gateway. Each response is one line of JSON. */
 import { type ClientRequest, request } from "node:http";
 import type { Json } from "../../../node/json/codec.ts";
 

@@ -1,7 +1,9 @@
 /**
- * gRPC to a real etcd, for what its JSON gateway cannot do: a watch stream takes no further message there, and 3.4 has no
- * path for HashKV. Messages are those of `engine/systems/etcd/core/api`; over HTTP/2 each stands behind five bytes: not compressed, and
- * its length.
+ * A gRPC client for the calls that a real etcd's JSON gateway cannot make: the gateway accepts no further messages on a
+ * watch stream, and in 3.4 has no path for HashKV.
+ *
+ * Messages are those of `engine/systems/etcd/core/api`. Each has a five-byte prefix: the compression flag (0) and the
+ * length.
  */
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
@@ -12,12 +14,12 @@ import type { Answer } from "./cluster.ts";
 
 const HEAD = 5;
 
-/** One call; what comes is kept until somebody takes it. */
+/** One call. Responses are buffered until they are read. */
 export class GrpcStream {
   readonly got: object[] = [];
   ended = false;
   error: EtcdError | null = null;
-  /** When something last came, in milliseconds. */
+  /** When the last data arrived, in milliseconds. */
   heardAt = Date.now();
   readonly #session: ClientHttp2Session;
   readonly #stream: ClientHttp2Stream;

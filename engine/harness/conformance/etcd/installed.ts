@@ -1,5 +1,5 @@
 /**
- * Where a real etcd is. Newer releases are in no package: they are built from their Go modules, once, and kept in the
+ * Finds a real etcd. Newer releases are not packaged, so they are built once from their Go modules and kept in the
  * user's cache.
  */
 import { spawnSync } from "node:child_process";
@@ -10,7 +10,7 @@ import { removeSync } from "../../remove.ts";
 import { NEWEST } from "../../../systems/etcd/core/releases.ts";
 import { UsageError } from "../../../node/usage.ts";
 
-/** Programs of one release, as they are started. 3.4 has no `etcdutl`. */
+/** The executables of one release. 3.4 has no `etcdutl`. */
 export interface InstalledEtcd {
   readonly version: string;
   readonly etcd: string;
@@ -18,15 +18,15 @@ export interface InstalledEtcd {
   readonly etcdutl: string;
 }
 
-/** By program its module. The server comes last: where it is, the others are. */
+/** The Go module of each executable. The server is built last, so if it exists the others do too. */
 const MODULES = { etcdctl: "etcdctl", etcdutl: "etcdutl", etcd: "server" };
 const EXE = process.platform === "win32" ? ".exe" : "";
 
 /**
- * The one that `ETCD` names or that is on the path; without any the newest that the page has. Null after a line that says
- * why there is none.
+ * Uses the etcd that `ETCD` names or that is on the PATH, or else the newest release that Lockstep simulates. If there
+ * is none, prints the reason and returns null.
  *
- * @param release no other will do
+ * @param release requires exactly this release
  */
 export function findEtcd(release?: string): InstalledEtcd | null {
   if (release !== undefined && !/^3\.\d+\.\d+(?:-[\w.]+)?$/u.test(release))
@@ -53,7 +53,7 @@ function at(etcd: string): InstalledEtcd | null {
   return version === undefined ? null : { version, etcd, etcdctl: beside("etcdctl"), etcdutl: beside("etcdutl") };
 }
 
-/** @returns why it could not be built */
+/** @returns the error, or null on success */
 function build(release: string, folder: string): string | null {
   if (spawnSync("go", ["version"]).status !== 0) return "building it needs Go";
   process.stderr.write(`building etcd ${release} into ${folder}, once; this takes a few minutes\n`);

@@ -1,11 +1,10 @@
 /**
- * `conformance etcd --live COUNT [FIRST] [--topics NAMES] [--release X]`: random programs, recorded from a real etcd, and
- * played against the page's clusters of one and three. They mix everything, or are about the topics of `programs/` in turn
- * (`--topics all`, or a few: `--topics reads,users`).
+ * `conformance etcd --live COUNT [FIRST] [--topics NAMES] [--release X]`: records random programs on a real etcd and
+ * replays them on simulated clusters of one and three members. The programs mix all features, or cycle through the
+ * topics in `programs/` (`--topics all`, or a list such as `--topics reads,users`).
  *
- * What depends on timing is not in the recordings that are kept, but can be in a fresh one. So a program that differs is
- * recorded twice more, and counts only if a real etcd answers alike both times. Some programs end a real 3.4.23 itself,
- * and have nothing to be compared with.
+ * Unlike the committed recordings, a fresh one can depend on timing. So a program that differs is recorded twice more,
+ * and fails only if those two recordings agree. Programs that crash a real 3.4.23 are skipped.
  */
 import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
@@ -68,7 +67,7 @@ async function compare(etcd: InstalledEtcd, program: Program): Promise<Outcome> 
   return difference === null ? { type: "alike" } : { type: "FAILED", why: difference };
 }
 
-/** What differs; null when nothing does. */
+/** @returns the difference, or null */
 function played(text: string): Promise<string | null> {
   return etcdSuite.run("", text);
 }

@@ -1,4 +1,7 @@
-/** What makes two runs of a recorded program comparable, at a real etcd and here (`engine/harness/recordings/README.md`). */
+/**
+ * Replaces values that vary between runs with placeholders, so that real and simulated etcd responses can be compared
+ * (`engine/harness/recordings/README.md`).
+ */
 import type { Json } from "../../../node/json/codec.ts";
 
 type JsonObject = { readonly [key: string]: Json | undefined };
@@ -6,16 +9,16 @@ type JsonObject = { readonly [key: string]: Json | undefined };
 export class Normaliser {
   readonly #leases = new Map<string, string>();
   readonly #members = new Map<string, string>();
-  /** Ids that the program chose itself: they stay. */
+  /** Ids that the program chose. They are not replaced. */
   readonly #chosen = new Set<string>();
   readonly #peerUrl: string;
 
-  /** @param peerUrl where the one member listens for others */
+  /** @param peerUrl the peer URL of the single member */
   constructor(peerUrl = "http://n1:2380") {
     this.#peerUrl = peerUrl;
   }
 
-  /** Notes the lease ids that a request names. */
+  /** Remembers the lease ids in a request. */
   noteChosen(path: string, request: Json): void {
     const visit = (json: Json | undefined): void => {
       if (json === null || typeof json !== "object") return;
@@ -26,13 +29,13 @@ export class Normaliser {
     };
     visit(request);
     const id = (request as JsonObject | null)?.["ID"];
-    // Of ids below 0 the recorder knows only what was granted.
+    // The recorder recognises a negative id only in a grant request.
     const shape = path.endsWith("/lease/grant") ? /^-?\d+$/u : /^\d+$/u;
     if (path.includes("/lease/") && id !== undefined && shape.test(textOf(id)) && textOf(id) !== "0")
       this.#chosen.add(textOf(id));
   }
 
-  /** Real values for the placeholders in a request. */
+  /** Replaces the placeholders in a request with this run's values. */
   expand(json: Json): Json {
     if (typeof json === "string") return this.#realOf(json);
     if (Array.isArray(json)) return json.map((item: Json) => this.expand(item));
@@ -60,7 +63,7 @@ export class Normaliser {
     return known;
   }
 
-  /** An answer of a call to this path. */
+  /** Normalises the response to a call to this path. */
   answer(path: string, json: Json): Json {
     const walked = this.walk(json) as JsonObject;
     if (path.startsWith("/v3/lease/") || path.startsWith("/v3/kv/lease/")) return this.#leaseAnswer(path, walked);
@@ -116,7 +119,7 @@ export class Normaliser {
       }),
     });
     const answer: Record<string, Json | undefined> = { ...walked };
-    // A member that is named alone comes before the list: so it was numbered.
+    // Recordings number the single `member` before those in the `members` list.
     const listed = answer["members"] as readonly JsonObject[] | undefined;
     if (listed !== undefined)
       answer["members"] = listed.map(fix).sort((a, b) => (textOf(a["ID"]) < textOf(b["ID"]) ? -1 : 1));
@@ -124,7 +127,7 @@ export class Normaliser {
     return answer;
   }
 
-  /** The responses of one drain of a watch stream, grouped by watch; how events were put together is timing. */
+  /** Groups the drained responses of a watch stream by watch, because the batching of events depends on timing. */
   watchGroups(responses: readonly Json[]): readonly Json[] {
     const groups = new Map<string, Record<string, Json | undefined>[]>();
     for (const response of responses) {
@@ -151,7 +154,7 @@ function headerOf(header: JsonObject): JsonObject {
   return header["revision"] === undefined ? {} : { revision: header["revision"] };
 }
 
-/** A string or a number as text; of anything else its JSON. */
+/** Converts a string or number to text, and anything else to JSON. */
 function textOf(json: Json | undefined): string {
   return typeof json === "string" ? json : JSON.stringify(json);
 }

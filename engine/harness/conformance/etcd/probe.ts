@@ -1,6 +1,6 @@
 /**
- * For tests and mutants: an etcd cluster in a world, and a probe that speaks to its members frame by frame, as a client's
- * connection does.
+ * A simulated etcd cluster for tests and mutants, with a probe process that exchanges raw client frames with its
+ * members.
  */
 import { assert } from "../../../base/assert.ts";
 import { SECOND } from "../../../base/units.ts";
@@ -31,7 +31,7 @@ export const lease = (n: number): LeaseId => String(n) as LeaseId;
 const PROBE = id("c1");
 export const [N1, N2, N3] = [id("n1"), id("n2"), id("n3")] as const;
 
-/** A process that only passes on what comes in. */
+/** A process that only forwards the messages it receives. */
 export class Probe implements Process {
   readonly #heard: (input: Input) => void;
   constructor(heard: (input: Input) => void) {
@@ -51,7 +51,7 @@ export interface Stream {
   readonly member: ProcessId;
   readonly call: number;
   readonly got: object[];
-  /** It takes nothing up. */
+  /** Whether the client has stopped reading from the stream. */
   slow: boolean;
 }
 
@@ -113,7 +113,7 @@ export class Cluster {
       this.send(stream.member, { type: "window", call, bytes: watchBytes(body as m.WatchResponse) });
   }
 
-  /** A stream that was slow takes up all that has come, and from now on what comes. */
+  /** Makes a slow stream read its backlog and all later responses. */
   takeUp(stream: Stream): void {
     stream.slow = false;
     const bytes = (stream.got as m.WatchResponse[]).reduce((sum, response) => sum + watchBytes(response), 0);
@@ -135,6 +135,7 @@ export class Cluster {
     return this.#answers.get(call) ?? null;
   }
 
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows the response type
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- what is answered, the test knows
   call<T = object>(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: Metadata = PLAIN): T {
     const call = this.start(member, method, given, metadata);
@@ -178,7 +179,7 @@ export class Cluster {
     this.world.runHere(this.#host, this.world.now + span);
   }
 
-  /** By the last role that anybody took. */
+  /** The member that most recently became leader. */
   get leader(): ProcessId | null {
     const found = this.events.findLast(
       ({ event }) => event.type === "role-changed" && "role" in event && event.role === "leader",
@@ -195,7 +196,7 @@ export class Cluster {
   }
 }
 
-/** What a stream of watches was told: PUT key@revision. */
+/** The events of a watch stream, as `PUT key@revision`. */
 export const eventsOf = ({ got }: Stream): string[] =>
   (got as m.WatchResponse[]).flatMap(({ events }) =>
     events.map(({ type, kv }) => `${type} ${kv?.key ?? ""}@${kv?.modRevision ?? 0}`),

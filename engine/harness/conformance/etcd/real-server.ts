@@ -1,4 +1,4 @@
-/** The etcd that is installed, as one member on loopback. */
+/** Runs a real etcd as a single member on loopback. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -10,7 +10,7 @@ import type { InstalledEtcd } from "./installed.ts";
 const START_WITHIN_MS = 20_000;
 
 export class RealEtcd {
-  /** For clients. */
+  /** The client URL. */
   readonly url: string;
   readonly peerUrl: string;
   readonly version: string;
@@ -28,7 +28,7 @@ export class RealEtcd {
     this.#flags = flags;
   }
 
-  /** @param flags as 3.4 names them */
+  /** @param flags with their 3.4 names */
   static async start(installed: InstalledEtcd, flags: readonly string[] = []): Promise<RealEtcd> {
     const [url = "", peerUrl = ""] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
     const etcd = new RealEtcd(installed, url, peerUrl, flagsOf(installed.version, flags));
@@ -62,7 +62,7 @@ export class RealEtcd {
     }
   }
 
-  /** On the same data. */
+  /** Keeps the data directory. */
   async restart(mode: "graceful" | "kill"): Promise<void> {
     await this.#stop(mode === "kill" ? "SIGKILL" : "SIGTERM");
     await this.#start();
@@ -79,7 +79,7 @@ export class RealEtcd {
   }
 }
 
-/** From 3.6 on what was an experiment is none any more, and 3.7 does not know the old names. */
+/** Experimental flags were renamed in 3.6, and 3.7 rejects the old names. */
 function flagsOf(version: string, flags: readonly string[]): readonly string[] {
   return /^3\.[0-5]\./u.test(version) ? flags : flags.map((flag) => flag.replace(/^--experimental-/u, "--"));
 }

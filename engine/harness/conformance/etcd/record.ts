@@ -1,7 +1,7 @@
 /**
- * `conformance etcd --record [NAME…] [--release X]`: asks a real etcd the programs that are recorded of any release, and
- * writes its answers into its own release's folder. A name such as `rights-7` that is not recorded yet is that topic's
- * random program of that seed.
+ * `conformance etcd --record [NAME…] [--release X]`: runs the recorded programs of all releases against a real etcd,
+ * and writes the recordings to that release's folder. A new name such as `rights-7` records that topic's random program
+ * for that seed.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -16,7 +16,7 @@ import { recordAgain, recordProgram } from "./recorder.ts";
 export async function record(args: readonly string[]): Promise<number> {
   const given = [...args];
   const release = takeOption(given, "release");
-  // Of two with one name the newer release's counts.
+  // If two releases have a recording of the same name, the newer one is used.
   const known = new Map(
     recordingsThatHold("etcd")
       .toReversed()

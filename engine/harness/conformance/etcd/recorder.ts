@@ -1,9 +1,9 @@
 /**
- * Puts programs to the etcd that is installed, and writes down what it answers, so that it can be played here
- * (`suite.ts`). A recording is a program, too: its steps are asked again, of whichever version there is.
+ * Runs a program against a real etcd and records the responses, for `suite.ts` to replay. A recording can also serve as
+ * the program, to record it again on another version.
  *
- * Between two steps no time passes that matters, but a real server takes its own: the pauses here are as long as its loops
- * need.
+ * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
+ * server's background loops.
  */
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { WatchRequest, WatchResponse } from "../../../systems/etcd/core/api/messages.ts";
@@ -20,12 +20,12 @@ import { RealEtcd } from "./real-server.ts";
 import { type Head, type Line, readRecording, writeRecording } from "./recording.ts";
 import { gatewayOf } from "../../../node/release.ts";
 
-/** What waits so long is blocked, and what is asked of a stream has been done. */
+/** After this long, a pending call counts as blocked, and a stream request as processed. */
 const SETTLED_MS = 250;
-/** The loop that looks after watches of the past runs every 100 ms. */
+/** etcd's loop for unsynced watchers runs every 100 ms. */
 const CAUGHT_UP_MS = 280;
 const QUIET_MS = 350;
-/** For a stream that never falls quiet: one that tells its progress again and again. */
+/** The limit for a stream that never goes quiet, such as one with periodic progress notifications. */
 const DRAINED_MS = 900;
 const ANSWER_WITHIN_MS = 15_000;
 const EXPIRED_WITHIN_MS = 20_000;
@@ -43,7 +43,7 @@ interface Call {
 
 interface Watch {
   readonly stream: GrpcStream;
-  /** How much of what came has been written down. */
+  /** The number of responses already recorded. */
   taken: number;
 }
 
@@ -76,7 +76,7 @@ class RealRecorder implements Recorder {
 
   // ── calls ──
 
-  /** @param request text is sent as it is */
+  /** @param request a string is sent verbatim */
   async call(path: string, request: object | string = {}): Promise<Told> {
     const asked = typeof request === "string" ? { raw: request } : { req: request };
     const call = path === HASH_KV ? this.#hashKV(request as Json) : this.#post(path, request);
@@ -128,7 +128,7 @@ class RealRecorder implements Recorder {
     return { status, res };
   }
 
-  /** One answer of a stream. */
+  /** Converts one response of a stream. */
   #row(path: string, { result, error }: JsonObject): Json {
     return error === undefined ? this.#names.answer(path, result ?? {}) : { error: errorOf(error) as unknown as Json };
   }
@@ -174,7 +174,7 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "watch_open", stream: id });
   }
 
-  /** Until the server has acted on it: a watch is there, and one from the past has caught up. */
+  /** Waits until the server has created the watch and sent any historical events. */
   async watchSend(id: string, message: object): Promise<void> {
     const { stream } = known(this.#watches, id);
     const got = stream.got as readonly WatchResponse[];
@@ -264,7 +264,7 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "restart", mode });
   }
 
-  /** A recorded step, asked again. */
+  /** Repeats a recorded step. */
   async again(line: Line): Promise<void> {
     const { t, id, path, stream, req = {} } = line;
     const request = req as object;
@@ -294,7 +294,7 @@ class RealRecorder implements Recorder {
 
 const NOTHING: EtcdError = { code: CODES.Unknown, message: "" };
 
-/** JSON, or a line of it for each answer of a stream; null when it is something else. */
+/** Parses one JSON value, or one per line for a stream. Null if the text is not JSON. */
 function rowsOf(text: string): readonly JsonObject[] | null {
   try {
     return [JSON.parse(text) as JsonObject];
@@ -308,7 +308,7 @@ function rowsOf(text: string): readonly JsonObject[] | null {
   }
 }
 
-/** Of a stream 3.4 names the code `grpc_code`. Null when this is no error. */
+/** Null if this is not an error. For streams, 3.4 calls the code `grpc_code`. */
 function errorOf(json: Json): EtcdError | null {
   if (json === null || typeof json !== "object") return null;
   const { code, grpc_code: grpcCode, message } = json as JsonObject;
@@ -348,10 +348,11 @@ export function recordProgram(installed: InstalledEtcd, program: Program): Promi
   return record(installed, head, (recorder) => program.run(recorder));
 }
 
-/** The steps of a recording, with what the installed etcd answers. */
+/** Repeats a recording's steps against the installed etcd, and returns the new recording. */
 export function recordAgain(installed: InstalledEtcd, text: string): Promise<string> {
   const { head, steps } = readRecording(text);
   return record(installed, head, async (recorder) => {
+    // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
     // oxlint-disable-next-line no-await-in-loop -- that is what a program is
     for (const line of steps) await recorder.again(line);
   });

@@ -1,24 +1,23 @@
 /**
- * A recording of a real etcd: one JSON object a line, the first one says what it is, each other is a step with its answer
+ * Reads and writes etcd recordings. Each line is a JSON object: first a header, then the steps with their responses
  * (`engine/harness/recordings/README.md`).
  *
- * The gateway has keys and values in base64. A recording whose first line says `"bytes":"text"` has them as text, to be
- * read and compared by people; what is no UTF-8 stands as `{"base64":…}`. Both forms can be played.
+ * The JSON gateway encodes keys and values in base64. If the header has `"bytes":"text"`, they are stored as readable
+ * text instead, with `{"base64":…}` for invalid UTF-8. Both forms can be replayed.
  */
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import type { Json } from "../../../node/json/codec.ts";
 
-/** What a recording says of itself. */
 export interface Head {
   readonly name: string;
   readonly about?: string;
-  /** The version that answered. */
+  /** The version of the recorded server. */
   readonly etcd?: string;
   readonly seed?: number;
   readonly flags?: readonly string[];
 }
 
-/** A step. Which fields it has depends on its kind. */
+/** One step. Its fields depend on its kind. */
 export interface Line {
   readonly n: number;
   readonly t: string;
@@ -57,7 +56,7 @@ export function readRecording(text: string): Recording {
   return { head, steps: steps.map((step, i) => ({ ...(read(step) as unknown as Line), n: i + 1 })) };
 }
 
-/** With its bytes as text. */
+/** Writes bytes fields as text. */
 export function writeRecording({ name, ...more }: Head, steps: readonly object[]): string {
   const first = { t: "meta", name, ...more, bytes: "text" };
   const lines = [first, ...steps.map((step) => ofBytes(step as Json, toText))];
@@ -66,10 +65,10 @@ export function writeRecording({ name, ...more }: Head, steps: readonly object[]
 
 const BYTES = new Set(["key", "range_end", "rangeEnd", "value", "keys"]);
 
-/** Puts something else in the place of each bytes field of a step. */
+/** Applies `change` to each bytes field of a step. */
 function ofBytes(step: Json, change: (json: Json) => Json): Json {
   const { path } = step as { readonly path?: string };
-  // Elsewhere a name is text: a user's, a member's.
+  // `name` is a bytes field only in these services. User and member names are text.
   const isNamed = path !== undefined && /^\/v3\w*\/(?:lock|election)\//u.test(path);
   const visit = (json: Json, key: string, within: string): Json => {
     if (BYTES.has(key) || (key === "name" && (isNamed || within === "leader")))

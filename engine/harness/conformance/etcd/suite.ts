@@ -1,6 +1,6 @@
 /**
- * Programs recorded from a real etcd (JSON lines, one step each), replayed against a cluster of one member and of three;
- * those that speak of the cluster itself, on one.
+ * The `etcd` conformance suite: replays recordings of a real etcd on simulated clusters of one and three members.
+ * Recordings about the cluster itself run only on one member.
  */
 import { MS } from "../../../base/units.ts";
 import { CODES } from "../../../systems/etcd/core/api/errors.ts";
@@ -26,10 +26,10 @@ import { gatewayOf, releaseOf } from "../../../node/release.ts";
 import * as jsonpb from "../../../node/json/codec.ts";
 import * as protojson from "../../../node/json/protojson.ts";
 
-/** A stream falls quiet: so long nothing comes, beyond the loops that look after watches. */
+/** A stream counts as drained after this much silence, which is longer than the period of etcd's watch loops. */
 const QUIET = 400 * MS;
 const BLOCKED_AFTER = 250 * MS;
-/** Longer than the shortest lease lives. */
+/** Longer than the shortest lease TTL. */
 const SHORT_LEASE = 4_000 * MS;
 
 export const etcdSuite: Suite = {
@@ -41,7 +41,8 @@ export const etcdSuite: Suite = {
     );
     for (const members of alone ? [1] : [1, 3]) {
       const failure = new Replay(members, head, false).run(steps);
-      // A recording does not say how long it took: on an idle machine a short lease outlives many more steps.
+      // Recordings have no timestamps. On an idle machine a short lease outlives more steps, so retry on a fast
+      // network.
       if (failure !== null && new Replay(members, head, true).run(steps) !== null)
         return `with ${members === 1 ? "one member" : `${members} members`}: ${failure}`;
     }
@@ -160,7 +161,7 @@ class Replay {
     }
   }
 
-  /** A recording does not say how long it took: a lease of few seconds may have run out before this line. */
+  /** Recordings have no timestamps, so a lease of a few seconds may have expired before this step. */
   #ofLease(line: Line): string | null {
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
     if (difference === null || line.status !== 200) return difference;
@@ -168,7 +169,9 @@ class Replay {
     return differ(pick(line), this.#call(line.path, line.raw, line.req));
   }
 
-  /** A new member's id is made of its URLs and the second: one that was removed can come again in the next. */
+  /**
+   * A member id derives from its URLs and the current second, so a removed member can be added again a second later.
+   */
   #add(line: Line): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
@@ -185,7 +188,7 @@ class Replay {
     return difference;
   }
 
-  /** The recorded one may be that of a store whose compaction was under way. */
+  /** The recorded hash may come from a store with a compaction in progress. */
   #hash(line: Line): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
@@ -209,7 +212,7 @@ class Replay {
     return found;
   }
 
-  /** A request as JSON text, its placeholders and abbreviations filled in. */
+  /** The request as JSON text, with placeholders and abbreviations expanded. */
   #textOf(request: Json = {}): string {
     return JSON.stringify(fill(this.#names.expand(request)));
   }
@@ -224,9 +227,9 @@ class Replay {
       if (method === undefined) return notFound(path, this.#gateway);
       return this.#shown(path, this.#cluster.call(method, this.#reader.readMessage(requestOf(method), text)));
     } catch (error) {
-      // A stream has begun before it is read from: what is wrong then is of an unknown kind.
+      // A stream starts before its request is parsed, so a parse error there has the code Unknown.
       if (error instanceof JsonProblem) {
-        // The newer gateway only logs it, and ends the stream.
+        // The newer gateway only logs the error and ends the stream.
         if (isStream && this.#gateway === 2) return { status: 200, stream: [] };
         const code = isStream ? CODES.Unknown : CODES.InvalidArgument;
         return { status: httpStatus({ code }, this.#gateway), err: { code, message: JSON_TEXT } };
@@ -241,7 +244,7 @@ class Replay {
     return { status: 200, res: this.#names.answer(path, writeMessage(UNARY[method].response, answer.body)) };
   }
 
-  /** Through the gateway: the requests, and the stream ends. */
+  /** A keep-alive through the JSON gateway, which ends the stream after the requests. */
   #keepAlive(path: string, text: string): object {
     const requests = this.#reader.readMessages(LeaseKeepAliveRequest, text);
     const stream = this.#cluster.open("Lease/LeaseKeepAlive");
@@ -262,7 +265,7 @@ class Replay {
   #watchSend(line: Line): string | null {
     const { stream } = this.#streamOf(line.stream);
     this.#cluster.send(stream, this.#reader.readMessage(WatchRequest, this.#textOf(line.msg)));
-    // The server has acted on it before the next line: it is answered, and one from the past has caught up.
+    // Let the server respond, and send any historical events, before the next step.
     this.#cluster.pass(QUIET);
     return null;
   }
@@ -282,18 +285,18 @@ class Replay {
   }
 }
 
-/** What a step asks, for people. */
+/** Describes a step's request for failure messages. */
 function askedOf(line: Line): string {
   const { path, stream, raw, req } = line;
   return `${path ?? stream ?? ""} ${raw ?? (req === undefined ? "" : JSON.stringify(req))}`.slice(0, 300).trim();
 }
 
-/** Error texts of Go's JSON reader are not compared. */
+/** The error texts of Go's JSON parser are not compared. */
 const JSON_TEXT = "(of the JSON reader)";
 const FROM_READER =
   /^(?:json:|invalid character|illegal base64|proto:|unknown value|unexpected EOF|unexpected end of JSON|strconv\.)/u;
 
-/** Of a recorded line, what the answer is compared with. */
+/** The fields of a recorded step that are compared. */
 function pick({ status, res, err, stream, text }: Line): object {
   const error = err === undefined ? undefined : FROM_READER.test(err.message) ? { ...err, message: JSON_TEXT } : err;
   return {
@@ -315,7 +318,7 @@ function optionsOf({ etcd, flags = [] }: Head): EtcdOptions {
   };
 }
 
-/** A span as Go writes it: 300ms, 5s, 1m. */
+/** Parses a Go duration such as 300ms, 5s or 1m. */
 function spanOf(text: string): number {
   const [, figure, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/u.exec(text) ?? [];
   const units: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
@@ -343,13 +346,15 @@ function splitRevision(responses: readonly Json[]): string | null {
   return null;
 }
 
-/** Null when they are alike; else both, the recorded one first. */
+/** Null if they are equal. Otherwise shows both values, the recorded one first. */
 function differ(expected: unknown, actual: unknown): string | null {
   const [a, b] = [expected, actual].map((json) => withoutChance(canonical(json) ?? ""));
   return a === b ? null : `recorded ${a}\nanswered ${b}`;
 }
 
-/** Tokens are drawn, and Google's protobuf writes one blank or two, by the hash of the binary that it is in. */
+/**
+ * Masks random text: auth tokens, and the one or two spaces that Go's protobuf prints depending on the binary's hash.
+ */
 function withoutChance(text: string): string {
   return text.replace(/"token":"[A-Za-z]{16}\.\d+"/u, '"token":"(drawn)"').replaceAll("  alarm:", " alarm:");
 }

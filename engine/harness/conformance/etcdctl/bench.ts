@@ -1,39 +1,39 @@
-/** A cluster with consoles at it, on which a recorded session runs. */
+/** The interface of the environment in which an etcdctl session runs: a real or simulated cluster, with consoles. */
 import type { Micros } from "../../../base/units.ts";
 import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Names } from "./normaliser.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 
-/** Machines beyond the first members: for members that are added. */
+/** Spare machines for members that a session adds. */
 export const SPARE = 3;
 
-/** What a console has printed so far, and how its command ended; null while it runs. */
+/** A console's output so far, and its command's exit code, which is null while the command runs. */
 export interface Printed {
   readonly stdout: Bytes;
   readonly stderr: Bytes;
   readonly code: number | null;
 }
 
-/** Consoles are numbered from 0; each runs one command at a time. They share their files. */
+/** Consoles are numbered from 0 and share one file system. Each runs one command at a time. */
 export interface Bench {
   readonly names: Names;
-  /** @param stdin what is piped in; null: it is typed with `type` */
+  /** @param stdin piped input, or null if the input is sent with `type` */
   run(console: number, args: readonly string[], stdin: Bytes | null, tool?: Tool): void;
   type(console: number, text: string): void;
   end(console: number): void;
   interrupt(console: number): void;
-  /** Its machine is gone, without a word to the servers. */
+  /** Removes the console's machine without closing its connections. */
   vanish(console: number): void;
   printed(console: number): Printed;
-  /** Lets time go on until `condition`, at most so long. Whether it came. */
+  /** Waits until `condition` is true. Returns false on timeout. */
   until(condition: () => boolean, limit: Micros): Promise<boolean>;
-  /** Until every running member knows the same leader and has applied the same. */
+  /** Waits until all running members agree on the leader and the applied index. */
   settle(): Promise<void>;
   /** Whether the lease (16 hexadecimal digits) is gone. */
   leaseGone(id: string): boolean | Promise<boolean>;
   kill(member: string): Promise<void>;
   restart(member: string): Promise<void>;
-  /** A member that was added starts for the first time. */
+  /** Starts a newly added member for the first time. */
   join(member: string): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,6 +1,7 @@
 /**
- * Random sessions with one member: keys, transactions, leases, upkeep, users and help, in every format, with the flags of
- * every release and some mistakes. Every third one has authentication on. Nothing in them depends on timing.
+ * Generates random etcdctl sessions for one member: keys, transactions, leases, maintenance, users and help, in every
+ * output format, with the flags of every release and some mistakes. Every third session enables authentication. None
+ * depends on timing.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { nameOf } from "../../../systems/etcd/core/ctl/cobra/command.ts";
@@ -11,7 +12,10 @@ import type { Session, Step } from "./session.ts";
 
 const COMMANDS = 50;
 
-/** `{name}` is one of that name's texts, `[text]` is there one time in four, `∅` is an empty word. */
+/**
+ * Templates: `{name}` expands to one of that name's texts, `[text]` appears one time in four, and `∅` is an empty
+ * argument.
+ */
 const TEXTS: Readonly<Record<string, readonly string[]>> = {
   key: ["a", "a", "a/1", "a/2", "b", "c", "钥匙", "∅"],
   value: ["1", "2", "one", "<&>", "é", "∅"],

@@ -1,6 +1,6 @@
 /**
- * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: random sessions, put to a real etcdctl and then to the page's.
- * Help texts are compared in full.
+ * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: runs random sessions on the real and the simulated
+ * etcdctl and compares the output, including the full help texts.
  */
 import { takeOption, twoAtOnce } from "../etcd/options.ts";
 import { releaseOf } from "../../../node/release.ts";
@@ -28,7 +28,7 @@ export async function live(args: readonly string[]): Promise<number> {
     Array.from({ length: count }, (_, i) => randomSession(first + i)),
     async (session) => {
       const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
-      // once more: on a busy machine a real command may run out of time
+      // Retry once, because a real command can time out on a busy machine.
       const difference = (await compare()) === null ? null : await compare();
       if (difference === null) return;
       failed += 1;

@@ -1,26 +1,27 @@
 /**
- * What makes two runs of a session comparable (`engine/harness/recordings/README.md`): ids, addresses and what the hour brings read as
- * placeholders, the same value as the same one all through a session; what comes in no order is put in one.
+ * Normalises etcdctl output so that two runs of a session can be compared (`engine/harness/recordings/README.md`). Ids,
+ * addresses and time-dependent values become placeholders, consistently throughout a session, and unordered output is
+ * sorted.
  */
 import { drawTable, readTable, TABLE } from "./table.ts";
 import { words } from "./words.ts";
 
 export interface Names {
-  /** Sixteen hexadecimal digits, as those of the members. */
+  /** Sixteen hexadecimal digits, like the member ids. */
   readonly cluster: string;
   readonly members: readonly { readonly id: string }[];
-  /** `ep:1`, `peer:1` and so on to `host:port`. */
+  /** Maps `ep:1`, `peer:1` and so on to `host:port`. */
   readonly addresses: Readonly<Record<string, string>>;
 }
 
-/** Numbers that no two runs share. */
+/** Numbers that differ between runs. */
 type Figure = "term" | "index" | "hash";
 
 const HEX_ID = /(?<![0-9A-Za-z])[1-9a-f][0-9a-f]{15}(?![0-9A-Za-z])/gu;
 const DECIMAL_ID = /(?<![0-9A-Za-z])[1-9]\d{17,19}(?![0-9A-Za-z])/gu;
 const LARGEST_ID = 2n ** 64n;
 
-/** Beside figures: what to look for, and what it reads. */
+/** Other replacements, as pairs of a pattern and its substitute. */
 const PLAIN: readonly (readonly [RegExp, string])[] = [
   [/("dbSize(?:InUse)?":|"DBSize(?:InUse)?" : |"totalSize":|"Size" : )\d+/gu, "$1<size>"],
   [/("totalKey":|"Keys" : )\d+/gu, "$1<keys>"],
@@ -28,12 +29,12 @@ const PLAIN: readonly (readonly [RegExp, string])[] = [
   [/(etcd[cu]tl version: |^VERSION:\n\t)\d+\.\d+\.\d+\S*/gmu, "$1<version>"],
   [/(API version: |^API VERSION:\n\t)\d+\.\d+/gmu, "$1<api>"],
   [/(took = |"took":"|"Took" : |\]\. took )[\d.]+[µmn]?s/gu, "$1<took>"],
-  // one blank or two, by a hash of the binary
+  // Go's protobuf prints one or two spaces, depending on the binary's hash.
   [/(memberID:\d+) +(?=alarm:)/gu, "$1 "],
   [/(marshal unsupported for type \S+) .*/gu, "$1"],
   [/remaining\(\d+s\)/gu, "remaining(<rem>s)"],
 ];
-/** It stands in usage texts, whatever the addresses of a session are. */
+/** Usage texts contain this default, whatever the session's addresses are. */
 const DEFAULT_ENDPOINT = "--endpoints=[127.0.0.1:2379]";
 const FIGURES: readonly (readonly [RegExp, Figure])[] = [
   [/("raft_?[tT]erm":|"RaftTerm" : )(\d+)/gu, "term"],
@@ -55,7 +56,7 @@ const COLUMNS: Readonly<Record<string, Figure | `<${string}>`>> = {
   HASH: "hash",
 };
 
-/** The columns of `-w simple`, where a row has so many of them; null: as it is. */
+/** The meaning of each column in a `-w simple` row with `count` columns. Null leaves a column unchanged. */
 function simpleColumns(about: string, count: number): readonly (string | null)[] {
   const [size, version] = ["DB SIZE", "VERSION"];
   const raft = ["RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX"];
@@ -69,12 +70,12 @@ function simpleColumns(about: string, count: number): readonly (string | null)[]
   return [];
 }
 
-/** Log lines, of the Go client in JSON and of etcdutl in columns, are no part of what the tool says. */
+/** Removes log lines (JSON from the Go client, columns from etcdutl), which are not compared. */
 export const withoutLog = (text: string): string =>
   text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
 
 export class Normaliser {
-  /** Hexadecimal to `lease:1`, `member:2`, `cluster`. */
+  /** Maps hexadecimal ids to `lease:1`, `member:2` or `cluster`. */
   readonly #ids = new Map<string, string>();
   readonly #counts = { lease: 0, member: 0 };
   readonly #figures = {
@@ -90,7 +91,7 @@ export class Normaliser {
     for (const { id } of members) this.#id(id, "member");
   }
 
-  /** This run's values for placeholders. */
+  /** Replaces placeholders with this run's values. */
   expand(text: string): string {
     return text
       .replace(/<((?:ep|peer):\w+)>/gu, (all, name: string) => this.#addresses[name] ?? all)
@@ -121,7 +122,7 @@ export class Normaliser {
     return name;
   }
 
-  /** 0 stays. */
+  /** Zero is not replaced. */
   #figure(kind: Figure, value: string): string {
     if (value === "0") return value;
     const all = this.#figures[kind];
@@ -130,7 +131,7 @@ export class Normaliser {
     return name;
   }
 
-  /** A table is taken apart, and drawn anew around its placeholders. */
+  /** Tables are parsed and redrawn, because placeholders change the column widths. */
   #replaced(args: readonly string[], text: string): string {
     const table = TABLE.exec(text);
     if (table === null) return this.#rows(args, text);
@@ -141,7 +142,7 @@ export class Normaliser {
 
   #table(args: readonly string[], text: string): string {
     const table = readTable(text);
-    // One that is drawn wrongly is left to differ.
+    // A badly drawn table is not redrawn, so that the comparison reports it.
     if (table === null || drawTable(table) !== text) return this.#text(args, text);
     const [head = [], ...body] = table.rows;
     const rows = body.map((row) => row.map((cell, i) => this.#cell(args, head[i] ?? "", cell)));
@@ -157,7 +158,7 @@ export class Normaliser {
     return this.#figure(kind, kind === "hash" && words(args)[0] === "snapshot" ? fromHex(cell) : cell);
   }
 
-  /** Rows of `-w simple`: what a figure is shows only by its place. */
+  /** In `-w simple` rows, only the column shows what a number means. */
   #rows(args: readonly string[], text: string): string {
     const about = words(args).slice(0, 2).join(" ");
     const replaced = text.replaceAll(/^[^\s"{[][^\n]*, [^\n]*$/gmu, (line) => {
@@ -189,7 +190,7 @@ export class Normaliser {
       );
   }
 
-  /** A key or a value that holds an id: the key of a lock. */
+  /** Normalises a key or value that contains an id, such as a lock's key. */
   #base64(text: string, kind: "lease" | "member"): string {
     return text.replaceAll(/"([A-Za-z0-9+/]{20,}={0,2})"/gu, (all, base64: string) => {
       const bytes = Buffer.from(base64, "base64");
@@ -206,7 +207,7 @@ const toHex = (decimal: string): string => BigInt(decimal).toString(16).padStart
 
 // ── order ──
 
-/** Whether rows come in the order of ids, or of answers. */
+/** Whether the order of the rows depends on ids or on the order of responses. */
 function sortsRows(args: readonly string[]): boolean {
   const [command, sub] = words(args);
   const isOfAll = args.includes("--cluster");
@@ -217,7 +218,7 @@ function sortsRows(args: readonly string[]): boolean {
   );
 }
 
-/** The member that a row is about. */
+/** The number of the member that a row describes. */
 function rank(text = ""): number {
   return Number(/<(?:member|ep|peer):(\d+)/u.exec(text)?.[1] ?? 99);
 }
@@ -232,8 +233,8 @@ function sorted(text: string, separator: RegExp, joined: string): string {
 const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ",");
 
 /**
- * What another recorder wrote, as it would be written here. One may leave the blanks of an alarm as they came, leave a
- * member without a name unsorted, and take the first member's id for a line of the header.
+ * Converts the output of another recorder to this normaliser's form. Such a recorder may keep an alarm's spacing, leave
+ * an unnamed member unsorted, and treat the first member's id as a header line.
  */
 export function renormalised(args: readonly string[], recorded: string): string {
   const mended = recorded
@@ -242,7 +243,7 @@ export function renormalised(args: readonly string[], recorded: string): string 
   return inOrder(args, mended);
 }
 
-/** In the order of the placeholders. */
+/** Sorts the output by placeholder. */
 function inOrder(args: readonly string[], text: string): string {
   const [command, sub] = words(args);
   const ordered = (command === "lease" && sub === "timetolive" ? keysInOrder(text) : text)
@@ -258,15 +259,15 @@ function inOrder(args: readonly string[], text: string): string {
   if (ordered.startsWith("[{"))
     return ordered.replace(/^\[(\{.*\})\]/u, (_all, list: string) => `[${sortedJson(list)}]`);
   if (ordered.startsWith('"')) {
-    // `-w fields`: blocks that end with an empty line, behind the header of a list of members
+    // `-w fields` prints blocks that end with an empty line. A member list has a header before them.
     const head = command === "member" ? ordered.slice(0, ordered.indexOf('"ID" : ')) : "";
     return head + sorted(ordered.slice(head.length), /(?<=\n\n)/u, "");
   }
-  // The rows of a table are in order already.
+  // Table rows are already sorted.
   return /^[+{┌]/u.test(ordered) ? ordered : sorted(ordered, /(?<=\n)/u, "");
 }
 
-/** The server lists the keys of a lease in none. */
+/** The server lists a lease's keys in arbitrary order. */
 function keysInOrder(text: string): string {
   const list = (separator: string) => (_all: string, before: string, keys: string, after: string) =>
     before + keys.split(separator).sort().join(separator) + after;

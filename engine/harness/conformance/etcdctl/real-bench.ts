@@ -1,4 +1,4 @@
-/** A bench of the real tools, at a real cluster that is started for one session. */
+/** Runs an etcdctl session with the real tools, against a real cluster that is started for that session. */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,10 +13,10 @@ import { Normaliser } from "./normaliser.ts";
 import { killed, PLAIN_ENV, RealCluster } from "./real-cluster.ts";
 import { recordSteps, type Session } from "./session.ts";
 
-/** A member that was added got an id of fewer than sixteen digits, which the normaliser would not know for one. */
+/** An added member got an id of fewer than sixteen digits, which the normaliser would not recognise. */
 class ShortId extends Error {}
 
-/** A server with the etcdctl of its own release. Null after a line that says why there is none. */
+/** Finds a server and an etcdctl of the same release. If there are none, prints the reason and returns null. */
 export function findTools(release: string | undefined): InstalledEtcd | null {
   const found = findEtcd(release);
   if (found === null) return null;
@@ -26,7 +26,7 @@ export function findTools(release: string | undefined): InstalledEtcd | null {
   return null;
 }
 
-/** The session with what the installed release gives. */
+/** Returns the session with the output of the installed release. */
 export async function recordSession(installed: InstalledEtcd, session: Session): Promise<Session> {
   const cluster = await RealCluster.plan(installed.etcd, session.head);
   const bench = new RealBench(installed, cluster);
@@ -61,7 +61,7 @@ class RealBench implements Bench {
   }
 
   run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
-    // Never the tool's own default: somebody's etcd may listen there.
+    // Never use the tool's default endpoint, because the user's own etcd may listen there.
     const flags = args.slice(0, args.includes("--") ? args.indexOf("--") : args.length);
     const isNamed = flags.some((word) => /^--endpoints(?:=|$)/u.test(word));
     const env = isNamed ? PLAIN_ENV : { ...PLAIN_ENV, ETCDCTL_ENDPOINTS: this.names.addresses["ep:1"] };
@@ -76,7 +76,7 @@ class RealBench implements Bench {
     child.once("error", ({ message }) => {
       this.#failure = message;
     });
-    // it may end without having read
+    // The command may exit without reading its input.
     child.stdin.on("error", () => {});
     if (stdin !== null) child.stdin.end(stdin, "latin1");
     this.#children.set(console, child);

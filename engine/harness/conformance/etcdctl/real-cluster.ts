@@ -1,4 +1,4 @@
-/** Real members m1, m2, … on loopback, with addresses for more, in a folder that goes with them. */
+/** A real etcd cluster on loopback: members m1, m2, … in a temporary folder, with spare addresses for more. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -19,9 +19,9 @@ interface Machine {
   readonly peer: string;
 }
 
-/** Of the JSON gateway, as far as they are looked at. */
+/** The fields of JSON gateway responses that are used here. */
 interface Answer {
-  /** Of a refusal. */
+  /** Set for an error. */
   readonly message?: string;
   readonly header?: { readonly member_id: string };
   readonly leader?: string;
@@ -39,10 +39,10 @@ export class RealCluster {
   readonly #flags: readonly string[];
   readonly #running = new Map<Machine, ChildProcess>();
 
-  /** Nothing runs yet. */
+  /** Allocates addresses and ids without starting any member. */
   static async plan(etcd: string, head: SessionHead): Promise<RealCluster> {
     const count = head.members + SPARE;
-    // a member's URLs are listed in the order of their text
+    // etcd lists a member's URLs in lexical order.
     const ports = (await Promise.all(Array.from({ length: 2 * count + 1 }, freePort))).sort((a, b) => a - b);
     const address = (i: number) => `127.0.0.1:${ports[i]}`;
     const machines = Array.from({ length: count }, (_, i) => ({
@@ -66,11 +66,11 @@ export class RealCluster {
     };
     this.#etcd = etcd;
     this.#machines = machines;
-    // the cheapest hash of passwords: a busy machine would not let users in within the dial timeout
+    // Use the cheapest password hash, or logins on a busy machine would exceed the dial timeout.
     this.#flags = [`--initial-cluster-token=${token}`, "--bcrypt-cost=4", ...server];
   }
 
-  /** Until m1 leads. */
+  /** Resolves when m1 is the leader. */
   async start(): Promise<void> {
     const first = this.#machines.slice(0, this.names.members.length);
     for (const machine of first)
@@ -81,14 +81,14 @@ export class RealCluster {
       );
     await this.settle();
     const targetID = (await this.ask("maintenance/status")).header?.member_id;
-    // only the leader does it
+    // Only the leader accepts this request.
     await Promise.all(
       first.slice(1).map((machine) => this.ask("maintenance/transfer-leadership", { targetID }, machine)),
     );
     await this.settle();
   }
 
-  /** Again, or for the first time after it was added. */
+  /** Restarts a member, or starts a newly added one. */
   async switchOn(name: string): Promise<void> {
     const { members = [] } = await this.ask("cluster/member/list");
     this.#launch(
@@ -113,7 +113,10 @@ export class RealCluster {
     return killed(this.#running.get(this.#machine(name)));
   }
 
-  /** Until those that run know the same leader, which runs, and have applied the same; or, being too few, know none. */
+  /**
+   * Waits until the running members agree on a running leader and on the applied index, or, if they lack a quorum,
+   * until they have no leader.
+   */
   async settle(): Promise<void> {
     if (!(await until(() => this.#isSettled().catch(() => false), SETTLE_WITHIN_MS)))
       throw new Error("the real cluster does not settle");
@@ -134,7 +137,7 @@ export class RealCluster {
     const all = await Promise.all(
       [...this.#running.keys()].map((machine) => this.ask("maintenance/status", {}, machine)),
     );
-    // With authentication on, a member tells nobody without a name: time has to do.
+    // With authentication on, an anonymous status request fails, so wait a fixed time instead.
     if (all.some(({ message }) => message?.includes("user name is empty")))
       return pause(all.length > 1 ? 250 : 0).then(() => true);
     const { leader, raftIndex } = all[0] ?? {};
@@ -170,7 +173,7 @@ export class RealCluster {
   }
 }
 
-/** Nothing of whoever records: their variables might name a cluster of their own. */
+/** The user's environment is not passed on, because its variables might point to another cluster. */
 export const PLAIN_ENV = { PATH: process.env["PATH"] ?? "", LC_ALL: "C.UTF-8" };
 
 export async function killed(child: ChildProcess | undefined): Promise<void> {
@@ -179,7 +182,7 @@ export async function killed(child: ChildProcess | undefined): Promise<void> {
 
 const idOf = (data: string | Buffer) => createHash("sha1").update(data).digest("hex").slice(0, 16);
 
-/** etcd derives ids from peer URLs and a token. This one gives ids of sixteen digits, in the order of the names. */
+/** etcd derives ids from the peer URLs and a token. This finds a token that gives sixteen-digit ids in name order. */
 function identities(first: readonly Machine[]): {
   readonly token: number;
   readonly ids: readonly string[];
@@ -188,7 +191,7 @@ function identities(first: readonly Machine[]): {
   for (let token = 0; ; token += 1) {
     const ids = first.map(({ peer }) => idOf(`http://${peer}${token}`));
     const cluster = idOf(Buffer.from(ids.join(""), "hex"));
-    // a member's last four digits begin the ids of its leases
+    // The last four digits of a member's id are the first digits of its lease ids.
     const areGood = ids.every((id, i) => /^[^0].{11}[^08]/u.test(id) && (ids[i - 1] ?? "") < id);
     if (areGood && !cluster.startsWith("0")) return { token, ids, cluster };
   }

@@ -1,6 +1,6 @@
 /**
- * `conformance etcdctl --record [NAME…] [--release X]`: puts the sessions to a real etcdctl again, and writes them to the
- * folder of its release. A release that has none yet gets those of the newest.
+ * `conformance etcdctl --record [NAME…] [--release X]`: reruns the sessions with a real etcdctl and writes them to its
+ * release's folder. A release without recordings gets the sessions of the newest release.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Runs a session of etcdctl on a bench: to record what it prints, or to compare that with what was recorded. */
+/** Runs an etcdctl session on a real or simulated cluster, to record its output or to compare it with a recording. */
 import { MS, type Micros, SECOND } from "../../../base/units.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Bench, SessionHead } from "./bench.ts";
@@ -10,7 +10,7 @@ import { words } from "./words.ts";
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
 
 export interface Step {
-  /** Left out: etcdctl. */
+  /** Default: etcdctl */
   readonly tool?: Tool;
   readonly args?: readonly string[];
   readonly stdin?: Recorded;
@@ -45,13 +45,16 @@ export function parseSession(text: string): Session {
   return { head: head as SessionHead, steps: steps as readonly Step[] };
 }
 
-/** How many consoles a session needs at once, one more for the commands that run to their end. Each that vanishes is lost. */
+/**
+ * The most consoles that a session uses at once, plus one for commands that run to completion. A console that vanishes
+ * cannot be reused.
+ */
 export function consolesFor({ steps }: Session): number {
   return 1 + steps.filter(({ start }) => start !== undefined).length;
 }
 
 const COMMAND_LIMIT: Micros = 60 * SECOND;
-/** As a shell tells of SIGKILL. */
+/** The exit code that a shell reports for SIGKILL. */
 const KILLED = 137;
 /** How long a busy recorder may have taken between two steps. */
 const RECORDER_LAG: Micros = 4 * SECOND;
@@ -64,9 +67,9 @@ interface Running {
   stderr: number;
 }
 
-/** What a step printed, and how it ended. */
+/** A step's output and exit code. */
 type Came = Pick<Step, "stdout" | "stderr" | "exit">;
-/** Null: nothing comes of such a step. A text: why it could not be taken. */
+/** Null for a step without output, or a string that says why the step could not run. */
 type Taken = Came | string | null;
 
 class Player {
@@ -107,7 +110,7 @@ class Player {
     await this.#bench.settle();
     const typed = args.includes("-i") || args.includes("--interactive") || words(args)[0] === "txn";
     this.#running.set(name, this.#take(args, typed ? null : ""));
-    // until it has taken effect: the watch is there, the lock asked for
+    // Wait until the command has created its watch or requested its lock.
     await this.#bench.until(() => false, QUIET);
     return null;
   }
@@ -131,7 +134,7 @@ class Player {
       return this.#came(step, running);
     }
     if (step.stop !== undefined) {
-      // a slow recorder let it print more first
+      // A slow recorder may have let the command print more first.
       await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
       bench.interrupt(console);
     }
@@ -182,7 +185,10 @@ class Player {
     return stdin.repeat[0].repeat(stdin.repeat[1]);
   }
 
-  /** What it has printed since it was last looked at. All of it goes through the normaliser, which counts what it sees. */
+  /**
+   * The command's output since the last call. All of it goes through the normaliser, which numbers values as it sees
+   * them.
+   */
   #came(step: Step, running: Running): Came {
     const printed = this.#bench.printed(running.console);
     const out = printed.stdout.slice(running.stdout);
@@ -210,16 +216,16 @@ function difference(step: Step, { stdout = "", stderr = "", exit }: Came): strin
   return problems.length === 0 ? null : problems.join("\n");
 }
 
-/** Help texts are their authors' words: recordings that come with the project have this in their place. */
+/** Help texts belong to their authors, so the committed recordings have this placeholder instead. */
 const HELP = "<help>\n";
 
 export function withoutHelp(text: string): string {
-  // cobra's own help has a description in front
+  // cobra's own help starts with a description.
   if (/^(?!Error: )[^]*\n\nUsage:\n|^The following options can/u.test(text)) return HELP;
   return text.replaceAll(/^(?:NAME|USAGE|Usage):\n[^]*?(?=^Error: |(?![^]))/gmu, HELP);
 }
 
-/** What came, with as little of help texts as what was recorded. */
+/** Removes help texts from the actual output if the recording omits them. */
 function likewise(recorded: Recorded | undefined, got: Recorded): Recorded {
   const isShort = typeof recorded === "string" && recorded.includes(HELP);
   return isShort && typeof got === "string" ? withoutHelp(got) : got;
@@ -252,7 +258,7 @@ function different(what: string, wanted: unknown, got: unknown): string | null {
 const shown = (value: unknown): readonly string[] =>
   (typeof value === "string" ? value : JSON.stringify(value ?? null)).split("\n");
 
-/** A step without what came of it. */
+/** Describes a step without its output. */
 function asked(step: Step): string {
   return JSON.stringify(step, (key, value: unknown) =>
     ["stdout", "stderr", "exit", "log"].includes(key) ? undefined : value,
@@ -260,8 +266,8 @@ function asked(step: Step): string {
 }
 
 /**
- * Null, or how the step differs. Whether a downgrade is refused depends on the cluster's version, which the leader moves
- * by a timer of its own: a refusal that differs is asked for again, while that timer can still be due.
+ * Returns the step's difference, or null. Whether a downgrade is refused depends on the cluster version, which the
+ * leader updates on a timer, so a differing refusal is retried while that timer may still fire.
  */
 async function played(player: Player, step: Step): Promise<string | null> {
   for (let waited = 0; ; waited += SECOND) {
@@ -274,7 +280,7 @@ async function played(player: Player, step: Step): Promise<string | null> {
   }
 }
 
-/** Null when all is as it was recorded; else the first step that differs. */
+/** @returns the first difference from the recording, or null */
 export async function playSession(session: Session, bench: Bench, normaliser: Normaliser): Promise<string | null> {
   const player = new Player(bench, normaliser);
   for (const [at, step] of session.steps.entries()) {
@@ -285,7 +291,7 @@ export async function playSession(session: Session, bench: Bench, normaliser: No
   return null;
 }
 
-/** The steps of a session with what they give on this bench. A `wait` waits for as many lines as it has. */
+/** Runs the steps and returns them with their output. A `wait` step waits for as many lines as it had before. */
 export async function recordSteps({ steps }: Session, bench: Bench, normaliser: Normaliser): Promise<readonly Step[]> {
   const player = new Player(bench, normaliser);
   const recorded: Step[] = [];
@@ -297,7 +303,7 @@ export async function recordSteps({ steps }: Session, bench: Bench, normaliser: 
   return recorded;
 }
 
-/** As it is kept with the project: without help texts. */
+/** Serialises a session for the repository, without help texts. */
 export function sessionText({ head, steps }: Session): string {
   const short = (key: string, value: unknown) =>
     (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;

@@ -1,4 +1,4 @@
-/** Recorded sessions of etcdctl, replayed at consoles in a world of one or three members. */
+/** The `etcdctl` conformance suite: replays recorded sessions on a simulated cluster of one or three members. */
 import type { Suite } from "../suite.ts";
 import { Normaliser } from "./normaliser.ts";
 import { consolesFor, parseSession, playSession, type Session } from "./session.ts";
@@ -9,7 +9,7 @@ export const etcdctlSuite: Suite = {
   run: (_path, text) => playInWorld(parseSession(text)),
 };
 
-/** Null when all is as it was recorded; else the first step that differs. */
+/** @returns the first difference from the recording, or null */
 export async function playInWorld(session: Session): Promise<string | null> {
   const bench = await WorldBench.start(session.head, consolesFor(session));
   return playSession(session, bench, new Normaliser(bench.names));

@@ -1,18 +1,18 @@
-/** Tables as etcdctl draws them: up to 3.6 with `+`, `-` and `|`, from 3.7 on with lines. */
+/** Parses and draws etcdctl's tables. Up to 3.6 they use `+`, `-` and `|`, and from 3.7 box-drawing characters. */
 
 export const TABLE = /^(?:\+[-+]+\+\n(?:[|+][^\n]*\n)+|┌[─┬]+┐\n(?:[│├└][^\n]*\n)+)/mu;
 
 export interface Table {
-  /** The heading first. */
+  /** The first row is the header. */
   readonly rows: readonly (readonly string[])[];
-  /** A column that wrapped a long cell keeps the width that it had for it; 0 elsewhere. */
+  /** Minimum widths. A column that wrapped a long cell keeps its width, and the others have 0. */
   readonly least: readonly number[];
   readonly hasLines: boolean;
 }
 
 const widthOf = (cell: string): number => Array.from(cell).length;
 
-/** Null when it is no table. */
+/** Null if the text is not a table. */
 export function readTable(text: string): Table | null {
   const hasLines = text.startsWith("┌");
   const bar = hasLines ? "│" : "|";
@@ -35,7 +35,7 @@ export function readTable(text: string): Table | null {
   return { rows, least, hasLines };
 }
 
-/** The heading in the middle, the odd space behind it; cells to the right; a space on each side. */
+/** Headers are centred, with any odd space on the right. Cells are right-aligned, with one space of padding. */
 export function drawTable({ rows, least, hasLines }: Table): string {
   const [head = [], ...body] = rows;
   const widths = head.map((_, i) => Math.max(least[i] ?? 0, ...rows.map((row) => widthOf(row[i] ?? ""))));

@@ -1,6 +1,6 @@
-/** What a command line of etcdctl is about: its words without flags, with the command's own name in full. */
+/** Extracts the positional arguments of an etcdctl command line, and expands abbreviated command names. */
 
-/** Flags with a value: it may stand apart, and is no word then. */
+/** Flags that take a value, which may be the next argument. */
 const VALUED: ReadonlySet<string> = new Set(
   [
     "-w --write-out --endpoints --user --password --auth-jwt-token",
@@ -10,7 +10,7 @@ const VALUED: ReadonlySet<string> = new Set(
   ].flatMap((flags) => flags.split(" ")),
 );
 
-/** Those whose second word matters here. */
+/** The commands whose subcommand matters here. */
 const FAMILIES: Readonly<Record<string, readonly string[]>> = {
   downgrade: ["cancel", "enable", "validate"],
   member: ["add", "list", "promote", "remove", "update"],
@@ -25,7 +25,7 @@ const COMMANDS: readonly string[] = [
   "auth user role version completion options help",
 ].flatMap((names) => names.split(" "));
 
-/** Up to a bare `--`. */
+/** Stops at a bare `--`. */
 export function words(args: readonly string[]): readonly string[] {
   const found: string[] = [];
   for (let i = 0; i < args.length && args[i] !== "--"; i += 1) {
@@ -39,7 +39,7 @@ export function words(args: readonly string[]): readonly string[] {
   return sub === undefined ? [name] : [name, whole(sub, FAMILIES[name] ?? []), ...rest];
 }
 
-/** A beginning that only one name has stands for that name. */
+/** Expands an unambiguous prefix to the full name. */
 function whole(word: string, names: readonly string[]): string {
   const [first, ...others] = names.filter((name) => name.startsWith(word));
   return names.includes(word) || first === undefined || others.length > 0 ? word : first;

@@ -1,6 +1,6 @@
 /**
- * A bench in the world: members m1, m2, … at addresses of the loopback, machines for three more, and consoles. Time is
- * virtual, so that a session of minutes takes moments.
+ * Runs an etcdctl session on a simulated cluster: members m1, m2, … at loopback addresses, three spare machines, and
+ * consoles. Time is virtual, so a session of several minutes runs quickly.
  */
 import { assert } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
@@ -20,7 +20,7 @@ import { type Bench, type Printed, type SessionHead, SPARE } from "./bench.ts";
 
 const LATENCY = { latencyMin: 200, latencyMax: 800, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 const DISK = { fsyncMin: 200, fsyncMax: 900, tornWrites: false };
-/** In between the heads of two members can drift apart for no longer: commits are told at once, and with each heartbeat. */
+/** The longest that members can disagree on the commit index, which is sent at once and with each heartbeat. */
 const SETTLE: Micros = 120 * MS;
 const STEP: Micros = 5 * MS;
 
@@ -29,13 +29,15 @@ export class WorldBench implements Bench {
   readonly consoles: number;
   readonly #world: World;
   readonly #host: InlineHost;
-  /** A process threw: a bug of ours. */
+  /** Set if a simulated process threw, which is a bug in Lockstep. */
   #panic: string | null = null;
   readonly #printed = new Map<ProcessId, Printed>();
-  /** Consoles whose command is a session's: what the shell says there is no part of what the tool prints. */
+  /**
+   * Consoles that are running a session's command. The shell's own messages there are not part of the tool's output.
+   */
   readonly #inSession = new Set<ProcessId>();
 
-  /** A cluster that has m1 for its leader. */
+  /** Starts a cluster with m1 as its leader. */
   static async start(head: SessionHead, consoles: number): Promise<WorldBench> {
     const bench = new WorldBench(head, consoles);
     await bench.until(() => false, 3 * SECOND);
@@ -45,7 +47,7 @@ export class WorldBench implements Bench {
   }
 
   private constructor(head: SessionHead, consoles: number) {
-    // the last console is the bench's own
+    // The last console is reserved for this class's own commands.
     this.consoles = consoles;
     const machines = Array.from({ length: head.members + SPARE }, (_, i) => `m${i + 1}` as ProcessId);
     const addresses = Object.fromEntries(machines.map((id, i) => [address(2379, i + 1), id]));
@@ -90,14 +92,14 @@ export class WorldBench implements Bench {
     this.#ask(id, { do: "line", text: [tool, ...quoted].join(" ") });
   }
 
-  /** At the prompt, as a person does. */
+  /** Enters text at the shell prompt, as a user would. */
   paste(console: number, text: string): void {
     this.#inSession.delete(idOf(console));
     this.#ask(idOf(console), { do: "line", text });
   }
 
   type(console: number, text: string): void {
-    // when the command has ended, the shell would take it
+    // After the command has exited, the text would go to the shell.
     if (this.printed(console).code === null) this.#ask(idOf(console), { do: "type", text });
   }
 
@@ -154,10 +156,10 @@ export class WorldBench implements Bench {
     return Promise.resolve();
   }
 
-  /** The ids that etcd has given. */
+  /** Reads the ids that etcd assigned. */
   async #learnNames(): Promise<void> {
     const { stdout } = await this.#own(["member", "list", "-w", "json"]);
-    // ids have 64 bits: read as text
+    // Ids have 64 bits, so they are parsed from text.
     const id = (text: string | undefined) => BigInt(text ?? "0").toString(16);
     const members = [...stdout.matchAll(/"ID":(\d+),"name":"(\w+)"/g)].sort(([, , a = ""], [, , b = ""]) =>
       a < b ? -1 : 1,
@@ -169,7 +171,7 @@ export class WorldBench implements Bench {
     };
   }
 
-  /** As the recorder does it: with the tool. */
+  /** Transfers leadership with etcdctl, as the recorder does. */
   async #elect(members: number): Promise<void> {
     const endpoints = Array.from({ length: members }, (_, i) => address(2379, i + 1)).join(",");
     const id = this.names.members[0]?.id ?? "";
@@ -178,7 +180,7 @@ export class WorldBench implements Bench {
     await this.settle();
   }
 
-  /** Runs a command at the bench's own console to its end. */
+  /** Runs a command to completion on the reserved console. */
   async #own(args: readonly string[]): Promise<Printed> {
     const before = this.printed(this.consoles);
     this.run(this.consoles, args, "");
@@ -212,12 +214,15 @@ export class WorldBench implements Bench {
   }
 }
 
-/** Numbers, as the recorder's: what the tool says of a URL depends on it. 2379 is for clients, 2380 for peers. */
+/**
+ * Addresses are numeric, like the recorder's, because the tool's output depends on that. 2379 is the client port, and
+ * 2380 the peer port.
+ */
 const address = (port: 2379 | 2380, machine: number) => `127.0.0.1:${port}${machine}`;
 
 const idOf = (console: number) => `c${console + 1}` as ProcessId;
 
-/** etcd's own timing; the quota is the only flag of a server that sessions have. */
+/** Uses etcd's default timing. The quota is the only server flag that sessions set. */
 function runConfig({ etcd: release, members, server = [] }: SessionHead) {
   const quota = server
     .map((flag) => /^--quota-backend-bytes=(\d+)$/.exec(flag)?.[1])
@@ -230,7 +235,7 @@ function runConfig({ etcd: release, members, server = [] }: SessionHead) {
   return { ...DEFAULT_CONFIG, system: "etcd", members, timing: "etcd", clients: 0, network, disk, etcd } as const;
 }
 
-/** Sessions name the machines m1, m2, …; a run n1, n2, … and n1:2379: it is only a name, in plain data. */
+/** Sessions call the machines m1, m2, …, and a run calls them n1, n2, … or n1:2379. This renames them in plain data. */
 function renamed<T>(data: T): T {
   const name = (text: string) =>
     text

@@ -1,4 +1,7 @@
-/** Random programs: of odd seeds calls by hand, many of them wrong; of even seeds an election under troubles. */
+/**
+ * Generates random Kubernetes programs. Odd seeds give direct API calls, many of them invalid, and even seeds an
+ * election with faults.
+ */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { MS, SECOND } from "../../../base/units.ts";
 import { LOCK } from "../../../labs/locks/kube-lease/lock.ts";

@@ -1,4 +1,4 @@
-/** `conformance kubernetes --live COUNT [FIRST]` and `--record [NAME…]`: one real control plane serves all programs. */
+/** `conformance kubernetes --live COUNT [FIRST]` and `--record [NAME…]`. All programs share one real control plane. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { findEtcd } from "../etcd/installed.ts";
@@ -28,7 +28,7 @@ export async function record(args: readonly string[]): Promise<number> {
   return (await withRecorder((recorded) => recordAgain(REAL_KUBERNETES, args, recorded))) ?? 1;
 }
 
-/** @returns null after a line that says what is missing */
+/** @returns null, after printing the reason, if a prerequisite is missing */
 async function withRecorder(work: (recorder: Recorder) => Promise<number>): Promise<number | null> {
   const hasGo = spawnSync("go", ["version"]).status === 0;
   if (!hasGo) process.stdout.write("skipped: client-go needs Go\n");

@@ -1,4 +1,6 @@
-/** The page's program in a real elector's place: it gets that one's answers at that one's instants, and its jitter. */
+/**
+ * Runs the simulated elector with the responses, timing and jitter that a real client-go elector had in a recording.
+ */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import type { Micros } from "../../../base/units.ts";
 import { DEFAULT_PARAMS, RESOURCE } from "../../../labs/config.ts";
@@ -16,7 +18,7 @@ export interface Done {
   readonly what: ApiRequest | string;
 }
 
-/** Where synctest's calendar begins. */
+/** The epoch of synctest's clock. */
 const YEAR_2000: Micros = 946_684_800_000_000;
 
 export function userActions(elector: ElectorLine, recorded: readonly RequestLine[], endsAt: Micros): readonly Done[] {

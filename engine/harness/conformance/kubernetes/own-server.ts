@@ -1,4 +1,4 @@
-/** The page's control plane of three nodes, asked by a client that goes from node to node. */
+/** Sends recorded requests to a simulated three-node control plane, rotating through its nodes. */
 import { SECOND } from "../../../base/units.ts";
 import { clusterOf, serverIds } from "../../../labs/config.ts";
 import { A, labOf } from "../../../labs/stories/parts.ts";

@@ -1,4 +1,4 @@
-/** A real kube-apiserver on loopback, over an etcd of its own, with a key and a token that are made for it. */
+/** Runs a real kube-apiserver on loopback, with its own etcd and a generated key and token. */
 import { spawnSync } from "node:child_process";
 import { generateKeyPairSync, randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -109,7 +109,7 @@ export function responseOf({ code, body }: HttpAnswer): ApiResponse {
   return { code, ...(reason !== undefined && { reason }), ...(message !== undefined && { message }) };
 }
 
-/** Without the server's bookkeeping. */
+/** Drops the fields that the simulation does not model. */
 export function modelled({ metadata, spec }: Lease): Lease {
   const kept = Object.entries(metadata).filter(([name]) => name !== "managedFields" && name !== "creationTimestamp");
   return { metadata: Object.fromEntries(kept), spec };

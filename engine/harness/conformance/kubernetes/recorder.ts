@@ -1,5 +1,5 @@
-/** Has a real API server answer a program: calls by hand, and the Go listings as electors. */
-/* oxlint-disable no-await-in-loop -- one request after the other */
+/** Records a program against a real API server: direct calls, and elections run by the Go listings. */
+/** oxlint-disable no-await-in-loop -- requests are sequential */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
@@ -10,7 +10,11 @@ import { listingSource } from "../../listing-files.ts";
 import { type HttpAnswer, modelled, type RealApiServer, responseOf } from "./real-server.ts";
 import { ELECTED, type KubeLine, Placeholders } from "./recording.ts";
 
-/** Not optimised, which is quicker to build. @returns the program */
+/**
+ * Disables optimisation, to build faster.
+ *
+ * @returns the executable's path
+ */
 export function buildElectors(folder: string): string {
   const sources = join(import.meta.dirname, "electors");
   mkdirSync(folder, { recursive: true });

@@ -1,7 +1,9 @@
-/** The lines of a recording of Kubernetes (`engine/harness/recordings/README.md`). Instants and spans are microseconds. */
+/**
+ * The format of Kubernetes recordings (`engine/harness/recordings/README.md`). Times and durations are in microseconds.
+ */
 import type { ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
 
-/** What becomes of an elector's requests for a while. */
+/** A fault that affects an elector's requests for some time. */
 export interface Trouble {
   readonly from: number;
   readonly to: number;
@@ -19,7 +21,7 @@ export type ElectorLine = {
   readonly retry: number;
   readonly releaseOnCancel: boolean;
   readonly work: number;
-  /** From a request to its answer, when there is no trouble. */
+  /** The latency of a request when there is no fault. */
   readonly takes: number;
   readonly troubles: readonly Trouble[];
 };
@@ -41,12 +43,15 @@ export type KubeLine =
   | RequestLine
   | { readonly op: "says"; readonly by: number; readonly at: number; readonly what: string };
 
-/** The Lease of every election. */
+/** The name of the Lease that every election uses. */
 export const ELECTED = "leader";
 
 const UNKNOWN = "999999999";
 
-/** No two servers give the same uids and versions: `$v2` is the second version that was seen, `$v` the last. */
+/**
+ * Replaces uids and resource versions, which differ between servers. `$v2` is the second version seen, and `$v` the
+ * latest.
+ */
 export class Placeholders {
   readonly #seen = { v: [] as string[], uid: [] as string[] };
 

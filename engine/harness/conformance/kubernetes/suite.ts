@@ -1,4 +1,7 @@
-/** The `kubernetes` suite: the page's API server must answer the same, and its electors do the same at the same microsecond. */
+/**
+ * The `kubernetes` conformance suite. The simulated API server must give the recorded responses, and the simulated
+ * electors must take the recorded actions at the same microsecond.
+ */
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
@@ -40,7 +43,7 @@ function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | n
   return firstDifference(inOrder(real), inOrder(own), () => `elector ${elector.id}`);
 }
 
-/** What two goroutines do at one instant has no order. */
+/** Actions of two goroutines at the same instant have no defined order. */
 function inOrder(deeds: readonly Done[]): readonly Done[] {
   const name = ({ what }: Done): string => (typeof what === "string" ? what : what.method);
   return deeds.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));

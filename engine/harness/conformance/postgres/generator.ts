@@ -1,6 +1,7 @@
 /**
- * Random programs of four sessions. The model runs along, so that only a session that is free speaks, and so that no two
- * are woken to race for a row: which of them wins is up to the operating system.
+ * Generates random PostgreSQL programs of four sessions. The simulated server runs alongside, so that only idle
+ * sessions send queries, and so that two sessions are never woken to race for a row, which the operating system would
+ * decide.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { ROW_MODES } from "../../../systems/postgres/core/modes.ts";
@@ -9,7 +10,7 @@ import type { Outcome, Setup, Step } from "./trace.ts";
 
 export interface Program {
   readonly setup: Setup;
-  /** With what the model says. */
+  /** Each step includes the simulated server's outcome. */
   readonly steps: readonly (Step & Outcome)[];
 }
 
@@ -17,7 +18,7 @@ const LENGTH = 60;
 const CONNS = ["A", "B", "C", "D"];
 const TABLE = "CREATE TABLE t (id int PRIMARY KEY, v int NOT NULL DEFAULT 0); INSERT INTO t VALUES (1), (2), (3)";
 
-/** `{a|b}` is one of them, and `#` a key. */
+/** In these templates, `{a|b}` is a random choice and `#` a random key. */
 const FOR = `FOR {UPDATE|UPDATE|${Object.keys(ROW_MODES).join("|").toUpperCase()}}{||| NOWAIT| SKIP LOCKED}`;
 const ROWS = [
   `SELECT * FROM t WHERE id = #{|| AND v % 2 = 0} ${FOR}`,
@@ -93,7 +94,10 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
   return { setup, steps: setup.pool === undefined ? steps : untilRace(steps) };
 }
 
-/** Sessions that come back to a pool at once do so in either order, and the next client gets the later one. */
+/**
+ * Cuts the program off before a race: when connections return to the pool together, their order is arbitrary, and the
+ * next client gets the later one.
+ */
 function untilRace(steps: Program["steps"]): Program["steps"] {
   const count = (state: string, step?: Outcome): number =>
     step?.sessions.filter((one) => one.startsWith(state)).length ?? 0;

@@ -1,6 +1,7 @@
 /**
- * Makes programs of the listings, by giving each what it says that an application brings. Its job is the lines of its input;
- * it prints the token of each write, and each value that it thinks about until the next line.
+ * Turns the code listings into runnable programs, by supplying the declarations that each expects from its application.
+ * The job is driven by lines on stdin. The program prints the token of each write, and each value that it holds until
+ * the next line.
  */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
@@ -28,7 +29,7 @@ const run = (cwd: string, tool: string, ...args: string[]): void => {
   if (status !== 0) throw new Error(`${tool} failed:\n${stdout}${stderr}`);
 };
 
-/** Those of the lines whose names the listing declares. */
+/** Selects the lines for the names that the listing declares. */
 function brought(source: string, lines: Readonly<Record<string, string>>): string {
   const declared = /application brings\.\n([^]*?)\n\n/.exec(source)?.[1]?.replaceAll(/\/\/.*/g, "") ?? "";
   return Object.entries(lines)

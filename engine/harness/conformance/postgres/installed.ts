@@ -1,4 +1,4 @@
-/** Where a real PostgreSQL is: on the path, or in conda-forge's package. That has no PgBouncer, which must be installed. */
+/** Finds a real PostgreSQL on the PATH, or fetches conda-forge's package. PgBouncer must be installed separately. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { RELEASE } from "../../../systems/postgres/core/protocol.ts";
@@ -7,7 +7,7 @@ import { fetchWith, type RealSystem } from "../real-system.ts";
 const versionOf = (path: string): string | undefined =>
   /\d+(\.\d+)+/.exec(spawnSync(path, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[0];
 
-/** Neither server runs as root, and root's own cache is closed to others. */
+/** Neither server runs as root, and other users cannot read root's cache. */
 export const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null;
 
 export const REAL_POSTGRES: RealSystem = {

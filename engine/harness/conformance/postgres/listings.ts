@@ -1,4 +1,7 @@
-/** Two processes run each listing against the real server: B comes while A works. It must end as that lab does. */
+/**
+ * Runs each PostgreSQL lock listing in two processes against a real server. B starts while A is working, and the
+ * outcome must match the simulated lock program's.
+ */
 /* oxlint-disable no-await-in-loop -- one server */
 import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
@@ -21,10 +24,10 @@ import { askOnce, type RealCluster } from "./real-cluster.ts";
 type Ending = { readonly overlap: boolean; readonly tokens: readonly string[] } | { readonly counter: unknown };
 
 const OWN = DECLARED.filter(({ lock }) => lock.system === "postgres");
-/** Those about which a pool in transaction mode decides. */
+/** The programs whose outcome depends on a pool in transaction mode. */
 const POOLED = ["pg-advisory-published", "pg-advisory-xact"];
 const WITHIN_MS = 60_000;
-/** In the server's log: B waits, or has polled twice; A has had a heartbeat. */
+/** Patterns in the server's log: B is waiting or has polled twice, and A has sent a heartbeat. */
 const TURNED_AWAY = /still waiting|(INSERT INTO locks[^]*?){3}/;
 const BEAT = /: SELECT 1\n|SET until = now/;
 

@@ -1,5 +1,5 @@
 /** `conformance postgres --live COUNT [FIRST]`, `--live listings` and `--record [NAME…]`. */
-/* oxlint-disable no-await-in-loop -- one step after the other */
+/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { findServer, type Installed } from "../real-system.ts";
 import type { Line } from "../trace-lines.ts";
@@ -11,10 +11,10 @@ import { Recorder } from "./recorder.ts";
 import { differenceOf, shownStep } from "./suite.ts";
 import type { Setup, Step } from "./trace.ts";
 
-/** On a busy machine a lock_timeout may come before the check for a deadlock. That does not happen every time. */
+/** On a busy machine, lock_timeout occasionally fires before the deadlock check. */
 const TRIES = 3;
 
-/** The model is of one release, whichever is installed. */
+/** The simulation models one release, so that release is used whichever is installed. */
 const ofRelease = (args: readonly string[]) =>
   args.includes("--release") ? args : [...args, "--release", REAL_POSTGRES.newest];
 

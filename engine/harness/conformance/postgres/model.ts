@@ -1,4 +1,4 @@
-/** The page's servers in a world of their own, taking the steps of a recording. */
+/** Runs the steps of a recording on the simulated PostgreSQL servers. */
 import { present } from "../../../base/assert.ts";
 import { MS, SECOND } from "../../../base/units.ts";
 import { datagram } from "../../../systems/postgres/core/monitor.ts";
@@ -25,14 +25,14 @@ import {
 } from "./trace.ts";
 
 const [MAIN, REPLICA, CLIENTS] = ["main", "replica", "clients"] as [ProcessId, ProcessId, ProcessId];
-/** A timeout in a program is shorter than this and ends within its step, or is so long that it never does. */
+/** A program's timeouts are either shorter than this and fire within their step, or so long that they never fire. */
 const STEP_TAKES = SECOND;
 
 export class Model {
   readonly #world: World;
   readonly #host: InlineHost;
   readonly #normaliser = new Normaliser();
-  /** By name: a name may be used again. */
+  /** Open connections by name. A name can be reused. */
   readonly #open = new Map<string, string>();
   #opened = 0;
   #heard: Record<string, Answer[]> = {};
@@ -76,7 +76,7 @@ export class Model {
     const { [OBSERVER]: observed, ...heard } = this.#heard;
     this.#heard = {};
     const activity = present(resultIn(present(observed?.at(-1), "the observer's answer")), "its rows");
-    // Going on from a copy holds checkpoints to the recordings too, in the middle of every kind of wait.
+    // Restoring a checkpoint after each step also tests checkpoints, during every kind of wait.
     const server = this.#host.get(this.#primary) as PostgresServer;
     const saved = structuredClone(server.checkpoint());
     server.restore(saved);

@@ -1,4 +1,4 @@
-/** A real primary on loopback, with a replica and a PgBouncer when a program asks for them. */
+/** Runs a real PostgreSQL primary on loopback, with a replica and PgBouncer if a program needs them. */
 import { spawnSync, type SpawnOptions } from "node:child_process";
 import { chownSync, readFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -52,18 +52,18 @@ async function untilCount(port: number, from: string, count: number): Promise<vo
 export class RealCluster {
   readonly servers: Servers;
   primary: Node = "main";
-  /** Where its programs are; `.`: on the path. */
+  /** The folder of the executables, or `.` if they are on the PATH. */
   bin = ".";
-  /** Of the last program; null before the first. */
+  /** The last program's setup. Null before the first program. */
   #setup: Setup | null = null;
 
   private constructor(servers: Servers) {
     this.servers = servers;
   }
 
-  /** Nothing runs before `prepare`, or after `work`. */
+  /** Servers start in `prepare`, and are stopped when `work` ends. */
   static async with<Outcome>(work: (cluster: RealCluster) => Promise<Outcome>): Promise<Outcome> {
-    // SIGQUIT is PostgreSQL's crash that leaves no child behind.
+    // SIGQUIT makes PostgreSQL crash without leaving child processes behind.
     const servers = {
       pool: await ServerProcess.make(),
       replica: await ServerProcess.make("SIGQUIT"),
@@ -77,7 +77,7 @@ export class RealCluster {
     }
   }
 
-  /** An empty database without sessions. */
+  /** Resets to an empty database without sessions. */
   async prepare(installed: Installed, setup: Setup): Promise<void> {
     const { main, replica, pool } = this.servers;
     await Promise.all([replica.kill(), pool.kill()]);
@@ -129,7 +129,7 @@ export class RealCluster {
     return readFileSync(join(this.servers[this.primary].folder, "log"), "latin1");
   }
 
-  /** Whether that session has looked for a deadlock in its present wait, and found none. */
+  /** Whether the session's current wait has passed its deadlock check. */
   hasChecked(pid: string): boolean {
     const log = this.log();
     const start = `LOG:  process ${pid} `;

@@ -1,6 +1,7 @@
 /**
- * Puts steps to real servers. Nothing tells when those have come to rest, so the model says what to wait for: as many
- * answers, and sessions in the same states. If that does not come, what is there after a while is what is recorded.
+ * Records steps on real PostgreSQL servers. They give no signal when they are idle, so the recorder waits for the
+ * simulation's outcome: the same number of responses and the same session states. After a timeout, it records whatever
+ * state it finds.
  */
 import { isDeepStrictEqual } from "node:util";
 import { pause, until } from "../../loopback.ts";
@@ -45,7 +46,7 @@ export class Recorder {
       return isHeard() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
     };
     await until(rests, REST_WITHIN_MS);
-    // One that was woken may wait anew, and look for a deadlock anew.
+    // A woken session may start a new wait, with a new deadlock check.
     if (awaited.sessions.some((state) => state.startsWith("waits")))
       await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
     if (this.#isStreaming) await this.#cluster.caughtUp();
@@ -74,7 +75,7 @@ export class Recorder {
         return this.#cluster.cut();
       case "restart":
       case "failover":
-        // A machine that dies has no last words.
+        // A crashed machine sends no final messages.
         for (const [conn, { port }] of this.#wires)
           if (port === this.#cluster.servers.main.port) this.#wires.delete(conn);
         this.#observer = null;

@@ -1,4 +1,4 @@
-/** The `postgres` suite: recordings of real servers, replayed on those of the page. */
+/** The `postgres` conformance suite: replays recordings of real servers on the simulated ones. */
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";

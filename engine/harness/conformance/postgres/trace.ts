@@ -1,4 +1,4 @@
-/** A recording of PostgreSQL: steps, each with what came of it once everything had come to rest. */
+/** The format of PostgreSQL recordings: steps, each with its outcome once the servers are idle. */
 import { SIMULATION_NOTICE } from "../../../systems/postgres/core/errors.ts";
 import type { PoolConfig } from "../../../systems/postgres/core/pool.ts";
 import type { Answer, Notice, Result } from "../../../systems/postgres/core/protocol.ts";
@@ -11,7 +11,7 @@ export interface Setup {
 }
 
 export type Step =
-  /** The first on a connection opens it. */
+  /** The first query on a connection opens it. */
   | {
       readonly op: "query";
       readonly conn: string;
@@ -23,13 +23,16 @@ export type Step =
   | { readonly op: "restart" | "cut" | "failover" };
 
 export interface Outcome {
-  /** By connection. */
+  /** The responses, by connection. */
   readonly heard: Readonly<Record<string, readonly Answer[]>>;
-  /** Of each session of the primary: what it waits for, or else its state. `queued`: a client that waits for the pool. Sorted. */
+  /**
+   * For each session on the primary, what it waits for or else its state, sorted. `queued` is a client that waits for
+   * the pool.
+   */
   readonly sessions: readonly string[];
 }
 
-/** Short, as every wait lasts until its check is over. */
+/** This is short because the recorder lets every wait pass its deadlock check. */
 export const DEADLOCK_TIMEOUT_MS = 10;
 export const OBSERVER = "observer";
 export const ACTIVITY =
@@ -42,7 +45,10 @@ export function sessionsIn({ rows = [] }: Result, queued: number): string[] {
   return [...states, ...Array.from({ length: queued }, () => "queued")].sort();
 }
 
-/** Takes out the simulation's own notices, and the numbers that no two runs share. Process ids are counted in the order in which they are first seen. */
+/**
+ * Removes the simulation's own notices and the numbers that differ between runs. Process ids are numbered in order of
+ * first appearance.
+ */
 export class Normaliser {
   readonly #pids: string[] = [];
 

@@ -1,6 +1,6 @@
 /**
- * A connection to a real server. Client libraries drop what a recording is for: the results before an error, the order of
- * warnings among them, and the status of the transaction.
+ * A minimal PostgreSQL wire protocol client. Client libraries drop details that recordings need: results before an
+ * error, the order of warnings among results, and the transaction status.
  */
 import { connect, type Socket } from "node:net";
 import {
@@ -15,7 +15,7 @@ import {
 const PROTOCOL_3 = 196_608;
 const CANCEL_REQUEST = 80_877_102;
 const SILENCE_MS = 120_000;
-/** By oid. The model has no `smallint` (21) or `oid` (26), which `pg_locks` uses. */
+/** Type names by oid. The simulation has no `smallint` (21) or `oid` (26), which `pg_locks` uses. */
 const TYPES: Readonly<Record<number, string>> = {
   16: "boolean",
   19: "name",
@@ -46,7 +46,7 @@ function frame(kind: string, ...parts: readonly Buffer[]): Buffer {
 }
 
 export class Wire {
-  /** Those that nobody awaited. */
+  /** Responses that no caller was waiting for. */
   readonly answers: Answer[] = [];
   readonly port: number;
   readonly #socket: Socket;
@@ -61,7 +61,7 @@ export class Wire {
     this.#socket = connect({ port, host: "127.0.0.1", noDelay: true, timeout: SILENCE_MS });
     this.#socket.on("data", (bytes) => this.#read(bytes));
     this.#socket.on("timeout", () => this.close());
-    // `close` follows.
+    // A `close` event follows every error.
     this.#socket.on("error", () => {});
     this.#socket.on("close", () => this.#answer(null));
   }
@@ -83,7 +83,7 @@ export class Wire {
     this.#socket.write(frame("Q", Buffer.from(`${sql}\0`)));
   }
 
-  /** For the recorder's own questions: an error is thrown. */
+  /** Runs one of the recorder's own queries, and throws if it fails. */
   async ask(sql: string): Promise<Result> {
     if (!this.isOpen) throw new Error("the connection has ended");
     this.send(sql);
@@ -100,7 +100,7 @@ export class Wire {
     });
   }
 
-  /** Without a word, as a process that is killed. */
+  /** Closes without a Terminate message, like a killed process. */
   close(): void {
     this.#socket.destroy();
   }

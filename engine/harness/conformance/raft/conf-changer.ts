@@ -1,6 +1,4 @@
-/**
- * The changer of memberships alone (FORMAT.md §8).
- */
+/** Runs the transcripts that test configuration changes without a cluster (FORMAT.md §8). */
 import type { ConfChangeRule, Members } from "../../../raft/configuration.ts";
 import { changeSimply, ConfChangeRefused, enterJoint, leaveJoint, NO_MEMBERS } from "../../../raft/configuration.ts";
 import { byLengthThenUnits } from "../../../base/compare.ts";

@@ -1,12 +1,13 @@
 /**
- * Random scripts for the tests of go.etcd.io/raft: every command and option of FORMAT.md, in an order that a cluster
- * mostly gets on with; tables of quorums; changes of a membership alone.
+ * Generates random scripts in the test format of go.etcd.io/raft: cluster interactions, quorum tables and configuration
+ * changes. Interactions use every command and option of FORMAT.md, in an order that usually lets the cluster make
+ * progress.
  *
- * A script is made while it runs: what it answers tells who leads, and what may be compacted.
+ * A script runs while it is generated, because its output shows which node is the leader and what can be compacted.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 
-/** Runs one command and returns what it says. */
+/** Runs one command and returns its output. */
 export type Ask = (text: string, input?: string) => string;
 
 interface Action {
@@ -17,7 +18,7 @@ interface Action {
 const STEPS = 60;
 const NODES_MAX = 7;
 const NOBODY = 9;
-/** Changes may name members up to here, though they do not exist. */
+/** Configuration changes may name ids up to this one, even though those members do not exist. */
 const STRANGER = 20;
 const TYPES = [
   "MsgApp",
@@ -46,7 +47,7 @@ export function randomScript(seed: number, ask: Ask): void {
 
 const TABLES = 100;
 
-/** Majorities and joint quorums; a voter may be in both halves, and may not have answered. */
+/** Majority and joint quorums. A voter may be in both configurations, and may not have responded. */
 function quorumTables(rng: Rng, ask: Ask): void {
   for (let i = 0; i < TABLES; i += 1) {
     const [incoming, outgoing] = [someIds(rng), rng.below(2) === 0 ? someIds(rng) : []];
@@ -69,7 +70,7 @@ function someIds(rng: Rng): readonly number[] {
   return [1, 2, 3, 4, 5, 6, 7, 8, 9].filter(() => rng.below(9) < share);
 }
 
-/** Changes of a membership alone, wanted or not. */
+/** Valid and invalid configuration changes, without a cluster. */
 function confChanges(rng: Rng, ask: Ask): void {
   for (let i = 0; i < TABLES; i += 1) {
     const command = rng.below(4);
@@ -84,14 +85,14 @@ function changes(rng: Rng, count: number, ids: number): string {
   return Array.from({ length: count }, () => `${"vvvllrru"[rng.below(8)]}${rng.between(1, ids)}`).join(" ");
 }
 
-/** A whole cluster. */
+/** Generates a script for a whole cluster. */
 class Interaction {
   readonly #rng: Rng;
   readonly #ask: Ask;
   #nodes = 0;
   #async = false;
   #proposals = 0;
-  /** The test's storage has refused a write, and the node that asked for it is lost. */
+  /** Set when the test storage has rejected a write, after which that node is unusable. */
   #isBroken = false;
 
   constructor(rng: Rng, ask: Ask) {
@@ -126,7 +127,7 @@ class Interaction {
     return this.#rng.between(1, this.#nodes);
   }
 
-  /** Some of the nodes, each once, in any order; at least one. */
+  /** A non-empty subset of the nodes, in random order. */
   #ids(): string {
     const ids = new Set([this.#id()]);
     while (this.#percent(50)) ids.add(this.#id());
@@ -172,7 +173,7 @@ class Interaction {
     return options;
   }
 
-  /** What may come next, and how often; each script has favourites of its own, and leaves some out. */
+  /** The possible next actions, with weights. Each script has its own weights, and omits some actions. */
   #actions(): readonly Action[] {
     const id = (): number => this.#id();
     const leader = (): number => this.#leader();
@@ -212,7 +213,7 @@ class Interaction {
     }
   }
 
-  /** By what the nodes say of themselves; anybody when there is none, or nothing is said. */
+  /** A node that reports itself as leader, or a random node if there is none. */
   #leader(): number {
     const leaders = this.#leaders();
     return leaders.length === 0 ? this.#id() : this.#one(leaders);
@@ -227,7 +228,7 @@ class Interaction {
     this.#ask(`stabilize${nodes}${this.#percent(10) ? " log-level=none" : ""}`);
   }
 
-  /** One of the nodes wins over some, and writes what the others may never see: so logs come to differ. */
+  /** Makes one node win some votes and append entries that the others may never see, so that logs diverge. */
   #usurp(): void {
     const node = this.#id();
     const others = this.#ids();
@@ -282,20 +283,23 @@ class Interaction {
     return changes(this.#rng, count, this.#percent(10) ? STRANGER : this.#nodes);
   }
 
-  /** The library draws election timeouts from a source of its own: each is set before time passes. */
+  /** The library uses its own RNG for election timeouts, so each timeout is set before time advances. */
   #tick(timer: "heartbeat" | "election", node: number): void {
     this.#ask(`set-randomized-election-timeout ${node} timeout=${this.#rng.between(3, 5)}`);
     this.#ask(`tick-${timer} ${node}`);
   }
 
-  /** From leaders only: others would be followed by it, and proposals go round in circles. */
+  /**
+   * Only leaders send snapshots. Otherwise the receiver would follow a non-leader, and proposals would be forwarded in
+   * a loop.
+   */
   #sendSnapshot(): void {
     const [from] = this.#leaders();
     const to = this.#id();
     if (from !== undefined && from !== to) this.#ask(`send-snapshot ${from} ${to}`);
   }
 
-  /** Only what is applied: a snapshot for nobody tells how far that is. */
+  /** Compacts only applied entries. A snapshot sent to a nonexistent node reveals the applied index. */
   #compact(node: number): void {
     const applied = Number(/Index:(\d+)/.exec(this.#ask(`send-snapshot ${node} ${NOBODY}`))?.[1] ?? 0);
     const log = [...this.#ask(`raft-log ${node}`).matchAll(/^\d+\/(\d+) /gm)].map((match) => Number(match[1]));

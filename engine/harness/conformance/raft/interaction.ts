@@ -1,8 +1,8 @@
 /**
- * A cluster of peers under the commands of an interaction test (FORMAT.md §2, §3).
+ * Runs the commands of a go.etcd.io/raft interaction test on Lockstep's Raft (FORMAT.md §2, §3).
  *
- * Each node has its peer, its storage, its queues of storage work and the history of its state machine; messages in
- * flight are one list for all. Nothing happens but by a command.
+ * Each node has a peer, storage, queues of storage work and a state machine history. All messages in flight are in one
+ * list. Nothing happens without a command.
  */
 import { rngFor } from "../../../base/rng.ts";
 import type { ConfChange, Transition } from "../../../raft/conf-change.ts";
@@ -36,7 +36,7 @@ import { boolean, integer, memberId, single, TranscriptError } from "./transcrip
 
 const ELECTION_TICKS = 3;
 const HEARTBEAT_TICKS = 1;
-/** A cluster that has work after so many rounds, or says so much, will have it for ever. */
+/** A cluster that exceeds these limits on rounds or output is assumed never to stabilise. */
 const ROUNDS_MAX = 10_000;
 const OUTPUT_MAX = 16_000_000;
 const NODES_MAX = 100;
@@ -57,7 +57,7 @@ export class Interaction {
   #output = "";
   #level: Level = "DEBUG";
 
-  /** Carries out one command and returns what it says. */
+  /** Runs one command and returns its output. */
   run(command: Command): string {
     this.#output = "";
     try {
@@ -134,7 +134,7 @@ export class Interaction {
     if (LEVELS.indexOf(this.#level) <= LEVELS.indexOf(level)) this.#write(`${level} ${text}\n`);
   }
 
-  /** Runs a step whose lines come out indented by two. */
+  /** Runs a step with its output indented by two spaces. */
   #indented(step: () => void): void {
     const outer = this.#output;
     this.#output = "";
@@ -257,9 +257,9 @@ export class Interaction {
     this.#input(node, { type: "unreachable", peer: peer.id });
   }
 
-  // Ready, and the threads of the storage
+  // Ready and the storage threads
 
-  /** With one node neither header nor indent. */
+  /** Runs the step on each node. A single node's output has no header or indentation. */
   #eachAlone(args: readonly Argument[], what: string, step: (node: Node) => void): void {
     const nodes = this.#nodesOf(args);
     for (const node of nodes) {
@@ -300,7 +300,7 @@ export class Interaction {
     else node.storage.append(entries);
   }
 
-  /** The state machine's state is the text of all that was applied. */
+  /** The state machine's state is the concatenated text of all applied entries. */
   #applyEntries(node: Node, entries: readonly Entry[]): void {
     for (const { term, index, type, data } of entries) {
       const before = node.history.at(-1) ?? EMPTY_SNAPSHOT;
@@ -443,7 +443,7 @@ export class Interaction {
     this.#write(describeWire(wire));
   }
 
-  // Looking
+  // Inspection
 
   #printLog({ storage }: Node): void {
     if (storage.entries.length === 0)
@@ -474,7 +474,10 @@ export class Interaction {
   }
 }
 
-/** What leaves with a Ready: in sync mode acknowledgements are messages like others, else they wait inside the work. */
+/**
+ * The messages sent with a Ready. With synchronous storage these include acknowledgements, which otherwise wait in the
+ * storage work.
+ */
 function messagesOf(node: Node, { send, persist, apply }: Ready): readonly Wire[] {
   const wires: Wire[] = send.map((message) => ({ kind: "peer", message }));
   if (node.asyncStorage) {
@@ -509,7 +512,7 @@ function recipientOf(wire: Wire): NodeId | null {
   return wire.kind === "append-done" || wire.kind === "apply-done" ? wire.to : null;
 }
 
-/** From the node to itself, or from its storage: such a message can't be lost. */
+/** Whether a message comes from the node itself or its storage, and so cannot be lost. */
 function isOwn(wire: Wire): boolean {
   return wire.kind !== "peer" || wire.message.from === wire.message.to;
 }

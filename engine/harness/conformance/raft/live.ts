@@ -1,8 +1,8 @@
 /**
- * `conformance raft --live COUNT [FIRST]`: random scripts, answered by go.etcd.io/raft itself; the page's own core must
- * say the same.
+ * `conformance raft --live COUNT [FIRST]`: runs random scripts on go.etcd.io/raft and on Lockstep's Raft, and compares
+ * the output.
  *
- * A script ends where the library panics. One that differs is shown at its shortest, as a transcript that could be kept.
+ * A script ends where the library panics. A script that differs is shrunk and printed as a transcript.
  */
 import { UsageError } from "../../../node/usage.ts";
 import { randomScript } from "./generator.ts";
@@ -36,7 +36,7 @@ export async function live(args: readonly string[]): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
-/** What our own core answers to a script tells how it goes on; where it fails, the script ends. */
+/** Generates a script while running it on Lockstep's Raft. The script ends if that throws. */
 function scriptOf(seed: number): readonly Line[] {
   const script: Line[] = [];
   let interpreter: ReturnType<typeof interpreterFor> | null = null;
@@ -48,7 +48,7 @@ function scriptOf(seed: number): readonly Line[] {
       return commands.map((command) => interpreter?.run(command)).join("");
     });
   } catch {
-    // The comparison will show it, unless the library fails there too.
+    // The comparison reports this, unless the library fails there too.
   }
   return script;
 }
@@ -58,7 +58,7 @@ function differs(oracle: Oracle, script: readonly Line[]): boolean {
   return transcript !== "" && runTranscript(transcript) !== null;
 }
 
-/** As far as the library answers. */
+/** The script with the library's output, as far as the library got. */
 function transcriptOf(oracle: Oracle, script: readonly Line[]): string {
   return oracle
     .answers(script)
@@ -70,7 +70,7 @@ function written({ text, input }: Line, answer: string): string {
   return `${text}\n${input === "" ? "" : `${input}\n`}----\n${answer.replace(/\n$/, "")}\n\n`;
 }
 
-/** Leaves out what it can, in ever smaller pieces, while the rest still differs. */
+/** Shrinks a script by removing ever smaller chunks for as long as the output still differs. */
 function shortest(oracle: Oracle, script: readonly Line[]): readonly Line[] {
   let rest = script;
   for (let size = Math.ceil(script.length / 2); size >= 1; size = Math.floor(size / 2))
@@ -82,7 +82,10 @@ function shortest(oracle: Oracle, script: readonly Line[]): readonly Line[] {
   return rest;
 }
 
-/** The library draws its election timeouts itself: before time passes for a node, its timeout must have been set. */
+/**
+ * The library randomises election timeouts, so a script is deterministic only if it sets a node's timeout before
+ * ticking it.
+ */
 function isDetermined(script: readonly Line[]): boolean {
   return script.every(({ text }, i) => {
     const node = /^tick-\w+ (\d+)/.exec(text)?.[1];

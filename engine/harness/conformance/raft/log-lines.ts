@@ -1,5 +1,5 @@
 /**
- * The log lines of go.etcd.io/raft, made from a peer's events (FORMAT.md §5). The core knows none of this wording.
+ * Formats a peer's events as the log lines of go.etcd.io/raft (FORMAT.md §5), which keeps that wording out of the core.
  */
 import { unreachable } from "../../../base/assert.ts";
 import type { RaftEvent, Reason } from "../../../raft/events.ts";
@@ -26,7 +26,7 @@ type EventOf<Type extends RaftEvent["type"]> = RaftEvent & { readonly type: Type
 
 const NOTHING: readonly LogLine[] = [];
 
-/** What etcd's peer `id` would log; most events it passes over in silence. */
+/** The lines that etcd's node `id` would log. Most events produce none. */
 export function logLines(id: NodeId, event: RaftEvent): readonly LogLine[] {
   switch (event.type) {
     case "started": {

@@ -1,6 +1,4 @@
-/**
- * What the options of `add-nodes` say about the nodes to come (FORMAT.md §3).
- */
+/** Parses the options of the `add-nodes` command (FORMAT.md §3). */
 import { NO_CONF } from "../../../raft/configuration.ts";
 import type { Limits, PeerConfig } from "../../../raft/peer.ts";
 import type { ConfState, NodeId } from "../../../raft/types.ts";
@@ -8,7 +6,6 @@ import { CommandError } from "./storage.ts";
 import type { Argument } from "./transcript.ts";
 import { boolean, integer, memberId, single, TranscriptError } from "./transcript.ts";
 
-/** What `add-nodes` is told. */
 export interface NodeOptions {
   conf: ConfState;
   index: number;

@@ -1,6 +1,4 @@
-/**
- * go.etcd.io/raft itself, asked through the small Go program in `oracle/`.
- */
+/** Runs scripts on the real go.etcd.io/raft, through the Go program in `oracle/`. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,10 +22,10 @@ export class Oracle {
   }
 
   /**
-   * The packages' sources go as soon as the program is built: among them are transcripts that are kept from those who
-   * write this core, so that it can be judged by them.
+   * Deletes the module sources after the build. They include the library's own transcripts, which are held out from the
+   * development of this Raft so that they remain an independent test.
    *
-   * @returns the program, or why there is none
+   * @returns the oracle, or why it could not be built
    */
   static build(): Oracle | string {
     if (spawnSync("go", ["version"]).status !== 0) return "no Go is installed";
@@ -48,7 +46,7 @@ export class Oracle {
     return `go.etcd.io/raft can't be built here: ${stderr.trim().split("\n").at(-1)}`;
   }
 
-  /** What each command says, up to the one where the library panics, or does not come to an end. */
+  /** The output of each command, up to the one at which the library panics or hangs. */
   answers(script: readonly Line[]): readonly string[] {
     const { status, stdout } = spawnSync(join(this.#folder, "oracle"), {
       input: JSON.stringify(script),
@@ -64,7 +62,7 @@ export class Oracle {
   }
 }
 
-/** Go's protobuf doubles the blanks of its text form in every other build, lest anybody rely on it. */
+/** Go's protobuf doubles the spaces of its text format in some builds, to stop programs from relying on it. */
 function oneBlankEach(answer: string): string {
   return answer.replaceAll(/ConfState .*; should never happen/g, (line) => line.replaceAll("  ", " "));
 }

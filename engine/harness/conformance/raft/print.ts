@@ -1,6 +1,4 @@
-/**
- * The words of go.etcd.io/raft for what a peer sends, hands out and knows (FORMAT.md §4).
- */
+/** Formats messages, Ready structs and peer state as go.etcd.io/raft prints them (FORMAT.md §4). */
 import { unreachable } from "../../../base/assert.ts";
 import { fromArray } from "../../../systems/etcd/core/api/bytes.ts";
 import { quoteBytes } from "../../../systems/etcd/core/go/quote.ts";
@@ -11,7 +9,7 @@ import type { ProgressState, ProgressView } from "../../../raft/events.ts";
 import type { Persist, ReadState, Ready, Written } from "../../../raft/peer.ts";
 import type { ConfState, Entry, EntryType, HardState, Message, NodeId, Role, Snapshot } from "../../../raft/types.ts";
 
-/** What travels in an interaction test: messages between peers, and those to and from the threads of a node's storage. */
+/** A message in an interaction test: between peers, or between a node and its storage threads. */
 export type Wire =
   | { readonly kind: "peer"; readonly message: Message }
   | { readonly kind: "append"; readonly from: NodeId; readonly persist: Persist }
@@ -79,7 +77,7 @@ export function wireType(wire: Wire): string {
   }
 }
 
-/** All of etcd's; of some none is ever under way here. */
+/** All of etcd's message types. Some are never sent here. */
 export const MESSAGE_TYPES: ReadonlySet<string> = new Set([
   "MsgHup",
   "MsgBeat",
@@ -107,7 +105,7 @@ export const MESSAGE_TYPES: ReadonlySet<string> = new Set([
   "MsgForgetLeader",
 ]);
 
-/** The fields that a line shows; what a message does not have is as if zero. */
+/** The fields that are printed. A missing field counts as zero. */
 interface Fields {
   readonly from: string;
   readonly to: string;
@@ -174,7 +172,7 @@ function appendFields(from: NodeId, { hardState, entries, snapshot }: Persist): 
   };
 }
 
-/** What a thread of the storage answers when it has done its work: to others, and to its node. */
+/** The messages that a storage thread sends when its work is done, to other nodes and to its own. */
 export function responsesOf(wire: Wire): readonly Wire[] {
   if (wire.kind === "apply") return [{ kind: "apply-done", to: wire.from, entries: wire.entries }];
   if (wire.kind !== "append") return [];
@@ -183,7 +181,7 @@ export function responsesOf(wire: Wire): readonly Wire[] {
   return written === null ? acks : [...acks, { kind: "append-done", to: wire.from, written }];
 }
 
-/** The same work without its answers, as the thread prints it. */
+/** The work without its responses, as the storage thread prints it. */
 export function describeWork(wire: Wire): string {
   return line({ ...fieldsOf(wire), responses: [] });
 }
@@ -277,7 +275,7 @@ function describeSteps(type: EntryType, data: Uint8Array): string {
   return steps.map(({ operation, id }) => `${STEP_LETTERS[operation]}${decimal(id)}`).join(" ");
 }
 
-/** As Go's %q writes a string. */
+/** Quotes like Go's %q. */
 export function quoted(data: Uint8Array): string {
   return quoteBytes(fromArray(data));
 }
@@ -294,7 +292,7 @@ function hexes(ids: readonly NodeId[]): string {
   return `(${ids.map(hex).join(" ")})`;
 }
 
-/** The decimal form, of snapshots. */
+/** The decimal form, used for snapshots. */
 function describeConfState(conf: ConfState): string {
   const voters = `Voters:${decimals(conf.voters)} VotersOutgoing:${decimals(conf.votersOutgoing)}`;
   const learners = `Learners:${decimals(conf.learners)} LearnersNext:${decimals(conf.learnersNext)}`;
@@ -302,8 +300,9 @@ function describeConfState(conf: ConfState): string {
 }
 
 /**
- * Protobuf's text form, of the one log line that prints the message itself (FORMAT.md §5 has the form above for it, which
- * the library does not print). Its blanks are single here; builds of the newer protobuf library may double them all.
+ * Protobuf's text format, for the one log line that prints the message itself. FORMAT.md §5 gives the form above for
+ * that line, but the library does not print it. Spaces are single here, and builds of the newer protobuf library may
+ * double them.
  */
 export function describeConfStateAsText(conf: ConfState): string {
   const field = (name: string, ids: readonly NodeId[]): readonly string[] => ids.map((id) => `${name}:${decimal(id)}`);
@@ -316,7 +315,7 @@ export function describeConfStateAsText(conf: ConfState): string {
   ].join(" ");
 }
 
-/** The hexadecimal form, of log lines. */
+/** The hexadecimal form, used in log lines. */
 export function describeConf(conf: ConfState): string {
   let text = `voters=${hexes(conf.voters)}`;
   if (isJoint(conf)) text += `&&${hexes(conf.votersOutgoing)}`;
@@ -356,12 +355,12 @@ function describeHardState({ term, vote, commit }: HardState): string {
   return `Term:${term}${vote === null ? "" : ` Vote:${decimal(vote)}`} Commit:${commit}`;
 }
 
-/** The context as Go prints bytes. */
+/** Prints the context as Go prints a byte slice. */
 function describeReadState({ index, context }: ReadState): string {
   return `{${index} [${new TextEncoder().encode(context).join(" ")}]}`;
 }
 
-/** A Ready, and the messages that leave with it, which depend on who keeps the log. */
+/** Describes a Ready and its messages, which depend on whether storage writes are asynchronous. */
 export function describeReady(ready: Ready | null, messages: readonly Wire[]): string {
   const lines: string[] = [];
   const section = (title: string, items: readonly string[]): void => {

@@ -1,6 +1,4 @@
-/**
- * Majority and joint quorums, drawn as a table (FORMAT.md §7).
- */
+/** Runs the transcripts that test majority and joint quorums (FORMAT.md §7). */
 import { byLengthThenUnits } from "../../../base/compare.ts";
 import { jointCommittedIndex, jointVoteResult } from "../../../raft/quorum.ts";
 import type { Index, NodeId } from "../../../raft/types.ts";
@@ -8,7 +6,7 @@ import { nodeId } from "../../../raft/types.ts";
 import type { Argument, Command } from "./transcript.ts";
 import { integer, memberId, TranscriptError } from "./transcript.ts";
 
-/** A half of the quorum, each voter once. */
+/** The distinct voters of one majority configuration. */
 type Half = readonly NodeId[];
 
 export class QuorumTables {
@@ -36,7 +34,7 @@ export class QuorumTables {
   }
 }
 
-/** A bar for each voter: as long as there are voters that acknowledged less. */
+/** Draws a bar for each voter, whose length is the number of voters that acknowledged a lower index. */
 function table(voters: Half, acks: ReadonlyMap<NodeId, Index>): string {
   const n = voters.length;
   if (n === 0) return "<empty majority quorum>";
@@ -64,10 +62,10 @@ function halfOf(args: readonly Argument[], key: string): Half {
   return [...new Set(values.map((value) => memberId(value, key)))];
 }
 
-/** What stands for a value where etcd prints it as a number. */
+/** The numbers that etcd prints for these values. */
 const PLACEHOLDERS: Readonly<Record<string, string>> = { _: "0", n: "1", y: "2" };
 
-/** Gives the values to the voters in order; `_` gives none. */
+/** Assigns the values to the voters in order. `_` assigns none. */
 function assigned<T>(
   voters: Half,
   args: readonly Argument[],

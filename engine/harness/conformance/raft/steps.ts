@@ -1,6 +1,4 @@
-/**
- * Changes of membership as a transcript writes them: `v1 l2 r3 u4`, and the errors that a wrong one is answered with.
- */
+/** Parses a transcript's configuration changes, such as `v1 l2 r3 u4`, with the library's errors for invalid ones. */
 import type { ConfStep } from "../../../raft/conf-change.ts";
 import { nodeId } from "../../../raft/types.ts";
 import { quoted } from "./print.ts";
@@ -15,7 +13,7 @@ const OPERATIONS: ReadonlyMap<string, ConfStep["operation"]> = new Map([
 
 const UINT64_MAX = 0xffff_ffff_ffff_ffffn;
 
-/** Tokens with one blank between them: what to do, and with whom. */
+/** Tokens are separated by one space. Each is an operation followed by a node id. */
 export function parseSteps(input: string): readonly ConfStep[] {
   if (input === "") return [];
   return input.split(" ").map((token) => {
@@ -26,7 +24,7 @@ export function parseSteps(input: string): readonly ConfStep[] {
   });
 }
 
-/** A whole number of 64 bits, refused in the words of Go's strconv. */
+/** Parses a uint64, with the error messages of Go's strconv. */
 export function unsigned(text: string): bigint {
   const refuse = (why: string): never => {
     throw new CommandError(`strconv.ParseUint: parsing ${quoted(new TextEncoder().encode(text))}: ${why}`);

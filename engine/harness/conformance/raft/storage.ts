@@ -1,12 +1,12 @@
 /**
- * The log of a node as an interaction test keeps it: etcd's in-memory storage, with a dummy entry at its start that
- * stands for the last one compacted away (FORMAT.md §2).
+ * A node's log in an interaction test. Like etcd's MemoryStorage, it starts with a dummy entry that stands for the last
+ * compacted entry (FORMAT.md §2).
  */
 import { NO_CONF } from "../../../raft/configuration.ts";
 import type { Entry, EntryId, HardState, Index, Snapshot } from "../../../raft/types.ts";
 import { TranscriptError } from "./transcript.ts";
 
-/** A command could not be carried out; its text is part of the output. */
+/** A command failed. The message becomes part of its output. */
 export class CommandError extends Error {
   override readonly name = "CommandError";
 }
@@ -31,7 +31,7 @@ export class MemoryStorage {
     return this.#dummy.index + this.#entries.length;
   }
 
-  /** Skips what is compacted, and overwrites from the first entry on. */
+  /** Skips compacted entries, and overwrites the log from the first new entry on. */
   append(entries: readonly Entry[]): void {
     const fresh = entries.filter((entry) => entry.index > this.#dummy.index);
     const first = fresh[0];

@@ -1,5 +1,5 @@
 /**
- * Runs a transcript of go.etcd.io/raft and shows the first command whose output differs.
+ * The `raft` conformance suite: runs a go.etcd.io/raft transcript and reports the first command whose output differs.
  */
 import type { Suite } from "../suite.ts";
 import { ConfChanger } from "./conf-changer.ts";
@@ -17,7 +17,7 @@ interface Interpreter {
   run(command: Command): string;
 }
 
-/** Null when every command says what it should. */
+/** @returns the first difference, or null */
 export function runTranscript(text: string): string | null {
   let commands: readonly Command[];
   try {
@@ -35,7 +35,7 @@ export function runTranscript(text: string): string | null {
   return null;
 }
 
-/** The kind of a file shows in its commands. */
+/** Detects the kind of transcript from its commands. */
 export function interpreterFor(commands: readonly Command[]): Interpreter {
   const names = new Set(commands.map(({ name }) => name));
   if (names.has("committed") || names.has("vote")) return new QuorumTables();
@@ -57,7 +57,7 @@ function runCommand(interpreter: Interpreter, command: Command): string | null {
 
 const CONTEXT_LINES = 3;
 
-/** Lines that are expected and missing with `-`, lines that came instead with `+`, and a few before and after. */
+/** A diff with a few lines of context: `-` for expected lines and `+` for actual ones. */
 export function difference(expected: string, got: string): string {
   const want = expected.split("\n");
   const have = got.split("\n");

@@ -1,6 +1,4 @@
-/**
- * The form of the transcripts of go.etcd.io/raft: commands, their input, and the text that must come out (FORMAT.md §1).
- */
+/** Parses go.etcd.io/raft's test transcripts: commands, their input and their expected output (FORMAT.md §1). */
 import type { NodeId } from "../../../raft/types.ts";
 import { nodeId } from "../../../raft/types.ts";
 
@@ -8,7 +6,7 @@ export interface Argument {
   readonly key: string;
   /** Null when there is no `=`. */
   readonly values: readonly string[] | null;
-  /** As it is written. */
+  /** The argument's original text. */
   readonly raw: string;
 }
 
@@ -21,7 +19,7 @@ export interface Command {
   readonly expected: string;
 }
 
-/** The file, or a command in it, can't be understood. */
+/** The file or one of its commands is malformed. */
 export class TranscriptError extends Error {
   override readonly name = "TranscriptError";
 }
@@ -79,7 +77,7 @@ function parseCommand(lines: readonly string[], start: number): { readonly comma
   return { command: { line: start + 1, text, name, args, input: input.join("\n").trim(), expected: output }, next: at };
 }
 
-/** Split at blanks, but not inside the parentheses of a value. Null when those don't balance. */
+/** Splits at spaces outside parentheses. Null if the parentheses are unbalanced. */
 function splitTokens(text: string): readonly string[] | null {
   const tokens: string[] = [];
   let token = "";
@@ -128,28 +126,28 @@ function splitValues(text: string): readonly string[] {
 
 // Reading arguments
 
-/** Whole numbers only, so that a typing error is not a zero. */
+/** Rejects anything but an integer, so that a typo is not read as zero. */
 export function integer(text: string | undefined, what: string): number {
   if (text === undefined || !/^\d+$/.test(text) || !Number.isSafeInteger(Number(text)))
     throw new TranscriptError(`${what} must be a whole number, not ${text ?? "nothing"}`);
   return Number(text);
 }
 
-/** A member's id: a whole number of 64 bits. */
+/** Member ids are 64-bit integers. */
 export function memberId(text: string | undefined, what: string): NodeId {
   if (text === undefined || !/^\d+$/.test(text) || BigInt.asUintN(64, BigInt(text)) !== BigInt(text))
     throw new TranscriptError(`${what} must be a whole number, not ${text ?? "nothing"}`);
   return nodeId(BigInt(text).toString(16));
 }
 
-/** In any of the spellings that Go reads. */
+/** Accepts the same spellings as Go. */
 export function boolean(text: string, what: string): boolean {
   if (["true", "True", "TRUE", "t", "T", "1"].includes(text)) return true;
   if (["false", "False", "FALSE", "f", "F", "0"].includes(text)) return false;
   throw new TranscriptError(`${what} must be true or false, not ${text}`);
 }
 
-/** The one value of `key=value`. */
+/** The value of a `key=value` argument that must have exactly one. */
 export function single(arg: Argument): string {
   const value = arg.values?.[0];
   if (value === undefined || arg.values?.length !== 1) throw new TranscriptError(`${arg.key} takes one value`);

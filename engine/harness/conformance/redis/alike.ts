@@ -1,6 +1,6 @@
 /**
- * Whether the page's answer is the real server's. What Redis leaves to chance is compared as far as it goes: sets and KEYS
- * without their order. What a real server cannot repeat (times left in milliseconds) is compared with a margin.
+ * Compares a simulated Redis reply with a real one. Unordered replies (sets, KEYS) are compared without their order,
+ * and remaining times in milliseconds with a margin.
  */
 import type { Reply } from "../../../systems/redis/core/reply.ts";
 
@@ -18,10 +18,10 @@ const UNORDERED = new Set([
   "function",
 ]);
 const MARGIN_MS = 2_000;
-/** Longer than any time that programs set by its length. */
+/** Longer than any relative expiry that programs set. */
 const FAR_MS = 1e9;
 
-/** @param queued what an EXEC answers */
+/** @param queued the commands whose replies an EXEC returns */
 export function alike(
   args: readonly string[],
   wanted: Reply,
@@ -40,7 +40,7 @@ export function alike(
   }
   if (name === "exec" && wanted.type === "array" && got.type === "array" && wanted.items.length === got.items.length)
     return wanted.items.every((item, i) => alike(queued[i] ?? [], item, got.items[i] as Reply));
-  // How a string is stored depends on how it came to be, and nobody sees it but here.
+  // A string's encoding depends on its history, and is visible only through OBJECT.
   if (name === "object" && isTextEncoding(wanted) && isTextEncoding(got)) return true;
   return same(wanted, got, UNORDERED.has(name));
 }
@@ -49,12 +49,12 @@ function isTextEncoding(reply: Reply): boolean {
   return reply.type === "bulk" && ["int", "embstr", "raw"].includes(reply.value);
 }
 
-/** The two clocks show different dates: how long it is to an instant that was named is not compared. */
+/** The two clocks show different dates, so the time left until an absolute expiry is not compared. */
 function closeTimes(a: number, b: number): boolean {
   return Math.abs(a - b) < MARGIN_MS || (a > FAR_MS && b > FAR_MS);
 }
 
-/** Where a table lies in memory is nobody's business, and JavaScript does not tell the sign of a NaN. */
+/** Masks the addresses of Lua tables, and the sign of NaN, which JavaScript does not expose. */
 function text(reply: Reply): string {
   return JSON.stringify(reply)
     .replaceAll(/0x[0-9a-f]{6,16}/gi, "0x")

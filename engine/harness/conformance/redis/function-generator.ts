@@ -1,4 +1,4 @@
-/** Random commands about functions: libraries that load and some that do not, and calls of what they register. */
+/** Generates random Redis Functions commands: valid and invalid libraries, and calls of the functions they register. */
 import type { Chooser } from "./step.ts";
 
 const NAMES = ["take", "give", "Take"];

@@ -1,6 +1,6 @@
 /**
- * Random programs for Redis: steps that any server must answer alike. Every command of the page's server is among them,
- * with right and wrong arguments, beside scripts, transactions, expiry and subscriptions.
+ * Generates random Redis programs with deterministic replies. They cover every simulated command with valid and invalid
+ * arguments, as well as scripts, transactions, expiry and subscriptions.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { lockProgram } from "./lock-generator.ts";
@@ -73,7 +73,7 @@ const BOUNDS = ["-inf", "+inf", "(1", "1", "2", "(2.5", "3", "x", "(x", "100"];
 const LEX = ["-", "+", "[a", "(a", "[m2", "(m3", "x", "[", "("];
 const MEMBERS = ["m1", "m2", "m3", "1", "2", "3", "10", "-5", "x", ""];
 const FIELDS = ["owner", "count", "f1", "f2"];
-/** Far enough that no answer depends on how fast the real server is. */
+/** Long enough that no reply depends on the real server's speed. */
 const TIMES = [
   "100",
   "1000",
@@ -102,7 +102,7 @@ export class Generator implements Chooser {
     if (this.#rng.below(12) === 0) return lockProgram(this);
     const steps: Step[] = [];
     const withTime = this.#rng.below(8) === 0;
-    // What needs several commands to show comes often in some programs.
+    // Some features take several commands to exercise, so some programs concentrate on one of them.
     const theme = this.pick([null, null, functionCommand, tracking, conditional]);
     if (theme === tracking) steps.push({ op: "cmd", conn: "A", args: trackingOn(this) });
     if (this.#rng.below(4) === 0)
@@ -145,10 +145,10 @@ export class Generator implements Chooser {
     return this.#rng.below(3) === 0 ? [...words] : [];
   }
 
-  /** Now and then a word too few or too many, or another case. */
+  /** Occasionally drops or adds an argument, or changes the case. */
   #bent(args: string[]): string[] {
     const kind = this.#rng.below(30);
-    // Other words would leave it to chance what is taken, or make a timeout 0, which is for ever.
+    // Other arguments could make these commands pick at random, or set a timeout of 0, which blocks forever.
     if (/^(SPOP|SRANDMEMBER|ZRANDMEMBER|SCAN|B[LRZ]|WAIT)/.test(args[0] ?? "")) return args;
     if (kind === 0 && args.length > 1) return args.slice(0, -1);
     if (kind === 1) return [...args, this.pick(VALUES)];
@@ -157,7 +157,7 @@ export class Generator implements Chooser {
     return args;
   }
 
-  /** Fills keys of each kind, so that what follows finds something. */
+  /** Creates keys of each type for later commands to use. */
   setUp(): string[] {
     return this.pick([
       () => ["SET", this.pick(["a", "b", "lock", "n"]), this.pick(VALUES)],

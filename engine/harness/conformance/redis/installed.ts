@@ -1,4 +1,4 @@
-/** Where a real Redis is: on the path, or in conda-forge's package. */
+/** Finds a real Redis on the PATH, or fetches conda-forge's package. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";

@@ -1,8 +1,8 @@
 /**
- * `conformance redis --live COUNT [FIRST]`: random programs, run by a real redis-server on loopback and by the page's
- * own; every answer and every published event is compared.
+ * `conformance redis --live COUNT [FIRST]`: runs random programs on a real redis-server and on the simulated one, and
+ * compares every reply and published event.
  */
-/* oxlint-disable no-await-in-loop -- one step after the other */
+/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { MS } from "../../../base/units.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import { pause } from "../../loopback.ts";
@@ -20,7 +20,7 @@ import { ClientIds, readablePush } from "./trace.ts";
 
 const OPTIONS = ["--notify-keyspace-events", "KEA"];
 const INVALIDATE = "__redis__:invalidate";
-/** S listens to all that happens. */
+/** Connection S subscribes to all events. */
 const OPENING = [
   ["DEBUG", "SET-ACTIVE-EXPIRE", "0"],
   ["CLIENT", "ID"],
@@ -28,7 +28,9 @@ const OPENING = [
   ["PSUBSCRIBE", "lock:*"],
   ["SUBSCRIBE", INVALIDATE],
 ].map((args): Step => ({ op: "cmd", conn: "S", args }));
-/** A key may end between the real answer and the page's. What the machine's timing did does not happen every time. */
+/**
+ * A key may expire between the real reply and the simulated one. Such timing differences do not repeat on every try.
+ */
 const TRIES = 3;
 const SHOWN_STEPS = 7;
 
@@ -49,7 +51,7 @@ export function record(args: readonly string[]): Promise<number> {
   return recordAgain(REAL_REDIS, args, recordTrace);
 }
 
-/** Null, or the first difference. Each program has a server of its own: a seed alone does what it did among others. */
+/** Returns the first difference, or null. Each program gets a fresh server, so a seed is reproducible by itself. */
 async function compare(installed: Installed, program: readonly Step[]): Promise<string | null> {
   const server = await ServerProcess.make();
   try {
@@ -75,7 +77,7 @@ async function compare(installed: Installed, program: readonly Step[]): Promise<
 
 interface Client {
   readonly real: RealConnection;
-  /** What it has asked since its MULTI: EXEC answers all of it. */
+  /** The commands since MULTI, whose replies EXEC returns. */
   queued: (readonly string[])[];
 }
 
@@ -91,20 +93,20 @@ class SideBySide {
     this.#page = page;
   }
 
-  /** Null, or what differs. */
+  /** @returns the difference, or null */
   async take(step: Step): Promise<string | null> {
     if (step.op === "sleep") return pause(step.ms).then(() => null);
     const client = await this.#client(step.conn);
     const args = this.#ids.filled(step.args);
     const sentAt = Date.now() - this.#began;
     const wanted = await client.real.command(args);
-    // A real server takes its time, on a busy machine even enough for a key to end: the page's time goes along.
+    // On a busy machine a key can expire while the real server responds, so simulated time follows real time.
     this.#page.sleep(Math.max(0, sentAt - Math.floor(this.#page.now / MS)));
     const got = this.#page.command(step.conn, args);
     if (wanted === null || got === null || !alike(args, wanted, got, client.queued))
       return `  redis ${JSON.stringify(wanted ?? "no answer")}\n  page  ${JSON.stringify(got ?? "no answer")}`;
     this.#ids.heard(step.conn, args, wanted);
-    // What a walk finds to be over, it removes in its own order.
+    // SCAN deletes the expired keys that it finds in its own order.
     const isUnordered = [args, ...client.queued].some(([name]) => name === "SCAN");
     if (wanted.type === "status" && wanted.value === "QUEUED") client.queued.push(args);
     else if (wanted.type === "status" && args[0] === "MULTI") client.queued = [];
@@ -113,13 +115,13 @@ class SideBySide {
 
   async #published(isUnordered: boolean): Promise<string | null> {
     const { real } = await this.#client("S");
-    // With its answer, all that was published before has come.
+    // Once PING is answered, all messages published earlier have arrived.
     await real.command(["PING"]);
     const own: Push[] = [];
     for (let push = this.#page.nextPush("S", 0); push !== null; push = this.#page.nextPush("S", 0)) own.push(push);
     const [wanted, got] = [real.pushes.splice(0), own].map((pushes) => {
       const all = pushes.map((push) => JSON.stringify(readablePush(push).slice(-2)));
-      // Where an invalidation stands among the events of one command is not promised.
+      // The position of an invalidation among a command's events is unspecified.
       const [invalidations, events] = [
         all.filter((one) => one.includes(INVALIDATE)),
         all.filter((one) => !one.includes(INVALIDATE)),

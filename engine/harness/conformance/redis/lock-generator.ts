@@ -1,6 +1,6 @@
 /**
- * Random programs of two clients that fight for one lock: the published ways to take, renew and give it back, right and
- * wrong ones, interleaved at random, with time passing.
+ * Generates random programs in which two clients contend for one Redis lock. Published recipes to acquire, renew and
+ * release it, both correct and flawed, are interleaved with pauses.
  */
 import type { Chooser, Step } from "./step.ts";
 
@@ -8,7 +8,7 @@ type Conn = "A" | "B";
 type Make = (g: Chooser, token: string) => readonly (readonly string[])[];
 
 const STEPS = 60;
-/** Milliseconds: what is set to run out does so halfway between the ends of two pauses, however many. */
+/** In milliseconds. With these values, a key always expires halfway between the possible ends of two pauses. */
 const PAUSES = [200, 400, 800];
 const LIVES = ["300", "700", "100000"];
 

@@ -1,4 +1,4 @@
-/** Random scripts: lock recipes, and small programs over Lua's operators, tables, strings and errors. */
+/** Generates random Lua scripts: lock recipes, and small programs that use operators, tables, strings and errors. */
 import type { Chooser } from "./step.ts";
 
 const RECIPES = [
@@ -120,7 +120,7 @@ const STATEMENTS = [
   "x = setmetatable({}, {__index = function(_, k) return k end}).foo",
   "do local x = E end",
   "x = [[long]] .. tostring(E)",
-  // A table without `err` ends Redis 7.0.15 itself.
+  // Raising a table without `err` crashes Redis 7.0.15.
   "do local e = E error(type(e) == 'table' and {err = 'a table'} or e) end",
   "y = 1",
   "redis.call('set', 'a', E)",

@@ -1,4 +1,6 @@
-/** A real redis-server on loopback and connections to it: RESP2 over a socket, bytes as strings. */
+/**
+ * Starts a real redis-server on loopback, and connects to it with a minimal RESP2 client. Bytes are held as strings.
+ */
 import { Buffer } from "node:buffer";
 import { connect, type Socket } from "node:net";
 import { encodeCommand } from "../../../systems/redis/core/bytes.ts";
@@ -20,7 +22,7 @@ export function startServer(server: ServerProcess, { path }: Installed, options:
   );
 }
 
-/** One command, on a connection of its own. */
+/** Sends one command on a new connection. */
 export async function ask(port: number, args: readonly string[]): Promise<Reply | null> {
   const connection = await RealConnection.open(port);
   return connection.command(args).finally(() => connection.close());
@@ -53,7 +55,7 @@ export class RealConnection {
     });
   }
 
-  /** Null when the connection ends instead. One that gets no answer in time is ended: nothing waits for ever. */
+  /** Null if the connection closes first. A timeout closes the connection, so this never hangs. */
   command(args: readonly string[], withinMs = ANSWER_WITHIN_MS): Promise<Reply | null> {
     if (this.#socket.destroyed) return Promise.resolve(null);
     return new Promise((resolve) => {

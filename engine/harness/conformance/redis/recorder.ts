@@ -1,4 +1,4 @@
-/** Puts what a trace asks to a real Redis, and writes the trace anew with that server's answers. */
+/** Sends a trace's commands to a real Redis, and returns the trace with that server's replies. */
 import { present } from "../../../base/assert.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
@@ -14,7 +14,7 @@ export async function recordTrace(installed: Installed, program: readonly Line[]
   const recorder = new Recorder(installed);
   const lines: Line[] = [];
   try {
-    // One step after the other.
+    // Steps are sequential.
     // oxlint-disable-next-line no-await-in-loop
     for (const line of program) lines.push(...(await recorder.take(line as RedisLine)));
     return lines;
@@ -45,7 +45,7 @@ class Recorder {
     await Promise.all([...this.#servers.values()].map((server) => server.remove()));
   }
 
-  /** The steps without an answer. */
+  /** Runs a step that has no reply. */
   async #carryOut(line: RedisLine): Promise<unknown> {
     switch (line.op) {
       case "case":
@@ -56,7 +56,7 @@ class Recorder {
       case "node":
         return this.#replica(await this.#server(line.node), await this.#server(line.replicaof));
       case "cut":
-        // It follows a server that is never started.
+        // Disconnect the replica by pointing it at a server that is never started.
         return ask((await this.#server(line.node)).port, [
           "REPLICAOF",
           "127.0.0.1",
@@ -84,13 +84,13 @@ class Recorder {
     const reply = await this.#connection(line.conn).command(this.#ids.filled(line.args).map(toBytes));
     if (reply === null) throw new Error(`no answer to ${line.args.join(" ")}`);
     this.#ids.heard(line.conn, line.args, reply);
-    // An old answer that fits stays: it may allow a span.
+    // Keep a recorded reply that still matches, because it may allow a range of values.
     return line.reply !== undefined && matches(line.reply, readable(reply))
       ? line
       : { ...line, reply: readable(reply) };
   }
 
-  /** `push` waits for one; `nopush` writes down all that have come. */
+  /** `push` waits for one message, and `nopush` records all that have arrived. */
   async #pushes(op: "push" | "nopush", conn: string): Promise<readonly Line[]> {
     const connection = this.#connection(conn);
     if (op === "nopush") await connection.command(["PING"]);

@@ -1,4 +1,4 @@
-/** What random programs are made of, and what those who write them are given. */
+/** The types that the Redis program generators share: a step, and a source of random choices. */
 
 export type Step =
   | { readonly op: "cmd"; readonly conn: "A" | "B" | "S"; readonly args: readonly string[] }
@@ -6,6 +6,6 @@ export type Step =
 
 export interface Chooser {
   pick<T>(list: readonly T[]): T;
-  /** Those words, or none. */
+  /** Returns either these arguments or none. */
   maybe(...words: readonly string[]): string[];
 }

@@ -1,7 +1,7 @@
 /**
- * The `redis` suite: traces of a real server, one JSON object a line, replayed on the servers of the page.
+ * The `redis` conformance suite: replays JSON-lines traces of a real server on the simulated servers.
  *
- * An answer that differs is told with its line; the rest of the trace is replayed all the same.
+ * Each differing reply is reported with its line number, and the replay continues.
  */
 import { MS } from "../../../base/units.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
@@ -10,7 +10,7 @@ import { TraceWorld } from "./trace-world.ts";
 import { linesOf, releasesIn } from "../trace-lines.ts";
 import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
-/** A message that is awaited may take as long as a key takes to expire. */
+/** An expected message may not arrive until a key expires. */
 const PUSH_WITHIN = 600_000 * MS;
 
 export const redisSuite: Suite = {
@@ -22,7 +22,7 @@ export const redisSuite: Suite = {
   },
 };
 
-/** The lines that differ. */
+/** @returns the differences */
 function replay(lines: readonly RedisLine[], release: string): readonly string[] {
   const ids = new ClientIds();
   const first = lines[0]?.op === "case" ? lines[0] : null;

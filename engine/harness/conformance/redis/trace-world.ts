@@ -1,9 +1,9 @@
 /**
- * The servers of a trace in a world of their own: exact virtual time, links without latency, one process that stands
- * for all the trace's connections.
+ * Simulates the servers of a Redis trace, with exact virtual time, no network latency, and one process for all client
+ * connections.
  *
- * `kill` and `restart` are SIGKILL there, which leaves what was written in the operating system's hands; the world's
- * crash is a power cut. So the files are kept here, as they were written, and given to the server that starts again.
+ * In a trace, `kill` and `restart` mean SIGKILL, which preserves unsynced writes, whereas a simulated crash is a power
+ * cut. So this module keeps the files as they were written and gives them to the restarted server.
  */
 import { present } from "../../../base/assert.ts";
 import { flatten } from "../../../base/spliced-bytes.ts";
@@ -18,7 +18,7 @@ import type { ConnectionId, DiskFile, Env, Input, Out, Process, ProcessSpec, Sta
 import { World } from "../../../sim/world.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
 
-/** How long the world may take for one answer, in its own time. */
+/** The limit for one reply, in virtual time. */
 const ANSWER_WITHIN: Micros = 3_600 * SECOND;
 const PORT = 6_379;
 const CLIENT = "client" as ProcessId;
@@ -32,7 +32,7 @@ interface Connection {
   reply: Reply | null;
 }
 
-/** The trace's connections: it does what it is told between rounds, and remembers what comes. */
+/** The process that owns the trace's connections. It sends queued commands and collects the replies. */
 class Wire implements Process {
   readonly out: Out;
   readonly connections: Map<ConnectionId, Connection>;
@@ -61,7 +61,7 @@ class Wire implements Process {
   restore(): void {}
 }
 
-/** A server whose files outlive SIGKILL. */
+/** Wraps a server so that its files survive SIGKILL. */
 class Kept implements Process {
   readonly #server: RedisServer;
   readonly #files: Map<string, Uint8Array>;
@@ -120,7 +120,7 @@ export class TraceWorld {
   readonly #connections = new Map<ConnectionId, Connection>();
   #count = 0;
 
-  /** @param nodes every server that the trace will name */
+  /** @param nodes every server that the trace uses */
   constructor(options: readonly string[], nodes: readonly string[], release: string = NEWEST) {
     this.#release = release;
     this.#options = options;
@@ -138,7 +138,7 @@ export class TraceWorld {
     };
     this.#world = new World(config, null);
     this.#settle();
-    // As the recorder does, to see that it is up: it takes a number from the clients.
+    // The recorder's readiness check uses up a client id, so this does the same.
     this.#ask("main", ["PING"]);
   }
 
@@ -156,7 +156,7 @@ export class TraceWorld {
     this.#until(() => connection.open || connection.closed);
   }
 
-  /** Sends one command and lets time pass until its answer; null when the connection ended instead. */
+  /** Sends one command and advances time until its reply. Null if the connection closes first. */
   command(name: string, args: readonly string[]): Reply | null {
     const connection = this.#connection(name);
     connection.sent += 1;
@@ -167,11 +167,11 @@ export class TraceWorld {
     return connection.reply;
   }
 
-  /** The next message that was published to it, letting time pass for up to `within`. */
+  /** The next message published to this connection, waiting up to `within`. */
   nextPush(name: string, within: Micros): Push | null {
     const { pushes } = this.#connection(name);
     const isMessage = ([kind]: Push): boolean => kind === "message" || kind === "pmessage";
-    // What was published just now is there first.
+    // Deliver messages that were just published first.
     this.#settle();
     const end = this.#world.now + within;
     while (!pushes.some(isMessage) && this.#world.nextAt <= end) this.#world.runRoundHere(this.#host);
@@ -192,7 +192,7 @@ export class TraceWorld {
     this.#settle();
   }
 
-  /** A server that follows another; when this returns it has all that the other had. */
+  /** Starts a replica, and returns once it has caught up with its primary. */
   node(name: string, primary: string): void {
     const id = name as ProcessId;
     this.#configs.set(id, { replicaOf: primary as ProcessId, peers: this.#peers, options: [] });
@@ -200,7 +200,7 @@ export class TraceWorld {
     this.#until(() => this.#roleOf(name) === "connected");
   }
 
-  /** As the recorder cuts: the replica is told to follow somebody who is not there. */
+  /** Disconnects a replica as the recorder does, by pointing it at a server that does not exist. */
   cut(name: string): void {
     this.#ask(name, ["REPLICAOF", "127.0.0.1", "1"]);
     this.#settle();
@@ -211,7 +211,7 @@ export class TraceWorld {
     this.#settle();
   }
 
-  /** As the recorder restarts: on its own files, with the options of the case, following nobody. */
+  /** Restarts a server as the recorder does: as a primary, with its own files and the case's options. */
   restart(name: string): void {
     const id = name as ProcessId;
     this.#configs.set(id, { replicaOf: null, peers: this.#peers, options: this.#options });
@@ -221,7 +221,7 @@ export class TraceWorld {
     this.#ask(name, ["PING"]);
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #build(id: ProcessId, env: Env): Process {
     if (id === CLIENT) return new Wire(env.out, this.#connections);
@@ -248,7 +248,7 @@ export class TraceWorld {
     return state?.type === "bulk" ? state.value : "";
   }
 
-  /** What happens at once: nothing else is due for a millisecond. */
+  /** Runs until no event is due within the next millisecond. */
   #settle(): void {
     const end = this.#world.now + MS;
     while (this.#world.nextAt < end) this.#world.runRoundHere(this.#host);

@@ -1,4 +1,4 @@
-/** A Redis trace: its lines, as engine/harness/recordings/README.md has them, and how answers are written in it. */
+/** The format of Redis traces and their replies (engine/harness/recordings/README.md). */
 import { Buffer } from "node:buffer";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import type { Reply } from "../../../systems/redis/core/reply.ts";
@@ -28,7 +28,7 @@ function toText(bytes: string): string {
   return Buffer.from(bytes, "latin1").toString("utf8");
 }
 
-/** With its bytes as text, as the recorder has them. */
+/** Decodes the reply's bytes as text, as the recorder does. */
 export function readable(reply: Reply): Reply {
   if (reply.type === "array") return { ...reply, items: reply.items.map(readable) };
   return "value" in reply && typeof reply.value === "string"
@@ -47,12 +47,14 @@ export function matches(wanted: WantedReply, got: Reply): boolean {
   return !("value" in wanted) || ("value" in got && wanted.value === got.value);
 }
 
-/** With its bytes as text. Keys that are invalidated together come in no order that means anything. */
+/** Decodes the bytes as text. Keys that are invalidated together have no meaningful order. */
 export function readablePush(push: Push): Push {
   return push.map((word) => (typeof word === "string" ? toText(word) : (word?.map(toText).sort() ?? null)));
 }
 
-/** An argument `$id:S` stands for what CLIENT ID has answered on connection S: releases count from different numbers. */
+/**
+ * Expands the argument `$id:S` to the CLIENT ID of connection S, because releases start counting at different numbers.
+ */
 export class ClientIds {
   readonly #ids = new Map<string, string>();
 

@@ -47,7 +47,7 @@ public class Clients {
   String open(String[] words) {
     Arrays.stream(words).skip(2).map(word -> word.split("=")).forEach(pair -> given.put(pair[0], pair[1]));
     redisson = Redisson.create(config());
-    // Loads the classes, which would else delay the first lock.
+    // Preloads the classes, which would otherwise delay the first lock.
     for (RLock lock : List.of(redisson.getLock(id), redisson.getFairLock(id), redisson.getFencedLock(id))) {
       lock.lock(1, TimeUnit.MINUTES);
       lock.unlock();

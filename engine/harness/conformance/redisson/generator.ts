@@ -1,4 +1,7 @@
-/** Random clients and faults. A real run takes real time, so only programs are kept that a small delay does not change. */
+/**
+ * Generates random Redisson clients and faults. Real runs use real time, so only programs whose outcome a small delay
+ * cannot change are kept.
+ */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { A } from "../../../labs/stories/parts.ts";
 import { type ClientLine, type FaultLine, type HandLine, type Head, LOCK_NAME, type Recording } from "./recording.ts";
@@ -7,7 +10,7 @@ import { difference, ownRun } from "./suite.ts";
 const VARIANTS = ["watchdog", "lease-time", "fair", "fenced"] as const;
 const ENDS_AT = 26_000;
 const DELAY_MS = 700;
-/** More is a waiter of the fair lock that asks without a pause, which would take a whole core. */
+/** More commands than this mean that a fair lock's waiter is busy-polling, which would use a whole core. */
 const SEEN_MAX = 100;
 
 const pick = <const T>(rng: Rng, ...among: readonly T[]): T => among[rng.below(among.length)] as T;
@@ -24,7 +27,7 @@ export function programOf(seed: number): Recording {
 function drawn(rng: Rng, variant: Head["variant"]): Recording {
   const ttl = variant === "lease-time" ? rng.between(3, 9) * 1_000 : pick(rng, 15_000, 18_000, 30_000);
   const replica = rng.below(4) === 0 && { replica: pick(rng, "sentinel", "unchecked", "single") };
-  // Who of several waiters gets a lock that is not fair is a race.
+  // With a non-fair lock, several waiters would race for it.
   const clients = Array.from(
     { length: variant === "fair" ? rng.between(3, 4) : 2 },
     (_, i): ClientLine => ({
@@ -70,7 +73,7 @@ function mishap(rng: Rng): readonly (FaultLine | HandLine)[] {
   );
 }
 
-/** The first unlock of a fair lock that is lost wakes a waiter, whose try then races the second unlock. */
+/** When a fair lock has been lost, the first unlock wakes a waiter, whose attempt then races with the second unlock. */
 function hasRace([{ variant }, ...lines]: Recording): boolean {
   const unlocksTwice = lines.some((line) => line.op === "client" && line.reentry === "balanced");
   return variant === "fair" && unlocksTwice && lines.some(({ op }) => op === "hand");

@@ -1,4 +1,4 @@
-/** Redisson from Maven Central, the listings compiled against it, and a JVM that runs them. */
+/** Fetches Redisson from Maven Central, compiles the listings against it, and runs them in a JVM. */
 import { execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -59,7 +59,7 @@ export class Jvm {
   constructor(classPath: string) {
     const quick = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
     this.#child = spawn("java", [...quick, "-cp", classPath, "Clients"], { stdio: ["pipe", "pipe", "ignore"] });
-    // One that a fault has killed is still told to close.
+    // A JVM that a fault has killed is still sent `close`.
     this.#child.stdin.on("error", () => undefined);
     createInterface(this.#child.stdout).on("line", (line) => {
       const [id, wall, ...what] = line.split(" ");
@@ -67,7 +67,7 @@ export class Jvm {
     });
   }
 
-  /** @returns what gives that client its orders */
+  /** @returns a function that sends a command to that client */
   open(
     settings: Readonly<Record<string, string | number | undefined>>,
     listener: Listener,

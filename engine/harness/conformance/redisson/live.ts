@@ -38,7 +38,7 @@ export async function record(args: readonly string[]): Promise<number> {
   return (await withRecorder((recorded) => recordAgain(REAL_REDISSON, args, recorded))) ?? 1;
 }
 
-/** @returns null after a line that says what is missing */
+/** @returns null, after printing the reason, if a prerequisite is missing */
 async function withRecorder(work: (recorder: Recorder) => Promise<number>): Promise<number | null> {
   const hasJdk = spawnSync("javac", ["-version"]).status === 0;
   if (!hasJdk) process.stdout.write("skipped: Redisson needs a JDK\n");

@@ -1,5 +1,8 @@
-/** Runs a program with the real Redisson against a Redis of its own, in real time, and notes what MONITOR and the clients say. */
-/* oxlint-disable no-await-in-loop -- one after the other */
+/**
+ * Runs a program in real time with the real Redisson and its own Redis, and records the output of MONITOR and the
+ * clients.
+ */
+/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pause, until } from "../../loopback.ts";
@@ -12,13 +15,13 @@ import { type ClientLine, commandSeen, LOCK_NAME, type Recording, type Seen } fr
 const SIGNALS = { crash: "SIGKILL", pause: "SIGSTOP", resume: "SIGCONT" } as const;
 const READY_WITHIN_MS = 240_000;
 
-/** What programs that run side by side share. */
+/** The resources that concurrent recordings share. */
 export interface Bench {
   readonly redis: Installed;
   readonly classPath: string;
-  /** For clients that no fault meets. */
+  /** The JVM for clients that no fault affects. */
   readonly jvm: Jvm;
-  /** None begins while another still keeps the machine busy. */
+  /** The number of recordings still being set up. None starts while another's setup loads the machine. */
   preparing: number;
 }
 
@@ -29,7 +32,7 @@ export class Take {
   readonly #clients = new Map<ClientLine, ReturnType<Jvm["open"]>>();
   readonly #ports: number[] = [];
   readonly #cleanUps: (() => unknown)[] = [];
-  /** By the calendar. */
+  /** With wall-clock timestamps. */
   readonly #seen: Seen[] = [];
 
   constructor(bench: Bench, [head, ...lines]: Recording) {
@@ -101,7 +104,7 @@ export class Take {
   }
 }
 
-/** Of a client that asks without a pause, six tries in 300 ms are kept. */
+/** Keeps at most six attempts per 300 ms from a busy-polling client. */
 function thinned(seen: readonly Seen[]): readonly Seen[] {
   const kept: Seen[] = [];
   for (const one of seen)
@@ -110,7 +113,7 @@ function thinned(seen: readonly Seen[]): readonly Seen[] {
   return kept;
 }
 
-/** A connection is known by the name that its client gives it. */
+/** Connections are identified by the names that their clients set. */
 function monitor(port: number, seen: Seen[]): Promise<Socket> {
   const names = new Map<string, string | undefined>();
   const socket = connect(port, "127.0.0.1");

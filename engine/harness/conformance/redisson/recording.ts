@@ -1,4 +1,6 @@
-/** The lines of a recording of Redisson (`engine/harness/recordings/README.md`). Instants and spans are milliseconds. */
+/**
+ * The format of Redisson recordings (`engine/harness/recordings/README.md`). Times and durations are in milliseconds.
+ */
 import type { LOCK } from "../../../labs/locks/redisson/lock.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 
@@ -7,7 +9,7 @@ export type Head = {
   readonly variant: keyof typeof LOCK.variants;
   readonly ttl: number;
   readonly fairLockWaitTimeout: number;
-  /** How Redisson treats the replica n2; left out: there is none. */
+  /** How Redisson treats the replica n2. Default: no replica */
   readonly replica?: "sentinel" | "unchecked" | "single";
   readonly endsAt: number;
 };
@@ -26,14 +28,16 @@ export type FaultLine = {
   readonly process: ProcessId;
 };
 export type HandLine = { readonly op: "hand"; readonly at: number; readonly args: readonly string[] };
-/** A command as it came to the primary, or what the application met. */
+/** A command that reached the primary, or an event that the application observed. */
 export type Seen = { readonly op: "seen"; readonly at: number; readonly by: string; readonly what: string };
 
 export type Recording = readonly [Head, ...(ClientLine | FaultLine | HandLine | Seen)[]];
 
 export const LOCK_NAME = "lock";
 
-/** Without a script's text, and without what is drawn or read off a clock. Null: it is no part of a lock. */
+/**
+ * Normalises a command by removing script text, random ids and timestamps. Null if it is not part of the lock protocol.
+ */
 export function commandSeen([name = "", ...args]: readonly string[]): string | null {
   if (!["EVAL", "WAIT", "DEL", "SUBSCRIBE", "UNSUBSCRIBE"].includes(name)) return null;
   return [name, ...args.slice(name === "EVAL" ? 1 : 0)]

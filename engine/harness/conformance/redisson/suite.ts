@@ -1,4 +1,7 @@
-/** The `redisson` suite: in a lab with the same clients and faults, each must send and meet the same, at about the same time. */
+/**
+ * The `redisson` conformance suite: simulates a recording's clients and faults. Each client must send the same commands
+ * and observe the same events, at about the same times.
+ */
 import { MS } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
@@ -11,9 +14,9 @@ import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
 import { commandSeen, type Recording, type Seen } from "./recording.ts";
 
-/** Redisson's timer ticks each 100 ms, it draws its delays, and a recorder's machine may be busy. */
+/** Redisson's timer ticks every 100 ms, its delays are random, and the recording machine may have been busy. */
 const SLACK_MS = 900;
-/** How often a client asks within this depends on how quickly it is answered. */
+/** Within this interval, the number of repeated attempts depends on the server's latency. */
 const BURST_MS = 400;
 
 export const redissonSuite: Suite = {
@@ -29,7 +32,7 @@ export function differenceIn(recording: Recording): string | null {
   );
 }
 
-/** Commands of different names travel on different connections, so only their instants order them. */
+/** Different commands use different connections, so only their timestamps order them. */
 export function difference(real: readonly Seen[], own: readonly Seen[], slack: number): string | null {
   const laneOf = ({ by, what }: Seen): string => `${by} ${what.split(" ")[0]}`;
   const shown = (lane: readonly Seen[]): string => lane.map(({ at, what }) => `\n    ${at} ${what}`).join("");
@@ -43,7 +46,7 @@ export function difference(real: readonly Seen[], own: readonly Seen[], slack: n
   return null;
 }
 
-/** The first two tries and every unlock are certain. */
+/** Drops rapid repeats, but keeps the first two attempts and every unlock, which are deterministic. */
 function withoutBursts(lane: readonly Seen[]): readonly Seen[] {
   return lane.filter(
     ({ at, what }, i) =>
@@ -57,7 +60,7 @@ export function ownRun(recording: Recording): readonly Seen[] {
   const steps = recording
     .filter((line) => line.op === "fault")
     .map(({ at, type, process }) => doneAt(at / 1_000, { type, process }));
-  // No sentinel watched the real servers.
+  // The real servers had no sentinel.
   if (lab.servers > 1) steps.unshift(doneAt(0, { type: "pause", process: SENTINEL }));
   const seen: Seen[] = [];
   const thrown = new Map<string, string>();

@@ -1,7 +1,7 @@
 /**
- * An ensemble in a world of its own, and clients that do exactly what a trace says: no library, only packets.
+ * A simulated ZooKeeper ensemble for replaying traces. Its clients send raw packets, without a client library.
  *
- * Time is virtual. After each step the world runs on until what the step set off has reached every member and client.
+ * After each step, virtual time advances until the step's effects have reached every member and client.
  */
 import { MS, SECOND, type Micros } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
@@ -15,7 +15,7 @@ import { DEFAULT_ZOOKEEPER } from "../../../systems/zookeeper/core/server.ts";
 import { ZooKeeperService } from "../../../systems/zookeeper/core/service.ts";
 import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
 
-/** Time for a request to go through the log and for all members to hear of it. */
+/** Long enough for a request to be committed and for all members to learn of it. */
 const SETTLE: Micros = 10 * MS;
 const GIVE_UP: Micros = 20 * SECOND;
 
@@ -26,7 +26,7 @@ export interface Hello {
   readonly session: Credentials | null;
 }
 
-/** One client of the trace: its connection, its pings, and what has reached it. */
+/** One client of the trace: its connection, its pings and the packets it has received. */
 class Wire implements Process {
   readonly #env: Env;
   connection: ConnectionId | null = null;
@@ -103,7 +103,11 @@ export class Ensemble {
   readonly #world: World;
   readonly #host: InlineHost;
 
-  /** @param tick ZooKeeper's; clients sit at the members in turn */
+  /**
+   * Clients are assigned to the members round-robin.
+   *
+   * @param tick ZooKeeper's tickTime
+   */
   constructor(members: number, clients: readonly string[], tick: Micros, release: string = NEWEST) {
     this.#members = Array.from({ length: members }, (_, i) => `n${i + 1}` as ProcessId);
     this.#clients = clients.map((name) => `client ${name}` as ProcessId);
@@ -149,14 +153,14 @@ export class Ensemble {
     this.run(SETTLE);
   }
 
-  /** Crashes all members, and starts them on their disks. */
+  /** Crashes all members and restarts them from their disks. */
   restart(): void {
     for (const process of this.#members) this.#world.command({ type: "crash", process }, this.#host);
     for (const process of this.#members) this.#world.command({ type: "restart", process }, this.#host);
     this.run(SECOND);
   }
 
-  /** Tries until a member serves it. */
+  /** Retries until a member accepts the client. */
   connect(client: string, timeout: Micros, session: Credentials | null): Hello {
     const wire = this.wire(client);
     const at = this.#clients.indexOf(`client ${client}` as ProcessId);
@@ -172,7 +176,7 @@ export class Ensemble {
     throw new Error(`no member serves client ${client}`);
   }
 
-  /** Until so many replies have come; then all that reached the client, in order. */
+  /** Sends the calls and waits for their replies. Returns every packet that the client received, in order. */
   exchange(client: string, calls: readonly Call[]): { readonly first: number; readonly packets: readonly Packet[] } {
     const wire = this.wire(client);
     const xids = calls.map((call) => wire.request(call));

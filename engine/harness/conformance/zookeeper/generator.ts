@@ -1,15 +1,15 @@
 /**
- * Random programs for ZooKeeper: a few clients that create, change, delete and watch the same few nodes, alone and in
- * transactions, one by one and many at once, while connections break and sessions end.
+ * Generates random ZooKeeper programs. A few clients create, change, delete and watch the same few nodes, with single,
+ * pipelined and multi requests, while connections break and sessions end.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { type Acl, ANYONE, OPEN_ACL, PERMS, READ_ONLY_ACL } from "../../../systems/zookeeper/core/acl.ts";
 import type { Line } from "../trace-lines.ts";
 
-/** Name and arguments, as traces write them. */
+/** A call in trace format. */
 type TraceCall = readonly [name: string, ...args: unknown[]];
 
-/** Long enough for whoever is cut off, also on a busy machine. */
+/** Long enough that a disconnected client keeps its session, even on a busy machine. */
 const TIMEOUT_MS = 20_000;
 const STEPS = 100;
 const CLIENTS = ["A", "B", "C", "D", "E", "F"];
@@ -38,7 +38,7 @@ export class Generator {
     this.#rng = rngFor(seed, "zookeeper-live");
   }
 
-  /** The lines of a trace, without answers. */
+  /** The lines of a trace, without responses. */
   program(): Line[] {
     const open = CLIENTS.slice(0, 2);
     let opened = open.length;
@@ -77,7 +77,7 @@ export class Generator {
     return [...steps, ...open.map((client) => ({ op: "noevent", client }))];
   }
 
-  /** Its connection breaks, somebody else writes, it comes back, and mostly it names its watches. */
+  /** The client disconnects, another client writes, and the first reconnects and usually restores its watches. */
   #reconnect(client: string, open: readonly string[]): readonly Line[] {
     const other = this.#pick(open.filter((one) => one !== client));
     const kinds = ["data", "exist", "child", "persistent", "recursive"];
@@ -103,7 +103,7 @@ export class Generator {
     return this.#pick(this.#rng.below(15) === 0 ? ODD_PATHS : PATHS);
   }
 
-  /** What a sequence number is added to. */
+  /** The path prefix for a sequential node. */
   #below(): string {
     return `${this.#path().replace(/^\/$/, "")}/n-`;
   }
@@ -141,13 +141,13 @@ export class Generator {
     return ["setData", this.#path(), this.#pick(DATA), this.#pick(VERSIONS)];
   }
 
-  /** A check that holds is answered only within a multi: alone, the server says nothing to it. */
+  /** An operation of a multi. The server does not respond to a successful check outside a multi. */
   #part(): TraceCall {
     return this.#rng.below(5) === 0 ? ["check", this.#path(), this.#pick(VERSIONS)] : this.#write();
   }
 }
 
-/** Several are sent at once. */
+/** Several calls are pipelined. */
 function requests(client: string, calls: readonly TraceCall[]): readonly Line[] {
   return calls.map(([call, ...args], i) => ({
     op: "request",

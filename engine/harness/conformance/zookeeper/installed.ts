@@ -1,13 +1,13 @@
-/** Where a real ZooKeeper is: in the jars of Debian's libzookeeper-java, or in those of Maven Central. */
+/** Finds a real ZooKeeper in the jars of Debian's libzookeeper-java, or fetches it from Maven Central. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
 import { fetchWith, type RealSystem } from "../real-system.ts";
 
-/** ZooKeeper's POM leaves these to whoever runs a server. */
+/** ZooKeeper's POM marks these as provided, but a server needs them. */
 const PROVIDED = ["io.dropwizard.metrics:metrics-core:4.1.12.1", "org.xerial.snappy:snappy-java:1.1.10.5"];
-/** Without a logger it starts sooner. */
+/** The server starts faster without a logger. */
 const NO_LOGGER =
   "<exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion></exclusions>";
 

@@ -1,6 +1,6 @@
 /**
- * `conformance zookeeper --live COUNT [FIRST]`: random programs, carried out by a real ZooKeeper on loopback; what it
- * answers is written down as a trace, and the trace is replayed on the page's own ensembles.
+ * `conformance zookeeper --live COUNT [FIRST]`: records random programs on a real ZooKeeper, and replays each trace on
+ * the simulated ensembles.
  */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { textOf } from "../trace-lines.ts";

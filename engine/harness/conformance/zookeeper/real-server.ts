@@ -1,4 +1,4 @@
-/** A real ZooKeeper on loopback, and connections to it. */
+/** Starts a real ZooKeeper on loopback, and connects to it with a minimal client. */
 import { Buffer } from "node:buffer";
 import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
@@ -10,7 +10,7 @@ import { errorName, Reader, requestOf, resultOf, type WireResult, Writer } from 
 
 const MODE_WITHIN_MS = 400;
 const ANSWER_WITHIN_MS = 20_000;
-/** For a short life. */
+/** JVM flags for a short-lived process. */
 const JAVA = ["-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
 const PROPERTIES = ["forceSync=no", "extendedTypesEnabled=true", "jmx.log4j.disable=true"].map(
   (one) => `-Dzookeeper.${one}`,
@@ -33,11 +33,11 @@ export function startServer(server: ServerProcess, { path }: Installed, tickTime
   );
 }
 
-/** It listens before it serves: `srvr` tells its mode once it does. */
+/** The server listens before it is ready. `srvr` reports its mode only once it is. */
 function serves(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host: "127.0.0.1", port }, () => socket.write("srvr"));
-    // One that comes while the server loads may be left without an answer.
+    // A connection made while the server is loading may never get a response.
     socket.setTimeout(MODE_WITHIN_MS, () => socket.destroy());
     let text = "";
     socket.on("data", (data) => (text += data.toString()));
@@ -67,7 +67,7 @@ const PING_XID = -2;
 const PING = new Writer().int(PING_XID).int(11).done();
 const NO_SESSION: RealSession = { id: 0n, password: Buffer.alloc(16) };
 
-/** One connection. What reaches it is kept in the order of the wire. */
+/** One connection. Received packets are kept in wire order. */
 export class RealConnection {
   readonly #socket: Socket;
   #buffer = Buffer.alloc(0);
@@ -111,12 +111,12 @@ export class RealConnection {
     return this.#socket.destroyed;
   }
 
-  /** No more pings. */
+  /** Stops sending pings. */
   stall(): void {
     clearInterval(this.#pings);
   }
 
-  /** All that reached it, up to the last answer or the end of the connection. */
+  /** Sends the calls, and returns all packets up to the last reply or the end of the connection. */
   async exchange(calls: readonly Call[]): Promise<{ readonly first: number; readonly packets: readonly RealPacket[] }> {
     const first = this.#xid + 1;
     for (const call of calls) {
@@ -140,7 +140,7 @@ export class RealConnection {
 
   async #until(done: () => boolean): Promise<void> {
     const timer = setTimeout(() => this.close(), ANSWER_WITHIN_MS);
-    // Packets come one after the other.
+    // Packets arrive sequentially.
     // oxlint-disable-next-line no-await-in-loop
     while (!done() && !this.isClosed) await new Promise<void>((resolve) => (this.#heard = resolve));
     clearTimeout(timer);

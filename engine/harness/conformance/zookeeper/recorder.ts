@@ -1,5 +1,5 @@
-/** Puts what a trace asks to a real ZooKeeper, and writes the trace anew with that server's answers. */
-/* oxlint-disable no-await-in-loop -- one step after the other */
+/** Sends a trace's requests to a real ZooKeeper, and returns the trace with that server's responses. */
+/** oxlint-disable no-await-in-loop -- steps are sequential */
 import type { WatchEvent } from "../../../systems/zookeeper/core/api.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
@@ -27,7 +27,7 @@ interface Client {
   readonly connection: RealConnection;
   readonly session: RealSession;
   lastZxid: number;
-  /** Have come, and are not written down yet. */
+  /** Events that have arrived but are not recorded yet. */
   readonly events: WatchEvent[];
 }
 
@@ -36,7 +36,7 @@ class Recorder {
   readonly #start: () => Promise<void>;
   readonly #clients = new Map<unknown, Client>();
   #todo: Line[] = [];
-  /** The zxid that the trace counts from. */
+  /** The trace's zxids are relative to this one. */
   #base = 0;
 
   constructor(port: number, start: () => Promise<void>) {
@@ -68,7 +68,7 @@ class Recorder {
     }
   }
 
-  /** The steps without an answer. False: what it waits for did not come. */
+  /** Runs a step that has no response. Returns false if the step timed out. */
   async #carryOut(line: Line): Promise<unknown> {
     switch (line.op) {
       case "note":
@@ -112,7 +112,7 @@ class Recorder {
       : { ...line, result: timeout > 0 ? "SameSession" : "SessionExpired", timeout };
   }
 
-  /** `event` waits for one; `noevent` writes down all that have come. */
+  /** `event` waits for one event, and `noevent` records all that have arrived. */
   async #events({ op, client: name }: Line): Promise<readonly Line[]> {
     const client = this.#client(name);
     if (op === "noevent") await look(client);
@@ -147,7 +147,7 @@ class Recorder {
     return [...requests, ...client.events.splice(0).map((event) => eventLine(name, event)), ...answers];
   }
 
-  /** Takes the requests that go at once with this one, and drops their old answers. */
+  /** Consumes the requests that are pipelined with this one, and drops their old responses. */
   #sentWith(line: Line): readonly Line[] {
     const todo = this.#todo;
     const requests = [line];
@@ -157,7 +157,7 @@ class Recorder {
     return requests;
   }
 
-  /** A program cannot know which zxid its client will have seen. */
+  /** Fills in the client's last zxid, which a program cannot know in advance. */
   #completed(request: Line, { lastZxid }: Client): Line {
     if (request["call"] !== "setWatches") return request;
     const [watches] = request["args"] as readonly object[];
@@ -187,7 +187,7 @@ function eventLine(client: unknown, event: WatchEvent): Line {
   return { op: "event", client, ...event };
 }
 
-/** A read that is not written down. With its answer, all that the server had sent before has come. */
+/** An unrecorded read. Once it is answered, everything that the server sent earlier has arrived. */
 async function look(
   client: Client,
   path = "/zookeeper",

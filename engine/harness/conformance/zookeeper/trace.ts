@@ -1,4 +1,4 @@
-/** A ZooKeeper trace: its lines, as engine/harness/recordings/README.md has them. */
+/** Parses ZooKeeper traces (engine/harness/recordings/README.md). */
 import type { Acl } from "../../../systems/zookeeper/core/acl.ts";
 import type { Call, CreateMode, MultiOp, WatcherType } from "../../../systems/zookeeper/core/api.ts";
 
@@ -30,7 +30,7 @@ export function parseTrace(text: string): readonly Line[] {
 
 type Args = readonly unknown[];
 
-/** A request of the trace as a call. `base`: the zxid that the trace counts from. */
+/** Converts a trace's request to a call. The trace's zxids are relative to `base`. */
 export function callOf(name: string, args: Args, base: number): Call {
   switch (name) {
     case "create":

@@ -1,4 +1,4 @@
-/** ZooKeeper's wire format (jute), as far as the calls of traces need it: big-endian numbers, texts behind their length. */
+/** ZooKeeper's wire format (jute), for the calls that traces use: big-endian numbers and length-prefixed strings. */
 import { Buffer } from "node:buffer";
 import type { Call, MultiOp } from "../../../systems/zookeeper/core/api.ts";
 import { type Acl, type Id, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
@@ -32,7 +32,7 @@ export class Writer {
     for (const { perms, scheme, id } of entries) this.int(perms).text(scheme).text(id);
     return this;
   }
-  /** With its length in front. */
+  /** Writes a length-prefixed buffer. */
   block(value: Buffer): this {
     return this.int(value.length).bytes(value);
   }
@@ -100,7 +100,7 @@ const CODES = {
   addAuth: 100,
   getEphemerals: 103,
   getAllChildrenNumber: 104,
-  /** setWatches2, which has the persistent ones too. */
+  /** This is setWatches2, which includes persistent watches. */
   setWatches: 105,
   addWatch: 106,
   whoAmI: 107,
@@ -116,7 +116,7 @@ const MODES = [
   "PERSISTENT_SEQUENTIAL_WITH_TTL",
 ];
 
-/** The call's code and what follows the head of its request. */
+/** The call's opcode and request body. */
 export function requestOf(call: Call): { readonly code: number; readonly body: Buffer } {
   const to = new Writer();
   write(call, to);
@@ -194,11 +194,11 @@ export interface WireStat {
   readonly cversion: number;
   readonly dataLength: number;
   readonly numChildren: number;
-  /** 0: nobody's. */
+  /** The session that owns an ephemeral node, or 0. */
   readonly owner: bigint;
 }
 
-/** What an answer holds, in the names of traces. */
+/** A response's fields, named as in traces. */
 export interface WireResult {
   readonly path?: string;
   readonly data?: string;
@@ -240,7 +240,7 @@ export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
   }
 }
 
-/** Of a multi; its head says whether a create comes with a stat. */
+/** One result of a multi. Its header says whether a create includes a stat. */
 function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[number] {
   const code = from.int();
   from.flag();

@@ -1,4 +1,4 @@
-/** The past: reads of old revisions, compactions, hashes, restarts in between. */
+/** Generates random programs on MVCC history: reads of old revisions, compactions and hashes, with restarts. */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, type Program, prefixOf, restart, spanOf, type Span } from "./kit.ts";
 
 export function historyProgram(seed: number): Program {

@@ -1,4 +1,4 @@
-/** Random programs, by what they are about. */
+/** The generators of random etcd programs, by topic. */
 import { historyProgram } from "./history.ts";
 import type { Program } from "./kit.ts";
 import { leasingProgram } from "./leasing.ts";

@@ -1,21 +1,21 @@
 /**
- * What random programs are made of: draws, requests as the JSON gateway takes them, and what the recorder offers a program
- * that it runs against a real etcd.
+ * Building blocks of the random etcd programs: random choices, JSON gateway requests, and the interface of the recorder
+ * that runs a program against a real etcd.
  */
 import { type Rng, rngFor } from "../../../../base/rng.ts";
 
-/** What came of a call; more than this no program looks at. */
+/** The parts of a response that programs use. */
 export interface Told {
   readonly status: number;
   readonly res?: { readonly [name: string]: unknown };
 }
 
-/** The recorder: each call is carried out and written down with its answer. */
+/** Executes each call and records it with its response. */
 export interface Recorder {
-  /** The highest revision that an answer has told. */
+  /** The highest revision in any response so far. */
   readonly revision: number;
   call(path: string, request?: object | string): Promise<Told>;
-  /** What follows is asked as this user; null: as nobody. */
+  /** Sends later requests as this user, or unauthenticated if `user` is null. */
   logIn(user: string | null, password: string): Promise<void>;
   hashKV(revision?: number): Promise<void>;
   watchOpen(id: string): void;
@@ -41,7 +41,7 @@ export interface Program {
   run(recorder: Recorder): Promise<void>;
 }
 
-/** Draws in the words of the programs. */
+/** Seeded random choices. */
 export class Draw {
   readonly #rng: Rng;
 
@@ -49,14 +49,14 @@ export class Draw {
     this.#rng = rngFor(seed, name);
   }
 
-  /** Of [0, n). */
+  /** An integer in [0, n). */
   below(n: number): number {
     return this.#rng.below(n);
   }
   between(least: number, most: number): number {
     return this.#rng.between(least, most);
   }
-  /** @param percent of a hundred */
+  /** Returns true with the given probability, in percent. */
   rng(percent: number): boolean {
     return this.#rng.below(100) < percent;
   }
@@ -66,7 +66,7 @@ export class Draw {
   many<T>(least: number, most: number, make: (i: number) => T): T[] {
     return Array.from({ length: this.between(least, most) }, (_, i) => make(i));
   }
-  /** One of several ways, each with a weight. */
+  /** Calls one of the functions, chosen by weight. */
   way<T>(ways: readonly (readonly [weight: number, way: () => T])[]): T {
     let at = this.below(ways.reduce((sum, [weight]) => sum + weight, 0));
     for (const [weight, way] of ways) {
@@ -77,15 +77,17 @@ export class Draw {
   }
 }
 
-/** Steps one after the other. */
+/** Runs the steps sequentially. */
 export async function inTurn(steps: number, step: (i: number) => Promise<unknown>): Promise<void> {
+  // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
   // oxlint-disable-next-line no-await-in-loop -- that is what a program is
   for (let i = 0; i < steps; i += 1) await step(i);
 }
 
 /**
- * A restart. 3.4 replays what came behind the last write that changed something, and then knows things that it did not
- * know the first time (leases granted later; a transaction's reads are left out): so a write comes first, and a moment.
+ * Restarts the server after a write and a short pause. On restart, 3.4 replays the entries after the last effective
+ * write, and they can behave differently the second time: leases granted later exist, and a transaction's reads are
+ * skipped.
  */
 export async function restart(recorder: Recorder, mode: "graceful" | "kill"): Promise<void> {
   await recorder.call(`${KV}put`, { key: b64("before restart"), value: b64(mode) });
@@ -99,7 +101,7 @@ export function b64(text: string): string {
   return Buffer.from(text, "latin1").toString("base64");
 }
 
-/** The end of the span of all keys that begin so. Text is bytes, one a character. */
+/** The range end for all keys with this prefix. Each character is one byte. */
 export function prefixEnd(prefix: string): string {
   for (let i = prefix.length - 1; i >= 0; i -= 1) {
     const code = prefix.charCodeAt(i);

@@ -1,4 +1,7 @@
-/** Leases: odd times and ids, keys that move between them, ends, renewals, restarts. */
+/**
+ * Generates random lease programs: unusual TTLs and ids, keys that move between leases, revocations, renewals and
+ * restarts.
+ */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, restart } from "./kit.ts";
 
 const KEYS = ["a", "b", "c", "d", "e"];
@@ -29,7 +32,7 @@ export function leasingProgram(seed: number): Program {
       const key = (): string => b64(draw.pick(KEYS));
       const id = (): string => (made > 0 && draw.rng(25) ? `$lease:${1 + draw.below(made)}` : draw.pick(IDS));
       const below = (): string => draw.pick([LEASE, LEASE, `${KV}lease/`]);
-      // Of a short one nobody knows when it ends: it gets no keys, and nobody asks for it.
+      // A short lease expires at an unpredictable step, so it gets no keys and is never queried.
       const time = (): string => (draw.rng(60) ? draw.pick(["600", "9000"]) : draw.pick(TIMES));
       const isShort = (ttl: string): boolean => BigInt(ttl) < 600n;
       const grant = async (): Promise<unknown> => {
@@ -41,7 +44,7 @@ export function leasingProgram(seed: number): Program {
         }
         const chosen = draw.pick(IDS);
         const told = await recorder.call(`${LEASE}grant`, { TTL: ttl, ID: chosen });
-        // Away with it before it ends by itself.
+        // Revoke it before it expires.
         if (told.status === 200 && isShort(ttl)) await recorder.call(`${LEASE}revoke`, { ID: chosen });
         return told;
       };

@@ -1,4 +1,4 @@
-/** Everything at once: puts, ranges, transactions, leases, compactions and watches over the same few keys. */
+/** Generates random programs that mix puts, ranges, transactions, leases, compactions and watches on a few keys. */
 import {
   b64,
   Draw,
@@ -15,7 +15,7 @@ import {
 } from "./kit.ts";
 
 const USUAL = ["a", "b", "c", "d", "aa", "ab", "b/1", "b/2", "b/3", "dir/a", "dir/b", "dir/sub/x", "dir/sub/y"];
-/** Bytes, one a character; some are no UTF-8. */
+/** Each character is one byte. Some keys are not valid UTF-8. */
 const ODD = ["k0", "k1", "k2", "k3", "k4", "\u00c3\u00a9", "a\u00ff", "\u00ff", "\u00ff\u0001", "\0", "a\0"];
 const PREFIXES = ["a", "b", "b/", "dir/", "dir/sub/", "k", "\u00ff", "zz"];
 const LEASES = ["1001", "1002", "1003", "1004", "1005"];
@@ -101,7 +101,7 @@ class Mix {
     return this.#draw.rng(90) ? this.#draw.pick(LEASES) : NEVER_GRANTED;
   }
 
-  /** Of late, compacted, of the future, of any time. */
+  /** A recent, compacted, future or arbitrary revision. */
   #revision(): number {
     const [draw, now] = [this.#draw, this.#recorder.revision];
     return draw.way([
@@ -143,7 +143,7 @@ class Mix {
     if (!hasOptions) return this.#span();
     const near = (most: number): string => String(Math.max(1, this.#recorder.revision - draw.below(most)));
     const target = draw.rng(30) ? draw.pick(["KEY", "VERSION", "CREATE", "MOD", "VALUE"]) : null;
-    // Above twelve rows the server does not sort stably: by anything but the key it is asked for fewer.
+    // The server's sort is not stable above twelve rows, so sorts by anything but the key use a smaller range.
     const span = target === null || target === "KEY" ? this.#span() : prefixOf(draw.pick(PREFIXES));
     return {
       ...span,
@@ -217,7 +217,7 @@ class Mix {
   #watchRequest(): object {
     const draw = this.#draw;
     const revision = this.#revision();
-    // From exactly the compacted revision 3.4.23 loses a deletion.
+    // 3.4.23 loses a delete event when a watch starts exactly at the compacted revision.
     const start = revision === this.#compacted ? revision + 1 : revision;
     return {
       ...this.#span(),

@@ -1,4 +1,6 @@
-/** Ranges over many rows with ties, in every order, at every revision; also in transactions. */
+/**
+ * Generates random range reads, also in transactions: many rows with ties, in every sort order and at every revision.
+ */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
 
 const TARGETS = ["KEY", "VERSION", "CREATE", "MOD", "VALUE"];

@@ -1,4 +1,4 @@
-/** With authentication on: what root, two ordinary users and nobody are each answered. */
+/** Generates random programs with authentication on, which send requests as root, two ordinary users and no user. */
 import {
   b64,
   Draw,

@@ -1,4 +1,7 @@
-/** The Lock and Election services: waiters that come, give up, are woken; sessions that end; who watches. */
+/**
+ * Generates random programs for the Lock and Election services: waiters that queue, cancel or acquire, sessions that
+ * end, and observers.
+ */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf } from "./kit.ts";
 
 const LEASES = [0x51, 0x52, 0x53, 0x54];
@@ -11,21 +14,21 @@ export function servicesProgram(seed: number): Program {
     run: async (recorder) => {
       const draw = new Draw(seed, "services");
       let calls = 0;
-      // Who waits, in the order of the queue: the first owns it.
+      // The lock's queue. The first entry is the holder.
       const locks: { readonly id: string; readonly lease: number }[] = [];
       let owner: number | null = null;
       const name = b64("q");
       const lockKey = (lease: number): string => b64(`q/${lease.toString(16)}`);
       const free = (): number[] =>
         LEASES.filter((lease) => lease !== owner && locks.every((each) => each.lease !== lease));
-      /** The owner's key has gone: the next one in the queue owns. */
+      /** After the holder's key is deleted, the next waiter acquires the lock. */
       const passOn = async (): Promise<void> => {
         const next = locks.shift();
         owner = next?.lease ?? null;
         if (next !== undefined) await recorder.await(next.id);
       };
       const leaders = new Map<string, unknown>();
-      /** Where a key stands that is no candidate's: who campaigns waits for it to go. */
+      /** Elections whose prefix has a key that belongs to no candidate. A campaign blocks until that key is deleted. */
       const foreign = new Set<string>();
       const observers = new Set<string>();
       const lockSteps: readonly (readonly [number, () => Promise<unknown>])[] = [

@@ -1,4 +1,7 @@
-/** Requests as JSON that is odd but may be right: names, numbers, bytes, white space, what is left out or is there twice. */
+/**
+ * Generates requests in unusual but possibly valid JSON: field names, numbers, bytes, whitespace, and missing or
+ * duplicate fields.
+ */
 import { b64, Draw, EVERYTHING, inTurn, KV, LEASE, type Program } from "./kit.ts";
 
 export function spellingProgram(seed: number): Program {

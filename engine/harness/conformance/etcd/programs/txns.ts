@@ -1,4 +1,4 @@
-/** Deep transactions: compares of ranges, nested branches, many operations, and what is refused of them. */
+/** Generates random transactions: range comparisons, nested branches, many operations, and invalid ones. */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
 
 const KEYS = ["a", "a/1", "a/2", "a/3", "b", "b/1", "b/2", "c", "c/x", "d"];
@@ -41,7 +41,7 @@ export function txnsProgram(seed: number): Program {
         }[target];
         const says = draw.rng(92) ? { [FIELD[target]]: figure() } : {};
         const shape = { ...span(), ...says };
-        // Left out, a target is VERSION and a result EQUAL.
+        // The default target is VERSION, and the default result is EQUAL.
         return {
           ...shape,
           ...(target === "VERSION" && draw.rng(20) ? {} : { target }),

@@ -1,4 +1,4 @@
-/** Members, alarms, the quota, sizes at their limits. */
+/** Generates random maintenance programs: membership, alarms, the quota and size limits. */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program } from "./kit.ts";
 
 const MEMBER = "/v3/cluster/member/";
@@ -27,7 +27,7 @@ export function upkeepProgram(seed: number): Program {
           ["https://127.0.0.1:4"],
           [""],
         ]);
-      // Of two kinds a real etcd tells in no order. One of no kind ends it.
+      // A real etcd lists two kinds of alarm in arbitrary order, and crashes on an alarm without a kind.
       const kind = small ? "NOSPACE" : draw.pick(["NOSPACE", "CORRUPT"]);
       const alarm = (): object => ({
         action: draw.pick(["GET", "ACTIVATE", "DEACTIVATE"]),
@@ -50,7 +50,7 @@ export function upkeepProgram(seed: number): Program {
         [
           5,
           () =>
-            // A real etcd ends itself over a member that it knows and a URL that is none.
+            // A real etcd crashes when a known member is updated with an invalid URL.
             recorder.call(
               `${MEMBER}update`,
               members > 1 && draw.rng(70)

@@ -1,4 +1,4 @@
-/** Users, roles and permissions, before authentication is on, and what is refused once it is. */
+/** Generates random programs on users, roles and permissions, before and after authentication is enabled. */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
 
 const AUTH = "/v3/auth/";
@@ -10,7 +10,7 @@ export function usersProgram(seed: number): Program {
     name: `users-${seed}`,
     about: "users, roles, permissions; authentication on and off",
     seed,
-    // With bcrypt's least cost: a real etcd takes its time for each password.
+    // The minimum bcrypt cost, because a real etcd is slow to hash passwords.
     flags: ["--bcrypt-cost", "4"],
     run: async (recorder) => {
       const draw = new Draw(seed, "users");
@@ -59,7 +59,7 @@ export function usersProgram(seed: number): Program {
       await inTurn(60, () => draw.way(steps));
       await ask("enable", {});
       if (draw.rng(70)) {
-        // Whatever was before, now root is there as it must be.
+        // Make sure that root is set up correctly, whatever the earlier steps did.
         await ask("user/add", { name: "root", password: "pw" });
         await ask("role/add", { name: "root" });
         await ask("user/grant", { user: "root", role: "root" });

@@ -1,4 +1,6 @@
-/** Watches of every kind on several streams, while keys change, leases end and the past is compacted. */
+/**
+ * Generates random watches of every kind on several streams, while keys change, leases end and history is compacted.
+ */
 import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
 
 const KEYS = ["a", "a/1", "a/2", "b", "b/1", "c", "\0", "\u00ff"];
@@ -25,7 +27,7 @@ export function watchingProgram(seed: number): Program {
           [1, () => ({ key: "" })],
           [1, () => ({ key: "", range_end: b64("\0") })],
         ]);
-      /** 3.4.23 loses what was deleted at the compacted revision itself. */
+      /** 3.4.23 loses delete events at the compacted revision itself. */
       const start = (): string => {
         const now = recorder.revision;
         const at = draw.way<number>([

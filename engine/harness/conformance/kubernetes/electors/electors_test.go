@@ -1,7 +1,8 @@
-// Runs the listings with the real client-go. It is a test because only a test gets synctest's clock, which stands still
-// while anything computes or reads: so minutes of an election take a moment, and every instant is exact.
+// Runs the Go listings with the real client-go. This is a test because only tests get synctest's fake clock, which
+// stops during computation and reads, so minutes of an election run quickly and every timestamp is exact.
 //
-// The first line of the input is the election. Each request is printed, and the next line is the real server's answer.
+// The first line of input describes the election. Each request is printed, and the next line of input is the real
+// server's response.
 package electors
 
 import (
@@ -121,7 +122,7 @@ func (e elector) RoundTrip(r *http.Request) (*http.Response, error) {
 	if fate.Lost != "" {
 		said["lost"] = fate.Lost
 	}
-	// A tick may fall on the very deadline. What is given up at the instant of its sending never leaves.
+	// A tick may coincide with the deadline. A request that is cancelled at the instant it is sent must not go out.
 	if err := sleep(r.Context(), time.Microsecond); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,6 @@
-// Command oracle answers scripts of test commands as go.etcd.io/raft does.
+// Command oracle runs test scripts on go.etcd.io/raft.
 //
-// The input is a list of commands in JSON, the output the list of their answers, up to the command where the library panics.
+// It reads a JSON list of commands and prints the list of their outputs, up to the command at which the library panics.
 package main
 
 import (
@@ -62,7 +62,7 @@ func interpreter() func(datadriven.TestData) string {
 	}
 }
 
-// setElectionTimeout reaches for what the library shows to its own tests only.
+// setElectionTimeout sets a field that the library exposes only to its own tests.
 func setElectionTimeout(node *raft.RawNode, timeout int) {
 	core := reflect.ValueOf(node).Elem().FieldByName("raft").Elem()
 	*(*int)(unsafe.Pointer(core.FieldByName("randomizedElectionTimeout").UnsafeAddr())) = timeout

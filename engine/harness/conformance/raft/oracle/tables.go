@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// changer changes a configuration alone. Each command counts as one entry of the log.
+// changer applies configuration changes without a cluster. Each command counts as one log entry.
 type changer struct{ confchange.Changer }
 
 func newChanger() *changer {
@@ -41,7 +41,7 @@ func (c *changer) run(data datadriven.TestData) string {
 	return fmt.Sprintf("%s\n%s", config, progress)
 }
 
-// table is what each voter said; those that said nothing are missing.
+// table holds each voter's response. Voters that did not respond are absent.
 type table map[uint64]string
 
 func (t table) AckedIndex(id uint64) (quorum.Index, bool) {
@@ -54,7 +54,7 @@ func (t table) AckedIndex(id uint64) (quorum.Index, bool) {
 	return quorum.Index(index), true
 }
 
-// read gives the values to the voters of both halves in the order in which they are written.
+// read assigns the values to the voters of both configurations, in the order in which they are written.
 func read(data datadriven.TestData, values string) (quorum.JointConfig, table) {
 	config := quorum.JointConfig{quorum.MajorityConfig{}, quorum.MajorityConfig{}}
 	given := map[string][]string{}
