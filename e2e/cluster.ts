@@ -27,7 +27,7 @@ export async function openCluster(page: Page, query: Record<string, string> = {}
 }
 
 /** Reads the leader's id and term from its accessible name. */
-export async function whoLeads(root: Root): Promise<{ readonly id: string; readonly term: number }> {
+export async function currentLeader(root: Root): Promise<{ readonly id: string; readonly term: number }> {
   const name = (await leader(root).getAttribute("aria-label")) ?? "";
   const [, id = "", term = "0"] = /^(n\d): leader, term (\d+)/.exec(name) ?? [];
   return { id, term: Number(term) };
@@ -91,8 +91,8 @@ export async function progressOf(page: Page, value: string): Promise<Record<stri
 
 /** Each member's row in the log table, without its name, so that equal rows mean equal logs. */
 export async function logRows(page: Page): Promise<readonly string[]> {
-  const figures = (await openPanel(page, "Log")).locator("details");
-  if ((await figures.getAttribute("open")) === null) await figures.locator("summary").click();
+  const details = (await openPanel(page, "Log")).locator("details");
+  if ((await details.getAttribute("open")) === null) await details.locator("summary").click();
   const rows = page.getByRole("table", { name: "Log indexes" }).getByRole("row");
   const texts = await rows.allInnerTexts();
   return texts.slice(1).map((text) => text.replace(/^\s*n\d\s*/, "").replaceAll(/\s+/g, " "));

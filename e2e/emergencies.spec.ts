@@ -1,6 +1,6 @@
 /** Emergencies, played through with what the page offers. */
 import type { Page } from "@playwright/test";
-import { hashIn, leader, member, members, openCluster, openPanel, shareLink, whoLeads } from "./cluster.ts";
+import { hashIn, leader, member, members, openCluster, openPanel, shareLink, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
@@ -59,7 +59,7 @@ for (const [subject, open] of [
 ] as const)
   test(`a wiped member of ${subject} panics, is removed and is added anew`, async ({ page }) => {
     await open(page);
-    const id = (await whoLeads(page)).id === "n2" ? "n3" : "n2";
+    const id = (await currentLeader(page)).id === "n2" ? "n3" : "n2";
     await member(page, id).click();
     await member(page, id).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Wipe its disk" }).click();

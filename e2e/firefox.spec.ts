@@ -12,7 +12,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { env } from "node:process";
-import { hashIn, leader, member, openCluster, pause, shareLink, whoLeads, write } from "./cluster.ts";
+import { hashIn, leader, member, openCluster, pause, shareLink, currentLeader, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { SITE } from "./site.ts";
 
@@ -33,12 +33,12 @@ interface Seen {
 test("a run that was shared in Chromium is the same run in Firefox, and goes on there", async ({ page }) => {
   test.skip(FIREFOX === undefined, "FIREFOX_PATH names no Firefox");
   await openCluster(page);
-  await member(page, (await whoLeads(page)).id).click();
+  await member(page, (await currentLeader(page)).id).click();
   await expect(leader(page)).toHaveCount(1);
   await write(page, "pears");
   await pause(page);
   const link = await shareLink(page);
-  const { id, term } = await whoLeads(page);
+  const { id, term } = await currentLeader(page);
 
   const seen = await inFirefox(FIREFOX ?? "", new URL(link));
   expect(seen.faults).toStrictEqual([]);

@@ -11,7 +11,7 @@ import {
   SEED,
   shareLink,
   virtualTime,
-  whoLeads,
+  currentLeader,
   write,
   openPanel,
 } from "./cluster.ts";
@@ -28,11 +28,11 @@ test("the leader is crashed with one click, and another rises in a higher term; 
   tag: "@quick",
 }, async ({ page }) => {
   await openCluster(page);
-  const first = await whoLeads(page);
+  const first = await currentLeader(page);
   await member(page, first.id).click();
   await expect(member(page, first.id)).toHaveAccessibleName(`${first.id}: crashed, last in term ${first.term}`);
   await expect(leader(page)).toHaveCount(1);
-  const second = await whoLeads(page);
+  const second = await currentLeader(page);
   expect(second.id).not.toBe(first.id);
   expect(second.term).toBeGreaterThan(first.term);
   await page.screenshot({ path: ".tmp/shots/re-election.png" });
@@ -52,7 +52,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
   await openCluster(page);
   // Time stands still meanwhile: a leader that hears from no majority steps down within an election timeout.
   await pause(page);
-  const old = await whoLeads(page);
+  const old = await currentLeader(page);
   await page.getByRole("button", { name: "Partition…" }).click();
   const dialog = page.getByRole("dialog", { name: "Partition the cluster" });
   await dialog.getByRole("button", { name: "Partition" }).click();
@@ -109,7 +109,7 @@ test("a path drawn round a member splits it off, one drawn across a link cuts th
 
 test("a member's menu, by keyboard: pause and resume", async ({ page }) => {
   await openCluster(page);
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).focus();
   await page.keyboard.press("m");
   await page.getByRole("menuitem", { name: "Pause" }).press("Enter");
@@ -123,7 +123,7 @@ test("a member's menu, by keyboard: pause and resume", async ({ page }) => {
 
 test("a shared link replays to the same hash", { tag: "@quick" }, async ({ page, context }) => {
   await openCluster(page);
-  await member(page, (await whoLeads(page)).id).click();
+  await member(page, (await currentLeader(page)).id).click();
   await expect(leader(page)).toHaveCount(1);
   await write(page, "pears");
   await expect.poll(async () => Object.values(await progressOf(page, "pears")).includes("applied")).toBe(true);
@@ -188,7 +188,7 @@ test("as fast as it goes and back: the same run goes on", async ({ page }) => {
 
 test("with keys alone: L crashes the leader, space pauses, arrows step", async ({ page }) => {
   await openCluster(page);
-  const first = await whoLeads(page);
+  const first = await currentLeader(page);
   await page.keyboard.press("l");
   await expect(member(page, first.id)).toHaveAccessibleName(/crashed/);
   await page.keyboard.press(" ");
@@ -230,7 +230,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts", asy
 
 test("leadership is handed over to a member, and a snapshot takes the place of its entries", async ({ page }) => {
   await openCluster(page);
-  const { id, term } = await whoLeads(page);
+  const { id, term } = await currentLeader(page);
   const heir = id === "n2" ? "n3" : "n2";
   await menuOf(page, heir, "Transfer leadership to it");
   await expect(member(page, heir)).toHaveAccessibleName(`${heir}: leader, term ${term + 1}`);
@@ -279,7 +279,7 @@ test("PreVote is switched on while it runs; a read is answered with the value", 
 test("a command in the past leaves a future, and one can go back to it", async ({ page }) => {
   await openCluster(page);
   await pause(page);
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await page.getByRole("slider", { name: "Playback position" }).press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);
   await member(page, id).click();
@@ -325,7 +325,7 @@ test("etcd: a key put at the console is seen under Keys; the leader is crashed, 
   await expect(output).toContainText("OK");
   await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).click();
   await expect(member(page, id)).toHaveAccessibleName(/crashed/);
   // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.

@@ -1,7 +1,7 @@
 /** The etcd and the Locks page by keyboard alone: no pointer is used anywhere here. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
-import { leader, member, SEED, whoLeads } from "./cluster.ts";
+import { leader, member, SEED, currentLeader } from "./cluster.ts";
 
 /** Tab until the focus is on what is wanted: whoever cannot come there by Tab does not come there. */
 async function tabTo(
@@ -40,7 +40,7 @@ test("etcd: a command is typed, its key looked at, and the member that served it
   await expect(page.getByRole("tab", { name: "State" })).toBeFocused();
   await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
 
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await tabTo(page, "button", new RegExp(`^${id}: `));
   await page.keyboard.press("Enter");
   await expect(member(page, id)).toHaveAccessibleName(/crashed/);

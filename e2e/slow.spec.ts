@@ -1,12 +1,12 @@
 /** A slow disk, a slow link, and whom a write through the leader goes to. */
-import { leader, member, openCluster, openPanel, pause, progressOf, whoLeads, write } from "./cluster.ts";
+import { leader, member, openCluster, openPanel, pause, progressOf, currentLeader, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test("a leader whose disk is made slow loses its place with the next write, and catches up when it is quick", async ({
   page,
 }) => {
   await openCluster(page);
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });
   await page.getByRole("menuitem", { name: "Slow down its disk" }).click();
   await expect(page.getByText("slow disk: 4 s")).toBeVisible();
@@ -31,7 +31,7 @@ test("a link that is made slow says so on the stage", async ({ page }) => {
 test("a write through the leader goes to whom the page calls so, also when that one is cut off", async ({ page }) => {
   await openCluster(page);
   await pause(page);
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });
   await page.getByRole("menuitem", { name: "Isolate" }).click();
   await write(page, "x");
@@ -41,7 +41,7 @@ test("a write through the leader goes to whom the page calls so, also when that 
 
 test("with two leaders the form says which one it means", async ({ page }) => {
   await openCluster(page);
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await openPanel(page, "Write");

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listFiles, remove, ROOT } from "../scripts/lib/files.mjs";
 import { run, start } from "../scripts/lib/process.mjs";
-import { leader, member, members, whoLeads } from "./cluster.ts";
+import { leader, member, members, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { printedAddress } from "./program.ts";
 import { SITE } from "./site.ts";
@@ -32,7 +32,7 @@ test("npm start without git history warns, builds only the page, and a click cra
     await symlink(join(ROOT, "node_modules"), join(copy, "node_modules"), "junction");
     const output = await withServer(copy, [], async (url) => {
       await page.goto(url);
-      const { id } = await whoLeads(page);
+      const { id } = await currentLeader(page);
       await member(page, id).click();
       await expect(member(page, id)).toHaveAccessibleName(/crashed/);
       await expect(page.locator("body")).toHaveCSS("margin", "0px");

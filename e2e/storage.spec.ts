@@ -1,6 +1,6 @@
 /** The Storage tab of the etcd page: the files on each member's disk. */
 import { expect, test } from "./harness.ts";
-import { leader, member, SEED, whoLeads, openPanel } from "./cluster.ts";
+import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 
 test("each member's segment is listed with its records; a snapshot taken by hand becomes a file beside it", async ({
   page,
@@ -23,7 +23,7 @@ test("each member's segment is listed with its records; a snapshot taken by hand
     await expect(segment).toContainText(/records: entry [1-9]\d*, state [1-9]\d*, snapshot 0, metadata 1$/);
   }
 
-  const { id } = await whoLeads(page);
+  const { id } = await currentLeader(page);
   await member(page, id).focus();
   await page.keyboard.press("m");
   await page.getByRole("menuitem", { name: "Take a snapshot" }).press("Enter");

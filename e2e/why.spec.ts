@@ -1,7 +1,7 @@
 /** The space-time diagram, from a story and from the sandbox. */
 import { readFile } from "node:fs/promises";
 import { AxeBuilder } from "@axe-core/playwright";
-import { leader, openCluster, pause, virtualTime, whoLeads } from "./cluster.ts";
+import { leader, openCluster, pause, virtualTime, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -33,7 +33,7 @@ test("the sandbox asks why there is no leader; keys and a click move the run, th
 }) => {
   await openCluster(page, { autoplay: "1" });
   await pause(page);
-  const [{ id }, crashedAt] = [await whoLeads(page), await virtualTime(page)];
+  const [{ id }, crashedAt] = [await currentLeader(page), await virtualTime(page)];
   await leader(page).click();
   await page.getByRole("main").getByRole("button", { name: "Why is there no leader?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });

@@ -27,9 +27,9 @@ const WORD = /** @type {const} */ ({ type: "string" });
 /** @param {string[]} args */
 export async function main(args) {
   try {
-    const wish = readWish(args);
-    write(wish.file, await make(wish));
-    process.stdout.write(`${wish.file}\n`);
+    const request = parseRequest(args);
+    write(request.file, await make(request));
+    process.stdout.write(`${request.file}\n`);
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
     process.exitCode = 2;
@@ -37,7 +37,7 @@ export async function main(args) {
 }
 
 /** @param {string[]} args */
-function readWish(args) {
+function parseRequest(args) {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
@@ -77,20 +77,20 @@ function readWish(args) {
   };
 }
 
-/** @param {ReturnType<typeof readWish>} wish */
-async function make(wish) {
-  const { kind, still, width, seconds } = wish;
+/** @param {ReturnType<typeof parseRequest>} request */
+async function make(request) {
+  const { kind, still, width, seconds } = request;
   /** @type {typeof import("./picture/source.ts")} */
   const pictures = await importSource("scripts/picture/source.ts");
-  const { scenery, span } = await pictures.find({ ...wish, seconds: still ? pictures.STILL_SECONDS : seconds });
-  const last = pictures.pictureAt(scenery, span.to, wish);
+  const { scenery, span } = await pictures.find({ ...request, seconds: still ? pictures.STILL_SECONDS : seconds });
+  const last = pictures.pictureAt(scenery, span.to, request);
   if (kind === ".svg")
     return last.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   const { needFont, raster } = await import("./picture/raster.mjs");
-  await needFont(wish.lang, last);
+  await needFont(request.lang, last);
   if (kind === ".png") return (await raster(last, width)).asPng();
   const perSecond = kind === ".gif" ? pictures.GIF_FRAMES_A_SECOND : pictures.VIDEO_FRAMES_A_SECOND;
-  const frames = pictures.framesOf(scenery, span, wish, perSecond * (seconds ?? pictures.secondsOf(scenery, span)));
+  const frames = pictures.framesOf(scenery, span, request, perSecond * (seconds ?? pictures.secondsOf(scenery, span)));
   if (kind === ".webm") return await webm({ frames, perSecond, width });
   return await pictures.gifOf(frames, async (svg) => {
     const { height, pixels } = await raster(svg, width);

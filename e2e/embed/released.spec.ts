@@ -1,4 +1,14 @@
-import { leader, member, members, openCluster, pause, SEED, shareLink, virtualTime, whoLeads } from "../cluster.ts";
+import {
+  leader,
+  member,
+  members,
+  openCluster,
+  pause,
+  SEED,
+  shareLink,
+  virtualTime,
+  currentLeader,
+} from "../cluster.ts";
 import { EMBED_FILE, expect, openSandboxed, test } from "../harness.ts";
 
 const QUERY = `?seed=${SEED}&speed=1&autoplay=1`;
@@ -6,7 +16,7 @@ const QUERY = `?seed=${SEED}&speed=1&autoplay=1`;
 test("embed.html runs from a disk", async ({ page }) => {
   await page.goto(`${EMBED_FILE}${QUERY}`);
   await expect(leader(page)).toHaveCount(1);
-  const first = await whoLeads(page);
+  const first = await currentLeader(page);
   await member(page, first.id).click();
   await expect(member(page, first.id)).toHaveAccessibleName(/crashed/);
   await expect(leader(page)).toHaveCount(1);
@@ -24,7 +34,7 @@ test("embed.html runs in a sandboxed frame of 320 px, and nothing sticks out", a
     }),
   }));
   expect({ over, control }).toStrictEqual({ over: 0, control: true });
-  const first = await whoLeads(frame);
+  const first = await currentLeader(frame);
   await member(frame, first.id).click();
   await expect(member(frame, first.id)).toHaveAccessibleName(/crashed/);
   await page.screenshot({ path: ".tmp/shots/embed-320.png" });
@@ -42,7 +52,7 @@ test("an embed shows the moment that a link names", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const link = await shareLink(page);
-  const [at, { id, term }] = [await virtualTime(page), await whoLeads(page)];
+  const [at, { id, term }] = [await virtualTime(page), await currentLeader(page)];
   const frame = await openSandboxed(page, link.slice(link.indexOf("#")), 640);
   await expect(member(frame, id)).toHaveAccessibleName(`${id}: leader, term ${term}`);
   await expect.poll(() => virtualTime(frame)).toBe(at);

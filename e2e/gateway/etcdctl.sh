@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Every service, through the real etcdctl, which is the first argument.
+# Calls every etcd service with the real etcdctl, whose path is the first argument.
 set -euo pipefail
 export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_KEEPALIVE_TIMEOUT=60s
 etcdctl=$1

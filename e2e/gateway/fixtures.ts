@@ -2,7 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { start as spawn, which } from "../../scripts/lib/process.mjs";
 import { findEtcd } from "../../engine/harness/conformance/etcd/installed.ts";
-import { launch, type Launched, WITH_PAGE } from "../../engine/harness/gateway/launch.ts";
+import { launch, type LaunchedGateway, WITH_PAGE } from "../../engine/harness/gateway/launch.ts";
 import { NEWEST } from "../../engine/systems/etcd/core/releases.ts";
 import { leader } from "../cluster.ts";
 import { expect, test as base } from "../harness.ts";
@@ -14,7 +14,10 @@ export interface Ended {
 
 type Start = (command: readonly string[], env?: Readonly<Record<string, string>>) => Promise<Ended>;
 
-export const test = base.extend<{ start: Start; gateway: Launched & { readonly start: Start } }, { served: Launched }>({
+export const test = base.extend<
+  { start: Start; gateway: LaunchedGateway & { readonly start: Start } },
+  { served: LaunchedGateway }
+>({
   /** The server outlasts every page that uses it. Each page has its own cluster. */
   served: [
     async ({ browserName: _any }, use) => {

@@ -127,7 +127,7 @@ export async function stageOf(page) {
   ].toSorted();
   const members = names
     .filter((name) => /^n\d\s*[:：]/.test(name))
-    .map((name) => /** @type {const} */ ([name.slice(0, 2), standing(name)]));
+    .map((name) => /** @type {const} */ ([name.slice(0, 2), memberSummary(name)]));
   const clients = names.filter((name) => /^[A-Z]{1,2}\s*[:：]/.test(name));
   const details = (await texts(page, "main h2 + *")).join("\n");
   const logs = (await texts(page, "main .heard p:not([hidden])")).filter((line) => /^\D*?n\d\D/.test(line));
@@ -182,7 +182,7 @@ export async function runOf(page) {
  *
  * @param {string} name
  */
-function standing(name) {
+function memberSummary(name) {
   const first = (/** @type {Record<string, RegExp>} */ words) =>
     Object.entries(words).find(([, word]) => word.test(name))?.[0];
   const term = /(?:term|任期)\s*(\d+)|第\s*(\d+)\s*任期/.exec(name);

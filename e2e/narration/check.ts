@@ -23,8 +23,12 @@ interface Statement {
 }
 
 /** One line for each false sentence or wrong verdict. */
-export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
-  const { replay, chapter } = telling;
+export function problemsOf({
+  story,
+  plot,
+  state: narration,
+}: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
+  const { replay, chapter } = narration;
   const snapshots = snapshotsOf(plot, replay.own, replay.endsAt);
   const arrivals = replay.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
   const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(replay), ...arrivals])].sort(
@@ -39,7 +43,7 @@ export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "
     // A turn's premises last until the user answers it. What a scene announces must happen before the chapter ends.
     const end = i === chapter.scenes.length - 1 ? scene.to + 1 : scene.to;
     const shownUntil = Math.min(end, scene.turn?.doneBy?.at ?? end);
-    return statementsOf(scene, story.script, telling).flatMap(({ name, is, test }) => {
+    return statementsOf(scene, story.script, narration).flatMap(({ name, is, test }) => {
       const values = results(test, scene.from, is === "eventually" ? chapter.to + 1 : shownUntil);
       return isMet(is, values) ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
     });
@@ -61,11 +65,11 @@ export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "
         : "The turn is done without its outcome.";
     if (results(outcome, from, replay.endsAt).includes(true))
       return "The outcome is reached, and the turn is not done.";
-    return hasActed === isAnsweredWrongly(telling) ? [] : "A wrong answer gets no retry.";
+    return hasActed === isAnsweredWrongly(narration) ? [] : "A wrong answer gets no retry.";
   });
   const isCovered =
     replay.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
-    telling.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
+    narration.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
   return [...sentences, ...headings, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
 }
 

@@ -4,7 +4,7 @@
  * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a benchmark could not run.
  * Progress goes to stderr.
  */
-import { type Benchmark, type Measured, type Result, resultOf, rounded } from "./bench/benchmark.ts";
+import { type Benchmark, type Measurement, type BenchmarkResult, resultOf, rounded } from "./bench/benchmark.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
 import { gatewayBenchmarks } from "./bench/gateway.ts";
 import { pageBenchmarks } from "./bench/page.ts";
@@ -23,10 +23,10 @@ export async function bench(args: readonly string[]): Promise<number> {
   const unknown = only.filter((name) => all.every((benchmark) => benchmark.name !== name));
   if (unknown.length > 0)
     throw new UsageError(
-      `no benchmark ${unknown.join(", ")}; there are: ${all.map((benchmark) => benchmark.name).join(", ")}`,
+      `Unknown benchmark: ${unknown.join(", ")}. Choose from: ${all.map((benchmark) => benchmark.name).join(", ")}`,
     );
   const chosen = only.length === 0 ? all : all.filter(({ name }) => only.includes(name));
-  const results: Result[] = [];
+  const results: BenchmarkResult[] = [];
   const rows: Row[] = [];
   let failed = 0;
   for (const benchmark of chosen) {
@@ -61,24 +61,24 @@ function readOptions(args: readonly string[]): Options {
   return { json, long, only };
 }
 
-async function run(benchmark: Benchmark): Promise<Measured | null> {
+async function run(benchmark: Benchmark): Promise<Measurement | null> {
   const { name, unit } = benchmark;
-  say(`${name} …`);
+  log(`${name} …`);
   try {
-    const measured = await benchmark.measure((line) => say(`  ${line}`));
-    say(`  ${rounded(measured.value)} ${unit} (${measured.note})`);
+    const measured = await benchmark.measure((line) => log(`  ${line}`));
+    log(`  ${rounded(measured.value)} ${unit} (${measured.note})`);
     return measured;
   } catch (error) {
-    say(`  FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    log(`  FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     return null;
   }
 }
 
-function say(line: string): void {
+function log(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-interface Row extends Result {
+interface Row extends BenchmarkResult {
   readonly note: string;
 }
 

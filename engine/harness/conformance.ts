@@ -8,7 +8,7 @@
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { foldersThatHold, type RecordedSystem } from "./recordings.ts";
+import { requiredFolders, type RecordedSystem } from "./recordings.ts";
 import type { Suite } from "./conformance/suite.ts";
 import { UsageError } from "../node/usage.ts";
 
@@ -44,19 +44,19 @@ export async function conformance([name = "", ...given]: readonly string[]): Pro
   // The repository has no recordings of go.etcd.io/raft, so that suite needs a path.
   if (load === undefined || (name === "raft" && given.length === 0))
     throw new UsageError(
-      `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}; raft needs a path`,
+      `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}. The raft suite requires a PATH.`,
     );
-  const own = LIVE[name];
-  if (given[0] === "--live" && own !== undefined) return (await own()).live(given.slice(1));
+  const loadLive = LIVE[name];
+  if (given[0] === "--live" && loadLive !== undefined) return (await loadLive()).live(given.slice(1));
   if (given[0] === "--record") {
-    const record = (await own?.())?.record;
-    if (record === undefined) throw new UsageError(`${name} has nothing to record`);
+    const record = (await loadLive?.())?.record;
+    if (record === undefined) throw new UsageError(`The ${name} suite does not support --record.`);
     return record(given.slice(1));
   }
   const suite = await load();
-  const paths = given.length > 0 ? given : foldersThatHold(name as RecordedSystem);
+  const paths = given.length > 0 ? given : requiredFolders(name as RecordedSystem);
   const files = paths.flatMap((path) => casesUnder(suite, path));
-  if (files.length === 0) throw new UsageError(`no case under: ${paths.join(" ")}`);
+  if (files.length === 0) throw new UsageError(`No test cases found in: ${paths.join(" ")}`);
   let failed = 0;
   for (const file of files) {
     const failure = await runCase(suite, file);

@@ -10,11 +10,11 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { CASE_NAMES } from "./mutants/cases.ts";
 import { type Mutant, MUTANTS } from "./mutants/catalogue.ts";
-import type { Change } from "./mutants/change.ts";
+import type { SourceMutation } from "./mutants/change.ts";
 import { INVARIANT_MUTANTS } from "./mutants/invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./mutants/lock-catalogue.ts";
 import { MEMBER_MUTANTS } from "./mutants/member-catalogue.ts";
-import { type CaseTrial, plant, runCases, runTrial } from "./mutants/plant.ts";
+import { type CaseTrial, bundleMutant, runCases, runTrial } from "./mutants/plant.ts";
 import { STORE_MUTANTS } from "./mutants/store-catalogue.ts";
 import { UsageError } from "../node/usage.ts";
 
@@ -24,7 +24,7 @@ const USAGE =
   "usage: mutants [--system raft|etcd|invariants|locks] [--only TEXT] [--seeds N] [--transcripts PATH] [--json]";
 
 /** A mutant that a specific test case must catch. */
-interface CaseMutant extends Change {
+interface CaseMutant extends SourceMutation {
   readonly meant: string;
   /** Passed to the trial. Without one, a trial runs all of its cases. */
   readonly request?: object;
@@ -47,7 +47,7 @@ interface Options {
 }
 
 /** The result for one mutant: the expected check that caught it, and any other checks that did. */
-export interface Row {
+export interface MutantResult {
   readonly mutant: { readonly name: string; readonly meant: readonly string[] };
   readonly caughtBy: string | null;
   readonly how: string;
@@ -56,27 +56,28 @@ export interface Row {
 
 export async function mutants(args: readonly string[]): Promise<number> {
   const options = parse(args);
-  const chosen = <T extends Change>(system: Options["system"], all: readonly T[]): readonly T[] =>
+  const chosen = <T extends SourceMutation>(system: Options["system"], all: readonly T[]): readonly T[] =>
     all.filter(({ name }) => (options.system ?? system) === system && name.includes(options.only));
-  const named = chosen("raft", MUTANTS);
+  const raftMutants = chosen("raft", MUTANTS);
   const catalogues = CATALOGUES.map(({ system, trial, mutants: all }) => ({ trial, wanted: chosen(system, all) }));
   const folder = mkdtempSync(join(tmpdir(), "lockstep-mutants-"));
   try {
-    let sound = await soundEngine(folder, options, named.length > 0);
-    for (const { trial, wanted } of catalogues) sound ??= await soundCases(folder, trial, wanted.length > 0);
-    if (sound !== null) {
-      print(`the engine without a mutant fails: ${sound}`);
+    let baselineFailure = await checkRaftBaseline(folder, options, raftMutants.length > 0);
+    for (const { trial, wanted } of catalogues)
+      baselineFailure ??= await checkCasesBaseline(folder, trial, wanted.length > 0);
+    if (baselineFailure !== null) {
+      print(`The unmodified engine fails, so no mutant was run: ${baselineFailure}`);
       return 1;
     }
-    const rows: Row[] = [];
+    const rows: MutantResult[] = [];
     for (const { trial, wanted } of catalogues)
-      rows.push(...(await tryCases(wanted, trial, folder, options.json ? null : print)));
-    rows.push(...(await tryAll(named, folder, options)));
-    const living = rows.filter(({ caughtBy }) => caughtBy === null);
+      rows.push(...(await runCaseMutants(wanted, trial, folder, options.json ? null : print)));
+    rows.push(...(await runRaftMutants(raftMutants, folder, options)));
+    const survivors = rows.filter(({ caughtBy }) => caughtBy === null);
     if (options.json)
       print(JSON.stringify(rows.map(({ mutant, ...rest }) => ({ name: mutant.name, meant: mutant.meant, ...rest }))));
-    else print(`${rows.length - living.length} caught, ${living.length} not`);
-    return living.length === 0 ? 0 : 1;
+    else print(`${rows.length - survivors.length} caught, ${survivors.length} not`);
+    return survivors.length === 0 ? 0 : 1;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -104,9 +105,9 @@ function parse(args: readonly string[]): Options {
  *
  * @returns the failure, or null
  */
-async function soundEngine(folder: string, { transcripts }: Options, wanted: boolean): Promise<string | null> {
+async function checkRaftBaseline(folder: string, { transcripts }: Options, wanted: boolean): Promise<string | null> {
   if (!wanted) return null;
-  const program = await plant(null, folder, "sound");
+  const program = await bundleMutant(null, folder, "sound");
   const meant = ["transcripts"] as const;
   for (const stage of CASE_NAMES) {
     const { caughtBy, how, also } = await runTrial(program, {
@@ -120,13 +121,17 @@ async function soundEngine(folder: string, { transcripts }: Options, wanted: boo
   return null;
 }
 
-async function tryAll(chosen: readonly Mutant[], folder: string, options: Options): Promise<readonly Row[]> {
-  return inParallel([...chosen.entries()], async ([k, mutant]): Promise<Row> => {
-    const program = await plant(mutant, folder, `mutant-${k}`);
+async function runRaftMutants(
+  chosen: readonly Mutant[],
+  folder: string,
+  options: Options,
+): Promise<readonly MutantResult[]> {
+  return inParallel([...chosen.entries()], async ([k, mutant]): Promise<MutantResult> => {
+    const program = await bundleMutant(mutant, folder, `mutant-${k}`);
     const { seeds, transcripts } = options;
     const result = await runTrial(program, { meant: mutant.meant, stage: mutant.stage ?? null, seeds, transcripts });
     const row = { mutant, ...result };
-    if (!options.json) print(line(row));
+    if (!options.json) print(formatResult(row));
     return row;
   });
 }
@@ -136,29 +141,29 @@ async function tryAll(chosen: readonly Mutant[], folder: string, options: Option
  *
  * @returns the failures, or null
  */
-async function soundCases(folder: string, trial: CaseTrial, wanted: boolean): Promise<string | null> {
+async function checkCasesBaseline(folder: string, trial: CaseTrial, wanted: boolean): Promise<string | null> {
   if (!wanted) return null;
-  const { failed } = await runCases(await plant(null, folder, `sound-${trial}`, trial));
-  return failed.length === 0 ? null : failed.map(({ name, wrong }) => `${name}: ${wrong}`).join("; ");
+  const { failed } = await runCases(await bundleMutant(null, folder, `sound-${trial}`, trial));
+  return failed.length === 0 ? null : failed.map(({ name, failure }) => `${name}: ${failure}`).join("; ");
 }
 
-function tryCases(
+function runCaseMutants(
   chosen: readonly CaseMutant[],
   trial: CaseTrial,
   folder: string,
-  say: ((line: string) => void) | null,
-): Promise<readonly Row[]> {
-  return inParallel([...chosen.entries()], async ([k, { meant, request, ...mutant }]): Promise<Row> => {
-    const program = await plant(mutant, folder, `${trial}-${k}`, trial);
+  report: ((formatResult: string) => void) | null,
+): Promise<readonly MutantResult[]> {
+  return inParallel([...chosen.entries()], async ([k, { meant, request, ...mutant }]): Promise<MutantResult> => {
+    const program = await bundleMutant(mutant, folder, `${trial}-${k}`, trial);
     const { failed } = await runCases(program, request);
     const hit = failed.find(({ name }) => name === meant);
-    const row: Row = {
+    const row: MutantResult = {
       mutant: { name: mutant.name, meant: [meant] },
       caughtBy: hit?.name ?? null,
-      how: hit?.wrong ?? "every case",
+      how: hit?.failure ?? "every case",
       also: failed.flatMap(({ name }) => (name === meant ? [] : [name])),
     };
-    say?.(line(row));
+    report?.(formatResult(row));
     return row;
   });
 }
@@ -174,7 +179,7 @@ async function inParallel<T, R>(items: readonly T[], work: (item: T) => Promise<
   return results;
 }
 
-function line({ mutant: { name, meant }, caughtBy, how, also }: Row): string {
+function formatResult({ mutant: { name, meant }, caughtBy, how, also }: MutantResult): string {
   const verdict = caughtBy ?? `NOT CAUGHT by ${meant.join(", ")}`;
   const others = also.length > 0 ? `; also ${also.join(", ")}` : "";
   return `${caughtBy === null ? "FAILED" : "ok    "} ${name.padEnd(76)} ${verdict.padEnd(22)} ${shortened(how)}${others}`;

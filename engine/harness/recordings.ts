@@ -21,7 +21,7 @@ export type RecordedSystem =
  * The releases whose recordings the tests must match. Other recorded releases can be replayed with `npm run conformance
  * SYSTEM FOLDER`.
  */
-const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
+const REQUIRED_RELEASES: Readonly<Record<RecordedSystem, readonly string[]>> = {
   etcd: ["3.7.4", "3.4.23"],
   "etcd-faults": ["3.7.4", "3.4.23"],
   etcdctl: ["3.7.4", "3.4.23"],
@@ -34,13 +34,13 @@ const HOLD: Readonly<Record<RecordedSystem, readonly string[]>> = {
 
 export const RECORDINGS = join(import.meta.dirname, "recordings");
 
-export function foldersThatHold(system: RecordedSystem): readonly string[] {
-  return HOLD[system].map((release) => join(RECORDINGS, system, release));
+export function requiredFolders(system: RecordedSystem): readonly string[] {
+  return REQUIRED_RELEASES[system].map((release) => join(RECORDINGS, system, release));
 }
 
 /** The recordings of the required releases, as rows for a parameterised test. */
 export function recordingsThatHold(system: RecordedSystem): readonly (readonly [name: string, text: string])[] {
-  return foldersThatHold(system).flatMap((folder) =>
+  return requiredFolders(system).flatMap((folder) =>
     readdirSync(folder).map((name) => {
       const path = join(folder, name);
       return [relative(RECORDINGS, path), readFileSync(path, "utf8")] as const;

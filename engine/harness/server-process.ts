@@ -39,7 +39,7 @@ export class ServerProcess {
     child.once("exit", () => (this.#child = null));
     const hasEnded = (): boolean => this.#child === null;
     if (!(await until(() => hasEnded() || serves(this.port), START_WITHIN_MS)) || hasEnded())
-      throw new Error(`${program} does not start`);
+      throw new Error(`${program} did not start`);
   }
 
   signal(signal: NodeJS.Signals): void {

@@ -20,7 +20,7 @@ import { solved } from "../../engine/story/solved.ts";
 export * from "../../app/features/export/gif.ts";
 export * from "../../app/features/export/scenery.ts";
 
-export interface Asked {
+export interface PictureRequest {
   readonly source: string;
   readonly lang: Lang;
   /** A still image uses only `to`. */
@@ -45,35 +45,35 @@ interface Plain extends RecordedStory {
 }
 
 /** Throws an error with a message for the user. */
-export async function find(asked: Asked): Promise<Found> {
-  const story = storyNamed(asked.source);
-  if (story === undefined) return await ofRun(await read(asked.source), asked);
-  if (story.script !== undefined) return ofScript({ ...story, script: story.script }, asked);
-  return await ofRun({ ...perform(ALL_SYSTEMS, story, []), spec: story.spec, story }, asked);
+export async function find(request: PictureRequest): Promise<Found> {
+  const story = storyNamed(request.source);
+  if (story === undefined) return await ofRun(await read(request.source), request);
+  if (story.script !== undefined) return ofScript({ ...story, script: story.script }, request);
+  return await ofRun({ ...perform(ALL_SYSTEMS, story, []), spec: story.spec, story }, request);
 }
 
 /** Uses the chapter of the named scene, or else the first chapter. */
-function ofScript(story: ScriptedStory, asked: Asked): Found {
+function ofScript(story: ScriptedStory, request: PictureRequest): Found {
   const { script } = story;
-  const named = Number(/scene:(\d+)/.exec(`${asked.from} ${asked.to}`)?.[1] ?? 1) - 1;
+  const named = Number(/scene:(\d+)/.exec(`${request.from} ${request.to}`)?.[1] ?? 1) - 1;
   if (!(named in script.scenes)) throw new Error(`${story.id} has the scenes 1 to ${script.scenes.length}.`);
   const { replay, chapter } = solved(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
   const marks = new Map<string, Span>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
   for (const { index, from, to, soAt, hasStill } of chapter.scenes)
     if (index !== null)
-      marks.set(`scene:${index + 1}`, { from, to: asked.still && hasStill ? soAt : Math.max(from, to - 1) });
-  const to = asked.to ?? (asked.still ? "poster" : undefined);
-  return { scenery: sceneryOf(script, replay, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
+      marks.set(`scene:${index + 1}`, { from, to: request.still && hasStill ? soAt : Math.max(from, to - 1) });
+  const to = request.to ?? (request.still ? "poster" : undefined);
+  return { scenery: sceneryOf(script, replay, chapter), span: spanOf({ ...request, to }, chapter, marks) };
 }
 
-async function ofRun(run: Plain, asked: Asked): Promise<Found> {
+async function ofRun(run: Plain, request: PictureRequest): Promise<Found> {
   const { spec, story, endsAt } = run;
   const origin = Math.min(endsAt, story?.startsAt ?? 0);
-  const span = spanOf(asked, { from: 0, to: endsAt - origin }, new Map());
+  const span = spanOf(request, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
-  const title = named?.script?.title ?? (await runTitle(spec, named?.id, asked.lang));
-  return { scenery: plainScenery(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, asked.seconds), span };
+  const title = named?.script?.title ?? (await runTitle(spec, named?.id, request.lang));
+  return { scenery: plainScenery(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, request.seconds), span };
 }
 
 async function read(source: string): Promise<Plain> {
@@ -86,19 +86,23 @@ async function read(source: string): Promise<Plain> {
       isFile ? fileWords(languageOf("en"), run.problem) : `The link cannot be read (${run.problem.why}).`,
     );
   const { spec, at, version, view } = run.value;
-  const told = replaysExactly(version)
+  const replayed = replaysExactly(version)
     ? run.value
     : retell(ALL_SYSTEMS, { ...run.value, eventsMax: FILE_LIMITS.events });
-  if (told !== run.value)
+  if (replayed !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
-  const { commands } = present(told, "a run within the limits");
+  const { commands } = present(replayed, "a run within the limits");
   const story = storyNamed(view.story);
   return { spec, commands, endsAt: at, story, isEdited: story !== undefined && !isAsWritten(story, spec, commands) };
 }
 
 const instant = (at: Micros): Span => ({ from: at, to: at });
 
-function spanOf({ from = "start", to = "verdict", still }: Asked, whole: Span, own: ReadonlyMap<string, Span>): Span {
+function spanOf(
+  { from = "start", to = "verdict", still }: PictureRequest,
+  whole: Span,
+  own: ReadonlyMap<string, Span>,
+): Span {
   const marks = new Map([["start", instant(whole.from)], ...own, ["verdict", instant(whole.to)]]);
   const momentOf = (word: string): Span => {
     const moment = marks.get(word) ?? instant(Math.round(Number(word) * SECOND));

@@ -1,7 +1,7 @@
 /** The types of a benchmark and its result, and shared timing and statistics helpers. */
 
 /** A measured value, with a note on the conditions under which it was measured. */
-export interface Measured {
+export interface Measurement {
   readonly value: number;
   readonly note: string;
 }
@@ -12,11 +12,11 @@ export interface Benchmark {
   /** Null if the value is only reported. */
   readonly budget: number | null;
   readonly better: "lower" | "higher";
-  readonly measure: (say: (line: string) => void) => Promise<Measured>;
+  readonly measure: (log: (line: string) => void) => Promise<Measurement>;
 }
 
 /** One line of the report, as `--json` prints it. */
-export interface Result {
+export interface BenchmarkResult {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
@@ -25,7 +25,7 @@ export interface Result {
   readonly ok: boolean;
 }
 
-export function resultOf({ name, unit, budget, better }: Benchmark, { value }: Measured): Result {
+export function resultOf({ name, unit, budget, better }: Benchmark, { value }: Measurement): BenchmarkResult {
   const ok = budget === null || (better === "lower" ? value <= budget : value >= budget);
   return { name, value: rounded(value), unit, budget, better, ok };
 }
@@ -48,11 +48,11 @@ export function median(values: readonly number[]): number {
 /**
  * Interpolates linearly between the two nearest values.
  *
- * @param part from 0 to 1
+ * @param fraction from 0 to 1
  */
-export function quantile(values: readonly number[], part: number): number {
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = [...values].sort((a, b) => a - b);
-  const at = (sorted.length - 1) * part;
+  const at = (sorted.length - 1) * fraction;
   const below = sorted[Math.floor(at)] ?? Number.NaN;
   const above = sorted[Math.ceil(at)] ?? Number.NaN;
   return below + (above - below) * (at - Math.floor(at));

@@ -2,27 +2,30 @@
 import { existsSync, readFileSync } from "node:fs";
 import { env } from "node:process";
 import { type Browser, type BrowserContext, type CDPSession, chromium, type Page } from "@playwright/test";
-import { openSite, type Site } from "./site.ts";
+import { openSite, type BenchmarkSite } from "./site.ts";
 
-export interface Opened {
+export interface OpenedPage {
   readonly page: Page;
   readonly cdp: CDPSession;
   readonly context: BrowserContext;
 }
 
 /** The site and the browser that one benchmark uses. */
-export interface Stand {
-  readonly site: Site;
+export interface BrowserFixture {
+  readonly site: BenchmarkSite;
   readonly browser: Browser;
   /** Opens a blank page in a new browser context with an empty cache. */
-  readonly newPage: () => Promise<Opened>;
+  readonly newPage: () => Promise<OpenedPage>;
 }
 
 /** The fallback if `scripts/cli.mjs` has not chosen a browser. If this one is missing too, Playwright's is used. */
-const DEBIANS = "/usr/bin/chromium";
+const DEBIAN_CHROMIUM = "/usr/bin/chromium";
 
-export async function withStand<T>(say: (line: string) => void, work: (stand: Stand) => Promise<T>): Promise<T> {
-  const site = await openSite(say);
+export async function withBrowserFixture<T>(
+  log: (line: string) => void,
+  work: (fixture: BrowserFixture) => Promise<T>,
+): Promise<T> {
+  const site = await openSite(log);
   try {
     return await withBrowser((browser) => work({ site, browser, newPage: () => newPage(browser) }));
   } finally {
@@ -31,7 +34,7 @@ export async function withStand<T>(say: (line: string) => void, work: (stand: St
 }
 
 export async function withBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
-  const path = env["CHROMIUM_PATH"] ?? (existsSync(DEBIANS) ? DEBIANS : undefined);
+  const path = env["CHROMIUM_PATH"] ?? (existsSync(DEBIAN_CHROMIUM) ? DEBIAN_CHROMIUM : undefined);
   const browser = await chromium.launch({
     ...(path === undefined ? {} : { executablePath: path }),
     args: [
@@ -50,7 +53,7 @@ export async function withBrowser<T>(work: (browser: Browser) => Promise<T>): Pr
   }
 }
 
-async function newPage(browser: Browser): Promise<Opened> {
+async function newPage(browser: Browser): Promise<OpenedPage> {
   const context = await browser.newContext({ viewport: { width: 1_280, height: 800 }, locale: "en-US" });
   const page = await context.newPage();
   // The loader wraps functions in calls to `__name`, including the functions that are sent to the page.

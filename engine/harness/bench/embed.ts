@@ -1,6 +1,6 @@
 /** Benchmarks the example article, which embeds ten stories, while the first one is clicked and plays. */
-import { type Measured, median, spread } from "./benchmark.ts";
-import { privateMb, type Stand } from "./browser.ts";
+import { type Measurement, median, spread } from "./benchmark.ts";
+import { privateMb, type BrowserFixture } from "./browser.ts";
 
 const VISITS = 5;
 const PLAYS_MS = 3_000;
@@ -12,7 +12,7 @@ const CLICK = `new Promise((resolve) => {
   document.querySelector("lockstep-story").shadowRoot.querySelector("button").click();
 })`;
 
-async function visit({ site, browser, newPage }: Stand) {
+async function visit({ site, browser, newPage }: BrowserFixture) {
   const { page, context } = await newPage();
   const cdp = await browser.newBrowserCDPSession();
   const total = async (of: (process: { id: number; cpuTime: number }) => number): Promise<number> => {
@@ -30,8 +30,8 @@ async function visit({ site, browser, newPage }: Stand) {
   return { wait, processor, memory };
 }
 
-export async function article(stand: Stand, what: "wait" | "processor" | "memory"): Promise<Measured> {
+export async function article(fixture: BrowserFixture, what: "wait" | "processor" | "memory"): Promise<Measurement> {
   const values: number[] = [];
-  for (let i = 0; i < VISITS; i += 1) values.push((await visit(stand))[what]);
+  for (let i = 0; i < VISITS; i += 1) values.push((await visit(fixture))[what]);
   return { value: median(values), note: `ten stories, one clicked; cold cache, ${spread(values)}` };
 }

@@ -4,7 +4,7 @@
  * In a worker, it receives the name in a message and posts the result. In Node, it takes the name from the command line
  * and prints JSON. It imports no Node modules, so that it is bundled like the product.
  */
-import type { Measured } from "./benchmark.ts";
+import type { Measurement } from "./benchmark.ts";
 import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
 import { measureLabStories } from "./lab-stories.ts";
 import { makeRecording } from "./recordings.ts";
@@ -21,7 +21,7 @@ import {
   measureStoreWatchers,
 } from "./store.ts";
 
-const BENCHMARKS: Readonly<Record<string, () => Measured | Promise<Measured>>> = {
+const BENCHMARKS: Readonly<Record<string, () => Measurement | Promise<Measurement>>> = {
   "engine-idle": () => measureSimulation({ timing: "etcd", writesPerS: 0, entries: 0, recorded: false }),
   "engine-writes": () => measureSimulation({ timing: "etcd", writesPerS: 10, entries: 0, recorded: false }),
   "engine-idle-10k-entries": () =>
@@ -59,7 +59,7 @@ const BENCHMARKS: Readonly<Record<string, () => Measured | Promise<Measured>>> =
 async function main([name, argument]: readonly string[]): Promise<unknown> {
   if (name === "recording") return await makeRecording(argument ?? "");
   const benchmark = name === undefined ? undefined : BENCHMARKS[name];
-  if (benchmark === undefined) throw new Error(`no such benchmark: ${name}`);
+  if (benchmark === undefined) throw new Error(`Unknown benchmark: ${name}`);
   return await benchmark();
 }
 

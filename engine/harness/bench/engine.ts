@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { build } from "vite";
-import type { Benchmark, Measured } from "./benchmark.ts";
+import type { Benchmark, Measurement } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
 import type { RecordedRun } from "./recordings.ts";
 
@@ -64,7 +64,7 @@ async function bundle(): Promise<string> {
       modulePreload: false,
     },
   });
-  if (!("output" in built)) throw new Error("the engine's program was not built");
+  if (!("output" in built)) throw new Error("the engine's benchmark bundle was not built");
   mkdirSync(FOLDER, { recursive: true });
   const path = join(FOLDER, "engine.cjs");
   writeFileSync(path, built.output[0].code);
@@ -121,7 +121,7 @@ export function engineBenchmarks(): readonly Benchmark[] {
       unit,
       budget,
       better,
-      measure: async () => (await run(name)) as Measured,
+      measure: async () => (await run(name)) as Measurement,
     }));
   return [...of(TIMED, runInBrowser), ...of(COUNTED, (name) => runInNode([name], [LARGE_YOUNG_GENERATION]))];
 }

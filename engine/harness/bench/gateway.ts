@@ -13,7 +13,7 @@ import { findEtcd } from "../conformance/etcd/installed.ts";
 import { RealEtcd } from "../conformance/etcd/real-server.ts";
 import { bytesOf, Client } from "../gateway/client.ts";
 import { launch, WITH_PAGE } from "../gateway/launch.ts";
-import { type Benchmark, type Measured, median, stopwatch } from "./benchmark.ts";
+import { type Benchmark, type Measurement, median, stopwatch } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
 
 const CONNECTIONS = 16;
@@ -26,7 +26,7 @@ interface Load {
 
 export function gatewayBenchmarks(): readonly Benchmark[] {
   const [node, page, real] = [once(inNode), once(inPage), once(onRealEtcd)];
-  const beside = (ours: () => Promise<Load>, figure: keyof Load) => async (): Promise<Measured> => {
+  const beside = (ours: () => Promise<Load>, figure: keyof Load) => async (): Promise<Measurement> => {
     const [value, theirs] = [(await ours())[figure], (await real())?.[figure]];
     return {
       value,
@@ -93,26 +93,26 @@ async function onRealEtcd(): Promise<Load | null> {
 }
 
 /** Runs the session with checkpoints, as the page's worker does, on a manual clock. */
-async function hourOfRenewals(): Promise<Measured> {
+async function hourOfRenewals(): Promise<Measurement> {
   setFlagsFromString("--expose-gc");
   const run = new Run(gatewaySpec(1, [1, 2, 3]), [], undefined, ALL_SYSTEMS);
   let [second, renewed] = [0, 0];
   const session = new Session(run, () => second * 1_000);
-  const say = (input: OutsideInput): void => session.say([{ type: "outside", client: "p1" as ProcessId, input }]);
+  const log = (input: OutsideInput): void => session.say([{ type: "outside", client: "p1" as ProcessId, input }]);
   const [id, call] = ["1" as LeaseId, { do: "call", connection: 1, token: null, hasLeader: false } as const];
   const heapAfter = async (seconds: number): Promise<number> => {
     for (const end = second + seconds; second < end; second += 1) {
-      say({ do: "send", connection: 1, call: 2, bytes: bytesOf("Lease/LeaseKeepAlive", { id }) });
+      log({ do: "send", connection: 1, call: 2, bytes: bytesOf("Lease/LeaseKeepAlive", { id }) });
       await session.turn();
       renewed = run.delta().parts?.etcd?.tables?.leases?.changed[0]?.renewals ?? renewed;
     }
     (runInNewContext("gc") as () => void)();
     return (process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers) / 1e6;
   };
-  say({ do: "open", connection: 1, to: "n1" as ProcessId, name: "bench" });
+  log({ do: "open", connection: 1, to: "n1" as ProcessId, name: "bench" });
   await heapAfter(5);
-  say({ ...call, call: 1, method: "Lease/LeaseGrant", bytes: bytesOf("Lease/LeaseGrant", { id, ttl: 5 }) });
-  say({ ...call, call: 2, method: "Lease/LeaseKeepAlive", bytes: null });
+  log({ ...call, call: 1, method: "Lease/LeaseGrant", bytes: bytesOf("Lease/LeaseGrant", { id, ttl: 5 }) });
+  log({ ...call, call: 2, method: "Lease/LeaseKeepAlive", bytes: null });
   const [before, after] = [await heapAfter(600), await heapAfter(3_600)];
   return { value: after - before, note: `growth in an hour, from ${before.toFixed(0)} MB; ${renewed} renewals` };
 }

@@ -7,7 +7,7 @@
 import { LAB_STORIES } from "../../labs/all-stories.ts";
 import type { LabStory } from "../../labs/story.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
-import { type Measured, median, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, stopwatch } from "./benchmark.ts";
 
 const WARMING_ROUNDS = 2;
 const WARM_ROUNDS = 5;
@@ -19,7 +19,7 @@ interface Timed {
   readonly warm: number;
 }
 
-export function measureLabStories(what: "median" | "worst" | "first"): Measured {
+export function measureLabStories(what: "median" | "worst" | "first"): Measurement {
   const first = new Map(LAB_STORIES.map((story) => [story.id, timeOf(story)]));
   const rounds = Array.from(
     { length: what === "first" ? 0 : WARMING_ROUNDS + WARM_ROUNDS },
@@ -29,11 +29,11 @@ export function measureLabStories(what: "median" | "worst" | "first"): Measured 
     const times = rounds.map((round) => round.get(id) ?? 0);
     return { id, first: first.get(id) ?? 0, warm: times.length === 0 ? 0 : median(times) };
   });
-  const figure = ({ first: cold, warm }: Timed): number => (what === "first" ? cold : warm);
-  const slowest = timed.toSorted((a, b) => figure(b) - figure(a));
-  const over = slowest.filter((one) => figure(one) > 50).length;
-  const named = slowest.slice(0, SHOWN).map((one) => `${one.id} ${figure(one).toFixed(0)}`);
-  const value = what === "worst" ? Math.max(...timed.map(figure)) : median(timed.map(figure));
+  const metric = ({ first: cold, warm }: Timed): number => (what === "first" ? cold : warm);
+  const slowest = timed.toSorted((a, b) => metric(b) - metric(a));
+  const over = slowest.filter((one) => metric(one) > 50).length;
+  const named = slowest.slice(0, SHOWN).map((one) => `${one.id} ${metric(one).toFixed(0)}`);
+  const value = what === "worst" ? Math.max(...timed.map(metric)) : median(timed.map(metric));
   return { value, note: `${timed.length} stories, ${over} over 50; ${named.join(", ")}` };
 }
 

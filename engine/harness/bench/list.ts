@@ -1,18 +1,21 @@
 /** Measures the load time of the story catalogue, and of a story that is opened from it. */
 import type { Page } from "@playwright/test";
-import { type Measured, median, spread } from "./benchmark.ts";
-import type { Stand } from "./browser.ts";
+import { type Measurement, median, spread } from "./benchmark.ts";
+import type { BrowserFixture } from "./browser.ts";
 import { SLOW_4G } from "./story.ts";
 
 const VISITS = 5;
 
 /** Milliseconds from navigation to the first frame that shows the selector. */
-async function shown(page: Page, selector: string): Promise<number> {
+async function timeUntilShown(page: Page, selector: string): Promise<number> {
   const found = await page.waitForFunction((wanted) => document.querySelector(wanted) && performance.now(), selector);
   return Number(await found.jsonValue());
 }
 
-export async function fromTheList({ site, newPage }: Stand, what: "list" | "story"): Promise<Measured> {
+export async function measureCatalogue(
+  { site, newPage }: BrowserFixture,
+  what: "list" | "story",
+): Promise<Measurement> {
   const times: number[] = [];
   for (let i = 0; i < VISITS; i += 1) {
     const { page, cdp, context } = await newPage();
@@ -24,7 +27,7 @@ export async function fromTheList({ site, newPage }: Stand, what: "list" | "stor
         .locator(".card a")
         .nth(4 * i)
         .click();
-    times.push(await shown(page, what === "list" ? "#own-program" : "[aria-current=step]"));
+    times.push(await timeUntilShown(page, what === "list" ? "#own-program" : "[aria-current=step]"));
     await context.close();
   }
   return { value: median(times), note: `cold cache, ${spread(times)}` };

@@ -1,36 +1,51 @@
 /** Benchmarks of the built page in Chromium: frame times, main-thread load and memory. */
 import type { Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
-import { type Benchmark, type Measured, median, quantile, spread } from "./benchmark.ts";
-import { privateMb, type Stand, taskSeconds, withStand } from "./browser.ts";
+import { type Benchmark, type Measurement, median, quantile, spread } from "./benchmark.ts";
+import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { linkTo } from "./link.ts";
-import { fromTheList } from "./list.ts";
+import { measureCatalogue } from "./list.ts";
 import type { RecordedRun } from "./recordings.ts";
 import { diagramAnswers, diagramFrames } from "./space-time.ts";
 import { firstView, initialScripts, SLOW_4G } from "./story.ts";
 import { measureWorkerSteps } from "./worker-steps.ts";
 
-type Say = (line: string) => void;
+type Log = (line: string) => void;
 
 export function pageBenchmarks(long: boolean): readonly Benchmark[] {
-  const rows: readonly (readonly [Omit<Benchmark, "measure">, (stand: Stand, say: Say) => Promise<Measured>])[] = [
-    [{ name: "first-view", unit: "ms", budget: 1_000, better: "lower" }, (stand) => firstView(stand, "picture", null)],
+  const rows: readonly (readonly [
+    Omit<Benchmark, "measure">,
+    (fixture: BrowserFixture, log: Log) => Promise<Measurement>,
+  ])[] = [
+    [
+      { name: "first-view", unit: "ms", budget: 1_000, better: "lower" },
+      (fixture) => firstView(fixture, "picture", null),
+    ],
     [
       { name: "first-view-slow-4g", unit: "ms", budget: 1_500, better: "lower" },
-      (stand) => firstView(stand, "picture", SLOW_4G),
+      (fixture) => firstView(fixture, "picture", SLOW_4G),
     ],
     [
       { name: "first-click-slow-4g", unit: "ms", budget: 3_000, better: "lower" },
-      (stand) => firstView(stand, "answer", SLOW_4G),
+      (fixture) => firstView(fixture, "answer", SLOW_4G),
     ],
-    [{ name: "list-slow-4g", unit: "ms", budget: 1_000, better: "lower" }, (stand) => fromTheList(stand, "list")],
-    [{ name: "story-from-list", unit: "ms", budget: 1_000, better: "lower" }, (stand) => fromTheList(stand, "story")],
+    [
+      { name: "list-slow-4g", unit: "ms", budget: 1_000, better: "lower" },
+      (fixture) => measureCatalogue(fixture, "list"),
+    ],
+    [
+      { name: "story-from-list", unit: "ms", budget: 1_000, better: "lower" },
+      (fixture) => measureCatalogue(fixture, "story"),
+    ],
     [{ name: "initial-scripts", unit: "gzip bytes", budget: 150_000, better: "lower" }, initialScripts],
-    [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "wait")],
-    [{ name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" }, (stand) => article(stand, "processor")],
-    [{ name: "embed-memory", unit: "MB", budget: 100, better: "lower" }, (stand) => article(stand, "memory")],
+    [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (fixture) => article(fixture, "wait")],
+    [
+      { name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" },
+      (fixture) => article(fixture, "processor"),
+    ],
+    [{ name: "embed-memory", unit: "MB", budget: 100, better: "lower" }, (fixture) => article(fixture, "memory")],
     [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
     [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
     [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
@@ -40,12 +55,12 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     [{ name: "worker-steps", unit: "steps/s", budget: 7_000, better: "higher" }, measureWorkerSteps],
     [
       { name: "memory", unit: "MB", budget: 300, better: "lower" },
-      (stand, say) => memory(stand, say, long ? 3_600 : SCALED_S),
+      (fixture, log) => memory(fixture, log, long ? 3_600 : SCALED_S),
     ],
   ];
   return rows.map(([row, measure]) => ({
     ...row,
-    measure: (say) => withStand(say, (stand) => measure(stand, say)),
+    measure: (log) => withBrowserFixture(log, (fixture) => measure(fixture, log)),
   }));
 }
 
@@ -54,22 +69,26 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
 const FRAMES_MS = 12_000;
 const STORY_MS = 30_000;
 
-const frameTime = (stand: Stand, say: Say): Promise<Measured> =>
-  frames(stand, say, { recording: "crowded", speed: 0.1 });
+const frameTime = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
+  frames(fixture, log, { recording: "crowded", speed: 0.1 });
 
 /** The lock view (queue, believed and actual holders, resource), with the stage of all clients and the timeline. */
-const frameTimeOfLocks = (stand: Stand, say: Say): Promise<Measured> =>
-  frames(stand, say, { recording: "contending", speed: 1 });
+const frameTimeOfLocks = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
+  frames(fixture, log, { recording: "contending", speed: 1 });
 
-interface Shown {
+interface PlayingPage {
   readonly recording: "crowded" | "contending";
   readonly speed: number;
 }
 
-async function frames({ site, newPage }: Stand, say: Say, { recording, speed }: Shown): Promise<Measured> {
-  say("making the recording …");
+async function frames(
+  { site, newPage }: BrowserFixture,
+  log: Log,
+  { recording, speed }: PlayingPage,
+): Promise<Measurement> {
+  log("recording the run …");
   const run = await recordingOf(recording);
-  say(run.note);
+  log(run.note);
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
   await play(page, site, speed, run);
@@ -84,14 +103,14 @@ async function frames({ site, newPage }: Stand, say: Say, { recording, speed }: 
   return {
     value: quantile(intervals, 0.95),
     note:
-      `${run.note}; ${flights.replace(/\D+/g, "")} in flight at the end, page says: ${alerts.join(" ") || "nothing"}; ` +
+      `${run.note}; ${flights.replace(/\D+/g, "")} in flight at the end, page alerts: ${alerts.join(" ") || "none"}; ` +
       `median ${median(intervals).toFixed(1)} ms, ${late} of ${intervals.length} frames over 20 ms, ` +
-      `${((busy * 1_000) / intervals.length).toFixed(1)} ms of main-thread work a frame`,
+      `${((busy * 1_000) / intervals.length).toFixed(1)} ms of main-thread work per frame`,
   };
 }
 
 /** Covers the first paint to the fourth scene, while the engine starts in the background. */
-async function frameTimeOfStory({ site, newPage }: Stand): Promise<Measured> {
+async function frameTimeOfStory({ site, newPage }: BrowserFixture): Promise<Measurement> {
   const { page } = await newPage();
   await page.goto(site.address);
   await leader(page).waitFor();
@@ -125,7 +144,7 @@ function frameIntervals(page: Page, forMs: number): Promise<number[]> {
 
 const IDLE_S = 12;
 
-async function mainThread({ site, newPage }: Stand): Promise<Measured> {
+async function mainThread({ site, newPage }: BrowserFixture): Promise<Measurement> {
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
   await page.goto(`${site.address}?sandbox`);
@@ -156,9 +175,9 @@ const SPEED = 10;
  * Most of that memory is uncollected garbage, so growth is measured between two forced collections and extrapolated to
  * an hour.
  */
-async function memory({ site, browser, newPage }: Stand, say: Say, spanS: number): Promise<Measured> {
+async function memory({ site, browser, newPage }: BrowserFixture, log: Log, spanS: number): Promise<Measurement> {
   const run = await recordingOf("busy");
-  say(run.note);
+  log(run.note);
   const { page } = await newPage();
   await play(page, site, SPEED, run);
   const cdp = await browser.newBrowserCDPSession();
@@ -178,7 +197,7 @@ async function memory({ site, browser, newPage }: Stand, say: Say, spanS: number
       await page.waitForTimeout(1_000);
       peaks.push(held());
     }
-    say(`${peaks.length} s: ${held().toFixed(0)} MB`);
+    log(`${peaks.length} s: ${held().toFixed(0)} MB`);
   };
   await watch((spanS * 2) / 3);
   const before = await live();
@@ -205,7 +224,7 @@ function leader(page: Page) {
 /**
  * Opens a recorded run and waits until it plays from its position. A long run is also displayed while it catches up.
  */
-async function play(page: Page, site: Stand["site"], speed: number, run: RecordedRun): Promise<void> {
+async function play(page: Page, site: BrowserFixture["site"], speed: number, run: RecordedRun): Promise<void> {
   await page.goto(`${site.address}?autoplay=1&speed=${speed}${linkTo(run)}`);
   await page.waitForFunction(
     (seconds) => Number(document.querySelector("output")?.textContent?.replaceAll(",", "")) > seconds,

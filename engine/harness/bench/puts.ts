@@ -22,7 +22,7 @@ import type { Input, Out, Stamp } from "../../sim/process.ts";
 import { startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 import { etcdMemberConfig } from "../../systems/etcd/cluster.ts";
-import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 
 const IDS = ["n1", "n2", "n3"] as readonly string[] as readonly ProcessId[];
 const CLIENT = "c1" as ProcessId;
@@ -69,10 +69,10 @@ class Member {
   answered = 0;
   wakeAt: number | null = null;
 
-  constructor(id: ProcessId, trio: Trio, { service, snapshotEntries }: Load) {
+  constructor(id: ProcessId, cluster: PutCluster, { service, snapshotEntries }: Load) {
     this.id = id;
     const out: Out = {
-      send: (to, message) => void trio.member(to).inbox.push({ type: "message", from: id, message }),
+      send: (to, message) => void cluster.member(to).inbox.push({ type: "message", from: id, message }),
       wake: (awake) => {
         this.wakeAt = awake;
       },
@@ -115,7 +115,7 @@ class Member {
   }
 }
 
-class Trio {
+class PutCluster {
   readonly members: readonly Member[];
   readonly #load: Load;
   puts = 0;
@@ -179,57 +179,57 @@ class Trio {
 }
 
 /** @returns the mean microseconds per put */
-function cost(trio: Trio, count: number): number {
+function cost(cluster: PutCluster, count: number): number {
   const spent = stopwatch();
-  trio.put(count);
+  cluster.put(count);
   return (spent() * 1_000) / count;
 }
 
 /** Runs two other clusters first, to warm up the JIT compiler. */
-function warmTrio(load: Load = REGISTER): Trio {
-  for (let i = 0; i < 2; i += 1) new Trio(load).put(30_000);
-  return new Trio(load);
+function warmCluster(load: Load = REGISTER): PutCluster {
+  for (let i = 0; i < 2; i += 1) new PutCluster(load).put(30_000);
+  return new PutCluster(load);
 }
 
-export function measurePuts(): Measured {
-  const trio = warmTrio();
-  const rates = Array.from({ length: 9 }, () => 1_000_000 / cost(trio, 20_000));
-  return { value: median(rates), note: `batches of ${BATCH}, ${trio.puts} puts; ${spread(rates)}` };
+export function measurePuts(): Measurement {
+  const cluster = warmCluster();
+  const rates = Array.from({ length: 9 }, () => 1_000_000 / cost(cluster, 20_000));
+  return { value: median(rates), note: `batches of ${BATCH}, ${cluster.puts} puts; ${spread(rates)}` };
 }
 
 /** Puts that are committed and applied to the stores of three etcd members. */
-export function measureEtcdPuts(): Measured {
-  const trio = warmTrio(ETCD);
-  const rates = Array.from({ length: 5 }, () => 1_000_000 / cost(trio, 10_000));
-  return { value: median(rates), note: `batches of ${BATCH}, ${trio.puts} puts; ${spread(rates)}` };
+export function measureEtcdPuts(): Measurement {
+  const cluster = warmCluster(ETCD);
+  const rates = Array.from({ length: 5 }, () => 1_000_000 / cost(cluster, 10_000));
+  return { value: median(rates), note: `batches of ${BATCH}, ${cluster.puts} puts; ${spread(rates)}` };
 }
 
-export function measurePutCost(): Measured {
+export function measurePutCost(): Measurement {
   const WINDOW = 2_000;
   const early: number[] = [];
-  warmTrio();
+  warmCluster();
   // A log is short for only one measurement window, so each sample uses a new cluster.
   for (let i = 0; i < 15; i += 1) {
-    const trio = new Trio();
-    trio.put(1_000);
-    early.push(cost(trio, WINDOW));
+    const cluster = new PutCluster();
+    cluster.put(1_000);
+    early.push(cost(cluster, WINDOW));
   }
-  const old = new Trio();
+  const old = new PutCluster();
   old.put(1_000_000);
   // The windows together span a snapshot interval, so that the cost of a snapshot is included.
   const late = Array.from({ length: 15 }, () => cost(old, WINDOW));
   const [at1k, at1m] = [median(early), median(late)];
   return {
     value: at1m / at1k,
-    note: `${at1k.toFixed(2)} µs a put at 1,000 entries, ${at1m.toFixed(2)} at 1,000,000`,
+    note: `${at1k.toFixed(2)} µs per put at 1,000 entries, ${at1m.toFixed(2)} at 1,000,000`,
   };
 }
 
 interface Memory {
-  readonly wal: Measured;
-  readonly allocated: Measured;
-  readonly allocations: Measured;
-  readonly retained: Measured;
+  readonly wal: Measurement;
+  readonly allocated: Measurement;
+  readonly allocations: Measurement;
+  readonly retained: Measurement;
 }
 
 declare const gc: (() => void) | undefined;
@@ -238,26 +238,26 @@ export async function measurePutMemory(): Promise<Memory> {
   const collect = present(gc, "node --expose-gc");
   const heap = (): number => process.memoryUsage().heapUsed;
   const outside = (): number => process.memoryUsage().arrayBuffers;
-  const trio = warmTrio();
+  const cluster = warmCluster();
   const COUNT = 10 * BATCH;
   const allocated = Array.from({ length: 9 }, () => {
     collect();
     const before = heap();
-    trio.put(BATCH);
+    cluster.put(BATCH);
     return (heap() - before) / BATCH;
   });
-  const wal = present(trio.members[0], "a member");
+  const wal = present(cluster.members[0], "a member");
   const bytes = wal.writtenBytes;
-  const puts = trio.puts;
-  trio.put(COUNT);
-  const walBytes = (wal.writtenBytes - bytes) / (trio.puts - puts);
+  const puts = cluster.puts;
+  cluster.put(COUNT);
+  const walBytes = (wal.writtenBytes - bytes) / (cluster.puts - puts);
 
   collect();
   const kept = heap() + outside();
-  trio.put(200_000);
+  cluster.put(200_000);
   collect();
   const retained = (heap() + outside() - kept) / 200_000;
-  const allocations = await countAllocations(() => trio.put(COUNT));
+  const allocations = await countAllocations(() => cluster.put(COUNT));
   return {
     wal: { value: walBytes, note: `a value is ${VALUE_BYTES} bytes` },
     allocated: { value: median(allocated), note: `all three members, ${spread(allocated)}` },

@@ -22,7 +22,7 @@ export async function makeRecording(name: string): Promise<RecordedRun> {
   if (name === "crowded") return await crowded();
   if (name === "busy") return await busy();
   if (name === "contending") return await contending();
-  throw new Error(`no such recording: ${name}`);
+  throw new Error(`Unknown recording: ${name}`);
 }
 
 /** A link holds at most 10,000 commands, and some are needed for the network settings. */
@@ -57,7 +57,7 @@ async function crowded(): Promise<RecordedRun> {
     await run.advance(run.position.at + 60 * MS);
   }
   await run.advance(run.position.at + 4 * SECOND);
-  const { delta, members } = look(run);
+  const { delta, members } = stateOf(run);
   const { n, at } = run.position;
   const last = Math.max(...members.map(({ lastIndex }) => lastIndex));
   const leaders = members.filter(({ role }) => role === "leader").length;
@@ -102,12 +102,12 @@ async function writeAll(run: Run, writes: number): Promise<void> {
       // oxlint-disable-next-line no-await-in-loop
       await run.advance(run.position.at + 200 * MS);
       if (run.position.at - before > 60 * SECOND) throw new Error("the client is stuck");
-    } while (look(run).clients.some(({ step }) => step !== "idle"));
+    } while (stateOf(run).clients.some(({ step }) => step !== "idle"));
   }
 }
 
 /** Returns the full state. Seeking to the current position makes the next delta a keyframe. */
-function look(run: Run) {
+function stateOf(run: Run) {
   run.seek(run.position.at);
   const delta = run.delta();
   return { delta, members: delta.members ?? [], clients: delta.clients ?? [] };

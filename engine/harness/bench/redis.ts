@@ -3,7 +3,7 @@ import { rngFor } from "../../base/rng.ts";
 import { RedisServer } from "../../systems/redis/core/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Out, Stamp } from "../../sim/process.ts";
-import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 
 const BATCH = 64;
 const KEYS = 10_000;
@@ -11,7 +11,7 @@ const COUNT = 100_000;
 const VALUE = "x".repeat(64);
 const CONNECTION = "c/1/1";
 
-class Bench {
+class RedisFixture {
   readonly #stamp: Stamp = { mono: 0, wall: 1_800_000_000_000_000, awake: 0 };
   readonly #server: RedisServer;
   #n = 0;
@@ -57,11 +57,11 @@ class Bench {
 }
 
 /** Half SET, half GET, over 10,000 keys of 64 bytes. */
-export function measureRedis(): Measured {
-  const bench = new Bench();
+export function measureRedis(): Measurement {
+  const fixture = new RedisFixture();
   const make = (i: number): readonly string[] =>
     i % 2 === 0 ? ["SET", `key:${i % KEYS}`, VALUE] : ["GET", `key:${(i * 7) % KEYS}`];
-  for (let i = 0; i < 2; i += 1) bench.rate(make);
-  const rates = Array.from({ length: 7 }, () => bench.rate(make));
-  return { value: median(rates), note: `batches of ${BATCH}, ${bench.answered} answers; ${spread(rates)}` };
+  for (let i = 0; i < 2; i += 1) fixture.rate(make);
+  const rates = Array.from({ length: 7 }, () => fixture.rate(make));
+  return { value: median(rates), note: `batches of ${BATCH}, ${fixture.answered} answers; ${spread(rates)}` };
 }

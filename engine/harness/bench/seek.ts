@@ -4,14 +4,14 @@ import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
-import { type Measured, median, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, stopwatch } from "./benchmark.ts";
 
 const EVENTS = 100_000;
 const MOMENTS = 60;
 const TIMES = 5;
 
 /** Reports the slowest of many positions, each the median of several tries. Long and short seeks alternate. */
-export async function measureSeek(): Promise<Measured> {
+export async function measureSeek(): Promise<Measurement> {
   const run = new Run({ seed: 7, config: DEFAULT_CONFIG });
   const client = present(clientIds(DEFAULT_CONFIG)[0], "a client");
   for (let i = 0; run.position.n < EVENTS; i += 1) {
@@ -31,9 +31,9 @@ export async function measureSeek(): Promise<Measured> {
     }
   }
   const costs = tries.map((one) => median(one));
-  const figures = `${run.head.n} events, ${(end / 1_000_000).toFixed(0)} virtual s, ${run.commands.length} commands`;
+  const summary = `${run.head.n} events, ${(end / 1_000_000).toFixed(0)} virtual s, ${run.commands.length} commands`;
   return {
     value: Math.max(...costs),
-    note: `worst of ${MOMENTS} moments; their median ${median(costs).toFixed(1)} ms; ${figures}`,
+    note: `worst of ${MOMENTS} moments; their median ${median(costs).toFixed(1)} ms; ${summary}`,
   };
 }

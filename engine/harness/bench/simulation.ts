@@ -9,7 +9,7 @@ import { InlineHost } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
 import type { TimingProfile } from "../../systems/contract/config.ts";
-import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 
 interface Setting {
   readonly timing: TimingProfile;
@@ -34,7 +34,7 @@ const SLICE_MS = 400;
 const BURST = 50;
 const FRAME_MS = 1_000 / 60;
 
-export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measured> {
+export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measurement> {
   const world = recorded ? recordedWorld(timing) : bareWorld(timing);
   await world.runTo(5 * SECOND);
   for (let written = 0; written < entries; written += BURST) {
@@ -65,7 +65,7 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   for (let i = 0; i < SLICES; i += 1) slices.push(await slice());
   const rates = slices.map(({ rate }) => rate);
   const events = Math.round(median(slices.map((one) => one.events)));
-  return { value: median(rates), note: `${events} events a simulated s; ${spread(rates)}` };
+  return { value: median(rates), note: `${events} events per simulated second; ${spread(rates)}` };
 }
 
 function bareWorld(timing: TimingProfile): Simulated {

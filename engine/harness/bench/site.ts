@@ -22,15 +22,15 @@ interface File {
   readonly packed: Buffer;
 }
 
-export interface Site {
+export interface BenchmarkSite {
   readonly address: string;
   /** The gzipped size of a path, or 0 if it is not served. */
   readonly bytesOf: (path: string) => number;
   readonly close: () => void;
 }
 
-export async function openSite(say: (line: string) => void): Promise<Site> {
-  say("building the site …");
+export async function openSite(log: (line: string) => void): Promise<BenchmarkSite> {
+  log("building the site …");
   // An exceeded size budget is a result of the benchmark, not a reason to stop it.
   await promisify(execFile)(process.execPath, [join(ROOT, "scripts/run.mjs"), "build", "--any-size"]);
   const files = new Map<string, File>();

@@ -5,8 +5,8 @@ import { MS, SECOND } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { clientIds, memberIds } from "../../systems/contract/cluster.ts";
-import { type Measured, median, quantile } from "./benchmark.ts";
-import { type Opened, type Stand, taskSeconds } from "./browser.ts";
+import { type Measurement, median, quantile } from "./benchmark.ts";
+import { type OpenedPage, type BrowserFixture, taskSeconds } from "./browser.ts";
 import { linkTo } from "./link.ts";
 import type { RecordedRun } from "./recordings.ts";
 
@@ -25,7 +25,7 @@ async function longRun(): Promise<RecordedRun> {
   return { ...run.position, spec: run.spec, commands: run.commands, hash: run.hash, note: `${run.position.n} events` };
 }
 
-async function opened({ site, newPage }: Stand): Promise<Opened & { readonly note: string }> {
+async function opened({ site, newPage }: BrowserFixture): Promise<OpenedPage & { readonly note: string }> {
   const [run, tab] = [await longRun(), await newPage()];
   const { page, cdp } = tab;
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -44,8 +44,8 @@ async function opened({ site, newPage }: Stand): Promise<Opened & { readonly not
 const diagram = (page: Page) => page.getByRole("application", { name: "Space-time" });
 
 /** Pans and zooms on every frame, from the whole run to about 40 ms and back, three times. */
-export async function diagramFrames(stand: Stand): Promise<Measured> {
-  const { page, cdp, note } = await opened(stand);
+export async function diagramFrames(fixture: BrowserFixture): Promise<Measurement> {
+  const { page, cdp, note } = await opened(fixture);
   const before = await taskSeconds(cdp);
   const intervals = await diagram(page).evaluate(async (canvas) => {
     const at = (clientX: number) => ({ clientX, clientY: 400, view: window, bubbles: true, cancelable: true });
@@ -67,19 +67,19 @@ export async function diagramFrames(stand: Stand): Promise<Measured> {
   const late = `${intervals.filter((ms) => ms > 20).length} of ${intervals.length} frames over 20 ms`;
   return {
     value: quantile(intervals, 0.95),
-    note: `${note}; ${late}, ${work.toFixed(1)} ms of main-thread work a frame`,
+    note: `${note}; ${late}, ${work.toFixed(1)} ms of main-thread work per frame`,
   };
 }
 
 /** The time from a key press or click to the drawn answer, for the suggested questions of events across the run. */
-export async function diagramAnswers(stand: Stand): Promise<Measured> {
-  const { page, note } = await opened(stand);
+export async function diagramAnswers(fixture: BrowserFixture): Promise<Measurement> {
+  const { page, note } = await opened(fixture);
   const times: number[] = [];
   for (let i = 0; i < 60; i += 1) {
     await diagram(page).press("0");
     await diagram(page).click({ position: { x: 160 + 16 * i, y: 4 } });
     await diagram(page).press(i % 4 === 0 ? "ArrowRight" : "PageDown");
-    await page.waitForTimeout(300); // the stage behind it goes to that moment
+    await page.waitForTimeout(300); // Let the stage behind the diagram seek to that time.
     const asks =
       i % 2 === 0
         ? page.getByRole("dialog").getByRole("button", { name: "Why?" })

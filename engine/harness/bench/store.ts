@@ -11,7 +11,7 @@ import {
 import { create, decode, encode } from "../../systems/etcd/core/api/proto.ts";
 import { EtcdState } from "../../systems/etcd/core/state.ts";
 import { Watchable } from "../../systems/etcd/core/watch/watchable.ts";
-import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 import { NEWEST } from "../../systems/etcd/core/releases.ts";
 
 const KEYS = 100_000;
@@ -50,7 +50,7 @@ function rate(count: number, work: () => void): number {
 }
 
 /** Each put includes its own request, its response, and the updates of the history and the index. */
-export function measureStorePuts(): Measured {
+export function measureStorePuts(): Measurement {
   const COUNT = 100_000;
   const state = filled(KEYS);
   const keys = chosen(COUNT, KEYS);
@@ -67,7 +67,7 @@ export function measureStorePuts(): Measured {
   return { value: median(rates), note: `into ${KEYS} keys, values of ${VALUE.length} bytes; ${spread(rates)}` };
 }
 
-export function measureStoreReads(): Measured {
+export function measureStoreReads(): Measurement {
   const COUNT = 500_000;
   const state = filled(KEYS);
   const keys = chosen(COUNT, KEYS).map(keyOf);
@@ -85,7 +85,7 @@ export function measureStoreReads(): Measured {
   return { value: median(rates), note: `from ${KEYS} keys; ${spread(rates)}` };
 }
 
-export function measureStoreRange(): Measured {
+export function measureStoreRange(): Measurement {
   const COUNT = 200;
   const LENGTH = 1_000;
   const state = filled(KEYS);
@@ -106,7 +106,7 @@ export function measureStoreRange(): Measured {
 }
 
 /** Compares few watchers with many. Each watches its own key, and puts go to keys that are watched in both cases. */
-export function measureStoreWatchers(): Measured {
+export function measureStoreWatchers(): Measurement {
   const COUNT = 50_000;
   const costWith = (watchers: number): (() => number) => {
     const state = filled(10_000);
@@ -115,11 +115,11 @@ export function measureStoreWatchers(): Measured {
     for (let n = 0; n < watchers; n += 1) watchable.create("s", create(WatchCreateRequest, { key: keyOf(n) }));
     const keys = chosen(COUNT, 10);
     return () => {
-      let told = 0;
+      let delivered = 0;
       const spent = stopwatch();
-      for (const key of keys) told += watchable.notify(putOne(state, key).changes).length;
+      for (const key of keys) delivered += watchable.notify(putOne(state, key).changes).length;
       const cost = spent() / COUNT;
-      assert(told === COUNT, "one watch was told of each put");
+      assert(delivered === COUNT, "each put reached one watch");
       state.mvcc.compact(state.mvcc.revision);
       return cost * 1_000;
     };
@@ -129,11 +129,11 @@ export function measureStoreWatchers(): Measured {
   many();
   const pairs = Array.from({ length: ROUNDS }, () => [few(), many()] as const);
   const [a, b] = [median(pairs.map(([each]) => each)), median(pairs.map(([, each]) => each))];
-  return { value: b / a, note: `${a.toFixed(2)} µs a put with 10, ${b.toFixed(2)} with 10,000` };
+  return { value: b / a, note: `${a.toFixed(2)} µs per put with 10, ${b.toFixed(2)} with 10,000` };
 }
 
 /** 10,000 keys, each with its own lease, and 100,000 changes in the history. */
-export function measureStoreCheckpoint(): Measured {
+export function measureStoreCheckpoint(): Measurement {
   const state = freshState();
   for (let n = 0; n < 10_000; n += 1) {
     const id = String(n + 1) as LeaseId;
@@ -153,7 +153,7 @@ export function measureStoreCheckpoint(): Measured {
 }
 
 /** Encodes a put as a Raft entry and decodes it. The leader encodes each put once, and every member decodes it. */
-export function measureProposalCoding(): Measured {
+export function measureProposalCoding(): Measurement {
   const COUNT = 100_000;
   let bytes = 0;
   const round = (): number =>
@@ -172,7 +172,7 @@ export function measureProposalCoding(): Measured {
 
 declare const gc: (() => void) | undefined;
 
-export function measureStoreMemory(): Measured {
+export function measureStoreMemory(): Measurement {
   const collect = present(gc, "node --expose-gc");
   const heap = (): number => process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
   const COUNT = 200_000;

@@ -1,7 +1,7 @@
 /** Benchmarks the first page load: time to first paint, script size, and time to respond to a click. */
 import type { Page } from "@playwright/test";
-import { type Measured, median, spread } from "./benchmark.ts";
-import type { Stand } from "./browser.ts";
+import { type Measurement, median, spread } from "./benchmark.ts";
+import type { BrowserFixture } from "./browser.ts";
 
 /** 150 ms, 1.6 Mbit/s. */
 export const SLOW_4G = {
@@ -28,18 +28,22 @@ const WATCH = `{
 }`;
 
 /** Milliseconds from navigation to first paint, and from first paint to the response to the click. */
-interface Seen {
+interface LoadTimes {
   readonly picture: number;
   readonly answer: number;
 }
 
-async function visit(page: Page, address: string): Promise<Seen> {
+async function visit(page: Page, address: string): Promise<LoadTimes> {
   await page.addInitScript(WATCH);
   await page.goto(address);
-  return (await (await page.waitForFunction(() => (globalThis as { seen?: Seen }).seen)).jsonValue()) as Seen;
+  return (await (await page.waitForFunction(() => (globalThis as { seen?: LoadTimes }).seen)).jsonValue()) as LoadTimes;
 }
 
-export async function firstView({ site, newPage }: Stand, what: keyof Seen, network: Network): Promise<Measured> {
+export async function firstView(
+  { site, newPage }: BrowserFixture,
+  what: keyof LoadTimes,
+  network: Network,
+): Promise<Measurement> {
   const times: number[] = [];
   for (let i = 0; i < VISITS; i += 1) {
     const { page, cdp, context } = await newPage();
@@ -52,7 +56,7 @@ export async function firstView({ site, newPage }: Stand, what: keyof Seen, netw
 }
 
 /** Uses the slow network, so that files requested after first paint cannot arrive within a frame and be counted. */
-export async function initialScripts({ site, newPage }: Stand): Promise<Measured> {
+export async function initialScripts({ site, newPage }: BrowserFixture): Promise<Measurement> {
   const { page, cdp } = await newPage();
   await cdp.send("Network.enable");
   await cdp.send("Network.emulateNetworkConditions", SLOW_4G);
@@ -64,5 +68,5 @@ export async function initialScripts({ site, newPage }: Stand): Promise<Measured
       .map(({ name }) => name);
   }, picture);
   const value = addresses.reduce((sum, address) => sum + site.bytesOf(new URL(address).pathname), 0);
-  return { value, note: `${addresses.length} files before the first picture, its film in them` };
+  return { value, note: `${addresses.length} files before first paint, including its replay` };
 }

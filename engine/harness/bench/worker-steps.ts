@@ -5,8 +5,8 @@
  * simulation event is one step, which is awaited before the next.
  */
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
-import { type Measured, median, spread } from "./benchmark.ts";
-import type { Stand } from "./browser.ts";
+import { type Measurement, median, spread } from "./benchmark.ts";
+import type { BrowserFixture } from "./browser.ts";
 
 /** Captures the page's worker script, which the page holds as a blob. */
 const KEEP_PROGRAM = `{
@@ -25,7 +25,7 @@ interface Moment {
   readonly delta: { readonly n: number; readonly at: number };
 }
 
-export async function measureWorkerSteps({ site, newPage }: Stand): Promise<Measured> {
+export async function measureWorkerSteps({ site, newPage }: BrowserFixture): Promise<Measurement> {
   const { page } = await newPage();
   await page.addInitScript(KEEP_PROGRAM);
   await page.goto(`${site.address}?autoplay=0`);
@@ -71,7 +71,8 @@ export async function measureWorkerSteps({ site, newPage }: Stand): Promise<Meas
     },
     { spec: { seed: 7, config: DEFAULT_CONFIG }, count: SLICES, ms: SLICE_MS },
   );
-  if (slices.some(({ placement }) => placement !== "workers")) throw new Error("the members are not in workers");
+  if (slices.some(({ placement }) => placement !== "workers"))
+    throw new Error("the members are not running in Web Workers");
   const rates = slices.map(({ steps, ms }) => (steps / ms) * 1_000);
   return { value: median(rates), note: `5 members in ${slices[0]?.placement}; ${spread(rates)}` };
 }

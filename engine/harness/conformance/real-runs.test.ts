@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { compareSeeds, keep } from "./real-runs.ts";
+import { compareSeeds, saveRecording } from "./real-runs.ts";
 import { findServer, type RealSystem } from "./real-system.ts";
 import { linesOf, releasesIn } from "./trace-lines.ts";
 
@@ -43,7 +43,8 @@ it("a comparison that breaks counts as failed, and the others go on", async () =
 it("a release has a file of its own only while it answers otherwise", () => {
   const root = mkdtempSync(join(tmpdir(), "lockstep-recordings-"));
   onTestFinished(() => rm(root, { recursive: true }));
-  const record = (release: string, reply: number) => keep(root, "a", release, [{ op: "case" }, { op: "cmd", reply }]);
+  const record = (release: string, reply: number) =>
+    saveRecording(root, "a", release, [{ op: "case" }, { op: "cmd", reply }]);
   const sharing = () => releasesIn(linesOf(readFileSync(join(root, "1.0.0/a.jsonl"), "utf8"))[0], "");
   record("1.0.0", 1);
   for (const reply of [2, 1, 2]) {

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { removeSync } from "../remove.ts";
 import { findServer, type Installed, type RealSystem, releaseAmong } from "./real-system.ts";
 import { RECORDINGS } from "../recordings.ts";
-import { type Line, linesOf, releasesIn, textOf } from "./trace-lines.ts";
+import { type TraceLine, linesOf, releasesIn, textOf } from "./trace-lines.ts";
 import { UsageError } from "../../node/usage.ts";
 
 const COUNT = "100";
@@ -51,7 +51,7 @@ export async function compareSeeds(
 export async function recordAgain(
   system: RealSystem,
   args: readonly string[],
-  record: (server: Installed, program: readonly Line[]) => Promise<readonly Line[]>,
+  record: (server: Installed, program: readonly TraceLine[]) => Promise<readonly TraceLine[]>,
 ): Promise<number> {
   const { release, rest } = releaseAmong(args);
   const root = join(RECORDINGS, system.name);
@@ -59,14 +59,14 @@ export async function recordAgain(
     foldersIn(root).flatMap((folder) => readdirSync(folder).map((file) => basename(file, ".jsonl"))),
   );
   const unknown = rest.find((name) => !known.has(name));
-  if (unknown !== undefined) throw new UsageError(`${system.name} has no recording ${unknown}`);
+  if (unknown !== undefined) throw new UsageError(`${system.name} has no recording named ${unknown}`);
   const server = findServer(system, release);
   if (server === null) return 1;
   let code = 0;
   for (const name of rest.length > 0 ? rest : known) {
     try {
       const lines = await record(server, read(filesOf(root, name)[0] as string));
-      process.stdout.write(`${name}: ${keep(root, name, server.release, lines)}\n`);
+      process.stdout.write(`${name}: ${saveRecording(root, name, server.release, lines)}\n`);
     } catch (error) {
       code = 1;
       process.stdout.write(`FAILED ${name}: ${String(error)}\n`);
@@ -80,9 +80,14 @@ export async function recordAgain(
  *
  * @returns a description of what was done
  */
-export function keep(root: string, name: string, release: string, [head, ...steps]: readonly Line[]): string {
+export function saveRecording(
+  root: string,
+  name: string,
+  release: string,
+  [head, ...steps]: readonly TraceLine[],
+): string {
   const own = join(root, release, `${name}.jsonl`);
-  const { same: _same, ...about } = head as Line;
+  const { same: _same, ...about } = head as TraceLine;
   const text = textOf([{ ...about, server: `${basename(root)} ${release}` }, ...steps]);
   const files = filesOf(root, name);
   const twin = files.find((file) => isDeepStrictEqual(read(file).slice(1), linesOf(text).slice(1)));
@@ -101,10 +106,10 @@ function markSame(file: string, release: string, isSame: boolean): void {
   const same = new Set(releasesIn(head, "").slice(1));
   if (isSame) same.add(release);
   else same.delete(release);
-  writeFileSync(file, textOf([{ ...(head as Line), same: same.size > 0 ? [...same] : undefined }, ...steps]));
+  writeFileSync(file, textOf([{ ...(head as TraceLine), same: same.size > 0 ? [...same] : undefined }, ...steps]));
 }
 
-const read = (file: string): readonly Line[] => linesOf(readFileSync(file, "utf8"));
+const read = (file: string): readonly TraceLine[] => linesOf(readFileSync(file, "utf8"));
 
 /** The oldest release first. */
 function foldersIn(root: string): readonly string[] {

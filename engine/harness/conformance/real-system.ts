@@ -59,7 +59,7 @@ function installed(system: RealSystem, release: string | undefined): Installed |
   const named = process.env[system.variable];
   const found = at(system, named ?? system.usualPath);
   if (found === null && named !== undefined)
-    throw new UsageError(`${system.variable} names ${named}, which does not run`);
+    throw new UsageError(`${system.variable} is set to ${named}, which does not run. Correct or unset it.`);
   return release === undefined || found?.release === release ? found : null;
 }
 
@@ -82,7 +82,7 @@ function kept(system: RealSystem, release: string): Installed | string {
 export function fetchWith(tools: readonly string[], args: readonly string[]): string | null {
   const tool = tools.find((one) => spawn.sync(one, ["--version"]).status === 0);
   if (tool === undefined) return `fetching it needs ${tools.join(" or ")}`;
-  process.stderr.write(`fetching it, once: ${tool} ${args.join(" ")}\n`);
+  process.stderr.write(`downloading it into the cache: ${tool} ${args.join(" ")}\n`);
   return spawn.sync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
     ? null
     : `${tool} could not fetch it`;

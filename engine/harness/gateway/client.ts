@@ -6,7 +6,7 @@ import { create, decode, encode } from "../../systems/etcd/core/api/proto.ts";
 import { pathOf } from "../../node/wire/grpc.ts";
 import { framed } from "../../node/wire/grpc-messages.ts";
 
-export interface Ended {
+export interface GrpcCallResult {
   /** NaN when the connection ended first. */
   readonly code: number;
   readonly message: string;
@@ -30,16 +30,16 @@ export class Client {
     return this.session.request({ ...head, ...headers }).on("error", () => undefined);
   }
 
-  send(path: string, bytes: Buffer, headers: OutgoingHttpHeaders = {}): Promise<Ended> {
+  send(path: string, bytes: Buffer, headers: OutgoingHttpHeaders = {}): Promise<GrpcCallResult> {
     return new Promise((resolve) => {
       const chunks: Buffer[] = [];
-      const heard: IncomingHttpHeaders = {};
+      const received: IncomingHttpHeaders = {};
       const stream = this.open(path, headers).on("data", (chunk: Buffer) => chunks.push(chunk));
-      for (const event of ["response", "trailers"]) stream.on(event, (fields) => Object.assign(heard, fields));
+      for (const event of ["response", "trailers"]) stream.on(event, (fields) => Object.assign(received, fields));
       for (const event of ["end", "close"])
         stream.on(event, () => {
-          const message = decodeURIComponent(String(heard["grpc-message"] ?? ""));
-          resolve({ code: Number(heard["grpc-status"]), message, body: Buffer.concat(chunks).subarray(5) });
+          const message = decodeURIComponent(String(received["grpc-message"] ?? ""));
+          resolve({ code: Number(received["grpc-status"]), message, body: Buffer.concat(chunks).subarray(5) });
         });
       stream.end(bytes);
     });

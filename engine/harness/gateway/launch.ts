@@ -5,14 +5,14 @@ import { fileURLToPath } from "node:url";
 export const LOCKSTEP = fileURLToPath(new URL("../../../bin/lockstep.mjs", import.meta.url));
 export const WITH_PAGE = ["--gateway", "--ports", "0,0,0", "--port", "0", "--no-open"];
 
-export interface Launched {
+export interface LaunchedGateway {
   readonly child: ChildProcess;
   readonly endpoints: readonly string[];
   /** The page's URL. Empty if there is no page. */
   readonly address: string;
 }
 
-export function launch(args: readonly string[], program = LOCKSTEP): Promise<Launched> {
+export function launch(args: readonly string[], program = LOCKSTEP): Promise<LaunchedGateway> {
   const child = spawn(process.execPath, [program, ...args]);
   return new Promise((resolve, reject) => {
     let printed = "";
@@ -23,6 +23,6 @@ export function launch(args: readonly string[], program = LOCKSTEP): Promise<Lau
       if (endpoints !== undefined) resolve({ child, endpoints, address });
     };
     for (const stream of [child.stdout, child.stderr]) stream.on("data", read);
-    child.on("exit", () => reject(new Error(`it ended, and printed: ${printed}`)));
+    child.on("exit", () => reject(new Error(`the gateway exited with this output: ${printed}`)));
   });
 }

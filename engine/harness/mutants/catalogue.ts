@@ -7,11 +7,11 @@
  */
 import type { RuleName } from "../../check/violation.ts";
 import type { CaseName } from "./cases.ts";
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 
 export type Catcher = RuleName | "liveness" | "transcripts";
 
-export interface Mutant extends Change {
+export interface Mutant extends SourceMutation {
   readonly meant: readonly Catcher[];
   readonly stage?: CaseName;
 }

@@ -1,5 +1,5 @@
 /** A text replacement in one source file. */
-export interface Change {
+export interface SourceMutation {
   readonly name: string;
   /** Relative to engine/. */
   readonly file: string;

@@ -2,21 +2,21 @@
 import { present } from "../../base/assert.ts";
 import type { RuleName } from "../../check/violation.ts";
 import { MUTANTS } from "./catalogue.ts";
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 import type { InvariantRequest, RaftSystem } from "./invariant-trial.ts";
 
-export interface InvariantMutant extends Change {
+export interface InvariantMutant extends SourceMutation {
   readonly meant: RuleName;
   readonly request: InvariantRequest;
 }
 
-const known = (start: string): Change =>
+const known = (start: string): SourceMutation =>
   present(
     MUTANTS.find(({ name }) => name.startsWith(start)),
     `the mutant "${start}"`,
   );
 
-const REUSES_INDEXES: Change = {
+const REUSES_INDEXES: SourceMutation = {
   name: "a leader drops its uncommitted entries when it gets a proposal",
   file: "raft/proposals.ts",
   find: "  const dropped = appendOwn(peer, screen",
@@ -25,7 +25,9 @@ const REUSES_INDEXES: Change = {
 };
 
 /** A mutant without `systems` is tried on all systems that no other mutant of the invariant lists. */
-const BY_INVARIANT: Readonly<Record<RuleName, readonly (Change & { readonly systems?: readonly RaftSystem[] })[]>> = {
+const BY_INVARIANT: Readonly<
+  Record<RuleName, readonly (SourceMutation & { readonly systems?: readonly RaftSystem[] })[]>
+> = {
   "election-safety": [known("stands for election without raising the term")],
   "leader-append-only": [REUSES_INDEXES],
   "log-matching": [REUSES_INDEXES],

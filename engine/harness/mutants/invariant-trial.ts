@@ -93,7 +93,7 @@ function trial({
   const missed = results.filter(({ seed }) => seed === undefined).map(({ system }) => system);
   if (missed.length === results.length) return [];
   const name = missed.length === 0 ? (rule ?? "invariants") : `not on ${missed.join(", ")}`;
-  return [{ name, wrong: results.map(({ system, seed }) => `${system} seed ${seed}`).join(", ") }];
+  return [{ name, failure: results.map(({ system, seed }) => `${system} seed ${seed}`).join(", ") }];
 }
 
 process.stdout.write(`${JSON.stringify({ failed: trial(JSON.parse(argv[2] ?? "{}") as InvariantRequest) })}\n`);

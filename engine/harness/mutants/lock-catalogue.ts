@@ -1,11 +1,11 @@
 /** Bugs planted in lock programs. The lock fuzzer must find each within 200 seeds and shrink it to at most two faults. */
-import type { Change } from "./change.ts";
-import type { LockRequest } from "./lock-trial.ts";
+import type { SourceMutation } from "./change.ts";
+import type { LockTrialRequest } from "./lock-trial.ts";
 
-export interface LockMutant extends Change {
+export interface LockMutant extends SourceMutation {
   /** The property that must be violated. */
   readonly meant: string;
-  readonly request: LockRequest;
+  readonly request: LockTrialRequest;
 }
 
 function bug(name: string, meant: string, lock: string, file: string, find: string, replace: string): LockMutant {

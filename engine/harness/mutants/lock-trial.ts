@@ -5,7 +5,7 @@ import { run } from "../../verify/run.ts";
 import { shrink } from "../../verify/shrink.ts";
 import type { CasesResult } from "./plant.ts";
 
-export interface LockRequest {
+export interface LockTrialRequest {
   /** Seeds that run another lock's programs are skipped. */
   readonly lock?: string;
   readonly rule?: string;
@@ -14,7 +14,7 @@ export interface LockRequest {
 const SEEDS = 200;
 const FAULTS_MAX = 2;
 
-function trial({ lock, rule }: LockRequest): CasesResult["failed"] {
+function trial({ lock, rule }: LockTrialRequest): CasesResult["failed"] {
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const scenario = lockScenario(seed);
     if (lock !== undefined && scenario.spec.config.lab?.system !== lock) continue;
@@ -22,10 +22,10 @@ function trial({ lock, rule }: LockRequest): CasesResult["failed"] {
     const name = violated.find((one) => one === (rule ?? one));
     if (name === undefined) continue;
     const { length } = shrink(scenario, name).faults;
-    const wrong = `seed ${seed}, shrunk from ${scenario.faults.length} faults to ${length}`;
-    return [{ name: length <= FAULTS_MAX ? name : `${name} with ${length} faults`, wrong }];
+    const failure = `seed ${seed}, shrunk from ${scenario.faults.length} faults to ${length}`;
+    return [{ name: length <= FAULTS_MAX ? name : `${name} with ${length} faults`, failure }];
   }
   return [];
 }
 
-process.stdout.write(`${JSON.stringify({ failed: trial(JSON.parse(argv[2] ?? "{}") as LockRequest) })}\n`);
+process.stdout.write(`${JSON.stringify({ failed: trial(JSON.parse(argv[2] ?? "{}") as LockTrialRequest) })}\n`);

@@ -9,10 +9,10 @@ import { Bench } from "../../systems/etcd/core/client/testing.ts";
 import { Concurrency } from "../../systems/etcd/core/concurrency/client.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { Cluster, eventsOf, lease, N1, N2, N3 } from "../conformance/etcd/probe.ts";
-import { first, type Wrong } from "./wrong.ts";
+import { firstMismatch, type CaseFailure } from "./wrong.ts";
 import * as m from "../../systems/etcd/core/api/messages.ts";
 
-const DEMANDING = { token: null, hasLeader: true };
+const REQUIRE_LEADER = { token: null, hasLeader: true };
 const messageOf = (answer: object | null): string | null =>
   answer !== null && "message" in answer ? String(answer.message) : null;
 const header = (revision: number): m.ResponseHeader => create(m.ResponseHeader, { revision });
@@ -31,7 +31,7 @@ function eventsNamed(cluster: Cluster, type: string): readonly object[] {
 
 const CASES = {
   /** A write is answered once this member has applied it, and never before a quorum has it. */
-  replies(): Wrong {
+  replies(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "KV/Put", { key: "a", value: "1" });
@@ -40,14 +40,14 @@ const CASES = {
     isolate(cluster, leader);
     const alone = cluster.start(leader, "KV/Put", { key: "a", value: "2" });
     cluster.pass(500 * MS);
-    return first(
+    return firstMismatch(
       ["what its member has when a write is answered", seen.kvs.map(({ value }) => value), ["1"]],
       ["a write without a quorum", cluster.answer(alone), null],
     );
   },
 
   /** An isolated member must not serve a linearizable read from its local state. */
-  "linearizable reads"(): Wrong {
+  "linearizable reads"(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "KV/Put", { key: "a", value: "old" });
@@ -59,13 +59,13 @@ const CASES = {
       success: [create(m.RequestOp, { requestRange: create(m.RangeRequest, { key: "a" }) })],
     });
     cluster.pass(2 * SECOND);
-    return first(["a read", cluster.answer(read), null], ["a transaction of reads", cluster.answer(txn), null]);
+    return firstMismatch(["a read", cluster.answer(read), null], ["a transaction of reads", cluster.answer(txn), null]);
   },
 
   /**
    * A read that arrives during a ReadIndex round must wait for the next round, because this one may be stale for it.
    */
-  "read rounds"(): Wrong {
+  "read rounds"(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     const leader = cluster.leader as ProcessId;
@@ -85,11 +85,11 @@ const CASES = {
     const late = cluster.start(follower, "KV/Range", { key: "a" });
     cluster.until(() => cluster.answer(early) !== null && cluster.answer(late) !== null);
     const { kvs } = cluster.answer(late) as m.RangeResponse;
-    return first(["a read that began after the write was answered", kvs.map(({ value }) => value), ["new"]]);
+    return firstMismatch(["a read that began after the write was answered", kvs.map(({ value }) => value), ["new"]]);
   },
 
   /** A read that waits on the old leader fails with "leader changed" once there is a new one. */
-  "leader changes"(): Wrong {
+  "leader changes"(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     const old = cluster.leader as ProcessId;
@@ -97,14 +97,14 @@ const CASES = {
     const read = cluster.start(follower, "KV/Range", { key: "a" });
     cluster.until(() => cluster.answer(read) !== null);
     const since = cluster.events.findLast(({ event }) => event.type === "role-changed" && "role" in event)?.at ?? 0;
-    return first(
+    return firstMismatch(
       ["a read under way", messageOf(cluster.answer(read)), "etcdserver: leader changed"],
       ["how soon", cluster.world.now - since < 1 * SECOND, true],
     );
   },
 
   /** A follower forwards renewals to the leader. The lease lives as long as it is renewed, and no longer. */
-  renewals(): Wrong {
+  renewals(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 5 });
@@ -117,7 +117,7 @@ const CASES = {
     const ids = (): unknown => cluster.call<RequestedLeases>(follower, "Lease/LeaseLeases").leases.map(({ id }) => id);
     const kept = ids();
     cluster.pass(6 * SECOND);
-    return first(
+    return firstMismatch(
       ["answers", alive.got.map((each) => (each as m.LeaseKeepAliveResponse).ttl), [5, 5, 5, 5]],
       ["leases while it is renewed", kept, ["7"]],
       ["leases after that", ids(), []],
@@ -125,7 +125,7 @@ const CASES = {
   },
 
   /** A leader that does not know that it was deposed must not renew leases. */
-  "deposed leader"(): Wrong {
+  "deposed leader"(): CaseFailure {
     const cluster = new Cluster(3);
     const old = cluster.leader as ProcessId;
     cluster.call(old, "Lease/LeaseGrant", { id: lease(7), ttl: 60 });
@@ -134,11 +134,14 @@ const CASES = {
     cluster.pass(4 * SECOND);
     cluster.keepAlive(alive, lease(7));
     cluster.pass(2 * SECOND);
-    return first(["another leads", cluster.leader === old, false], ["what the old one answered", alive.got, []]);
+    return firstMismatch(
+      ["another leads", cluster.leader === old, false],
+      ["what the old one answered", alive.got, []],
+    );
   },
 
   /** An expired lease is revoked once, however long the revocation takes. */
-  expiry(): Wrong {
+  expiry(): CaseFailure {
     const cluster = new Cluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 2 });
@@ -148,26 +151,26 @@ const CASES = {
     for (const process of [N1, N2, N3]) cluster.order({ type: "disk", process, quality });
     cluster.pass(12 * SECOND);
     const found = eventsNamed(cluster, "etcd-lease-expired").length;
-    return first(["revocations", found, 1], ["events", eventsOf(stream), ["DELETE a@3"]]);
+    return firstMismatch(["revocations", found, 1], ["events", eventsOf(stream), ["DELETE a@3"]]);
   },
 
   /** A leader that was paused for longer than a lease's TTL confirms that it is still the leader. */
-  "paused leader"(): Wrong {
+  "paused leader"(): CaseFailure {
     const cluster = new Cluster(3);
     const old = cluster.leader as ProcessId;
     cluster.call(old, "Lease/LeaseGrant", { id: lease(7), ttl: 3 });
     isolate(cluster, old);
     cluster.order({ type: "pause", process: old });
     cluster.pass(6 * SECOND);
-    const asked = cluster.events.length;
+    const countBefore = cluster.events.length;
     cluster.order({ type: "resume", process: old });
     cluster.pass(1 * SECOND);
-    const expired = cluster.events.slice(asked).filter(({ event }) => event.type === "etcd-lease-expired");
-    return first(["what it ended before it knew better", expired.length, 0]);
+    const expired = cluster.events.slice(countBefore).filter(({ event }) => event.type === "etcd-lease-expired");
+    return firstMismatch(["what it ended before it knew better", expired.length, 0]);
   },
 
   /** A member generates different lease ids after each restart. */
-  "generated ids"(): Wrong {
+  "generated ids"(): CaseFailure {
     const cluster = new Cluster(1);
     const grant = (): unknown => cluster.call<m.LeaseGrantResponse>(N1, "Lease/LeaseGrant", { ttl: 600 });
     // A restart uses a serial number to publish the member, so only ids after two restarts are comparable.
@@ -178,11 +181,11 @@ const CASES = {
       cluster.dial(N1);
       return grant();
     }) as [m.LeaseGrantResponse, m.LeaseGrantResponse];
-    return first(["the second is granted", messageOf(two), null], ["the same id", one.id === two.id, false]);
+    return firstMismatch(["the second is granted", messageOf(two), null], ["the same id", one.id === two.id, false]);
   },
 
   /** The quota alarm stays active until it is disarmed, even if there is space again. */
-  quota(): Wrong {
+  quota(): CaseFailure {
     const cluster = new Cluster(1, { etcd: { quotaBytes: 64 * 1024 } });
     const value = "x".repeat(10_000);
     for (let i = 0; i < 9; i += 1) {
@@ -198,7 +201,7 @@ const CASES = {
     cluster.call(N1, "Maintenance/Alarm", { action: "DEACTIVATE", ...raised[0] });
     const after = cluster.call(N1, "KV/Put", { key: "a" });
     const full = "etcdserver: mvcc: database space exceeded";
-    return first(
+    return firstMismatch(
       ["alarms", raised.map(({ alarm }) => alarm), ["NOSPACE"]],
       ["a put under the alarm", messageOf(still), full],
       ["a put after it", messageOf(after), null],
@@ -206,27 +209,27 @@ const CASES = {
   },
 
   /** Without a leader, require-leader requests fail at once, and such streams end after three election timeouts. */
-  "no leader"(): Wrong {
+  "no leader"(): CaseFailure {
     const cluster = new Cluster(3);
-    const stream = cluster.open(N1, "Watch/Watch", DEMANDING);
+    const stream = cluster.open(N1, "Watch/Watch", REQUIRE_LEADER);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(2_500 * MS);
     const early = cluster.answer(stream.call);
-    const put = cluster.start(N1, "KV/Put", { key: "a" }, DEMANDING);
-    const opened = cluster.open(N1, "Watch/Watch", DEMANDING);
+    const put = cluster.start(N1, "KV/Put", { key: "a" }, REQUIRE_LEADER);
+    const opened = cluster.open(N1, "Watch/Watch", REQUIRE_LEADER);
     cluster.pass(100 * MS);
-    const told = "etcdserver: no leader";
+    const noLeader = "etcdserver: no leader";
     const once = [messageOf(cluster.answer(put)), messageOf(cluster.answer(opened.call))];
     cluster.pass(4 * SECOND);
-    return first(
+    return firstMismatch(
       ["the stream before its time", early, null],
-      ["a put and a new stream", once, [told, told]],
-      ["the stream", messageOf(cluster.answer(stream.call)), told],
+      ["a put and a new stream", once, [noLeader, noLeader]],
+      ["the stream", messageOf(cluster.answer(stream.call)), noLeader],
     );
   },
 
   /** A write sent while there is no leader succeeds once one is elected, and otherwise times out. */
-  waiting(): Wrong {
+  waiting(): CaseFailure {
     const cluster = new Cluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
@@ -236,7 +239,7 @@ const CASES = {
     const put = cluster.start(N1, "KV/Put", { key: "a" });
     cluster.order({ type: "restart", process: N2 });
     cluster.pass(6 * SECOND);
-    return first(
+    return firstMismatch(
       ["proposed, and never committed", uncommitted(), "etcdserver: request timed out"],
       ["after the request timeout", late, "context deadline exceeded"],
       ["the other", (cluster.answer(put) as m.PutResponse | null)?.header?.revision, 2],
@@ -244,7 +247,7 @@ const CASES = {
   },
 
   /** A disconnected client is removed from the lock's queue. */
-  "abandoned waiters"(): Wrong {
+  "abandoned waiters"(): CaseFailure {
     const cluster = new Cluster(1);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     cluster.call(N1, "Lock/Lock", { name: "m", lease: lease(1) });
@@ -253,11 +256,11 @@ const CASES = {
     cluster.send(N1, { type: "cancel", call: second });
     cluster.pass(1 * SECOND);
     const { kvs } = cluster.call<m.RangeResponse>(N1, "KV/Range", { key: "m/", rangeEnd: "m0" });
-    return first(["keys under the lock", kvs.map(({ key }) => key), ["m/1"]]);
+    return firstMismatch(["keys under the lock", kvs.map(({ key }) => key), ["m/1"]]);
   },
 
   /** A watch on a member that catches up from a snapshot receives each event once. */
-  "restored watches"(): Wrong {
+  "restored watches"(): CaseFailure {
     const cluster = new Cluster(3, { snapshotEntries: 20 });
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "a" });
@@ -267,11 +270,11 @@ const CASES = {
     cluster.order({ type: "heal" });
     cluster.pass(5 * SECOND);
     const all = Array.from({ length: 60 }, (_, i) => `PUT a@${i + 2}`);
-    return first(["events over a snapshot", eventsOf(stream), all]);
+    return firstMismatch(["events over a snapshot", eventsOf(stream), all]);
   },
 
   /** A client that does not read its watch stream uses bounded memory and misses no events. */
-  "slow watches"(): Wrong {
+  "slow watches"(): CaseFailure {
     const cluster = new Cluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
@@ -282,7 +285,7 @@ const CASES = {
     cluster.takeUp(stream);
     cluster.pass(1 * SECOND);
     const all = Array.from({ length: 400 }, (_, i) => `PUT a@${i + 2}`);
-    return first(
+    return firstMismatch(
       ["events on their way stay below a window", inFlight < 80, true],
       ["victims while 400 events wait", slowed, 1],
       ["events in the end", eventsOf(stream), all],
@@ -290,24 +293,27 @@ const CASES = {
   },
 
   /** A client returns flow-control credit for the data that it has read. */
-  "client windows"(): Wrong {
-    const bench = new Bench(["n1"]);
-    bench.client.watch("k");
-    bench.settle();
-    bench.message(bench.last("open").call, create(m.WatchResponse, { header: header(1), created: true, watchId: 0 }));
+  "client windows"(): CaseFailure {
+    const fixture = new Bench(["n1"]);
+    fixture.client.watch("k");
+    fixture.settle();
+    fixture.message(
+      fixture.last("open").call,
+      create(m.WatchResponse, { header: header(1), created: true, watchId: 0 }),
+    );
     for (let i = 2; i < 40; i += 1) {
       const kv = create(m.KeyValue, { key: "k", value: "x".repeat(1_000), modRevision: i });
-      bench.message(
-        bench.last("open").call,
+      fixture.message(
+        fixture.last("open").call,
         create(m.WatchResponse, { header: header(i), events: [create(m.Event, { kv })] }),
       );
     }
-    const back = bench.frames("window").reduce((sum, { bytes }) => sum + bytes, 0);
-    return first(["most of 38 kB is given back", back > 20_000 && back < 45_000, true]);
+    const back = fixture.frames("window").reduce((sum, { bytes }) => sum + bytes, 0);
+    return firstMismatch(["most of 38 kB is given back", back > 20_000 && back < 45_000, true]);
   },
 
   /** A learner serves only local reads and its status. */
-  learners(): Wrong {
+  learners(): CaseFailure {
     const cluster = new Cluster(1);
     const n4 = "n4" as ProcessId;
     cluster.call(N1, "Cluster/MemberAdd", { peerUrls: ["http://n4:2380"], isLearner: true });
@@ -315,7 +321,7 @@ const CASES = {
     cluster.pass(5 * SECOND);
     cluster.dial(n4);
     const refused = "etcdserver: rpc not supported for learner";
-    return first(
+    return firstMismatch(
       ["a put", messageOf(cluster.call(n4, "KV/Put", { key: "a" })), refused],
       ["a linearizable read", messageOf(cluster.call(n4, "KV/Range", { key: "a" })), refused],
       ["a local read", messageOf(cluster.call(n4, "KV/Range", { key: "a", serializable: true })), null],
@@ -325,106 +331,112 @@ const CASES = {
   // ── clients ──
 
   /** A watch resumes after the last event that its client received. */
-  "client watches"(): Wrong {
-    const bench = new Bench(["n1", "n2"]);
-    bench.client.watch("k");
-    bench.settle();
+  "client watches"(): CaseFailure {
+    const fixture = new Bench(["n1", "n2"]);
+    fixture.client.watch("k");
+    fixture.settle();
     const event = create(m.Event, { type: "PUT", kv: create(m.KeyValue, { key: "k", modRevision: 8 }) });
-    bench.message(bench.last("open").call, create(m.WatchResponse, { header: header(5), created: true, watchId: 0 }));
-    bench.lose(bench.sent[0]?.to ?? "");
-    bench.pass(1 * SECOND);
-    const unseen = bench.last("send").body as m.WatchRequest;
-    bench.message(bench.last("open").call, create(m.WatchResponse, { header: header(7), created: true, watchId: 0 }));
-    bench.message(bench.last("open").call, create(m.WatchResponse, { header: header(9), events: [event] }));
-    bench.lose(bench.sent.at(-1)?.to ?? "");
-    bench.pass(1 * SECOND);
-    const seen = bench.last("send").body as m.WatchRequest;
-    return first(
+    fixture.message(
+      fixture.last("open").call,
+      create(m.WatchResponse, { header: header(5), created: true, watchId: 0 }),
+    );
+    fixture.lose(fixture.sent[0]?.to ?? "");
+    fixture.pass(1 * SECOND);
+    const unseen = fixture.last("send").body as m.WatchRequest;
+    fixture.message(
+      fixture.last("open").call,
+      create(m.WatchResponse, { header: header(7), created: true, watchId: 0 }),
+    );
+    fixture.message(fixture.last("open").call, create(m.WatchResponse, { header: header(9), events: [event] }));
+    fixture.lose(fixture.sent.at(-1)?.to ?? "");
+    fixture.pass(1 * SECOND);
+    const seen = fixture.last("send").body as m.WatchRequest;
+    return firstMismatch(
       ["after a break before the first event", unseen.createRequest?.startRevision, 6],
       ["after a break behind an event", seen.createRequest?.startRevision, 9],
     );
   },
 
   /** The client retries reads, but never a write that it has already sent. */
-  "client retries"(): Wrong {
-    const bench = new Bench(["n1", "n2"]);
-    bench.client.call("KV/Put", { key: "a" });
-    bench.settle();
-    bench.lose(bench.sent.at(-1)?.to ?? "");
-    bench.pass(10 * SECOND);
-    const puts = bench.frames("call").length;
-    bench.client.call("KV/Range", { key: "a" });
-    bench.settle();
-    bench.lose(bench.sent.at(-1)?.to ?? "");
-    bench.pass(3 * SECOND);
-    return first(
+  "client retries"(): CaseFailure {
+    const fixture = new Bench(["n1", "n2"]);
+    fixture.client.call("KV/Put", { key: "a" });
+    fixture.settle();
+    fixture.lose(fixture.sent.at(-1)?.to ?? "");
+    fixture.pass(10 * SECOND);
+    const puts = fixture.frames("call").length;
+    fixture.client.call("KV/Range", { key: "a" });
+    fixture.settle();
+    fixture.lose(fixture.sent.at(-1)?.to ?? "");
+    fixture.pass(3 * SECOND);
+    return firstMismatch(
       ["a put is sent", puts, 1],
       [
         "its outcome",
-        bench.took("failed").map(({ unknown, error }) => [unknown, error.code]),
+        fixture.took("failed").map(({ unknown, error }) => [unknown, error.code]),
         [[true, CODES.Unavailable]],
       ],
-      ["a read is sent", bench.frames("call").length - puts, 2],
+      ["a read is sent", fixture.frames("call").length - puts, 2],
     );
   },
 
   /** A snapshot stream is reopened until it has delivered data. The 3.4 client tries each endpoint for a token. */
-  "client streams"(): Wrong {
-    const bench = new Bench(["n1", "n2"]);
-    bench.client.open("Maintenance/Snapshot");
-    bench.settle();
-    bench.lose(bench.sent.at(-1)?.to ?? "");
-    bench.pass(1 * SECOND);
-    const opened = bench.frames("open").length;
-    bench.message(bench.last("open").call, { header: null, remainingBytes: 0, blob: "x", version: "" });
-    bench.lose(bench.sent.at(-1)?.to ?? "");
-    bench.pass(1 * SECOND);
+  "client streams"(): CaseFailure {
+    const fixture = new Bench(["n1", "n2"]);
+    fixture.client.open("Maintenance/Snapshot");
+    fixture.settle();
+    fixture.lose(fixture.sent.at(-1)?.to ?? "");
+    fixture.pass(1 * SECOND);
+    const opened = fixture.frames("open").length;
+    fixture.message(fixture.last("open").call, { header: null, remainingBytes: 0, blob: "x", version: "" });
+    fixture.lose(fixture.sent.at(-1)?.to ?? "");
+    fixture.pass(1 * SECOND);
     const older = new Bench(["n1", "n2"], { user: { name: "u", password: "p" }, release: "3.4.23" });
     older.client.call("KV/Put", { key: "a" });
     older.settle();
     older.lose("n1");
-    return first(
+    return firstMismatch(
       ["an empty backup is opened", opened, 2],
-      ["one that has begun ends", [bench.frames("open").length, bench.took("ended").length], [2, 1]],
+      ["one that has begun ends", [fixture.frames("open").length, fixture.took("ended").length], [2, 1]],
       ["asked for a token", older.sent.map(({ to }) => to), ["n1", "n2"]],
     );
   },
 
   /** A client times its leases by its own clock, and stops renewing a lease that was closed. */
-  "client leases"(): Wrong {
-    const bench = new Bench(["n1"]);
-    const concurrency = new Concurrency(bench.client, null);
+  "client leases"(): CaseFailure {
+    const fixture = new Bench(["n1"]);
+    const concurrency = new Concurrency(fixture.client, null);
     const session = concurrency.session({ ttl: 9 });
-    bench.settle();
-    bench.answer(bench.last("call").call, { header: header(1), id: lease(7), ttl: 9, error: "" });
-    concurrency.take(bench.outcomes.splice(0));
-    bench.settle();
+    fixture.settle();
+    fixture.answer(fixture.last("call").call, { header: header(1), id: lease(7), ttl: 9, error: "" });
+    concurrency.take(fixture.outcomes.splice(0));
+    fixture.settle();
     const kept = create(m.LeaseKeepAliveResponse, { id: lease(7), ttl: 9 });
-    bench.message(bench.last("open").call, kept);
-    bench.pass(3_100 * MS);
-    const asked = bench.frames("send").length;
+    fixture.message(fixture.last("open").call, kept);
+    fixture.pass(3_100 * MS);
+    const countBefore = fixture.frames("send").length;
     concurrency.close(session);
-    bench.settle();
-    bench.pass(8 * SECOND);
-    const afterClose = bench.frames("send").length - asked;
+    fixture.settle();
+    fixture.pass(8 * SECOND);
+    const afterClose = fixture.frames("send").length - countBefore;
     const silent = new Bench(["n1"]);
     silent.client.keepAlive(lease(7));
     silent.settle();
     silent.message(silent.last("open").call, kept);
     silent.pass(9 * SECOND);
-    return first(
-      ["requests in the first third and at its end", asked, 2],
+    return firstMismatch(
+      ["requests in the first third and at its end", countBefore, 2],
       ["requests after it was closed", afterClose, 0],
       ["without an answer", silent.took("keep-alive-ended").map(({ why }) => why), ["no-answer"]],
     );
   },
 
   /** A client's deadlines and pings. */
-  "client deadlines"(): Wrong {
-    const bench = new Bench(["n1"], { requestTimeout: 5 * SECOND });
-    bench.client.call("KV/Put", { key: "a" });
-    bench.settle();
-    bench.pass(5 * SECOND);
+  "client deadlines"(): CaseFailure {
+    const fixture = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    fixture.client.call("KV/Put", { key: "a" });
+    fixture.settle();
+    fixture.pass(5 * SECOND);
     const quiet = new Bench(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
     quiet.client.call("KV/Put", { key: "a" });
     quiet.settle();
@@ -433,9 +445,9 @@ const CASES = {
     refused.client.call("KV/Put", { key: "a" });
     refused.settle();
     refused.error(refused.last("call").call, etcdError("NoLeader"));
-    return first(
-      ["after its deadline", bench.took("failed").map(({ unknown, error }) => [unknown, error.code]), [[true, 4]]],
-      ["the member is told", bench.frames("cancel").length, 1],
+    return firstMismatch(
+      ["after its deadline", fixture.took("failed").map(({ unknown, error }) => [unknown, error.code]), [[true, 4]]],
+      ["the member is told", fixture.frames("cancel").length, 1],
       ["a connection that answers no ping", quiet.took("failed").length, 1],
       ["refused for lack of a leader", refused.took("failed").map(({ unknown }) => unknown), [false]],
     );
@@ -450,7 +462,7 @@ export type MemberCase = keyof typeof CASES;
 export const MEMBER_CASES = Object.keys(CASES) as readonly MemberCase[];
 
 /** @returns the failure, or null. A case also fails if it cannot continue or if a process panics. */
-export function playMemberCase(name: MemberCase): Wrong {
+export function runMemberCase(name: MemberCase): CaseFailure {
   try {
     return CASES[name]();
   } catch (error) {

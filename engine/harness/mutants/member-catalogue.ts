@@ -2,10 +2,10 @@
  * Known bugs of an etcd member and client for mutation testing, in the format of `catalogue.ts`. `meant` names the case
  * in `member-cases.ts` that must catch the mutant.
  */
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 import type { MemberCase } from "./member-cases.ts";
 
-export interface MemberMutant extends Change {
+export interface MemberMutant extends SourceMutation {
   readonly meant: MemberCase;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MEMBER_CASES, playMemberCase } from "./member-cases.ts";
+import { MEMBER_CASES, runMemberCase } from "./member-cases.ts";
 import { MEMBER_MUTANTS } from "./member-catalogue.ts";
 import { matches } from "./plant.ts";
 
@@ -22,6 +22,6 @@ describe("the member's catalogue", () => {
 describe("a case of the member", () => {
   for (const name of MEMBER_CASES)
     it(`${name}: finds nothing wrong without a mutant`, () => {
-      expect(playMemberCase(name)).toBeNull();
+      expect(runMemberCase(name)).toBeNull();
     });
 });

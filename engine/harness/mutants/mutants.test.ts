@@ -3,11 +3,11 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { CASE_NAMES, playCase } from "./cases.ts";
+import { CASE_NAMES, runRaftCase } from "./cases.ts";
 import { MUTANTS } from "./catalogue.ts";
 import { INVARIANT_MUTANTS } from "./invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./lock-catalogue.ts";
-import { matches, plant, runTrial } from "./plant.ts";
+import { matches, bundleMutant, runTrial } from "./plant.ts";
 
 describe("the catalogue", () => {
   it("has forty mutants at least, each with a name of its own", () => {
@@ -24,7 +24,7 @@ describe("the catalogue", () => {
 describe("a case", () => {
   for (const name of CASE_NAMES)
     it(`${name}: breaks no rule without a mutant`, () => {
-      expect(playCase(name, 1)).toBe(null);
+      expect(runRaftCase(name, 1)).toBe(null);
     });
 });
 
@@ -39,7 +39,7 @@ describe("a planted mutant", () => {
     it(`${name}: is caught by the check that is meant to`, async () => {
       const mutant = MUTANTS.find((candidate) => candidate.name === name);
       if (mutant === undefined) throw new Error(`there is no mutant ${name}`);
-      const program = await plant(mutant, folder, String(MUTANTS.indexOf(mutant)));
+      const program = await bundleMutant(mutant, folder, String(MUTANTS.indexOf(mutant)));
       const { meant, stage = null } = mutant;
       const { caughtBy, also } = await runTrial(program, { meant, stage, seeds: 10, transcripts: null });
       expect({ caughtBy, also }).toEqual({ caughtBy: meant[0], also: [] });

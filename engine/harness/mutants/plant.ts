@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { execPath } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath, type Plugin } from "vite";
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 import type { TrialRequest, TrialResult } from "./trial.ts";
 
 const ENGINE = fileURLToPath(new URL("../..", import.meta.url));
@@ -21,16 +21,16 @@ export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
 /** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
 
-export function sourceOf({ file }: Change): string {
+export function sourceOf({ file }: SourceMutation): string {
   return readFileSync(join(ENGINE, file), "utf8");
 }
 
 /** Counts the occurrences of `find` in its file. There must be exactly one. */
-export function matches(mutant: Change): number {
+export function matches(mutant: SourceMutation): number {
   return sourceOf(mutant).split(mutant.find).length - 1;
 }
 
-function plugin(mutant: Change): Plugin {
+function plugin(mutant: SourceMutation): Plugin {
   const path = normalizePath(join(ENGINE, mutant.file));
   return {
     name: "mutant",
@@ -45,8 +45,8 @@ function plugin(mutant: Change): Plugin {
 }
 
 /** Bundles the trial with the mutant applied. */
-export async function plant(
-  mutant: Change | null,
+export async function bundleMutant(
+  mutant: SourceMutation | null,
   folder: string,
   name: string,
   trial: keyof typeof TRIALS = "raft",
@@ -75,7 +75,7 @@ export async function runTrial(program: string, request: TrialRequest): Promise<
 
 /** The cases or properties that failed. */
 export interface CasesResult {
-  readonly failed: readonly { readonly name: string; readonly wrong: string }[];
+  readonly failed: readonly { readonly name: string; readonly failure: string }[];
 }
 
 export async function runCases(program: string, request: object = {}): Promise<CasesResult> {
@@ -97,7 +97,7 @@ function run(program: string, request: object): Promise<{ readonly out: string; 
     child.stdout.on("data", (chunk: Buffer) => (out += chunk.toString()));
     child.stderr.on("data", (chunk: Buffer) => (errors += chunk.toString()));
     child.on("close", (code) => {
-      resolve({ out, failure: code === 0 ? null : `ended with ${code ?? "a signal"}: ${errors.slice(-300)}` });
+      resolve({ out, failure: code === 0 ? null : `exited with ${code ?? "a signal"}: ${errors.slice(-300)}` });
     });
   });
 }

@@ -2,10 +2,10 @@
  * Known bugs of etcd's store for mutation testing, in the format of `catalogue.ts`. `meant` names the case in
  * `store-cases.ts` that must catch the mutant.
  */
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 import type { StoreCase } from "./store-cases.ts";
 
-export interface StoreMutant extends Change {
+export interface StoreMutant extends SourceMutation {
   readonly meant: StoreCase;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { matches } from "./plant.ts";
-import { playStoreCase, STORE_CASES } from "./store-cases.ts";
+import { runStoreCase, STORE_CASES } from "./store-cases.ts";
 import { STORE_MUTANTS } from "./store-catalogue.ts";
 
 describe("the store's catalogue", () => {
@@ -22,6 +22,6 @@ describe("the store's catalogue", () => {
 describe("a case of the store", () => {
   for (const name of STORE_CASES)
     it(`${name}: finds nothing wrong without a mutant`, () => {
-      expect(playStoreCase(name)).toBeNull();
+      expect(runStoreCase(name)).toBeNull();
     });
 });

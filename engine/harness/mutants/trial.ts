@@ -1,5 +1,5 @@
 /**
- * The program that `plant.ts` bundles to test Raft. It runs the mutant's scenario, then random seeds, then transcripts,
+ * The program that `runner.ts` bundles to test Raft. It runs the mutant's scenario, then random seeds, then transcripts,
  * until an expected check fails. Prints one line of JSON.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { argv } from "node:process";
 import { SECOND } from "../../base/units.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import { runTranscript } from "../conformance/raft/suite.ts";
-import { type CaseName, playCase } from "./cases.ts";
+import { type CaseName, runRaftCase } from "./cases.ts";
 import type { Catcher } from "./catalogue.ts";
 
 export interface TrialRequest {
@@ -40,7 +40,7 @@ export function trial({ meant, stage, seeds, transcripts }: TrialRequest): Trial
   const found = (caughtBy: Catcher, how: string): TrialResult => ({ caughtBy, how, also: [...also] });
   if (stage !== null)
     for (let seed = 1; seed <= CASE_SEEDS; seed += 1) {
-      const rule = playCase(stage, seed)?.rule;
+      const rule = runRaftCase(stage, seed)?.rule;
       if (judge(rule)) return found(rule, `case ${stage}, run ${seed}`);
     }
   if (meant.includes("transcripts") && transcripts !== null) {

@@ -3,7 +3,7 @@ import { type MemberId, NO_MEMBER } from "../../../systems/etcd/core/api/ids.ts"
 import * as m from "../../../systems/etcd/core/api/messages.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { compareOf, op } from "../../../systems/etcd/core/testing.ts";
-import { base64, type Call, get, grpc, leaseOf, post, REQUIRE_LEADER, type Target } from "./call.ts";
+import { base64, type MatrixCall, get, grpc, leaseOf, post, REQUIRE_LEADER, type CallTarget } from "./call.ts";
 import type { Headers, MemberClient } from "./client.ts";
 import { MEMBERS } from "./cluster.ts";
 
@@ -23,7 +23,7 @@ export async function populate(client: MemberClient): Promise<void> {
 
 const valueOf = ({ kvs }: m.RangeResponse): string => (kvs[0] === undefined ? "no key" : `value ${kvs[0].value}`);
 const requireLeader = (): Headers => REQUIRE_LEADER;
-const candidate = (name: string, target: Target): m.LeaderKey => ({
+const candidate = (name: string, target: CallTarget): m.LeaderKey => ({
   name: `${name}${target.index}`,
   key: `${name}${target.index}/0`,
   rev: FIRST_CANDIDATE_REVISION,
@@ -33,7 +33,7 @@ export const watchOf = (key: string): Partial<m.WatchRequest> => ({
   createRequest: create(m.WatchCreateRequest, { key }),
 });
 const watchState = ({ created, canceled }: m.WatchResponse): string => `created ${created}, canceled ${canceled}`;
-const longLease = (target: Target) => ({ id: leaseOf("long", target) });
+const longLease = (target: CallTarget) => ({ id: leaseOf("long", target) });
 const ttlOf = ({ ttl }: { readonly ttl: number }): string => `TTL ${ttl}`;
 const memberCount = ({ members }: { readonly members: readonly m.Member[] }): string => `${members.length} members`;
 
@@ -43,7 +43,7 @@ const memberCount = ({ members }: { readonly members: readonly m.Member[] }): st
  */
 export const FIRST_READ = grpc("Range, first", "KV/Range", () => ({ key: "key" }), valueOf);
 
-const KV: readonly Call[] = [
+const KV: readonly MatrixCall[] = [
   grpc("Range", "KV/Range", () => ({ key: "key" }), valueOf),
   grpc("Range, serializable", "KV/Range", () => ({ key: "key", serializable: true }), valueOf),
   grpc("Range, require leader", "KV/Range", () => ({ key: "key" }), valueOf, requireLeader),
@@ -62,12 +62,12 @@ const KV: readonly Call[] = [
   { ...grpc("Compact", "KV/Compact", (target) => ({ revision: target.nextNumber() })), queue: "compaction" },
 ];
 
-const WATCH: readonly Call[] = [
+const WATCH: readonly MatrixCall[] = [
   grpc("Watch", "Watch/Watch", () => watchOf("key"), watchState),
   grpc("Watch, require leader", "Watch/Watch", () => watchOf("key"), watchState, requireLeader),
 ];
 
-const LEASE: readonly Call[] = [
+const LEASE: readonly MatrixCall[] = [
   grpc("LeaseGrant", "Lease/LeaseGrant", (target) => ({ id: leaseOf("granted", target), ttl: LONG_TTL }), ttlOf),
   grpc("LeaseRevoke", "Lease/LeaseRevoke", (target) => ({ id: leaseOf("revoked", target) })),
   grpc("LeaseKeepAlive", "Lease/LeaseKeepAlive", longLease, ttlOf),
@@ -86,7 +86,7 @@ const LEASE: readonly Call[] = [
   ),
 ];
 
-const CONCURRENCY: readonly Call[] = [
+const CONCURRENCY: readonly MatrixCall[] = [
   grpc("Lock", "Lock/Lock", (target) => ({ name: `lock${target.index}`, lease: leaseOf("long", target) })),
   grpc("Lock, no lease", "Lock/Lock", ({ index }) => ({ name: `unleased${index}` })),
   grpc("Unlock", "Lock/Unlock", () => ({ key: "missing" })),
@@ -104,7 +104,7 @@ const CONCURRENCY: readonly Call[] = [
 ];
 
 /** The changes are invalid in a way that etcd notices only after its health checks, so the cluster keeps its members. */
-const CLUSTER: readonly Call[] = [
+const CLUSTER: readonly MatrixCall[] = [
   grpc("MemberList", "Cluster/MemberList", () => ({}), memberCount),
   grpc("MemberList, linearizable", "Cluster/MemberList", () => ({ linearizable: true }), memberCount),
   {
@@ -115,7 +115,7 @@ const CLUSTER: readonly Call[] = [
   { ...grpc("MemberPromote", "Cluster/MemberPromote", () => ({ id: UNKNOWN_MEMBER })), queue: "membership" },
 ];
 
-const MAINTENANCE: readonly Call[] = [
+const MAINTENANCE: readonly MatrixCall[] = [
   grpc(
     "Status",
     "Maintenance/Status",
@@ -136,7 +136,7 @@ const MAINTENANCE: readonly Call[] = [
   grpc("MoveLeader, to itself", "Maintenance/MoveLeader", ({ member }) => ({ targetId: member.id })),
 ];
 
-const AUTH: readonly Call[] = [
+const AUTH: readonly MatrixCall[] = [
   grpc("Authenticate", "Auth/Authenticate", () => ({ name: "root", password: "secret" })),
   grpc("RoleAdd", "Auth/RoleAdd", ({ index }) => ({ name: `role${index}` })),
   grpc("UserList", "Auth/UserList", () => ({})),
@@ -146,9 +146,9 @@ const JSON_REQUIRE_LEADER: Headers = { "grpc-metadata-hasleader": "true" };
 export const jsonRequireLeader = (): Headers => JSON_REQUIRE_LEADER;
 export const jsonKey = () => ({ key: base64("key") });
 export const jsonWatch = () => ({ create_request: jsonKey() });
-export const jsonLease = (target: Target) => ({ ID: leaseOf("long", target) });
+export const jsonLease = (target: CallTarget) => ({ ID: leaseOf("long", target) });
 
-const JSON_GATEWAY: readonly Call[] = [
+const JSON_GATEWAY: readonly MatrixCall[] = [
   post("/v3/kv/range", jsonKey),
   post("/v3/kv/put", () => ({ key: base64("other") })),
   post("/v3/lease/keepalive", jsonLease),
@@ -156,7 +156,7 @@ const JSON_GATEWAY: readonly Call[] = [
   post("/v3/watch (require leader)", jsonWatch, jsonRequireLeader, 1),
 ];
 
-export const PROBES: readonly Call[] = [
+export const PROBES: readonly MatrixCall[] = [
   "/health",
   "/health?serializable=true",
   "/livez",
@@ -166,7 +166,7 @@ export const PROBES: readonly Call[] = [
   "/version",
 ].map(get);
 
-export const API_CALLS: readonly Call[] = [
+export const API_CALLS: readonly MatrixCall[] = [
   ...KV,
   ...WATCH,
   ...LEASE,
@@ -179,7 +179,7 @@ export const API_CALLS: readonly Call[] = [
 ];
 
 /** Made once the cluster has recovered. */
-export const RECOVERY_CALLS: readonly Call[] = [
+export const RECOVERY_CALLS: readonly MatrixCall[] = [
   grpc("Range, the key of Put", "KV/Range", ({ index }) => ({ key: `put${index}` }), valueOf),
   grpc("Put", "KV/Put", () => ({ key: "other" })),
   grpc("LeaseKeepAlive", "Lease/LeaseKeepAlive", longLease, ttlOf),

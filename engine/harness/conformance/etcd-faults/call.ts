@@ -5,11 +5,11 @@ import type { LeaseId } from "../../../systems/etcd/core/api/ids.ts";
 import type { Member } from "../../../systems/etcd/core/api/messages.ts";
 import type { AnyMethod, RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { CallFailed, CONNECTION_LOST, type Headers, type MemberClient } from "./client.ts";
-import type { Cluster } from "./cluster.ts";
+import type { MatrixCluster } from "./cluster.ts";
 
 /** The member that a call goes to. Each member has its own keys and leases, so that concurrent calls do not interfere. */
-export interface Target {
-  readonly cluster: Cluster;
+export interface CallTarget {
+  readonly cluster: MatrixCluster;
   readonly client: MemberClient;
   readonly index: number;
   readonly member: Member;
@@ -21,17 +21,17 @@ export interface Target {
   isRecovered(): boolean;
 }
 
-export interface Call {
+export interface MatrixCall {
   readonly name: string;
   /** Calls in one queue start one after another, because their order decides their results. */
   readonly queue?: "membership" | "compaction";
   /** @returns the result, without anything that differs between two runs of the same server */
-  run(target: Target): Promise<string>;
+  run(target: CallTarget): Promise<string>;
 }
 
 const LEASES = { long: 100, short: 200, revoked: 300, granted: 400 };
 
-export function leaseOf(kind: keyof typeof LEASES, { index }: Pick<Target, "index">): LeaseId {
+export function leaseOf(kind: keyof typeof LEASES, { index }: Pick<CallTarget, "index">): LeaseId {
   return String(LEASES[kind] + index) as LeaseId;
 }
 
@@ -40,27 +40,27 @@ export const REQUIRE_LEADER: Headers = { hasleader: "true" };
 export function grpc<Method extends AnyMethod>(
   name: string,
   method: Method,
-  fields: (target: Target) => Partial<RequestOf<Method>>,
-  summarize: (response: ResponseOf<Method>, target: Target) => string = () => "ok",
-  headers: (target: Target) => Headers = () => ({}),
-): Call {
+  fields: (target: CallTarget) => Partial<RequestOf<Method>>,
+  summarize: (response: ResponseOf<Method>, target: CallTarget) => string = () => "ok",
+  headers: (target: CallTarget) => Headers = () => ({}),
+): MatrixCall {
   return {
     name,
     run: async (target) => summarize(await target.client.call(method, fields(target), headers(target)), target),
   };
 }
 
-export function get(path: string): Call {
+export function get(path: string): MatrixCall {
   return { name: `GET ${path}`, run: async ({ client }) => await summarizeHttp(await client.http(path, null)) };
 }
 
 /** @param label the path, optionally followed by a space and a remark */
 export function post(
   label: string,
-  body: (target: Target) => object | string,
-  headers: (target: Target) => Headers = () => ({}),
+  body: (target: CallTarget) => object | string,
+  headers: (target: CallTarget) => Headers = () => ({}),
   linesMax?: number,
-): Call {
+): MatrixCall {
   return {
     name: `POST ${label}`,
     run: async (target) => {
@@ -73,10 +73,13 @@ export function post(
 /** Sends each message once the one before it has been answered, and waits for `expected` messages or for the close. */
 export function webSocket(
   label: string,
-  messages: (target: Target) => readonly (object | string)[],
+  messages: (target: CallTarget) => readonly (object | string)[],
   expected: number,
-  handshake: (target: Target) => { readonly protocols?: readonly string[]; readonly headers?: Headers } = () => ({}),
-): Call {
+  handshake: (target: CallTarget) => {
+    readonly protocols?: readonly string[];
+    readonly headers?: Headers;
+  } = () => ({}),
+): MatrixCall {
   return {
     name: `WebSocket ${label}`,
     run: async (target) => {

@@ -12,7 +12,7 @@ import { decode } from "../../../systems/etcd/core/api/proto.ts";
 import { bytesOf } from "../../gateway/client.ts";
 import { pathOf } from "../../../node/wire/grpc.ts";
 import { framed, MessageReader } from "../../../node/wire/grpc-messages.ts";
-import type { Cluster } from "./cluster.ts";
+import type { MatrixCluster } from "./cluster.ts";
 
 export type Headers = Readonly<Record<string, string>>;
 
@@ -23,7 +23,7 @@ export class CallFailed extends Error {
 
 export const CONNECTION_LOST = "connection lost";
 
-export interface GrpcStream<Method extends AnyMethod> {
+export interface MemberStream<Method extends AnyMethod> {
   send(fields: Partial<RequestOf<Method>>): void;
   halfClose(): void;
   /** @throws CallFailed when the stream has ended, with or without an error */
@@ -31,12 +31,12 @@ export interface GrpcStream<Method extends AnyMethod> {
 }
 
 export class MemberClient {
-  readonly #cluster: Cluster;
+  readonly #cluster: MatrixCluster;
   readonly #member: number;
   readonly #sockets: Duplex[] = [];
   #shared: ClientHttp2Session | null = null;
 
-  constructor(cluster: Cluster, member: number) {
+  constructor(cluster: MatrixCluster, member: number) {
     this.#cluster = cluster;
     this.#member = member;
   }
@@ -46,7 +46,11 @@ export class MemberClient {
     return connect("http://localhost", { createConnection: () => this.#connect() }).on("error", () => undefined);
   }
 
-  stream<Method extends AnyMethod>(method: Method, headers: Headers = {}, session = this.#session): GrpcStream<Method> {
+  stream<Method extends AnyMethod>(
+    method: Method,
+    headers: Headers = {},
+    session = this.#session,
+  ): MemberStream<Method> {
     const head = { ":method": "POST", ":path": pathOf(method), "content-type": "application/grpc", te: "trailers" };
     const stream = session.request({ ...head, ...headers }).on("error", () => undefined);
     const reader = new MessageReader("identity");

@@ -1,13 +1,13 @@
 /** The three-member cluster that the fault matrix runs against: a real one, or Lockstep's behind the gateway's wire code. */
 import type { Duplex } from "node:stream";
 
-export type Fault = "pause" | "resume" | "kill" | "restart";
+export type MemberFault = "pause" | "resume" | "kill" | "restart";
 
 /** Members are numbered 0 to 2. The clock is the wall clock for a real cluster, and simulated time for Lockstep's. */
-export interface Cluster {
+export interface MatrixCluster {
   /** Opens a connection to a member's client port. */
   connect(member: number): Duplex;
-  inject(fault: Fault, member: number): Promise<void>;
+  inject(fault: MemberFault, member: number): Promise<void>;
   nowMs(): number;
   sleep(ms: number): Promise<void>;
 }

@@ -1,24 +1,24 @@
 /** The conditions of the fault matrix: the cluster states in which its calls are made. */
 import { API_CALLS } from "./api-calls.ts";
-import type { Call } from "./call.ts";
+import type { MatrixCall } from "./call.ts";
 import { ALARM_PROBES, AUTH_CALLS, PROTOCOL_CALLS } from "./protocol-calls.ts";
 
 /** A member's role before the fault. */
-export type Position = "leader" | "follower" | "other follower";
+export type InitialRole = "leader" | "follower" | "other follower";
 
-export interface Condition {
+export interface MatrixCondition {
   /** Also the name of its recording. */
   readonly name: string;
   readonly about: string;
-  readonly calls: readonly Call[];
+  readonly calls: readonly MatrixCall[];
   /** The members that receive the calls. */
-  readonly targets: readonly Position[];
+  readonly targets: readonly InitialRole[];
   readonly auth?: true;
   readonly alarm?: "NOSPACE" | "CORRUPT";
-  readonly pause?: readonly Position[];
-  readonly kill?: readonly Position[];
+  readonly pause?: readonly InitialRole[];
+  readonly kill?: readonly InitialRole[];
   /** Killed members that start again at once. */
-  readonly restart?: readonly Position[];
+  readonly restart?: readonly InitialRole[];
   /** Whether watches, sessions and lock waiters are open when the fault is injected. */
   readonly openCalls?: true;
   /** From the fault to the calls. Default: 0 */
@@ -35,7 +35,7 @@ const ONE_OF_EACH = ["leader", "follower"] as const;
 const JUST_AFTER = { calls: API_CALLS, openCalls: true } as const;
 const LATER = { calls: API_CALLS, delayMs: LATER_MS } as const;
 
-export const CONDITIONS: readonly Condition[] = [
+export const CONDITIONS: readonly MatrixCondition[] = [
   { name: "healthy", about: "no fault", ...JUST_AFTER, targets: ONE_OF_EACH, durationMs: 2_000 },
   { name: "leader-paused", about: "just after SIGSTOP", ...JUST_AFTER, targets: ALL, pause: ["leader"] },
   { name: "leader-paused-later", about: "after the election", ...LATER, targets: FOLLOWERS, pause: ["leader"] },

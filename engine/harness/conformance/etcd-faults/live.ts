@@ -11,10 +11,10 @@ import { RECORDINGS } from "../../recordings.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "../etcd/installed.ts";
 import { takeOption } from "../etcd/options.ts";
-import { type Condition, CONDITIONS } from "./conditions.ts";
+import { type MatrixCondition, CONDITIONS } from "./conditions.ts";
 import type { Outcomes } from "./observe.ts";
 import { observeReal } from "./real.ts";
-import { formatRecording, parseRecording, type Recording } from "./recording.ts";
+import { formatRecording, parseRecording, type MatrixRecording } from "./recording.ts";
 import { compare, describe, replay } from "./suite.ts";
 
 const RECORDED_RUNS = 10;
@@ -66,7 +66,7 @@ export async function live(args: readonly string[]): Promise<number> {
 }
 
 /** A few runs do not show every outcome of a race. Where they show a recorded one, the other recorded ones count too. */
-function withKnownRaces(fresh: Recording, file: string): Recording {
+function withKnownRaces(fresh: MatrixRecording, file: string): MatrixRecording {
   if (!existsSync(file)) return fresh;
   const recorded = parseRecording(readFileSync(file, "utf8")).cells;
   const cells = Array.from(fresh.cells, ([cell, outcomes]): [string, readonly string[]] => {
@@ -76,7 +76,7 @@ function withKnownRaces(fresh: Recording, file: string): Recording {
   return { ...fresh, cells: new Map(cells) };
 }
 
-async function observeRuns(etcd: InstalledEtcd, condition: Condition, count: number): Promise<Outcomes[]> {
+async function observeRuns(etcd: InstalledEtcd, condition: MatrixCondition, count: number): Promise<Outcomes[]> {
   const runs: Outcomes[] = [];
   for (let failures = 0; runs.length < count; ) {
     try {
@@ -95,8 +95,8 @@ async function observeRuns(etcd: InstalledEtcd, condition: Condition, count: num
  * @returns the number of conditions that failed
  */
 async function forEachCondition(
-  conditions: readonly Condition[],
-  work: (condition: Condition) => Promise<string | null>,
+  conditions: readonly MatrixCondition[],
+  work: (condition: MatrixCondition) => Promise<string | null>,
 ): Promise<number> {
   const left = conditions.values();
   let failed = 0;
@@ -122,6 +122,6 @@ function folderOf({ version }: InstalledEtcd): string {
   return join(RECORDINGS, "etcd-faults", version);
 }
 
-function fileOf(etcd: InstalledEtcd, { name }: Condition): string {
+function fileOf(etcd: InstalledEtcd, { name }: MatrixCondition): string {
   return join(folderOf(etcd), `${name}.jsonl`);
 }

@@ -3,7 +3,7 @@ import { RELEASES } from "../../../systems/etcd/core/releases.ts";
 import { recordingsThatHold } from "../../recordings.ts";
 import { CONDITIONS } from "./conditions.ts";
 import { knownDifferences } from "./differences.ts";
-import { parseRecording, type Recording } from "./recording.ts";
+import { parseRecording, type MatrixRecording } from "./recording.ts";
 import { compare, faultMatrixSuite, replay } from "./suite.ts";
 
 const FILES = recordingsThatHold("etcd-faults");
@@ -29,7 +29,7 @@ describe("the fault matrix", () => {
     ["leader-paused", ["follower: LeaseKeepAlive", "follower: afterwards: Range, the key with TTL 5", "follower: Put"]],
     ["restart-without-quorum", ["follower: Range, serializable", "follower: Snapshot", "follower: GET /version"]],
   ])("fails engine 8's rules in %s", async (condition, cells) => {
-    const recording = RECORDED.get(`3.7.4/${condition}`) as Recording;
+    const recording = RECORDED.get(`3.7.4/${condition}`) as MatrixRecording;
     const problems = compare(recording, await replay(recording, { engine: 8 }));
     expect([...problems.keys()]).toEqual(expect.arrayContaining(cells));
   });

@@ -2,10 +2,10 @@
 import { present } from "../../../base/assert.ts";
 import type { Member } from "../../../systems/etcd/core/api/messages.ts";
 import { API_CALLS, FIRST_READ, populate, RECOVERY_CALLS } from "./api-calls.ts";
-import type { Call, Target } from "./call.ts";
+import type { MatrixCall, CallTarget } from "./call.ts";
 import { CallFailed, MemberClient } from "./client.ts";
-import { type Cluster, type Fault, MEMBERS } from "./cluster.ts";
-import type { Condition, Position } from "./conditions.ts";
+import { type MatrixCluster, type MemberFault, MEMBERS } from "./cluster.ts";
+import type { MatrixCondition, InitialRole } from "./conditions.ts";
 import { OPEN_CALLS, releaseOpenCalls, SESSION_KEY } from "./open-calls.ts";
 
 /** By cell, which is `ROLE: CALL`: how long the call blocked, and its result. */
@@ -37,7 +37,7 @@ interface Started {
   outcome: string;
 }
 
-export async function observe(cluster: Cluster, condition: Condition): Promise<Outcomes> {
+export async function observe(cluster: MatrixCluster, condition: MatrixCondition): Promise<Outcomes> {
   const observation = new Observation(cluster, condition);
   try {
     return await observation.run();
@@ -47,8 +47,8 @@ export async function observe(cluster: Cluster, condition: Condition): Promise<O
 }
 
 class Observation {
-  readonly #cluster: Cluster;
-  readonly #condition: Condition;
+  readonly #cluster: MatrixCluster;
+  readonly #condition: MatrixCondition;
   readonly #clients: readonly MemberClient[];
   readonly #started: Started[] = [];
   /** Member numbers, the first leader's first. */
@@ -59,7 +59,7 @@ class Observation {
   #counter = 0;
   #hasStalled = false;
 
-  constructor(cluster: Cluster, condition: Condition) {
+  constructor(cluster: MatrixCluster, condition: MatrixCondition) {
     this.#cluster = cluster;
     this.#condition = condition;
     this.#clients = MEMBERS.map((member) => new MemberClient(cluster, member));
@@ -98,7 +98,7 @@ class Observation {
     for (const client of this.#clients) client.close();
   }
 
-  async #prepare(): Promise<readonly Target[]> {
+  async #prepare(): Promise<readonly CallTarget[]> {
     const { auth, alarm, targets } = this.#condition;
     const client = this.#client(0);
     await this.#cluster.sleep(WARM_UP_MS);
@@ -126,7 +126,7 @@ class Observation {
     }));
   }
 
-  async #checkRecovery(targets: readonly Target[]): Promise<void> {
+  async #checkRecovery(targets: readonly CallTarget[]): Promise<void> {
     const { openCalls } = this.#condition;
     this.#isRecovered = true;
     await releaseOpenCalls(present(targets[0], "a target").client);
@@ -135,10 +135,10 @@ class Observation {
   }
 
   /** Which follower wins an election is random, and the winner answers differently. So cells are named after the result. */
-  async #roles(targets: readonly Target[]): Promise<ReadonlyMap<number, string>> {
+  async #roles(targets: readonly CallTarget[]): Promise<ReadonlyMap<number, string>> {
     const [leader] = this.#order;
     const hasElection = targets.filter(({ index }) => index !== leader).length === 2;
-    const roleOf = async ({ index, client, member }: Target): Promise<string> => {
+    const roleOf = async ({ index, client, member }: CallTarget): Promise<string> => {
       if (index === leader) return "leader";
       const hasWon = hasElection && (await client.call("Maintenance/Status", {})).leader === member.id;
       return hasWon ? "next leader" : "follower";
@@ -148,7 +148,7 @@ class Observation {
     return new Map(targets.map(({ index }, i) => [index, roles[i] ?? ""]));
   }
 
-  async #startAll(calls: readonly Call[], targets: readonly Target[]): Promise<void> {
+  async #startAll(calls: readonly MatrixCall[], targets: readonly CallTarget[]): Promise<void> {
     const { pause = [], kill = [], delayMs = 0 } = this.#condition;
     // Just after a fault, queued calls must all start before the election does.
     const turnMs = pause.length + kill.length > 0 && delayMs === 0 ? HEAD_START_MS / 2 : PATIENCE_MS / 8;
@@ -162,7 +162,7 @@ class Observation {
     await Promise.all(queues.values());
   }
 
-  async #start(call: Call, target: Target): Promise<void> {
+  async #start(call: MatrixCall, target: CallTarget): Promise<void> {
     const started: Started = { index: target.index, name: call.name, outcome: "never returns" };
     const startMs = this.#cluster.nowMs();
     this.#started.push(started);
@@ -176,7 +176,7 @@ class Observation {
   }
 
   /** Follows the burst of calls with one that every serving member answers at once. */
-  async #watchForStall(targets: readonly Target[]): Promise<void> {
+  async #watchForStall(targets: readonly CallTarget[]): Promise<void> {
     const { pause = [], restart = [] } = this.#condition;
     const silent = this.#indexes([...pause, ...restart]);
     const startMs = this.#cluster.nowMs();
@@ -192,12 +192,12 @@ class Observation {
     return DURATIONS.find(([limitMs]) => blockedMs < limitMs)?.[1] ?? "";
   }
 
-  async #inject(fault: Fault, positions: readonly Position[]): Promise<void> {
+  async #inject(fault: MemberFault, positions: readonly InitialRole[]): Promise<void> {
     await Promise.all(this.#indexes(positions).map((member) => this.#cluster.inject(fault, member)));
   }
 
-  #indexes(positions: readonly Position[]): number[] {
-    const order: readonly Position[] = ["leader", "follower", "other follower"];
+  #indexes(positions: readonly InitialRole[]): number[] {
+    const order: readonly InitialRole[] = ["leader", "follower", "other follower"];
     return positions.map((position) => present(this.#order[order.indexOf(position)], position));
   }
 

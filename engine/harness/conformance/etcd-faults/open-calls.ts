@@ -1,7 +1,7 @@
 /** Calls that are already open when the fault is injected: watches, sessions and lock waiters. */
 import { op } from "../../../systems/etcd/core/testing.ts";
 import { jsonRequireLeader, watchOf } from "./api-calls.ts";
-import { base64, type Call, grpc, leaseOf, post, REQUIRE_LEADER } from "./call.ts";
+import { base64, type MatrixCall, grpc, leaseOf, post, REQUIRE_LEADER } from "./call.ts";
 import type { Headers, MemberClient } from "./client.ts";
 import { MEMBERS } from "./cluster.ts";
 
@@ -11,7 +11,7 @@ const SESSION_TTL = 5;
 const RENEW_EVERY_MS = 500;
 const SIGNAL = "signal";
 
-function watch(name: string, headers: Headers): Call {
+function watch(name: string, headers: Headers): MatrixCall {
   return {
     name,
     run: async ({ client }) => {
@@ -23,7 +23,7 @@ function watch(name: string, headers: Headers): Call {
   };
 }
 
-const SESSION: Call = {
+const SESSION: MatrixCall = {
   name: `LeaseKeepAlive, TTL ${SESSION_TTL}`,
   run: async (target) => {
     const { client, cluster, index } = target;
@@ -44,7 +44,7 @@ const SESSION: Call = {
   },
 };
 
-export const OPEN_CALLS: readonly Call[] = [
+export const OPEN_CALLS: readonly MatrixCall[] = [
   watch("Watch", {}),
   watch("Watch, require leader", REQUIRE_LEADER),
   post("/v3/watch (require leader)", () => ({ create_request: { key: base64(SIGNAL) } }), jsonRequireLeader, 2),
@@ -53,7 +53,7 @@ export const OPEN_CALLS: readonly Call[] = [
 ].map((call) => ({ ...call, name: `open: ${call.name}` }));
 
 /** Whether a lock that was held with the session's lease has survived. */
-export const SESSION_KEY: Call = grpc(
+export const SESSION_KEY: MatrixCall = grpc(
   `afterwards: Range, the key with TTL ${SESSION_TTL}`,
   "KV/Range",
   ({ index }) => ({ key: `session${index}` }),

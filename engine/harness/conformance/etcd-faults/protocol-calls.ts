@@ -1,17 +1,17 @@
 /** Calls that test the protocols around the API: pings, WebSocket, tokens, stream errors and the probes' parameters. */
 import type { ClientHttp2Session } from "node:http2";
 import { jsonKey, jsonLease, jsonWatch, PROBES, watchOf } from "./api-calls.ts";
-import { base64, type Call, get, grpc, post, type Target, webSocket } from "./call.ts";
+import { base64, type MatrixCall, get, grpc, post, type CallTarget, webSocket } from "./call.ts";
 
 const PINGS = 5;
 /** Just over etcd's --grpc-keepalive-min-time. */
 const POLITE_MS = 5_500;
 const QUICK_MS = 30;
 
-type Traffic = (target: Target, session: ClientHttp2Session) => Promise<unknown>;
+type Traffic = (target: CallTarget, session: ClientHttp2Session) => Promise<unknown>;
 
 /** @param traffic runs before the first ping, or with `"each"` before every ping */
-function pings(name: string, everyMs: number, traffic: Traffic, when: "first" | "each" = "first"): Call {
+function pings(name: string, everyMs: number, traffic: Traffic, when: "first" | "each" = "first"): MatrixCall {
   return {
     name: `PING, ${name}`,
     run: async (target) => {
@@ -37,7 +37,7 @@ const finishedCall: Traffic = ({ client }, session) => client.call("Cluster/Memb
 const openWatch: Traffic = ({ client }, session) => client.call("Watch/Watch", watchOf("key"), {}, session);
 const withBadKey = () => ({ key: "not base64!" });
 
-export const PROTOCOL_CALLS: readonly Call[] = [
+export const PROTOCOL_CALLS: readonly MatrixCall[] = [
   pings("quick, no stream", QUICK_MS, finishedCall),
   pings("quick, open stream", QUICK_MS, openWatch),
   pings("quick, between calls", QUICK_MS, finishedCall, "each"),
@@ -74,17 +74,17 @@ export const PROTOCOL_CALLS: readonly Call[] = [
   ].map(get),
 ];
 
-export const ALARM_PROBES: readonly Call[] = [
+export const ALARM_PROBES: readonly MatrixCall[] = [
   ...PROBES,
   ...["/health?exclude=NOSPACE", "/health?exclude=CORRUPT", "/readyz?exclude=data_corruption"].map(get),
 ];
 
-const bearer = ({ token }: Target) => ({ authorization: `Bearer ${token}` });
-const plain = ({ token }: Target) => ({ authorization: token });
+const bearer = ({ token }: CallTarget) => ({ authorization: `Bearer ${token}` });
+const plain = ({ token }: CallTarget) => ({ authorization: token });
 const key = () => ({ key: "key", serializable: true });
 const jsonLocalKey = () => ({ ...jsonKey(), serializable: true });
 
-export const AUTH_CALLS: readonly Call[] = [
+export const AUTH_CALLS: readonly MatrixCall[] = [
   grpc("Authenticate", "Auth/Authenticate", () => ({ name: "root", password: "secret" })),
   grpc("Range, serializable, no token", "KV/Range", key),
   grpc("Range, serializable, token", "KV/Range", key, undefined, ({ token }) => ({ token })),

@@ -1,20 +1,20 @@
 /** Runs a condition against three real etcd processes on loopback. */
 import { connect } from "node:net";
 import { performance } from "node:perf_hooks";
-import { RealCluster } from "../etcdctl/real-cluster.ts";
+import { RealEtcdCluster } from "../etcdctl/real-cluster.ts";
 import { pause } from "../../loopback.ts";
 import type { InstalledEtcd } from "../etcd/installed.ts";
-import type { Cluster } from "./cluster.ts";
-import type { Condition } from "./conditions.ts";
+import type { MatrixCluster } from "./cluster.ts";
+import type { MatrixCondition } from "./conditions.ts";
 import { observe, type Outcomes } from "./observe.ts";
 
 /** Far more than any condition takes. */
 const LIMIT_MS = 180_000;
 
-export async function observeReal({ etcd }: InstalledEtcd, condition: Condition): Promise<Outcomes> {
+export async function observeReal({ etcd }: InstalledEtcd, condition: MatrixCondition): Promise<Outcomes> {
   // A slow disk would move calls into another duration class. Killing a process does not lose the page cache.
-  const real = await RealCluster.plan(etcd, { session: condition.name, members: 3, server: ["--unsafe-no-fsync"] });
-  const cluster: Cluster = {
+  const real = await RealEtcdCluster.plan(etcd, { session: condition.name, members: 3, server: ["--unsafe-no-fsync"] });
+  const cluster: MatrixCluster = {
     connect: (member) => {
       const { hostname, port } = new URL(`http://${real.names.addresses[`ep:${member + 1}`]}`);
       return connect({ host: hostname, port: Number(port), noDelay: true });

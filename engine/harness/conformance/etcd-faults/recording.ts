@@ -2,10 +2,10 @@
  * Reads and writes a fault matrix recording. For each cell of one condition, it holds the outcomes that a real cluster
  * gave, and how often.
  */
-import type { Condition } from "./conditions.ts";
+import type { MatrixCondition } from "./conditions.ts";
 import type { Outcomes } from "./observe.ts";
 
-export interface Recording {
+export interface MatrixRecording {
   /** The condition's name. */
   readonly name: string;
   readonly etcd: string;
@@ -13,7 +13,7 @@ export interface Recording {
   readonly cells: ReadonlyMap<string, readonly string[]>;
 }
 
-export function formatRecording({ name, about }: Condition, etcd: string, runs: readonly Outcomes[]): string {
+export function formatRecording({ name, about }: MatrixCondition, etcd: string, runs: readonly Outcomes[]): string {
   const cells = [...new Set(runs.flatMap((run) => [...run.keys()]))].sort().map((cell) => {
     const outcomes: Record<string, number> = {};
     for (const outcome of runs.flatMap((run) => run.get(cell) ?? []).sort())
@@ -25,9 +25,9 @@ export function formatRecording({ name, about }: Condition, etcd: string, runs: 
     .join("");
 }
 
-export function parseRecording(text: string): Recording {
+export function parseRecording(text: string): MatrixRecording {
   const [meta = "", ...lines] = text.trim().split("\n");
-  const { name, etcd } = JSON.parse(meta) as Recording;
+  const { name, etcd } = JSON.parse(meta) as MatrixRecording;
   const cells = lines.map((line) => JSON.parse(line) as { cell: string; outcomes: object });
   return { name, etcd, cells: new Map(cells.map(({ cell, outcomes }) => [cell, Object.keys(outcomes)])) };
 }

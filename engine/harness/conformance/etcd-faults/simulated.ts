@@ -17,8 +17,8 @@ import { MEMBER_IDS } from "../../../systems/contract/cluster.ts";
 import { Switchboard } from "../../../node/connection-manager.ts";
 import type { Clock } from "../../../node/wire/clock.ts";
 import { serveConnection } from "../../../node/wire/connection.ts";
-import type { Cluster, Fault } from "./cluster.ts";
-import type { Condition } from "./conditions.ts";
+import type { MatrixCluster, MemberFault } from "./cluster.ts";
+import type { MatrixCondition } from "./conditions.ts";
 import { MemorySocket } from "./memory-socket.ts";
 import { observe, type Outcomes } from "./observe.ts";
 
@@ -38,15 +38,15 @@ const IDLE_TURNS = 3;
 /** They only appear in the members' URLs. */
 const PORTS = [2379, 22379, 32379];
 
-export async function observeSimulated(condition: Condition, options: SimulationOptions): Promise<Outcomes> {
+export async function observeSimulated(condition: MatrixCondition, options: SimulationOptions): Promise<Outcomes> {
   const cluster = new SimulatedCluster(options);
   return await cluster.drive(observe(cluster, condition));
 }
 
-class SimulatedCluster implements Cluster, Clock {
+class SimulatedCluster implements MatrixCluster, Clock {
   readonly #run: Run;
   readonly #session: Session;
-  readonly #board: Switchboard;
+  readonly #connections: Switchboard;
   readonly #timers = new TinyQueue<{ readonly atMs: number; fire: (() => void) | null }>([], (a, b) => a.atMs - b.atMs);
   #nowMs = 0;
   #activity = 0;
@@ -55,7 +55,7 @@ class SimulatedCluster implements Cluster, Clock {
     const spec = { ...gatewaySpec(seed, PORTS, release), ...(engine !== undefined && { engine }) };
     this.#run = new Run(spec, [], NO_LIMIT, ALL_SYSTEMS);
     this.#session = new Session(this.#run, () => this.#nowMs);
-    this.#board = new Switchboard((said) => this.#session.say(said));
+    this.#connections = new Switchboard((said) => this.#session.say(said));
   }
 
   connect(member: number): Duplex {
@@ -64,14 +64,14 @@ class SimulatedCluster implements Cluster, Clock {
     far.once("data", (first: Buffer) => {
       far.pause().unshift(first);
       const isHttp2 = first.toString("latin1", 0, 4) === "PRI ";
-      this.#board.connect(socket, present(MEMBER_IDS[member], "a member"), { pid: 1, name: "matrix" }, (line) =>
+      this.#connections.connect(socket, present(MEMBER_IDS[member], "a member"), { pid: 1, name: "matrix" }, (line) =>
         serveConnection(socket, line, isHttp2, { allowedHosts: [], clock: this }),
       );
     });
     return near;
   }
 
-  inject(fault: Fault, member: number): Promise<void> {
+  inject(fault: MemberFault, member: number): Promise<void> {
     const process = present(MEMBER_IDS[member], "a member");
     const refusal = this.#run.command({ type: fault === "kill" ? "crash" : fault, process });
     return refusal === null ? Promise.resolve() : Promise.reject(new Error(`${fault} ${process}: ${refusal.rule}`));
@@ -101,7 +101,7 @@ class SimulatedCluster implements Cluster, Clock {
       const before = this.#activity;
       this.#nowMs = Math.min(this.#nowMs + stepMs, this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY);
       const heard = await this.#session.turn();
-      this.#board.hear(heard);
+      this.#connections.hear(heard);
       this.#activity += heard.length;
       for (; (this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY) <= this.#nowMs; this.#activity += 1)
         this.#timers.pop()?.fire?.();
@@ -109,7 +109,7 @@ class SimulatedCluster implements Cluster, Clock {
       if (isBusy) await this.#drain();
       stepMs = isBusy ? STEP_MS_MIN : Math.min(2 * stepMs, STEP_MS_MAX);
     }
-    this.#board.hangUp();
+    this.#connections.hangUp();
     return await work;
   }
 
@@ -120,6 +120,6 @@ class SimulatedCluster implements Cluster, Clock {
       idle = this.#activity === before ? idle + 1 : 0;
     }
     // What the clients sent enters the run at this instant, not after the next step.
-    this.#board.hear(await this.#session.turn());
+    this.#connections.hear(await this.#session.turn());
   }
 }

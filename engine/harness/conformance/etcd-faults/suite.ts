@@ -5,7 +5,7 @@ import { releaseOf } from "../../../node/release.ts";
 import { CONDITIONS } from "./conditions.ts";
 import { type KnownDifference, knownDifferences } from "./differences.ts";
 import type { Outcomes } from "./observe.ts";
-import { parseRecording, type Recording } from "./recording.ts";
+import { parseRecording, type MatrixRecording } from "./recording.ts";
 import { observeSimulated, type SimulationOptions } from "./simulated.ts";
 
 export const faultMatrixSuite: Suite = {
@@ -17,7 +17,7 @@ export const faultMatrixSuite: Suite = {
   },
 };
 
-export function replay({ name, etcd }: Recording, options: Partial<SimulationOptions> = {}): Promise<Outcomes> {
+export function replay({ name, etcd }: MatrixRecording, options: Partial<SimulationOptions> = {}): Promise<Outcomes> {
   const condition = present(
     CONDITIONS.find((each) => each.name === name),
     `the condition ${name}`,
@@ -27,7 +27,7 @@ export function replay({ name, etcd }: Recording, options: Partial<SimulationOpt
 
 /** @returns the problems by cell: an outcome that etcd never gave, or a documented difference that does not occur */
 export function compare(
-  { name, etcd, cells }: Recording,
+  { name, etcd, cells }: MatrixRecording,
   simulated: Outcomes,
   known: readonly KnownDifference[] = knownDifferences(),
 ): ReadonlyMap<string, string> {

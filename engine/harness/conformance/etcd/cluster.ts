@@ -24,9 +24,9 @@ import { Probe } from "./probe.ts";
 
 const PROBE = "c1" as ProcessId;
 /** Longer than any response takes, even after the loss of a leader. */
-const PATIENCE: Micros = 60 * SECOND;
+const RESPONSE_TIMEOUT: Micros = 60 * SECOND;
 
-export type Answer = { readonly body: object } | { readonly error: EtcdError };
+export type CallResult = { readonly body: object } | { readonly error: EtcdError };
 
 export interface OpenStream {
   readonly call: number;
@@ -45,7 +45,7 @@ export class EtcdCluster {
   #connection = "";
   #connected = false;
   #metadata: Metadata = { token: null, hasLeader: false };
-  readonly #answers = new Map<number, Answer>();
+  readonly #answers = new Map<number, CallResult>();
   readonly #streams = new Map<number, OpenStream>();
 
   /** @param isQuick whether the network is as fast as loopback */
@@ -61,9 +61,9 @@ export class EtcdCluster {
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
     const world = ALL_SYSTEMS.world({ seed: 1, config });
-    const heard = (input: Input): void => this.#heard(input);
+    const received = (input: Input): void => this.#received(input);
     this.#host = new InlineHost((spec, env: Env) =>
-      spec.id === PROBE ? new Probe(heard) : ALL_SYSTEMS.build(spec, env),
+      spec.id === PROBE ? new Probe(received) : ALL_SYSTEMS.build(spec, env),
     );
     this.#members = world.processes.filter(({ kind, present }) => kind === "member" && present).map(({ id }) => id);
     this.world = new World(
@@ -89,7 +89,7 @@ export class EtcdCluster {
     this.world.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
   }
 
-  #heard(input: Input): void {
+  #received(input: Input): void {
     if (input.type === "connected") this.#connected = true;
     if (input.type === "closed") {
       this.#connection = "";
@@ -119,7 +119,7 @@ export class EtcdCluster {
   }
 
   /** Runs until `condition` is true. Returns false on timeout. */
-  until(condition: () => boolean, limit: Micros = PATIENCE): boolean {
+  until(condition: () => boolean, limit: Micros = RESPONSE_TIMEOUT): boolean {
     const end = this.world.now + limit;
     while (!condition()) {
       if (this.world.nextAt > end) return false;
@@ -155,16 +155,16 @@ export class EtcdCluster {
     return null;
   }
 
-  answerOf(call: number): Answer | null {
+  answerOf(call: number): CallResult | null {
     return this.#answers.get(call) ?? null;
   }
 
-  await(call: number, limit: Micros = PATIENCE): Answer {
+  await(call: number, limit: Micros = RESPONSE_TIMEOUT): CallResult {
     this.until(() => this.#answers.has(call), limit);
     return this.#answers.get(call) ?? { error: { code: 4, message: "no answer came" } };
   }
 
-  call(method: UnaryMethod, body: object): Answer {
+  call(method: UnaryMethod, body: object): CallResult {
     return this.await(this.start(method, body));
   }
 

@@ -6,7 +6,7 @@ export class GatewayStream {
   readonly path: string;
   readonly got: { readonly [key: string]: Json | undefined }[] = [];
   ended = false;
-  heardAt = Date.now();
+  receivedAt = Date.now();
   readonly #request: ClientRequest;
   #text = "";
 
@@ -27,7 +27,7 @@ export class GatewayStream {
   }
 
   #read(text: string): void {
-    this.heardAt = Date.now();
+    this.receivedAt = Date.now();
     const lines = (this.#text + text).split("\n");
     this.#text = lines.pop() ?? "";
     for (const line of lines) if (line.trim() !== "") this.got.push(JSON.parse(line) as (typeof this.got)[number]);

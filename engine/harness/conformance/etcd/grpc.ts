@@ -10,7 +10,7 @@ import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts"
 import { STREAMS, type StreamMethod, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { decode, type Descriptor, encode } from "../../../systems/etcd/core/api/proto.ts";
 import { pause } from "../../loopback.ts";
-import type { Answer } from "./cluster.ts";
+import type { CallResult } from "./cluster.ts";
 
 const HEAD = 5;
 
@@ -20,7 +20,7 @@ export class GrpcStream {
   ended = false;
   error: EtcdError | null = null;
   /** When the last data arrived, in milliseconds. */
-  heardAt = Date.now();
+  receivedAt = Date.now();
   readonly #session: ClientHttp2Session;
   readonly #stream: ClientHttp2Stream;
   readonly #request: Descriptor<object>;
@@ -70,7 +70,7 @@ export class GrpcStream {
   }
 
   #read(data: Buffer): void {
-    this.heardAt = Date.now();
+    this.receivedAt = Date.now();
     this.#buffer = Buffer.concat([this.#buffer, data]);
     while (this.#buffer.length >= HEAD && this.#buffer.length >= HEAD + this.#buffer.readUInt32BE(1)) {
       const end = HEAD + this.#buffer.readUInt32BE(1);
@@ -85,7 +85,7 @@ export async function callByGrpc(
   method: UnaryMethod,
   message: object,
   token: string | null,
-): Promise<Answer> {
+): Promise<CallResult> {
   const stream = new GrpcStream(url, method, token);
   stream.send(message);
   stream.halfClose();

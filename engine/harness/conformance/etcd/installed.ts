@@ -33,7 +33,8 @@ export function findEtcd(release?: string): InstalledEtcd | null {
     throw new UsageError(`--release takes a release of etcd, such as ${NEWEST}`);
   const named = process.env["ETCD"];
   const installed = at(named ?? "etcd");
-  if (installed === null && named !== undefined) throw new UsageError(`ETCD names ${named}, which is no etcd`);
+  if (installed === null && named !== undefined)
+    throw new UsageError(`ETCD is set to ${named}, which is not an etcd executable. Correct or unset it.`);
   if (installed !== null && installed.version === (release ?? installed.version)) return installed;
 
   const wanted = release ?? NEWEST;

@@ -10,14 +10,14 @@ import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
 import { takeOption, twoAtOnce } from "./options.ts";
 import { TOPICS } from "./programs/index.ts";
-import type { Program } from "./programs/kit.ts";
+import type { EtcdProgram } from "./programs/kit.ts";
 import { recordProgram } from "./recorder.ts";
 import { releaseOf } from "../../../node/release.ts";
 import { etcdSuite } from "./suite.ts";
 
 const USAGE = "usage: conformance etcd --live COUNT [FIRST] [--topics all|NAME,…] [--release X]";
 
-type Outcome = { readonly type: "alike" } | { readonly type: "skipped" | "FAILED"; readonly why: string };
+type Outcome = { readonly type: "passed" } | { readonly type: "skipped" | "FAILED"; readonly why: string };
 
 /** @returns the exit code */
 export async function live(args: readonly string[]): Promise<number> {
@@ -32,23 +32,23 @@ export async function live(args: readonly string[]): Promise<number> {
   const etcd = findEtcd(release);
   if (etcd === null) return 0;
   process.stderr.write(
-    `${count} programs for the real etcd ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+    `${count} programs for the real etcd ${etcd.version} and the simulated ${releaseOf(etcd.version)}\n`,
   );
   const programs = Array.from({ length: count }, (_, i) => {
-    const make = TOPICS[names[(first + i) % names.length] as string] as (seed: number) => Program;
+    const make = TOPICS[names[(first + i) % names.length] as string] as (seed: number) => EtcdProgram;
     return make(first + i);
   });
-  const counts = { alike: 0, skipped: 0, FAILED: 0 };
+  const counts = { passed: 0, skipped: 0, FAILED: 0 };
   await twoAtOnce(programs, async (program) => {
     const outcome = await compare(etcd, program);
     counts[outcome.type] += 1;
-    if (outcome.type !== "alike") process.stdout.write(`${outcome.type} ${program.name}: ${outcome.why}\n`);
+    if (outcome.type !== "passed") process.stdout.write(`${outcome.type} ${program.name}: ${outcome.why}\n`);
   });
-  process.stdout.write(`${counts.skipped} skipped\n${counts.alike} passed, ${counts.FAILED} failed\n`);
+  process.stdout.write(`${counts.skipped} skipped\n${counts.passed} passed, ${counts.FAILED} failed\n`);
   return counts.FAILED === 0 ? 0 : 1;
 }
 
-async function compare(etcd: InstalledEtcd, program: Program): Promise<Outcome> {
+async function compare(etcd: InstalledEtcd, program: EtcdProgram): Promise<Outcome> {
   let why = "";
   const recorded = async (): Promise<string | null> => {
     try {
@@ -59,16 +59,17 @@ async function compare(etcd: InstalledEtcd, program: Program): Promise<Outcome> 
     }
   };
   const once = await recorded();
-  if (once === null) return { type: "skipped", why: `the real etcd did not survive it (${why})` };
-  if ((await played(once)) === null) return { type: "alike" };
+  if (once === null) return { type: "skipped", why: `the real etcd crashed (${why})` };
+  if ((await replay(once)) === null) return { type: "passed" };
   const [twice, thrice] = [await recorded(), await recorded()];
-  if (twice === null || twice !== thrice) return { type: "skipped", why: "the real etcd answers now so, now so" };
-  const difference = await played(twice);
-  return difference === null ? { type: "alike" } : { type: "FAILED", why: difference };
+  if (twice === null || twice !== thrice)
+    return { type: "skipped", why: "the real etcd's responses vary between runs" };
+  const difference = await replay(twice);
+  return difference === null ? { type: "passed" } : { type: "FAILED", why: difference };
 }
 
 /** @returns the difference, or null */
-function played(text: string): Promise<string | null> {
+function replay(text: string): Promise<string | null> {
   return etcdSuite.run("", text);
 }
 

@@ -6,7 +6,7 @@ import type { Json } from "../../../node/json/codec.ts";
 
 type JsonObject = { readonly [key: string]: Json | undefined };
 
-export class Normaliser {
+export class EtcdNormaliser {
   readonly #leases = new Map<string, string>();
   readonly #members = new Map<string, string>();
   /** Ids that the program chose. They are not replaced. */

@@ -33,12 +33,12 @@ export const [N1, N2, N3] = [id("n1"), id("n2"), id("n3")] as const;
 
 /** A process that only forwards the messages it receives. */
 export class Probe implements Process {
-  readonly #heard: (input: Input) => void;
-  constructor(heard: (input: Input) => void) {
-    this.#heard = heard;
+  readonly #receive: (input: Input) => void;
+  constructor(receive: (input: Input) => void) {
+    this.#receive = receive;
   }
   step(input: Input): void {
-    this.#heard(input);
+    this.#receive(input);
   }
   flush(): void {}
   checkpoint(): unknown {
@@ -80,7 +80,7 @@ export class Cluster {
     const world = ALL_SYSTEMS.world({ seed: 1, config });
     this.#ids = world.processes.filter(({ present }) => present).map(({ id: process }) => process);
     this.#host = new InlineHost((spec, env) =>
-      spec.id === PROBE ? new Probe((input) => this.#heard(input)) : ALL_SYSTEMS.build(spec, env),
+      spec.id === PROBE ? new Probe((input) => this.#receive(input)) : ALL_SYSTEMS.build(spec, env),
     );
     const processes = [...world.processes, { id: PROBE, kind: "client", present: true, config: null } as const];
     this.world = new World({ ...world, processes }, (event) => void this.events.push({ ...event }));
@@ -96,7 +96,7 @@ export class Cluster {
     this.until(() => this.#open.has(connection));
   }
 
-  #heard(input: Input): void {
+  #receive(input: Input): void {
     if (input.type === "connected") this.#open.add(input.connection);
     if (input.type !== "received") return;
     const frame = input.data as ServerFrame;
@@ -170,7 +170,7 @@ export class Cluster {
   until(condition: () => boolean, limit = 60 * SECOND): void {
     const end = this.world.now + limit;
     while (!condition()) {
-      if (this.world.nextAt > end) throw new Error("it does not come");
+      if (this.world.nextAt > end) throw new Error("timed out waiting for the condition");
       this.world.runRoundHere(this.#host);
     }
   }

@@ -48,11 +48,11 @@ export class RealEtcd {
     const process = spawn(this.#program, [...own, ...urls, ...peers, ...this.#flags], { stdio: "ignore" });
     this.#process = process;
     this.#ended = new Promise((resolve) => process.once("exit", () => resolve()));
-    const isUp = await until(async () => process.exitCode !== null || (await this.#answers()), START_WITHIN_MS);
-    if (!isUp || process.exitCode !== null) throw new Error("etcd does not start");
+    const isUp = await until(async () => process.exitCode !== null || (await this.#isServing()), START_WITHIN_MS);
+    if (!isUp || process.exitCode !== null) throw new Error("etcd did not start");
   }
 
-  async #answers(): Promise<boolean> {
+  async #isServing(): Promise<boolean> {
     try {
       const answer = await fetch(`${this.url}/v3/kv/range`, { method: "POST", body: '{"key":"AA=="}' });
       await answer.text();

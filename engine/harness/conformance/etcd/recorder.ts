@@ -14,10 +14,10 @@ import { callByGrpc, GrpcStream } from "./grpc.ts";
 import { GatewayStream } from "./gateway-stream.ts";
 import type { InstalledEtcd } from "./installed.ts";
 import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
-import { Normaliser } from "./normalise.ts";
-import type { Program, Recorder, Told } from "./programs/kit.ts";
+import { EtcdNormaliser } from "./normalise.ts";
+import type { EtcdProgram, EtcdRecorder, RecordedResponse } from "./programs/kit.ts";
 import { RealEtcd } from "./real-server.ts";
-import { type Head, type Line, readRecording, writeRecording } from "./recording.ts";
+import { type EtcdRecordingHeader, type EtcdStep, readRecording, writeRecording } from "./recording.ts";
 import { gatewayOf } from "../../../node/release.ts";
 
 /** After this long, a pending call counts as blocked, and a stream request as processed. */
@@ -32,7 +32,11 @@ const EXPIRED_WITHIN_MS = 20_000;
 
 const HASH_KV = "/v3/maintenance/hashkv";
 
-type Answer = Told & { readonly err?: EtcdError; readonly stream?: readonly Json[]; readonly text?: string };
+type Answer = RecordedResponse & {
+  readonly err?: EtcdError;
+  readonly stream?: readonly Json[];
+  readonly text?: string;
+};
 type JsonObject = { readonly [key: string]: Json | undefined };
 
 interface Call {
@@ -47,19 +51,19 @@ interface Watch {
   taken: number;
 }
 
-class RealRecorder implements Recorder {
+class RealRecorder implements EtcdRecorder {
   readonly lines: object[] = [];
   revision = 1;
   #token: string | null = null;
   readonly #etcd: RealEtcd;
-  readonly #names: Normaliser;
+  readonly #names: EtcdNormaliser;
   readonly #calls = new Map<string, Call>();
   readonly #watches = new Map<string, Watch>();
   readonly #streams = new Map<string, GatewayStream>();
 
   constructor(etcd: RealEtcd) {
     this.#etcd = etcd;
-    this.#names = new Normaliser(etcd.peerUrl);
+    this.#names = new EtcdNormaliser(etcd.peerUrl);
   }
 
   close(): void {
@@ -77,13 +81,13 @@ class RealRecorder implements Recorder {
   // ── calls ──
 
   /** @param request a string is sent verbatim */
-  async call(path: string, request: object | string = {}): Promise<Told> {
-    const asked = typeof request === "string" ? { raw: request } : { req: request };
+  async call(path: string, request: object | string = {}): Promise<RecordedResponse> {
+    const requestFields = typeof request === "string" ? { raw: request } : { req: request };
     const call = path === HASH_KV ? this.#hashKV(request as Json) : this.#post(path, request);
     const answer = await call.catch((cause: unknown) => {
       throw new Error(`no answer to ${path} ${JSON.stringify(request).slice(0, 1_000)}`, { cause });
     });
-    this.lines.push({ t: "call", path, ...asked, ...answer });
+    this.lines.push({ t: "call", path, ...requestFields, ...answer });
     return answer;
   }
 
@@ -101,8 +105,8 @@ class RealRecorder implements Recorder {
   }
 
   async #hashKV(request: Json): Promise<Answer> {
-    const { request: asked, response } = UNARY["Maintenance/HashKV"];
-    const message = readMessage<object>(asked, JSON.stringify(request));
+    const { request: requestFields, response } = UNARY["Maintenance/HashKV"];
+    const message = readMessage<object>(requestFields, JSON.stringify(request));
     const answer = await callByGrpc(this.#etcd.url, "Maintenance/HashKV", message, this.#token);
     if ("error" in answer)
       return { status: httpStatus(answer.error, gatewayOf(this.#etcd.version)), err: answer.error };
@@ -143,9 +147,9 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "call_async", id, path, req: request, blocked: !call.isBack });
   }
 
-  async await(id: string): Promise<Told> {
+  async await(id: string): Promise<RecordedResponse> {
     const call = this.#callOf(id);
-    if (!(await until(() => call.isBack, ANSWER_WITHIN_MS))) throw new Error(`call ${id} does not return`);
+    if (!(await until(() => call.isBack, ANSWER_WITHIN_MS))) throw new Error(`call ${id} did not return in time`);
     this.#calls.delete(id);
     const answer = await call.answer;
     this.lines.push({ t: "await", id, ...answer });
@@ -253,7 +257,7 @@ class RealRecorder implements Recorder {
       const answer = await fetch(`${this.#etcd.url}/v3/lease/timetolive`, { method: "POST", body });
       return ((await answer.json()) as { readonly TTL?: string }).TTL === "-1";
     };
-    if (!(await until(isGone, EXPIRED_WITHIN_MS))) throw new Error(`lease ${lease} does not expire`);
+    if (!(await until(isGone, EXPIRED_WITHIN_MS))) throw new Error(`lease ${lease} did not expire in time`);
     await pause(SETTLED_MS / 2);
     this.lines.push({ t: "until_expired", lease });
   }
@@ -265,7 +269,7 @@ class RealRecorder implements Recorder {
   }
 
   /** Repeats a recorded step. */
-  async again(line: Line): Promise<void> {
+  async repeat(line: EtcdStep): Promise<void> {
     const { t, id, path, stream, req = {} } = line;
     const request = req as object;
     const steps: Readonly<Record<string, () => unknown>> = {
@@ -287,7 +291,7 @@ class RealRecorder implements Recorder {
       restart: () => this.restart(line.mode),
     };
     const step = steps[t];
-    if (step === undefined) throw new Error(`a step of an unknown kind: ${t}`);
+    if (step === undefined) throw new Error(`unknown step kind: ${t}`);
     await step();
   }
 }
@@ -315,20 +319,20 @@ function errorOf(json: Json): EtcdError | null {
   return { code: Number(grpcCode ?? code), message: typeof message === "string" ? message : "" };
 }
 
-async function quiet(stream: { readonly heardAt: number; readonly ended: boolean }): Promise<void> {
+async function quiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
   const from = Date.now();
-  await until(() => stream.ended || Date.now() - Math.max(from, stream.heardAt) > QUIET_MS, DRAINED_MS);
+  await until(() => stream.ended || Date.now() - Math.max(from, stream.receivedAt) > QUIET_MS, DRAINED_MS);
 }
 
 function known<T>(all: ReadonlyMap<string, T>, id: string): T {
   const found = all.get(id);
-  if (found === undefined) throw new Error(`${id} is not there`);
+  if (found === undefined) throw new Error(`no open call or stream has the id ${id}`);
   return found;
 }
 
 async function record(
   installed: InstalledEtcd,
-  head: Head,
+  head: EtcdRecordingHeader,
   run: (recorder: RealRecorder) => Promise<void>,
 ): Promise<string> {
   const etcd = await RealEtcd.start(installed, head.flags);
@@ -342,7 +346,7 @@ async function record(
   }
 }
 
-export function recordProgram(installed: InstalledEtcd, program: Program): Promise<string> {
+export function recordProgram(installed: InstalledEtcd, program: EtcdProgram): Promise<string> {
   const { name, about, seed, flags } = program;
   const head = { name, about, seed, ...(flags !== undefined && { flags }) };
   return record(installed, head, (recorder) => program.run(recorder));
@@ -354,6 +358,6 @@ export function recordAgain(installed: InstalledEtcd, text: string): Promise<str
   return record(installed, head, async (recorder) => {
     // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
     // oxlint-disable-next-line no-await-in-loop -- that is what a program is
-    for (const line of steps) await recorder.again(line);
+    for (const line of steps) await recorder.repeat(line);
   });
 }

@@ -8,7 +8,7 @@
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import type { Json } from "../../../node/json/codec.ts";
 
-export interface Head {
+export interface EtcdRecordingHeader {
   readonly name: string;
   readonly about?: string;
   /** The version of the recorded server. */
@@ -18,7 +18,7 @@ export interface Head {
 }
 
 /** One step. Its fields depend on its kind. */
-export interface Line {
+export interface EtcdStep {
   readonly n: number;
   readonly t: string;
   readonly id: string;
@@ -40,33 +40,33 @@ export interface Line {
   readonly mode: "graceful" | "kill";
 }
 
-export interface Recording {
-  readonly head: Head;
-  readonly steps: readonly Line[];
+export interface EtcdRecording {
+  readonly head: EtcdRecordingHeader;
+  readonly steps: readonly EtcdStep[];
 }
 
 /** Steps are numbered from 1. */
-export function readRecording(text: string): Recording {
+export function readRecording(text: string): EtcdRecording {
   const [first, ...steps] = text
     .split("\n")
     .filter((line) => line.trim() !== "")
     .map((line) => JSON.parse(line) as Json);
-  const { bytes, ...head } = first as unknown as Head & { readonly bytes?: "text" };
-  const read = (step: Json): Json => (bytes === "text" ? ofBytes(step, fromText) : step);
-  return { head, steps: steps.map((step, i) => ({ ...(read(step) as unknown as Line), n: i + 1 })) };
+  const { bytes, ...head } = first as unknown as EtcdRecordingHeader & { readonly bytes?: "text" };
+  const read = (step: Json): Json => (bytes === "text" ? mapBytesFields(step, fromText) : step);
+  return { head, steps: steps.map((step, i) => ({ ...(read(step) as unknown as EtcdStep), n: i + 1 })) };
 }
 
 /** Writes bytes fields as text. */
-export function writeRecording({ name, ...more }: Head, steps: readonly object[]): string {
+export function writeRecording({ name, ...more }: EtcdRecordingHeader, steps: readonly object[]): string {
   const first = { t: "meta", name, ...more, bytes: "text" };
-  const lines = [first, ...steps.map((step) => ofBytes(step as Json, toText))];
+  const lines = [first, ...steps.map((step) => mapBytesFields(step as Json, toText))];
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
 const BYTES = new Set(["key", "range_end", "rangeEnd", "value", "keys"]);
 
 /** Applies `change` to each bytes field of a step. */
-function ofBytes(step: Json, change: (json: Json) => Json): Json {
+function mapBytesFields(step: Json, change: (json: Json) => Json): Json {
   const { path } = step as { readonly path?: string };
   // `name` is a bytes field only in these services. User and member names are text.
   const isNamed = path !== undefined && /^\/v3\w*\/(?:lock|election)\//u.test(path);

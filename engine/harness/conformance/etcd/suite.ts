@@ -15,13 +15,13 @@ import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts
 import { type Rules, rulesOf } from "../../../systems/etcd/core/releases.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { Suite } from "../suite.ts";
-import { type Answer, EtcdCluster, type OpenStream } from "./cluster.ts";
+import { type CallResult, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { Compacting } from "./compacting.ts";
 import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "../../../node/json/routes.ts";
 import { JsonProblem } from "../../../node/json/text.ts";
 import { fill, type Json, writeMessage } from "../../../node/json/codec.ts";
-import { Normaliser } from "./normalise.ts";
-import { type Head, type Line, readRecording } from "./recording.ts";
+import { EtcdNormaliser } from "./normalise.ts";
+import { type EtcdRecordingHeader, type EtcdStep, readRecording } from "./recording.ts";
 import { gatewayOf, releaseOf } from "../../../node/release.ts";
 import * as jsonpb from "../../../node/json/codec.ts";
 import * as protojson from "../../../node/json/protojson.ts";
@@ -56,14 +56,14 @@ const streamRequestOf = (method: StreamMethod): Descriptor<object> => STREAMS[me
 class Replay {
   readonly #cluster: EtcdCluster;
   readonly #compacting: Compacting;
-  readonly #names = new Normaliser();
+  readonly #names = new EtcdNormaliser();
   readonly #streams = new Map<string, { readonly stream: OpenStream; readonly path: string }>();
   readonly #pending = new Map<string, { readonly call: number; readonly path: string }>();
   readonly #rules: Rules;
   readonly #gateway: 1 | 2;
   readonly #reader: Pick<typeof jsonpb, "readMessage" | "readMessages">;
 
-  constructor(members: number, head: Head, isQuick: boolean) {
+  constructor(members: number, head: EtcdRecordingHeader, isQuick: boolean) {
     this.#rules = rulesOf(releaseOf(head.etcd));
     this.#gateway = gatewayOf(head.etcd);
     this.#reader = this.#gateway === 1 ? jsonpb : protojson;
@@ -71,15 +71,15 @@ class Replay {
     this.#compacting = new Compacting(this.#cluster);
   }
 
-  run(lines: readonly Line[]): string | null {
+  run(lines: readonly EtcdStep[]): string | null {
     for (const line of lines) {
       const failure = this.#step(line);
-      if (failure !== null) return `step ${line.n} ${line.t} ${askedOf(line)}\n${failure}`;
+      if (failure !== null) return `step ${line.n} ${line.t} ${describeRequest(line)}\n${failure}`;
     }
     return null;
   }
 
-  #step(line: Line): string | null {
+  #step(line: EtcdStep): string | null {
     switch (line.t) {
       case "note":
         return null;
@@ -107,7 +107,7 @@ class Replay {
       }
       case "await": {
         const { call, path } = this.#pendingOf(line.id);
-        return differ(pick(line), this.#shown(path, this.#cluster.await(call)));
+        return differ(pick(line), this.#toRecordedForm(path, this.#cluster.await(call)));
       }
       case "abort":
         this.#cluster.cancel(this.#pendingOf(line.id).call);
@@ -157,12 +157,12 @@ class Replay {
         this.#cluster.restart(line.mode);
         return null;
       default:
-        return `a step of an unknown kind: ${line.t}`;
+        return `unknown step kind: ${line.t}`;
     }
   }
 
   /** Recordings have no timestamps, so a lease of a few seconds may have expired before this step. */
-  #ofLease(line: Line): string | null {
+  #ofLease(line: EtcdStep): string | null {
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
     if (difference === null || line.status !== 200) return difference;
     this.#cluster.pass(SHORT_LEASE);
@@ -172,7 +172,7 @@ class Replay {
   /**
    * A member id derives from its URLs and the current second, so a removed member can be added again a second later.
    */
-  #add(line: Line): string | null {
+  #add(line: EtcdStep): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
     if (difference === null || !("err" in answer)) return difference;
@@ -180,16 +180,16 @@ class Replay {
     return differ(pick(line), this.#call(line.path, line.raw, line.req));
   }
 
-  #compaction(line: Line): string | null {
+  #compaction(line: EtcdStep): string | null {
     const { physical = false } = (line.req ?? {}) as { readonly physical?: boolean };
-    const told = this.#compacting.begin(physical);
+    const onAccepted = this.#compacting.begin(physical);
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
-    if (difference === null) told();
+    if (difference === null) onAccepted();
     return difference;
   }
 
   /** The recorded hash may come from a store with a compaction in progress. */
-  #hash(line: Line): string | null {
+  #hash(line: EtcdStep): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
     const { res } = answer as { readonly res?: { readonly header?: { readonly revision?: string } } };
@@ -202,7 +202,7 @@ class Replay {
 
   #pendingOf(id: string): { readonly call: number; readonly path: string } {
     const found = this.#pending.get(id);
-    if (found === undefined) throw new Error(`no call ${id} is under way`);
+    if (found === undefined) throw new Error(`no call ${id} is in progress`);
     return found;
   }
 
@@ -225,7 +225,7 @@ class Replay {
     try {
       if (isStream) return this.#keepAlive(path, text);
       if (method === undefined) return notFound(path, this.#gateway);
-      return this.#shown(path, this.#cluster.call(method, this.#reader.readMessage(requestOf(method), text)));
+      return this.#toRecordedForm(path, this.#cluster.call(method, this.#reader.readMessage(requestOf(method), text)));
     } catch (error) {
       // A stream starts before its request is parsed, so a parse error there has the code Unknown.
       if (error instanceof JsonProblem) {
@@ -238,7 +238,7 @@ class Replay {
     }
   }
 
-  #shown(path: string, answer: Answer): object {
+  #toRecordedForm(path: string, answer: CallResult): object {
     if ("error" in answer) return { status: httpStatus(answer.error, this.#gateway), err: answer.error };
     const method = unaryAt(path, this.#rules) as UnaryMethod;
     return { status: 200, res: this.#names.answer(path, writeMessage(UNARY[method].response, answer.body)) };
@@ -262,7 +262,7 @@ class Replay {
     return { status: 200, stream: [...rows, ...errors] };
   }
 
-  #watchSend(line: Line): string | null {
+  #watchSend(line: EtcdStep): string | null {
     const { stream } = this.#streamOf(line.stream);
     this.#cluster.send(stream, this.#reader.readMessage(WatchRequest, this.#textOf(line.msg)));
     // Let the server respond, and send any historical events, before the next step.
@@ -273,7 +273,7 @@ class Replay {
   #untilExpired(lease: string): string | null {
     const id = this.#names.expand(lease) as string;
     const body = create(LeaseTimeToLiveRequest, { id: (leaseFromHex(BigInt(id).toString(16)) ?? "0") as never });
-    for (let looks = 0; looks < 600; looks += 1) {
+    for (let polls = 0; polls < 600; polls += 1) {
       const answer = this.#cluster.call("Lease/LeaseTimeToLive", body);
       if ("body" in answer && (answer.body as { readonly ttl: number }).ttl === -1) {
         this.#cluster.pass(120 * MS);
@@ -281,12 +281,12 @@ class Replay {
       }
       this.#cluster.pass(50 * MS);
     }
-    return `lease ${lease} does not expire`;
+    return `lease ${lease} did not expire in time`;
   }
 }
 
 /** Describes a step's request for failure messages. */
-function askedOf(line: Line): string {
+function describeRequest(line: EtcdStep): string {
   const { path, stream, raw, req } = line;
   return `${path ?? stream ?? ""} ${raw ?? (req === undefined ? "" : JSON.stringify(req))}`.slice(0, 300).trim();
 }
@@ -297,7 +297,7 @@ const FROM_READER =
   /^(?:json:|invalid character|illegal base64|proto:|unknown value|unexpected EOF|unexpected end of JSON|strconv\.)/u;
 
 /** The fields of a recorded step that are compared. */
-function pick({ status, res, err, stream, text }: Line): object {
+function pick({ status, res, err, stream, text }: EtcdStep): object {
   const error = err === undefined ? undefined : FROM_READER.test(err.message) ? { ...err, message: JSON_TEXT } : err;
   return {
     status,
@@ -308,22 +308,22 @@ function pick({ status, res, err, stream, text }: Line): object {
   };
 }
 
-function optionsOf({ etcd, flags = [] }: Head): EtcdOptions {
+function optionsOf({ etcd, flags = [] }: EtcdRecordingHeader): EtcdOptions {
   const at = flags.indexOf("--experimental-watch-progress-notify-interval");
   const quota = flags.indexOf("--quota-backend-bytes");
   return {
     release: releaseOf(etcd),
-    ...(at >= 0 && { progressEvery: spanOf(flags[at + 1] ?? "") }),
+    ...(at >= 0 && { progressEvery: parseDuration(flags[at + 1] ?? "") }),
     ...(quota >= 0 && { quotaBytes: Number(flags[quota + 1]) }),
   };
 }
 
 /** Parses a Go duration such as 300ms, 5s or 1m. */
-function spanOf(text: string): number {
+function parseDuration(text: string): number {
   const [, figure, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/u.exec(text) ?? [];
   const units: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
   const size = units[unit ?? ""];
-  if (size === undefined) throw new Error(`${text} is no span of time`);
+  if (size === undefined) throw new Error(`${text} is not a duration`);
   return Number(figure) * size;
 }
 
@@ -348,14 +348,14 @@ function splitRevision(responses: readonly Json[]): string | null {
 
 /** Null if they are equal. Otherwise shows both values, the recorded one first. */
 function differ(expected: unknown, actual: unknown): string | null {
-  const [a, b] = [expected, actual].map((json) => withoutChance(canonical(json) ?? ""));
+  const [a, b] = [expected, actual].map((json) => maskRandomText(canonical(json) ?? ""));
   return a === b ? null : `recorded ${a}\nanswered ${b}`;
 }
 
 /**
  * Masks random text: auth tokens, and the one or two spaces that Go's protobuf prints depending on the binary's hash.
  */
-function withoutChance(text: string): string {
+function maskRandomText(text: string): string {
   return text.replace(/"token":"[A-Za-z]{16}\.\d+"/u, '"token":"(drawn)"').replaceAll("  alarm:", " alarm:");
 }
 

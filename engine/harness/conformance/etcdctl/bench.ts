@@ -15,7 +15,7 @@ export interface Printed {
 }
 
 /** Consoles are numbered from 0 and share one file system. Each runs one command at a time. */
-export interface Bench {
+export interface SessionEnvironment {
   readonly names: Names;
   /** @param stdin piped input, or null if the input is sent with `type` */
   run(console: number, args: readonly string[], stdin: Bytes | null, tool?: Tool): void;

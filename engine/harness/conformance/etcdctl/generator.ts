@@ -8,7 +8,7 @@ import { nameOf } from "../../../systems/etcd/core/ctl/cobra/command.ts";
 import { toolRulesOf } from "../../../systems/etcd/core/ctl/rules.ts";
 import { treeOf } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { NEWEST } from "../../../systems/etcd/core/releases.ts";
-import type { Session, Step } from "./session.ts";
+import type { EtcdctlSession, EtcdctlStep } from "./session.ts";
 
 const COMMANDS = 50;
 
@@ -100,7 +100,7 @@ const USERS = [
   "auth enable",
 ];
 
-export function randomSession(seed: number): Session {
+export function randomSession(seed: number): EtcdctlSession {
   const rng = rngFor(seed, "etcdctl");
   const hasUsers = seed % 3 === 0;
   const drawn = Array.from({ length: COMMANDS }, () => `{line} {format} [--hex] ${hasUsers ? "{who}" : ""}`);
@@ -108,7 +108,7 @@ export function randomSession(seed: number): Session {
   return { head: { session: `random-${seed}`, members: 1 }, steps };
 }
 
-function stepOf(rng: Rng, line: string): Step {
+function stepOf(rng: Rng, line: string): EtcdctlStep {
   const args = filled(rng, line)
     .trim()
     .split(/ +/u)

@@ -7,7 +7,7 @@ import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { randomSession } from "./generator.ts";
 import { findTools, recordSession } from "./real-bench.ts";
-import { playInWorld } from "./suite.ts";
+import { replaySimulated } from "./suite.ts";
 
 export { record } from "./record.ts";
 
@@ -21,13 +21,13 @@ export async function live(args: readonly string[]): Promise<number> {
   const etcd = findTools(release);
   if (etcd === null) return 0;
   process.stderr.write(
-    `${count} sessions for the real etcdctl ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+    `${count} sessions for the real etcdctl ${etcd.version} and the simulated ${releaseOf(etcd.version)}\n`,
   );
   let failed = 0;
   await twoAtOnce(
     Array.from({ length: count }, (_, i) => randomSession(first + i)),
     async (session) => {
-      const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
+      const compare = () => recordSession(etcd, session).then(replaySimulated).catch(String);
       // Retry once, because a real command can time out on a busy machine.
       const difference = (await compare()) === null ? null : await compare();
       if (difference === null) return;

@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { toText } from "../../../systems/etcd/core/api/bytes.ts";
-import { WorldBench } from "./world-bench.ts";
+import { SimulatedEnvironment } from "./world-bench.ts";
 
 const DEADLINE = "Error: context deadline exceeded\n";
 /** Of the member's own seven seconds, which the client hears of when it would have waited longer. */
@@ -14,7 +14,7 @@ const UNHEALTHY = "Error: etcdserver: unhealthy cluster\n";
 const LONG = "--command-timeout=12s";
 
 describe("without a leader", () => {
-  let bench: WorldBench;
+  let environment: SimulatedEnvironment;
   let used = 0;
   let ids: readonly string[] = [];
 
@@ -22,23 +22,28 @@ describe("without a leader", () => {
   async function run(line: string, stdin = "") {
     const console = used;
     used += 1;
-    const from = bench.now;
+    const from = environment.now;
     const expand = (word: string) => word.replace(/<m(\d)>/, (_, n: string) => ids[Number(n) - 1] ?? "");
-    bench.run(console, line.split(" ").map(expand), stdin);
-    await bench.until(() => bench.printed(console).code !== null, 30 * SECOND);
-    const { stdout, stderr, code } = bench.printed(console);
-    return { stdout: toText(stdout), stderr: toText(stderr), code, seconds: Math.floor((bench.now - from) / SECOND) };
+    environment.run(console, line.split(" ").map(expand), stdin);
+    await environment.until(() => environment.printed(console).code !== null, 30 * SECOND);
+    const { stdout, stderr, code } = environment.printed(console);
+    return {
+      stdout: toText(stdout),
+      stderr: toText(stderr),
+      code,
+      seconds: Math.floor((environment.now - from) / SECOND),
+    };
   }
 
   beforeAll(async () => {
-    bench = await WorldBench.start({ session: "no-leader", members: 3 }, 60);
-    ids = bench.names.members.map(({ id }) => id);
+    environment = await SimulatedEnvironment.start({ session: "no-leader", members: 3 }, 60);
+    ids = environment.names.members.map(({ id }) => id);
     await run("put a 1");
     await run("lease grant 600");
     await run("role add r");
     await run("user add u:p");
-    await bench.until(() => false, 6 * SECOND);
-    for (const member of ["m2", "m3"]) await bench.kill(member);
+    await environment.until(() => false, 6 * SECOND);
+    for (const member of ["m2", "m3"]) await environment.kill(member);
   });
 
   it.each([

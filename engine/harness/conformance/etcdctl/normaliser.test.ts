@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { Normaliser } from "./normaliser.ts";
+import { EtcdctlNormaliser } from "./normaliser.ts";
 import { drawTable, readTable } from "./table.ts";
-import { words } from "./words.ts";
+import { positionalArgs } from "./words.ts";
 
 const [M1, M2, M3] = ["a000000000000001", "b000000000000002", "c000000000000003"] as const;
 const [CLUSTER, LEASE, OTHER] = ["f00000000000000f", "694d0000000000aa", "694d0000000000ab"] as const;
 
-function normaliser(...ids: readonly string[]): Normaliser {
+function normaliser(...ids: readonly string[]): EtcdctlNormaliser {
   const addresses = { "ep:1": "127.0.0.1:2379", "ep:2": "127.0.0.1:23790", "peer:1": "127.0.0.1:2380" };
-  return new Normaliser({
+  return new EtcdctlNormaliser({
     cluster: CLUSTER,
     members: (ids.length > 0 ? ids : [M1, M2, M3]).map((id) => ({ id })),
     addresses,
@@ -88,7 +88,7 @@ describe.each([false, true])("a table, with lines: %s", (hasLines) => {
 });
 
 it("what a command line is about shows without its flags, and with beginnings for names", () => {
-  expect(words(["-w", "json", "--endpoints=x", "endp", "st", "--cluster", "--", "more"])).toStrictEqual([
+  expect(positionalArgs(["-w", "json", "--endpoints=x", "endp", "st", "--cluster", "--", "more"])).toStrictEqual([
     "endpoint",
     "status",
   ]);

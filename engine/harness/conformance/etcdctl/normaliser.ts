@@ -4,7 +4,7 @@
  * sorted.
  */
 import { drawTable, readTable, TABLE } from "./table.ts";
-import { words } from "./words.ts";
+import { positionalArgs } from "./words.ts";
 
 export interface Names {
   /** Sixteen hexadecimal digits, like the member ids. */
@@ -15,7 +15,7 @@ export interface Names {
 }
 
 /** Numbers that differ between runs. */
-type Figure = "term" | "index" | "hash";
+type VolatileKind = "term" | "index" | "hash";
 
 const HEX_ID = /(?<![0-9A-Za-z])[1-9a-f][0-9a-f]{15}(?![0-9A-Za-z])/gu;
 const DECIMAL_ID = /(?<![0-9A-Za-z])[1-9]\d{17,19}(?![0-9A-Za-z])/gu;
@@ -36,12 +36,12 @@ const PLAIN: readonly (readonly [RegExp, string])[] = [
 ];
 /** Usage texts contain this default, whatever the session's addresses are. */
 const DEFAULT_ENDPOINT = "--endpoints=[127.0.0.1:2379]";
-const FIGURES: readonly (readonly [RegExp, Figure])[] = [
+const VOLATILE_NUMBERS: readonly (readonly [RegExp, VolatileKind])[] = [
   [/("raft_?[tT]erm":|"RaftTerm" : )(\d+)/gu, "term"],
   [/("raft(?:Applied)?Index":|"Raft(?:Applied)?Index" : )(\d+)/gu, "index"],
   [/("hash":|"Hash" : )(\d+)/gu, "hash"],
 ];
-const COLUMNS: Readonly<Record<string, Figure | `<${string}>`>> = {
+const COLUMNS: Readonly<Record<string, VolatileKind | `<${string}>`>> = {
   VERSION: "<version>",
   "STORAGE VERSION": "<version>",
   "DB SIZE": "<size>",
@@ -74,11 +74,11 @@ function simpleColumns(about: string, count: number): readonly (string | null)[]
 export const withoutLog = (text: string): string =>
   text.replaceAll(/^(?:\{"level":"|\d{4}-\S+\t(?:info|warn)\t).*\n/gmu, "");
 
-export class Normaliser {
+export class EtcdctlNormaliser {
   /** Maps hexadecimal ids to `lease:1`, `member:2` or `cluster`. */
   readonly #ids = new Map<string, string>();
   readonly #counts = { lease: 0, member: 0 };
-  readonly #figures = {
+  readonly #numbers = {
     term: new Map<string, string>(),
     index: new Map<string, string>(),
     hash: new Map<string, string>(),
@@ -107,10 +107,10 @@ export class Normaliser {
   }
 
   stderr(args: readonly string[], text: string): string {
-    const said = withoutLog(text)
+    const output = withoutLog(text)
       .replace(/^((?:panic|fatal error): [^\n]*\n)(?:\[signal [^\n]*\n)?\ngoroutine [^]*$/mu, "$1<go stack>\n")
       .replaceAll(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ /gmu, "<date> ");
-    return inOrder(args, this.#replaced(args, said));
+    return inOrder(args, this.#replaced(args, output));
   }
 
   #id(hex: string, kind: "lease" | "member"): string {
@@ -123,9 +123,9 @@ export class Normaliser {
   }
 
   /** Zero is not replaced. */
-  #figure(kind: Figure, value: string): string {
+  #placeholderFor(kind: VolatileKind, value: string): string {
     if (value === "0") return value;
-    const all = this.#figures[kind];
+    const all = this.#numbers[kind];
     const name = all.get(value) ?? `<${kind}:${all.size + 1}>`;
     all.set(value, name);
     return name;
@@ -155,12 +155,12 @@ export class Normaliser {
     if (kind === undefined || cell === "") return this.#text(args, cell);
     if (kind !== "term" && kind !== "index" && kind !== "hash") return kind;
     // A snapshot's hash is hexadecimal.
-    return this.#figure(kind, kind === "hash" && words(args)[0] === "snapshot" ? fromHex(cell) : cell);
+    return this.#placeholderFor(kind, kind === "hash" && positionalArgs(args)[0] === "snapshot" ? fromHex(cell) : cell);
   }
 
   /** In `-w simple` rows, only the column shows what a number means. */
   #rows(args: readonly string[], text: string): string {
-    const about = words(args).slice(0, 2).join(" ");
+    const about = positionalArgs(args).slice(0, 2).join(" ");
     const replaced = text.replaceAll(/^[^\s"{[][^\n]*, [^\n]*$/gmu, (line) => {
       const cells = line.split(", ");
       const columns = simpleColumns(about, cells.length);
@@ -170,12 +170,12 @@ export class Normaliser {
   }
 
   #text(args: readonly string[], given: string): string {
-    const [command, sub] = words(args);
+    const [command, sub] = positionalArgs(args);
     let text = given.replaceAll(DEFAULT_ENDPOINT, "--endpoints=[<default>]");
     for (const [name, address] of Object.entries(this.#addresses))
       text = text.replaceAll(new RegExp(`${address.replaceAll(".", "\\.")}(?![\\w.])`, "gu"), `<${name}>`);
-    for (const [pattern, kind] of FIGURES)
-      text = text.replace(pattern, (_all, before: string, value: string) => before + this.#figure(kind, value));
+    for (const [pattern, kind] of VOLATILE_NUMBERS)
+      text = text.replace(pattern, (_all, before: string, value: string) => before + this.#placeholderFor(kind, value));
     for (const [pattern, placeholder] of PLAIN) text = text.replace(pattern, placeholder);
     if (command === "lease" && sub === "timetolive") text = text.replaceAll(/("ttl":|"TTL" : )\d+/gu, "$1<rem>");
     const kind = command === "member" ? "member" : "lease";
@@ -209,7 +209,7 @@ const toHex = (decimal: string): string => BigInt(decimal).toString(16).padStart
 
 /** Whether the order of the rows depends on ids or on the order of responses. */
 function sortsRows(args: readonly string[]): boolean {
-  const [command, sub] = words(args);
+  const [command, sub] = positionalArgs(args);
   const isOfAll = args.includes("--cluster");
   return (
     (command === "member" && sub === "list") ||
@@ -245,7 +245,7 @@ export function renormalised(args: readonly string[], recorded: string): string 
 
 /** Sorts the output by placeholder. */
 function inOrder(args: readonly string[], text: string): string {
-  const [command, sub] = words(args);
+  const [command, sub] = positionalArgs(args);
   const ordered = (command === "lease" && sub === "timetolive" ? keysInOrder(text) : text)
     .replaceAll(
       /^(ETCD_INITIAL_CLUSTER=")(.*)"$/gmu,

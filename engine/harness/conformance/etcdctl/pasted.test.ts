@@ -3,17 +3,17 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { toText } from "../../../systems/etcd/core/api/bytes.ts";
 import { type Release, RELEASES } from "../../../systems/etcd/core/releases.ts";
-import { WorldBench } from "./world-bench.ts";
+import { SimulatedEnvironment } from "./world-bench.ts";
 
 async function pasted(etcd: Release, text: string) {
-  const bench = await WorldBench.start({ session: "pasted", etcd, members: 1 }, 1);
-  const from = bench.now;
-  bench.paste(0, text);
-  bench.paste(0, 'echo keys:; get "" --prefix --keys-only; echo end');
-  expect(await bench.until(() => bench.printed(0).stdout.endsWith("end\n"), 60 * SECOND)).toBe(true);
-  const { stdout, stderr } = bench.printed(0);
+  const environment = await SimulatedEnvironment.start({ session: "pasted", etcd, members: 1 }, 1);
+  const from = environment.now;
+  environment.paste(0, text);
+  environment.paste(0, 'echo keys:; get "" --prefix --keys-only; echo end');
+  expect(await environment.until(() => environment.printed(0).stdout.endsWith("end\n"), 60 * SECOND)).toBe(true);
+  const { stdout, stderr } = environment.printed(0);
   const keys = stdout.slice(stdout.indexOf("keys:\n")).trim().split(/\n+/).slice(1, -1);
-  return { keys, told: toText(stderr), seconds: Math.floor((bench.now - from) / SECOND) };
+  return { keys, told: toText(stderr), seconds: Math.floor((environment.now - from) / SECOND) };
 }
 
 const BRANCHES = "\nput yes 1\n\nput no 1\n";

@@ -8,10 +8,10 @@ import { EXIT } from "../../../systems/etcd/core/ctl/ctl.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { findEtcd, type InstalledEtcd } from "../etcd/installed.ts";
 import { until } from "../../loopback.ts";
-import type { Bench, Printed } from "./bench.ts";
-import { Normaliser } from "./normaliser.ts";
-import { killed, PLAIN_ENV, RealCluster } from "./real-cluster.ts";
-import { recordSteps, type Session } from "./session.ts";
+import type { SessionEnvironment, Printed } from "./bench.ts";
+import { EtcdctlNormaliser } from "./normaliser.ts";
+import { killed, PLAIN_ENV, RealEtcdCluster } from "./real-cluster.ts";
+import { recordSteps, type EtcdctlSession } from "./session.ts";
 
 /** An added member got an id of fewer than sixteen digits, which the normaliser would not recognise. */
 class ShortId extends Error {}
@@ -27,32 +27,32 @@ export function findTools(release: string | undefined): InstalledEtcd | null {
 }
 
 /** Returns the session with the output of the installed release. */
-export async function recordSession(installed: InstalledEtcd, session: Session): Promise<Session> {
-  const cluster = await RealCluster.plan(installed.etcd, session.head);
-  const bench = new RealBench(installed, cluster);
+export async function recordSession(installed: InstalledEtcd, session: EtcdctlSession): Promise<EtcdctlSession> {
+  const cluster = await RealEtcdCluster.plan(installed.etcd, session.head);
+  const environment = new RealEnvironment(installed, cluster);
   try {
     await cluster.start();
-    const steps = await recordSteps(session, bench, new Normaliser(bench.names));
+    const steps = await recordSteps(session, environment, new EtcdctlNormaliser(environment.names));
     return { head: { ...session.head, etcd: installed.version }, steps };
   } catch (error) {
     if (!(error instanceof ShortId)) throw error;
   } finally {
-    await bench.close();
+    await environment.close();
   }
   return recordSession(installed, session);
 }
 
-class RealBench implements Bench {
-  readonly names: Bench["names"];
+class RealEnvironment implements SessionEnvironment {
+  readonly names: SessionEnvironment["names"];
   readonly #installed: InstalledEtcd;
-  readonly #cluster: RealCluster;
+  readonly #cluster: RealEtcdCluster;
   readonly #cwd: string;
   readonly #children = new Map<number, ChildProcessWithoutNullStreams>();
   readonly #printed = new Map<number, Printed>();
   /** Why a tool could not be started. */
   #failure: string | null = null;
 
-  constructor(installed: InstalledEtcd, cluster: RealCluster) {
+  constructor(installed: InstalledEtcd, cluster: RealEtcdCluster) {
     this.names = cluster.names;
     this.#installed = installed;
     this.#cluster = cluster;
@@ -103,9 +103,9 @@ class RealBench implements Bench {
   }
 
   async until(condition: () => boolean, limit: Micros): Promise<boolean> {
-    const came = await until(condition, limit / MS);
+    const isMet = await until(condition, limit / MS);
     if (this.#failure !== null) throw new Error(this.#failure);
-    return came;
+    return isMet;
   }
 
   async settle(): Promise<void> {

@@ -31,7 +31,7 @@ interface Answer {
   readonly members?: readonly { readonly ID: string; readonly name?: string; readonly peerURLs: readonly string[] }[];
 }
 
-export class RealCluster {
+export class RealEtcdCluster {
   readonly names: Names;
   readonly folder = mkdtempSync(join(tmpdir(), "lockstep-etcdctl-"));
   readonly #etcd: string;
@@ -40,7 +40,7 @@ export class RealCluster {
   readonly #running = new Map<Machine, ChildProcess>();
 
   /** Allocates addresses and ids without starting any member. */
-  static async plan(etcd: string, head: SessionHead): Promise<RealCluster> {
+  static async plan(etcd: string, head: SessionHead): Promise<RealEtcdCluster> {
     const count = head.members + SPARE;
     // etcd lists a member's URLs in lexical order.
     const ports = (await Promise.all(Array.from({ length: 2 * count + 1 }, freePort))).sort((a, b) => a - b);
@@ -50,7 +50,7 @@ export class RealCluster {
       client: address(i),
       peer: address(count + i),
     }));
-    return new RealCluster(etcd, head, machines, address(2 * count));
+    return new RealEtcdCluster(etcd, head, machines, address(2 * count));
   }
 
   private constructor(etcd: string, { members, server = [] }: SessionHead, machines: readonly Machine[], dead: string) {
@@ -119,7 +119,7 @@ export class RealCluster {
    */
   async settle(): Promise<void> {
     if (!(await until(() => this.#isSettled().catch(() => false), SETTLE_WITHIN_MS)))
-      throw new Error("the real cluster does not settle");
+      throw new Error("the real cluster did not agree on a leader and an applied index in time");
   }
 
   async ask(path: string, body: object = {}, machine = [...this.#running.keys()][0]): Promise<Answer> {

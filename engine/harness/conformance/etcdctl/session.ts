@@ -1,15 +1,15 @@
 /** Runs an etcdctl session on a real or simulated cluster, to record its output or to compare it with a recording. */
 import { MS, type Micros, SECOND } from "../../../base/units.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../../../systems/etcd/core/api/bytes.ts";
-import type { Bench, SessionHead } from "./bench.ts";
-import { type Normaliser, renormalised, withoutLog } from "./normaliser.ts";
+import type { SessionEnvironment, SessionHead } from "./bench.ts";
+import { type EtcdctlNormaliser, renormalised, withoutLog } from "./normaliser.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
-import { words } from "./words.ts";
+import { positionalArgs } from "./words.ts";
 
 /** Text that is not UTF-8 is in base64; a long input is a repeated word. */
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
 
-export interface Step {
+export interface EtcdctlStep {
   /** Default: etcdctl */
   readonly tool?: Tool;
   readonly args?: readonly string[];
@@ -32,24 +32,24 @@ export interface Step {
   readonly exit?: number;
 }
 
-export interface Session {
+export interface EtcdctlSession {
   readonly head: SessionHead;
-  readonly steps: readonly Step[];
+  readonly steps: readonly EtcdctlStep[];
 }
 
-export function parseSession(text: string): Session {
+export function parseSession(text: string): EtcdctlSession {
   const [head, ...steps] = text
     .trimEnd()
     .split("\n")
     .map((line) => JSON.parse(line) as unknown);
-  return { head: head as SessionHead, steps: steps as readonly Step[] };
+  return { head: head as SessionHead, steps: steps as readonly EtcdctlStep[] };
 }
 
 /**
  * The most consoles that a session uses at once, plus one for commands that run to completion. A console that vanishes
  * cannot be reused.
  */
-export function consolesFor({ steps }: Session): number {
+export function consolesFor({ steps }: EtcdctlSession): number {
   return 1 + steps.filter(({ start }) => start !== undefined).length;
 }
 
@@ -68,29 +68,29 @@ interface Running {
 }
 
 /** A step's output and exit code. */
-type Came = Pick<Step, "stdout" | "stderr" | "exit">;
+type StepOutput = Pick<EtcdctlStep, "stdout" | "stderr" | "exit">;
 /** Null for a step without output, or a string that says why the step could not run. */
-type Taken = Came | string | null;
+type StepResult = StepOutput | string | null;
 
-class Player {
-  readonly #bench: Bench;
-  readonly #normaliser: Normaliser;
+class SessionRunner {
+  readonly #environment: SessionEnvironment;
+  readonly #normaliser: EtcdctlNormaliser;
   readonly #running = new Map<string, Running>();
   readonly #gone = new Set<number>();
 
-  constructor(bench: Bench, normaliser: Normaliser) {
-    this.#bench = bench;
+  constructor(environment: SessionEnvironment, normaliser: EtcdctlNormaliser) {
+    this.#environment = environment;
     this.#normaliser = normaliser;
   }
 
-  async step(step: Step): Promise<Taken> {
-    const bench = this.#bench;
+  async step(step: EtcdctlStep): Promise<StepResult> {
+    const environment = this.#environment;
     if (step.args !== undefined && step.start === undefined) return this.#command(step, step.args);
     if (step.start !== undefined) return this.#start(step.start, step.args ?? []);
-    if (step.pass !== undefined) await bench.until(() => false, step.pass * SECOND);
-    if (step.kill !== undefined) await bench.kill(step.kill);
-    if (step.restart !== undefined) await bench.restart(step.restart);
-    if (step.join !== undefined) await bench.join(step.join);
+    if (step.pass !== undefined) await environment.until(() => false, step.pass * SECOND);
+    if (step.kill !== undefined) await environment.kill(step.kill);
+    if (step.restart !== undefined) await environment.restart(step.restart);
+    if (step.join !== undefined) await environment.join(step.join);
     if (step.expire !== undefined) return this.#expire(step.expire);
     const name = step.send ?? step.wait ?? step.close ?? step.stop ?? step.end ?? step.vanish;
     if (name === undefined) return null;
@@ -99,69 +99,71 @@ class Player {
     return this.#about(step, name, running);
   }
 
-  async #command(step: Step, args: readonly string[]): Promise<Taken> {
-    await this.#bench.settle();
-    const running = this.#take(args, step.stdin === undefined ? "" : this.#input(step.stdin), step.tool);
-    const ended = await this.#bench.until(() => this.#code(running) !== null, COMMAND_LIMIT);
-    return ended ? this.#came(step, running) : `does not end: ${JSON.stringify(this.#bench.printed(running.console))}`;
+  async #command(step: EtcdctlStep, args: readonly string[]): Promise<StepResult> {
+    await this.#environment.settle();
+    const running = this.#runStep(args, step.stdin === undefined ? "" : this.#input(step.stdin), step.tool);
+    const ended = await this.#environment.until(() => this.#code(running) !== null, COMMAND_LIMIT);
+    return ended
+      ? this.#takeOutput(step, running)
+      : `the command did not exit: ${JSON.stringify(this.#environment.printed(running.console))}`;
   }
 
   async #start(name: string, args: readonly string[]): Promise<null> {
-    await this.#bench.settle();
-    const typed = args.includes("-i") || args.includes("--interactive") || words(args)[0] === "txn";
-    this.#running.set(name, this.#take(args, typed ? null : ""));
+    await this.#environment.settle();
+    const typed = args.includes("-i") || args.includes("--interactive") || positionalArgs(args)[0] === "txn";
+    this.#running.set(name, this.#runStep(args, typed ? null : ""));
     // Wait until the command has created its watch or requested its lock.
-    await this.#bench.until(() => false, QUIET);
+    await this.#environment.until(() => false, QUIET);
     return null;
   }
 
-  async #about(step: Step, name: string, running: Running): Promise<Taken> {
-    const bench = this.#bench;
+  async #about(step: EtcdctlStep, name: string, running: Running): Promise<StepResult> {
+    const environment = this.#environment;
     const { console } = running;
     if (step.send !== undefined) {
-      bench.type(console, this.#normaliser.expand(step.stdin as string));
-      await bench.until(() => false, QUIET);
+      environment.type(console, this.#normaliser.expand(step.stdin as string));
+      await environment.until(() => false, QUIET);
       return null;
     }
     if (step.close !== undefined) {
-      bench.end(console);
+      environment.end(console);
       return null;
     }
     if (step.wait !== undefined) {
       const lines = count(step.stdout) + count(step.stderr);
-      await bench.until(() => this.#fresh(running) >= lines, COMMAND_LIMIT);
-      await bench.until(() => false, lines === 0 ? QUIET : QUIET / 2);
-      return this.#came(step, running);
+      await environment.until(() => this.#fresh(running) >= lines, COMMAND_LIMIT);
+      await environment.until(() => false, lines === 0 ? QUIET : QUIET / 2);
+      return this.#takeOutput(step, running);
     }
     if (step.stop !== undefined) {
       // A slow recorder may have let the command print more first.
-      await bench.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
-      bench.interrupt(console);
+      await environment.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
+      environment.interrupt(console);
     }
     if (step.vanish !== undefined) {
-      bench.vanish(console);
+      environment.vanish(console);
       this.#gone.add(console);
-    } else if (!(await bench.until(() => this.#code(running) !== null, COMMAND_LIMIT))) return "does not end";
+    } else if (!(await environment.until(() => this.#code(running) !== null, COMMAND_LIMIT))) return "does not end";
     this.#running.delete(name);
-    return this.#came(step, running);
+    return this.#takeOutput(step, running);
   }
 
   async #expire(lease: string): Promise<string | null> {
     const id = this.#normaliser.expand(lease);
-    for (let waited = 0; !(await this.#bench.leaseGone(id)); waited += QUIET) {
+    for (let waited = 0; !(await this.#environment.leaseGone(id)); waited += QUIET) {
       if (waited > COMMAND_LIMIT) return `${lease} does not expire`;
-      await this.#bench.until(() => false, 50 * MS);
+      await this.#environment.until(() => false, 50 * MS);
     }
-    await this.#bench.until(() => false, 150 * MS);
+    await this.#environment.until(() => false, 150 * MS);
     return null;
   }
 
-  #take(args: readonly string[], stdin: Bytes | null, tool?: Tool): Running {
+  #runStep(args: readonly string[], stdin: Bytes | null, tool?: Tool): Running {
     const busy = new Set([...this.#running.values()].map(({ console }) => console));
     let console = 0;
     while (busy.has(console) || this.#gone.has(console)) console += 1;
-    const { stdout, stderr } = this.#bench.printed(console);
-    this.#bench.run(
+    const { stdout, stderr } = this.#environment.printed(console);
+    this.#environment.run(
       console,
       args.map((word) => this.#normaliser.expand(word)),
       stdin,
@@ -171,11 +173,11 @@ class Player {
   }
 
   #code({ console }: Running): number | null {
-    return this.#bench.printed(console).code;
+    return this.#environment.printed(console).code;
   }
 
   #fresh({ console, stdout, stderr }: Running): number {
-    const printed = this.#bench.printed(console);
+    const printed = this.#environment.printed(console);
     return count(printed.stdout.slice(stdout)) + count(withoutLog(printed.stderr.slice(stderr)));
   }
 
@@ -189,8 +191,8 @@ class Player {
    * The command's output since the last call. All of it goes through the normaliser, which numbers values as it sees
    * them.
    */
-  #came(step: Step, running: Running): Came {
-    const printed = this.#bench.printed(running.console);
+  #takeOutput(step: EtcdctlStep, running: Running): StepOutput {
+    const printed = this.#environment.printed(running.console);
     const out = printed.stdout.slice(running.stdout);
     const err = text(printed.stderr.slice(running.stderr));
     running.stdout = printed.stdout.length;
@@ -206,11 +208,11 @@ class Player {
   }
 }
 
-function difference(step: Step, { stdout = "", stderr = "", exit }: Came): string | null {
+function difference(step: EtcdctlStep, { stdout = "", stderr = "", exit }: StepOutput): string | null {
   const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
   const problems = [
-    different("stdout", recorded ?? "", likewise(step.stdout, stdout)),
-    different("stderr", step.stderr ?? "", likewise(step.stderr, stderr)),
+    different("stdout", recorded ?? "", matchHelpMasking(step.stdout, stdout)),
+    different("stderr", step.stderr ?? "", matchHelpMasking(step.stderr, stderr)),
     step.exit === undefined ? null : different("exit", step.exit, exit),
   ].filter((problem) => problem !== null);
   return problems.length === 0 ? null : problems.join("\n");
@@ -226,7 +228,7 @@ export function withoutHelp(text: string): string {
 }
 
 /** Removes help texts from the actual output if the recording omits them. */
-function likewise(recorded: Recorded | undefined, got: Recorded): Recorded {
+function matchHelpMasking(recorded: Recorded | undefined, got: Recorded): Recorded {
   const isShort = typeof recorded === "string" && recorded.includes(HELP);
   return isShort && typeof got === "string" ? withoutHelp(got) : got;
 }
@@ -243,7 +245,7 @@ function strictText(bytes: Bytes): string | null {
 }
 
 function different(what: string, wanted: unknown, got: unknown): string | null {
-  const [a, b] = [shown(wanted), shown(got)];
+  const [a, b] = [describe(wanted), describe(got)];
   if (a.join("\n") === b.join("\n")) return null;
   const at = a.findIndex((line, i) => line !== b[i]);
   const from = at < 0 ? a.length : at;
@@ -255,11 +257,11 @@ function different(what: string, wanted: unknown, got: unknown): string | null {
   return `  ${what} differs from line ${from + 1} on\n${part(a, "-")}\n${part(b, "+")}`;
 }
 
-const shown = (value: unknown): readonly string[] =>
+const describe = (value: unknown): readonly string[] =>
   (typeof value === "string" ? value : JSON.stringify(value ?? null)).split("\n");
 
 /** Describes a step without its output. */
-function asked(step: Step): string {
+function describeStep(step: EtcdctlStep): string {
   return JSON.stringify(step, (key, value: unknown) =>
     ["stdout", "stderr", "exit", "log"].includes(key) ? undefined : value,
   );
@@ -269,42 +271,50 @@ function asked(step: Step): string {
  * Returns the step's difference, or null. Whether a downgrade is refused depends on the cluster version, which the
  * leader updates on a timer, so a differing refusal is retried while that timer may still fire.
  */
-async function played(player: Player, step: Step): Promise<string | null> {
+async function replayStep(runner: SessionRunner, step: EtcdctlStep): Promise<string | null> {
   for (let waited = 0; ; waited += SECOND) {
-    const taken = await player.step(step);
+    const taken = await runner.step(step);
     if (taken === null || typeof taken === "string") return taken;
     const problem = difference(step, taken);
-    const mayPass = words(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
+    const mayPass = positionalArgs(step.args ?? [])[0] === "downgrade" && taken.exit === 1 && waited < RECORDER_LAG;
     if (problem === null || !mayPass) return problem;
-    await player.step({ pass: 1 });
+    await runner.step({ pass: 1 });
   }
 }
 
 /** @returns the first difference from the recording, or null */
-export async function playSession(session: Session, bench: Bench, normaliser: Normaliser): Promise<string | null> {
-  const player = new Player(bench, normaliser);
+export async function replaySession(
+  session: EtcdctlSession,
+  environment: SessionEnvironment,
+  normaliser: EtcdctlNormaliser,
+): Promise<string | null> {
+  const runner = new SessionRunner(environment, normaliser);
   for (const [at, step] of session.steps.entries()) {
-    const problem = await played(player, step);
+    const problem = await replayStep(runner, step);
     if (problem === null) continue;
-    return `step ${at + 1}: ${asked(step).slice(0, 400)}\n${problem}`;
+    return `step ${at + 1}: ${describeStep(step).slice(0, 400)}\n${problem}`;
   }
   return null;
 }
 
 /** Runs the steps and returns them with their output. A `wait` step waits for as many lines as it had before. */
-export async function recordSteps({ steps }: Session, bench: Bench, normaliser: Normaliser): Promise<readonly Step[]> {
-  const player = new Player(bench, normaliser);
-  const recorded: Step[] = [];
+export async function recordSteps(
+  { steps }: EtcdctlSession,
+  environment: SessionEnvironment,
+  normaliser: EtcdctlNormaliser,
+): Promise<readonly EtcdctlStep[]> {
+  const runner = new SessionRunner(environment, normaliser);
+  const recorded: EtcdctlStep[] = [];
   for (const step of steps) {
-    const taken = await player.step(step);
-    if (typeof taken === "string") throw new Error(`${asked(step)}: ${taken}`);
-    recorded.push({ ...(JSON.parse(asked(step)) as Step), ...taken });
+    const taken = await runner.step(step);
+    if (typeof taken === "string") throw new Error(`${describeStep(step)}: ${taken}`);
+    recorded.push({ ...(JSON.parse(describeStep(step)) as EtcdctlStep), ...taken });
   }
   return recorded;
 }
 
 /** Serialises a session for the repository, without help texts. */
-export function sessionText({ head, steps }: Session): string {
+export function sessionText({ head, steps }: EtcdctlSession): string {
   const short = (key: string, value: unknown) =>
     (key === "stdout" || key === "stderr") && typeof value === "string" ? withoutHelp(value) : value;
   return [head, ...steps].map((line) => `${JSON.stringify(line, short)}\n`).join("");

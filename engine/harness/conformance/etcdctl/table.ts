@@ -2,7 +2,7 @@
 
 export const TABLE = /^(?:\+[-+]+\+\n(?:[|+][^\n]*\n)+|┌[─┬]+┐\n(?:[│├└][^\n]*\n)+)/mu;
 
-export interface Table {
+export interface EtcdctlTable {
   /** The first row is the header. */
   readonly rows: readonly (readonly string[])[];
   /** Minimum widths. A column that wrapped a long cell keeps its width, and the others have 0. */
@@ -13,7 +13,7 @@ export interface Table {
 const widthOf = (cell: string): number => Array.from(cell).length;
 
 /** Null if the text is not a table. */
-export function readTable(text: string): Table | null {
+export function readTable(text: string): EtcdctlTable | null {
   const hasLines = text.startsWith("┌");
   const bar = hasLines ? "│" : "|";
   const cells = text
@@ -36,7 +36,7 @@ export function readTable(text: string): Table | null {
 }
 
 /** Headers are centred, with any odd space on the right. Cells are right-aligned, with one space of padding. */
-export function drawTable({ rows, least, hasLines }: Table): string {
+export function drawTable({ rows, least, hasLines }: EtcdctlTable): string {
   const [head = [], ...body] = rows;
   const widths = head.map((_, i) => Math.max(least[i] ?? 0, ...rows.map((row) => widthOf(row[i] ?? ""))));
   const [top, middle, bottom, bar] = hasLines ? ["┌┬┐─", "├┼┤─", "└┴┘─", "│"] : ["+++-", "+++-", "+++-", "|"];

@@ -26,7 +26,7 @@ const COMMANDS: readonly string[] = [
 ].flatMap((names) => names.split(" "));
 
 /** Stops at a bare `--`. */
-export function words(args: readonly string[]): readonly string[] {
+export function positionalArgs(args: readonly string[]): readonly string[] {
   const found: string[] = [];
   for (let i = 0; i < args.length && args[i] !== "--"; i += 1) {
     const arg = args[i] as string;
@@ -35,12 +35,12 @@ export function words(args: readonly string[]): readonly string[] {
   }
   const [command, sub, ...rest] = found;
   if (command === undefined) return found;
-  const name = whole(command, COMMANDS);
-  return sub === undefined ? [name] : [name, whole(sub, FAMILIES[name] ?? []), ...rest];
+  const name = expandPrefix(command, COMMANDS);
+  return sub === undefined ? [name] : [name, expandPrefix(sub, FAMILIES[name] ?? []), ...rest];
 }
 
 /** Expands an unambiguous prefix to the full name. */
-function whole(word: string, names: readonly string[]): string {
+function expandPrefix(word: string, names: readonly string[]): string {
   const [first, ...others] = names.filter((name) => name.startsWith(word));
   return names.includes(word) || first === undefined || others.length > 0 ? word : first;
 }

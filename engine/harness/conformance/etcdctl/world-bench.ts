@@ -16,7 +16,7 @@ import type { ProcessSpec } from "../../../sim/process.ts";
 import { World } from "../../../sim/world.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import { releaseOf } from "../../../node/release.ts";
-import { type Bench, type Printed, type SessionHead, SPARE } from "./bench.ts";
+import { type SessionEnvironment, type Printed, type SessionHead, SPARE } from "./bench.ts";
 
 const LATENCY = { latencyMin: 200, latencyMax: 800, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
 const DISK = { fsyncMin: 200, fsyncMax: 900, tornWrites: false };
@@ -24,8 +24,8 @@ const DISK = { fsyncMin: 200, fsyncMax: 900, tornWrites: false };
 const SETTLE: Micros = 120 * MS;
 const STEP: Micros = 5 * MS;
 
-export class WorldBench implements Bench {
-  names: Bench["names"];
+export class SimulatedEnvironment implements SessionEnvironment {
+  names: SessionEnvironment["names"];
   readonly consoles: number;
   readonly #world: World;
   readonly #host: InlineHost;
@@ -38,12 +38,12 @@ export class WorldBench implements Bench {
   readonly #inSession = new Set<ProcessId>();
 
   /** Starts a cluster with m1 as its leader. */
-  static async start(head: SessionHead, consoles: number): Promise<WorldBench> {
-    const bench = new WorldBench(head, consoles);
-    await bench.until(() => false, 3 * SECOND);
-    await bench.#learnNames();
-    if (head.members > 1) await bench.#elect(head.members);
-    return bench;
+  static async start(head: SessionHead, consoles: number): Promise<SimulatedEnvironment> {
+    const environment = new SimulatedEnvironment(head, consoles);
+    await environment.until(() => false, 3 * SECOND);
+    await environment.#learnNames();
+    if (head.members > 1) await environment.#elect(head.members);
+    return environment;
   }
 
   private constructor(head: SessionHead, consoles: number) {
@@ -71,7 +71,7 @@ export class WorldBench implements Bench {
     );
     const processes = [...world.processes.filter(({ kind }) => kind === "member"), ...desks];
     this.#world = new World({ ...world, processes }, ({ process, event }) => {
-      if (process !== null) this.#heard(process, event as ConsoleEvent | WorldEvent);
+      if (process !== null) this.#receive(process, event as ConsoleEvent | WorldEvent);
     });
     this.#host = new InlineHost((spec, env) =>
       spec.kind === "client" ? new Console(spec.config as ConsoleConfig, env) : ALL_SYSTEMS.build(spec, env),
@@ -134,7 +134,7 @@ export class WorldBench implements Bench {
   }
 
   async leaseGone(id: string): Promise<boolean> {
-    return (await this.#own(["lease", "timetolive", id])).stdout.includes("already expired");
+    return (await this.#runReserved(["lease", "timetolive", id])).stdout.includes("already expired");
   }
 
   async kill(member: string): Promise<void> {
@@ -158,7 +158,7 @@ export class WorldBench implements Bench {
 
   /** Reads the ids that etcd assigned. */
   async #learnNames(): Promise<void> {
-    const { stdout } = await this.#own(["member", "list", "-w", "json"]);
+    const { stdout } = await this.#runReserved(["member", "list", "-w", "json"]);
     // Ids have 64 bits, so they are parsed from text.
     const id = (text: string | undefined) => BigInt(text ?? "0").toString(16);
     const members = [...stdout.matchAll(/"ID":(\d+),"name":"(\w+)"/g)].sort(([, , a = ""], [, , b = ""]) =>
@@ -175,13 +175,13 @@ export class WorldBench implements Bench {
   async #elect(members: number): Promise<void> {
     const endpoints = Array.from({ length: members }, (_, i) => address(2379, i + 1)).join(",");
     const id = this.names.members[0]?.id ?? "";
-    const { code, stderr } = await this.#own(["--endpoints", endpoints, "move-leader", id]);
+    const { code, stderr } = await this.#runReserved(["--endpoints", endpoints, "move-leader", id]);
     assert(code === 0, `m1 becomes the leader: ${stderr}`);
     await this.settle();
   }
 
   /** Runs a command to completion on the reserved console. */
-  async #own(args: readonly string[]): Promise<Printed> {
+  async #runReserved(args: readonly string[]): Promise<Printed> {
     const before = this.printed(this.consoles);
     this.run(this.consoles, args, "");
     const ended = await this.until(() => this.printed(this.consoles).code !== null, 30 * SECOND);
@@ -203,7 +203,7 @@ export class WorldBench implements Bench {
     if (refusal !== null) throw new Error(`${command.type} is refused: ${JSON.stringify(refusal)}`);
   }
 
-  #heard(process: ProcessId, event: ConsoleEvent | WorldEvent): void {
+  #receive(process: ProcessId, event: ConsoleEvent | WorldEvent): void {
     const printed = this.#printed.get(process) ?? { stdout: "", stderr: "", code: null };
     if (event.type === "console-output" && (event.said === undefined || !this.#inSession.has(process)))
       this.#printed.set(process, { ...printed, [event.stream]: printed[event.stream] + event.text });

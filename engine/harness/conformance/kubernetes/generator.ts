@@ -6,7 +6,7 @@ import { type Rng, rngFor } from "../../../base/rng.ts";
 import { MS, SECOND } from "../../../base/units.ts";
 import { LOCK } from "../../../labs/locks/kube-lease/lock.ts";
 import type { ApiRequest } from "../../../systems/kubernetes/core/api.ts";
-import { ELECTED, type ElectorLine, type KubeLine, type Trouble } from "./recording.ts";
+import { ELECTED, type ElectorLine, type KubeLine, type ElectorFault } from "./recording.ts";
 
 const ENDS_AT = 90 * SECOND;
 
@@ -63,7 +63,7 @@ function request(rng: Rng): ApiRequest {
 }
 
 function elector(rng: Rng, id: number): ElectorLine {
-  const figures =
+  const timing =
     rng.below(3) > 0
       ? { ttl: 15 * SECOND, renewDeadline: 10 * SECOND, retry: 2 * SECOND }
       : {
@@ -76,15 +76,15 @@ function elector(rng: Rng, id: number): ElectorLine {
     id,
     variant: pick(rng, ...Object.keys(LOCK.variants)),
     startAt: rng.below(pick(rng, 20 * MS, 9 * SECOND)),
-    ...figures,
+    ...timing,
     releaseOnCancel: rng.below(2) === 0,
     work: rng.between(SECOND, 60 * SECOND),
     takes: rng.between(MS, 80 * MS),
-    troubles: Array.from({ length: rng.below(4) }, () => trouble(rng)),
+    troubles: Array.from({ length: rng.below(4) }, () => randomFault(rng)),
   };
 }
 
-function trouble(rng: Rng): Trouble {
+function randomFault(rng: Rng): ElectorFault {
   const from = rng.below(60 * SECOND);
   const span = { from, to: from + rng.below(25 * SECOND) };
   if (rng.below(4) === 0) return { ...span, takes: rng.between(SECOND, 6 * SECOND) };

@@ -6,14 +6,14 @@ import { RealEtcd } from "../etcd/real-server.ts";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
-import type { Line } from "../trace-lines.ts";
+import type { TraceLine } from "../trace-lines.ts";
 import { programOf } from "./generator.ts";
 import { REAL_KUBERNETES, RealApiServer } from "./real-server.ts";
 import { buildElectors, recordProgram } from "./recorder.ts";
 import type { KubeLine } from "./recording.ts";
 import { differenceIn } from "./suite.ts";
 
-type Recorder = (installed: Installed, program: readonly Line[]) => Promise<readonly KubeLine[]>;
+type Recorder = (installed: Installed, program: readonly TraceLine[]) => Promise<readonly KubeLine[]>;
 
 export async function live(args: readonly string[]): Promise<number> {
   const code = await withRecorder((recorded) =>

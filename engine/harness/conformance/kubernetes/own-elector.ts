@@ -13,7 +13,7 @@ import { type Driver, type DriverOutcome, NO_OUTCOMES } from "../../../systems/c
 import type { ApiRequest } from "../../../systems/kubernetes/core/api.ts";
 import { ELECTED, type ElectorLine, type RequestLine } from "./recording.ts";
 
-export interface Done {
+export interface ElectorAction {
   readonly at: Micros;
   readonly what: ApiRequest | string;
 }
@@ -21,7 +21,11 @@ export interface Done {
 /** The epoch of synctest's clock. */
 const YEAR_2000: Micros = 946_684_800_000_000;
 
-export function userActions(elector: ElectorLine, recorded: readonly RequestLine[], endsAt: Micros): readonly Done[] {
+export function simulateElector(
+  elector: ElectorLine,
+  recorded: readonly RequestLine[],
+  endsAt: Micros,
+): readonly ElectorAction[] {
   const { id, variant, startAt, ttl, retry, work, renewDeadline, releaseOnCancel } = elector;
   const params = {
     ...DEFAULT_PARAMS,
@@ -56,21 +60,21 @@ export function userActions(elector: ElectorLine, recorded: readonly RequestLine
     client.flush(stamp);
     for (const effect of out.take()) {
       if (effect[0] === "wake") tape.now = effect[1] ?? endsAt;
-      const what = effect[0] === "emit" ? saidBy(effect[1]) : null;
+      const what = effect[0] === "emit" ? callbackOf(effect[1]) : null;
       if (what !== null) tape.done.push({ at, what });
     }
   }
   return tape.done;
 }
 
-function saidBy(event: AnyEvent): string | null {
+function callbackOf(event: AnyEvent): string | null {
   if (event.type === "lock-believes") return event.holds ? `leads [${event.token ?? ""}]` : "stops";
   return event.type === "program-failed" ? event.error.replace("Error: ", "") : null;
 }
 
 class Tape implements Driver {
   now: Micros = 0;
-  readonly done: Done[] = [];
+  readonly done: ElectorAction[] = [];
   readonly #recorded: readonly RequestLine[];
   #due: { readonly at: Micros; readonly outcome: DriverOutcome }[] = [];
 

@@ -13,20 +13,21 @@ import { Placeholders } from "./recording.ts";
 
 const LAB = labOf("kube-lease", "published", []);
 
-export function ownResponses(requests: readonly ApiRequest[]): readonly ApiResponse[] {
+export function simulatedResponses(requests: readonly ApiRequest[]): readonly ApiResponse[] {
   const responses: ApiResponse[] = [];
   const world = worldOf(1, clusterOf(LAB), [
     ...serverSpecs(LAB),
     { id: A, kind: "client", present: true, config: null },
   ]);
-  const build: Build = (spec, env) => (spec.id === A ? asker(requests, responses, env) : LAB_REGISTRY.build(spec, env));
+  const build: Build = (spec, env) =>
+    spec.id === A ? requestClient(requests, responses, env) : LAB_REGISTRY.build(spec, env);
   const spec = { seed: 1, config: labRunConfig(LAB) };
   const simulation = new Simulation({ ...ALL_SYSTEMS, build, world: () => world }, { spec, faults: [] });
   simulation.runUntil(LAB.warmUp + requests.length * SECOND, () => responses.length === requests.length);
   return responses;
 }
 
-function asker(requests: readonly ApiRequest[], responses: ApiResponse[], { out }: Env): Process {
+function requestClient(requests: readonly ApiRequest[], responses: ApiResponse[], { out }: Env): Process {
   const names = new Placeholders();
   const servers = serverIds(LAB);
   return {
@@ -35,7 +36,8 @@ function asker(requests: readonly ApiRequest[], responses: ApiResponse[], { out 
         for (const [i, server] of servers.entries()) out.open(`${A}/${i}`, server);
         out.wake(LAB.warmUp);
       }
-      if (input.type === "received") responses.push(names.heard((input.data as { response: ApiResponse }).response));
+      if (input.type === "received")
+        responses.push(names.normalise((input.data as { response: ApiResponse }).response));
       else if (input.type !== "wake") return;
       const stream = responses.length;
       const request = requests[stream];

@@ -49,7 +49,7 @@ export async function recordProgram(
     lines.push({
       ...line,
       request: names.hidden(request),
-      ...(answer && { response: names.heard(responseOf(answer)) }),
+      ...(answer && { response: names.normalise(responseOf(answer)) }),
     });
     return answer;
   }

@@ -4,7 +4,7 @@
 import type { ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
 
 /** A fault that affects an elector's requests for some time. */
-export interface Trouble {
+export interface ElectorFault {
   readonly from: number;
   readonly to: number;
   readonly lost?: "request" | "answer" | "connection";
@@ -23,7 +23,7 @@ export type ElectorLine = {
   readonly work: number;
   /** The latency of a request when there is no fault. */
   readonly takes: number;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly ElectorFault[];
 };
 
 export type CallLine = {
@@ -34,7 +34,7 @@ export type CallLine = {
 };
 
 export type RequestLine = Omit<CallLine, "op"> &
-  Pick<Trouble, "lost" | "takes"> & { readonly op: "request"; readonly by: number; readonly at: number };
+  Pick<ElectorFault, "lost" | "takes"> & { readonly op: "request"; readonly by: number; readonly at: number };
 
 export type KubeLine =
   | { readonly op: "case"; readonly endsAt?: number }
@@ -60,7 +60,7 @@ export class Placeholders {
     return JSON.parse(JSON.stringify(request).replaceAll(/\$(v|uid)(\d*)/g, real)) as ApiRequest;
   }
 
-  heard(response: ApiResponse): ApiResponse {
+  normalise(response: ApiResponse): ApiResponse {
     const { uid, resourceVersion } = response.lease?.metadata ?? {};
     if (uid !== undefined && !this.#seen.uid.includes(uid)) this.#seen.uid.push(uid);
     if (resourceVersion !== undefined && !this.#seen.v.includes(resourceVersion)) this.#seen.v.push(resourceVersion);

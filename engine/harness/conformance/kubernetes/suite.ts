@@ -5,8 +5,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
-import { type Done, userActions } from "./own-elector.ts";
-import { ownResponses } from "./own-server.ts";
+import { type ElectorAction, simulateElector } from "./own-elector.ts";
+import { simulatedResponses } from "./own-server.ts";
 import type { ElectorLine, KubeLine } from "./recording.ts";
 
 export const kubernetesSuite: Suite = {
@@ -26,7 +26,7 @@ function ofServer(lines: readonly KubeLine[]): string | null {
   const requests = served.map(({ request }) => request);
   return firstDifference(
     served.map(({ response }) => response),
-    ownResponses(requests),
+    simulatedResponses(requests),
     (i) => JSON.stringify(requests[i]),
   );
 }
@@ -35,27 +35,27 @@ function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | n
   const its = lines.filter((line) => "by" in line).filter(({ by }) => by === elector.id);
   const real = its.map((line) => ({ at: line.at, what: line.op === "says" ? line.what : line.request }));
   const endsAt = lines.find((line) => line.op === "case")?.endsAt ?? 0;
-  const own = userActions(
+  const simulated = simulateElector(
     elector,
     its.filter((line) => line.op === "request"),
     endsAt,
   );
-  return firstDifference(inOrder(real), inOrder(own), () => `elector ${elector.id}`);
+  return firstDifference(inOrder(real), inOrder(simulated), () => `elector ${elector.id}`);
 }
 
 /** Actions of two goroutines at the same instant have no defined order. */
-function inOrder(deeds: readonly Done[]): readonly Done[] {
-  const name = ({ what }: Done): string => (typeof what === "string" ? what : what.method);
+function inOrder(deeds: readonly ElectorAction[]): readonly ElectorAction[] {
+  const name = ({ what }: ElectorAction): string => (typeof what === "string" ? what : what.method);
   return deeds.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));
 }
 
 function firstDifference(
   real: readonly unknown[],
-  own: readonly unknown[],
+  simulated: readonly unknown[],
   where: (i: number) => string,
 ): string | null {
-  for (let i = 0; i < Math.max(real.length, own.length); i += 1)
-    if (!isDeepStrictEqual(real[i], own[i]))
-      return `${where(i)}\n  expected ${JSON.stringify(real[i])}\n  got      ${JSON.stringify(own[i])}`;
+  for (let i = 0; i < Math.max(real.length, simulated.length); i += 1)
+    if (!isDeepStrictEqual(real[i], simulated[i]))
+      return `${where(i)}\n  expected ${JSON.stringify(real[i])}\n  got      ${JSON.stringify(simulated[i])}`;
   return null;
 }

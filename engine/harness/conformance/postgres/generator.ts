@@ -5,13 +5,13 @@
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { ROW_MODES } from "../../../systems/postgres/core/modes.ts";
-import { Model } from "./model.ts";
-import type { Outcome, Setup, Step } from "./trace.ts";
+import { SimulatedPostgres } from "./model.ts";
+import type { StepOutcome, Setup, PostgresStep } from "./trace.ts";
 
-export interface Program {
+export interface PostgresProgram {
   readonly setup: Setup;
   /** Each step includes the simulated server's outcome. */
-  readonly steps: readonly (Step & Outcome)[];
+  readonly steps: readonly (PostgresStep & StepOutcome)[];
 }
 
 const LENGTH = 60;
@@ -63,7 +63,7 @@ function nextSql(rng: Rng, status: string, theme: readonly string[]): string {
   return sqlFrom(rng, lot < 90 ? theme : OTHERS);
 }
 
-export function randomProgram(seed: number, hasPool: boolean): Program {
+export function randomProgram(seed: number, hasPool: boolean): PostgresProgram {
   const rng = rngFor(seed, "postgres");
   const pool = {
     mode: pick(rng, ["session", "no-reset", "transaction", "transaction"] as const),
@@ -71,11 +71,11 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
   };
   const setup: Setup = hasPool && seed % 4 === 0 ? { pool } : {};
   const theme = pick(rng, [ROWS, ROWS, ADVISORY, [...ROWS, ...ADVISORY]]);
-  const model = new Model(setup);
-  const steps: (Step & Outcome)[] = [];
+  const model = new SimulatedPostgres(setup);
+  const steps: (PostgresStep & StepOutcome)[] = [];
   const statuses = new Map<string, string>();
-  const take = (step: Step & { conn: string }): Outcome => {
-    const outcome = model.take(step);
+  const take = (step: PostgresStep & { conn: string }): StepOutcome => {
+    const outcome = model.runStep(step);
     steps.push({ ...step, ...outcome });
     if (step.op !== "cancel") statuses.set(step.conn, step.op === "close" ? "I" : "busy");
     for (const [conn, answers] of Object.entries(outcome.heard)) statuses.set(conn, answers.at(-1)?.status ?? "I");
@@ -98,8 +98,8 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
  * Cuts the program off before a race: when connections return to the pool together, their order is arbitrary, and the
  * next client gets the later one.
  */
-function untilRace(steps: Program["steps"]): Program["steps"] {
-  const count = (state: string, step?: Outcome): number =>
+function untilRace(steps: PostgresProgram["steps"]): PostgresProgram["steps"] {
+  const count = (state: string, step?: StepOutcome): number =>
     step?.sessions.filter((one) => one.startsWith(state)).length ?? 0;
   const race = steps.findIndex((step, i) => {
     const [waiting, queued] = [count("waits", steps[i - 1]), count("queued", steps[i - 1])];

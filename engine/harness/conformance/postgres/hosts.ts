@@ -8,7 +8,7 @@ import { delimiter, dirname, join } from "node:path";
 import spawn from "cross-spawn";
 import type { ListingLanguage } from "../../../labs/listings/listings.ts";
 
-export interface Host {
+export interface ListingHost {
   readonly language: ListingLanguage;
   readonly needs: string;
   /** @returns for each listing, the command that runs it in that folder */
@@ -30,7 +30,7 @@ const run = (cwd: string, tool: string, ...args: string[]): void => {
 };
 
 /** Selects the lines for the names that the listing declares. */
-function brought(source: string, lines: Readonly<Record<string, string>>): string {
+function suppliedLines(source: string, lines: Readonly<Record<string, string>>): string {
   const declared = /application brings\.\n([^]*?)\n\n/.exec(source)?.[1]?.replaceAll(/\/\/.*/g, "") ?? "";
   return Object.entries(lines)
     .flatMap(([name, line]) => (new RegExp(`\\b${name}\\b`).test(declared) ? line : []))
@@ -46,7 +46,7 @@ func Main() error {
   go func() { for line := ""; ; lines <- line { if _, err := fmt.Scanln(&line); err != nil { close(lines); return } } }()
   ctx, lock = context.Background(), os.Getenv("LOCK")
   db, _ = sql.Open("pgx", "default_query_exec_mode=exec")
-  ${brought(source, {
+  ${suppliedLines(source, {
     me: 'me = os.Getenv("ME")',
     id: "id = me",
     ttl: "ttl = 600e9",
@@ -69,7 +69,7 @@ class Host extends Listing {
     source.setUrl("jdbc:postgresql://127.0.0.1:" + System.getenv("PGPORT") + "/postgres?user=postgres&prepareThreshold=0");
     db = source;
     lock = System.getenv("LOCK");
-    ${brought(source, {
+    ${suppliedLines(source, {
       me: 'me = System.getenv("ME");',
       id: "id = me;",
       ttl: "ttl = 600_000;",
@@ -93,7 +93,7 @@ Object.assign(globalThis, {
 await run();
 await pool.end();`;
 
-export const HOSTS: readonly Host[] = [
+export const HOSTS: readonly ListingHost[] = [
   {
     language: "typescript",
     needs: "npm",

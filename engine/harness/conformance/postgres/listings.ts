@@ -19,7 +19,7 @@ import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { HOSTS } from "./hosts.ts";
 import { pgbouncerRelease } from "./installed.ts";
-import { askOnce, type RealCluster } from "./real-cluster.ts";
+import { askOnce, type RealPostgresCluster } from "./real-cluster.ts";
 
 type Ending = { readonly overlap: boolean; readonly tokens: readonly string[] } | { readonly counter: unknown };
 
@@ -28,10 +28,10 @@ const OWN = DECLARED.filter(({ lock }) => lock.system === "postgres");
 const POOLED = ["pg-advisory-published", "pg-advisory-xact"];
 const WITHIN_MS = 60_000;
 /** Patterns in the server's log: B is waiting or has polled twice, and A has sent a heartbeat. */
-const TURNED_AWAY = /still waiting|(INSERT INTO locks[^]*?){3}/;
+const BLOCKED = /still waiting|(INSERT INTO locks[^]*?){3}/;
 const BEAT = /: SELECT 1\n|SET until = now/;
 
-export async function runListings(cluster: RealCluster, server: Installed): Promise<number> {
+export async function runListings(cluster: RealPostgresCluster, server: Installed): Promise<number> {
   const verdicts: boolean[] = [];
   const pooled = pgbouncerRelease() === undefined ? [] : POOLED;
   for (const host of HOSTS) {
@@ -53,7 +53,7 @@ export async function runListings(cluster: RealCluster, server: Installed): Prom
         );
         verdicts.push(isDeepStrictEqual(real, inLab(program, hasPool)));
         process.stdout.write(
-          `${verdicts.at(-1) ? "as the lab" : "FAILED"}: ${program.id}, ${host.language}${hasPool ? ", pool" : ""}: ${JSON.stringify(real)}\n`,
+          `${verdicts.at(-1) ? "ok" : "FAILED"}: ${program.id}, ${host.language}${hasPool ? ", pool" : ""}: ${JSON.stringify(real)}\n`,
         );
       }
   }
@@ -72,9 +72,9 @@ function inLab({ id }: Declared, hasPool: boolean): Ending {
 
 function start([command = "", ...args]: readonly string[], cwd: string, env: Readonly<Record<string, string>>) {
   const child = spawn(command, args, { cwd, env: { ...process.env, ...env } });
-  const client = { child, printed: "", complaint: "", code: null as number | null };
+  const client = { child, printed: "", stderr: "", code: null as number | null };
   child.stdout.on("data", (text) => (client.printed += String(text)));
-  child.stderr.on("data", (text) => (client.complaint += String(text)));
+  child.stderr.on("data", (text) => (client.stderr += String(text)));
   child.on("close", (code) => (client.code = code ?? 1));
   return client;
 }
@@ -82,7 +82,7 @@ function start([command = "", ...args]: readonly string[], cwd: string, env: Rea
 type Client = ReturnType<typeof start>;
 
 async function onServer(
-  cluster: RealCluster,
+  cluster: RealPostgresCluster,
   { id, lock, params }: Declared,
   hasPool: boolean,
   begin: (env: Record<string, string>) => Client,
@@ -99,9 +99,10 @@ async function onServer(
   const from = cluster.log().length;
   const logged = (pattern: RegExp): boolean => pattern.test(cluster.log().slice(from));
   const clients: Client[] = [];
-  const comes = async (what: string, isSo: () => boolean): Promise<void> => {
-    await until(() => isSo() || clients.some(({ code }) => code), WITHIN_MS);
-    if (!isSo()) throw new Error(`never: ${what}. ${clients.map(({ complaint }) => complaint).join("")}`);
+  const comes = async (what: string, condition: () => boolean): Promise<void> => {
+    await until(() => condition() || clients.some(({ code }) => code), WITHIN_MS);
+    if (!condition())
+      throw new Error(`timed out waiting for: ${what}. ${clients.map(({ stderr }) => stderr).join("")}`);
   };
   try {
     for (const ME of ["A", "B"]) {
@@ -115,7 +116,7 @@ async function onServer(
       });
       clients.push(client);
       if (lock.prize !== "version") client.child.stdin.write("item\n");
-      await comes(`${ME} works or waits`, () => client.printed !== "" || logged(TURNED_AWAY));
+      await comes(`${ME} works or waits`, () => client.printed !== "" || logged(BLOCKED));
     }
     if (PROGRAMS[id]?.threads["heartbeat"] !== undefined) await comes("a heartbeat", () => logged(BEAT));
     const overlap = clients.every(({ printed }) => printed !== "");

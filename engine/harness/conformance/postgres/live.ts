@@ -2,14 +2,14 @@
 /** oxlint-disable no-await-in-loop -- steps are sequential */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { findServer, type Installed } from "../real-system.ts";
-import type { Line } from "../trace-lines.ts";
-import { type Program, randomProgram } from "./generator.ts";
+import type { TraceLine } from "../trace-lines.ts";
+import { type PostgresProgram, randomProgram } from "./generator.ts";
 import { pgbouncerRelease, REAL_POSTGRES } from "./installed.ts";
-import { Model } from "./model.ts";
-import { RealCluster } from "./real-cluster.ts";
-import { Recorder } from "./recorder.ts";
-import { differenceOf, shownStep } from "./suite.ts";
-import type { Setup, Step } from "./trace.ts";
+import { SimulatedPostgres } from "./model.ts";
+import { RealPostgresCluster } from "./real-cluster.ts";
+import { PostgresRecorder } from "./recorder.ts";
+import { differenceOf, describeStep } from "./suite.ts";
+import type { Setup, PostgresStep } from "./trace.ts";
 
 /** On a busy machine, lock_timeout occasionally fires before the deadlock check. */
 const TRIES = 3;
@@ -26,12 +26,12 @@ export function live(args: readonly string[]): Promise<number> {
       ? "no program has a pool: PgBouncer is not installed\n"
       : `every fourth through PgBouncer ${pool}\n`,
   );
-  return RealCluster.with((cluster) =>
+  return RealPostgresCluster.with((cluster) =>
     compareSeeds(REAL_POSTGRES, ofRelease(args), async (server, seed) => {
       const program = randomProgram(seed, pool !== undefined);
       for (let tries = 1; ; tries += 1) {
         const difference = await compare(cluster, server, program);
-        if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: alike at try ${tries}\n`);
+        if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: matched on attempt ${tries}\n`);
         if (difference === null || tries === TRIES) return difference;
       }
     }),
@@ -41,17 +41,21 @@ export function live(args: readonly string[]): Promise<number> {
 async function listings(): Promise<number> {
   const { runListings } = await import("./listings.ts");
   const server = findServer(REAL_POSTGRES, REAL_POSTGRES.newest);
-  return server === null ? 0 : RealCluster.with((cluster) => runListings(cluster, server));
+  return server === null ? 0 : RealPostgresCluster.with((cluster) => runListings(cluster, server));
 }
 
-async function compare(cluster: RealCluster, server: Installed, { setup, steps }: Program): Promise<string | null> {
+async function compare(
+  cluster: RealPostgresCluster,
+  server: Installed,
+  { setup, steps }: PostgresProgram,
+): Promise<string | null> {
   await cluster.prepare(server, setup);
-  const recorder = new Recorder(cluster, setup);
+  const recorder = new PostgresRecorder(cluster, setup);
   try {
     for (const [i, step] of steps.entries()) {
-      const difference = differenceOf(await recorder.take(step, step), step);
+      const difference = differenceOf(await recorder.runStep(step, step), step);
       if (difference !== null)
-        return [JSON.stringify(setup), ...steps.slice(0, i + 1).map(shownStep), difference].join("\n");
+        return [JSON.stringify(setup), ...steps.slice(0, i + 1).map(describeStep), difference].join("\n");
     }
     return null;
   } finally {
@@ -60,14 +64,14 @@ async function compare(cluster: RealCluster, server: Installed, { setup, steps }
 }
 
 export function record(args: readonly string[]): Promise<number> {
-  return RealCluster.with((cluster) =>
+  return RealPostgresCluster.with((cluster) =>
     recordAgain(REAL_POSTGRES, ofRelease(args), async (server, program) => {
-      const [setup, ...steps] = program as [Line & Setup, ...Step[]];
+      const [setup, ...steps] = program as [TraceLine & Setup, ...PostgresStep[]];
       await cluster.prepare(server, setup);
-      const [model, recorder] = [new Model(setup), new Recorder(cluster, setup)];
-      const lines: Line[] = [{ ...setup, pgbouncer: setup.pool && pgbouncerRelease() }];
+      const [model, recorder] = [new SimulatedPostgres(setup), new PostgresRecorder(cluster, setup)];
+      const lines: TraceLine[] = [{ ...setup, pgbouncer: setup.pool && pgbouncerRelease() }];
       try {
-        for (const step of steps) lines.push({ ...step, ...(await recorder.take(step, model.take(step))) });
+        for (const step of steps) lines.push({ ...step, ...(await recorder.runStep(step, model.runStep(step))) });
         return lines;
       } finally {
         recorder.close();

@@ -16,22 +16,22 @@ import { World } from "../../../sim/world.ts";
 import {
   ACTIVITY,
   DEADLOCK_TIMEOUT_MS,
-  Normaliser,
+  PostgresNormaliser,
   OBSERVER,
-  type Outcome,
+  type StepOutcome,
   sessionsIn,
   type Setup,
-  type Step,
+  type PostgresStep,
 } from "./trace.ts";
 
 const [MAIN, REPLICA, CLIENTS] = ["main", "replica", "clients"] as [ProcessId, ProcessId, ProcessId];
 /** A program's timeouts are either shorter than this and fire within their step, or so long that they never fire. */
 const STEP_TAKES = SECOND;
 
-export class Model {
+export class SimulatedPostgres {
   readonly #world: World;
   readonly #host: InlineHost;
-  readonly #normaliser = new Normaliser();
+  readonly #normaliser = new PostgresNormaliser();
   /** Open connections by name. A name can be reused. */
   readonly #open = new Map<string, string>();
   #opened = 0;
@@ -50,7 +50,12 @@ export class Model {
       };
       return { id, kind: "member", present: true, config };
     };
-    const clients: Process = { step: (input) => this.#hear(input), flush() {}, checkpoint: () => null, restore() {} };
+    const clients: Process = {
+      step: (input) => this.#receive(input),
+      flush() {},
+      checkpoint: () => null,
+      restore() {},
+    };
     this.#host = new InlineHost(({ id, config }, env) =>
       id === CLIENTS ? clients : new PostgresServer(config as ServerConfig, env),
     );
@@ -65,14 +70,14 @@ export class Model {
       null,
     );
     if (replica !== undefined) this.#appoint(MAIN, 1);
-    this.#rest();
+    this.#settle();
   }
 
-  take(step: Step): Outcome {
+  runStep(step: PostgresStep): StepOutcome {
     this.#do(step);
-    this.#rest();
+    this.#settle();
     this.#do({ op: "query", conn: OBSERVER, sql: ACTIVITY, direct: true });
-    this.#rest();
+    this.#settle();
     const { [OBSERVER]: observed, ...heard } = this.#heard;
     this.#heard = {};
     const activity = present(resultIn(present(observed?.at(-1), "the observer's answer")), "its rows");
@@ -88,7 +93,7 @@ export class Model {
     return this.#world.outOf(CLIENTS);
   }
 
-  #do(step: Step): void {
+  #do(step: PostgresStep): void {
     switch (step.op) {
       case "query":
         if (!this.#open.has(step.conn)) this.#connect(step);
@@ -109,14 +114,14 @@ export class Model {
     }
   }
 
-  #connect({ conn, node, direct = false }: Step & { op: "query" }): void {
+  #connect({ conn, node, direct = false }: PostgresStep & { op: "query" }): void {
     const connection = `${conn}/${++this.#opened}`;
     this.#open.set(conn, connection);
     this.#out.open(connection, (node as ProcessId | undefined) ?? this.#primary);
     this.#send(conn, { type: "pg-startup", name: conn, direct });
   }
 
-  #hear(input: Input): void {
+  #receive(input: Input): void {
     if (input.type !== "received" && input.type !== "closed") return;
     const [conn = ""] = input.connection.split("/");
     if (input.type === "closed") return void this.#open.delete(conn);
@@ -138,7 +143,7 @@ export class Model {
     this.#world.command(command, this.#host);
   }
 
-  #rest(): void {
+  #settle(): void {
     this.#world.runHere(this.#host, this.#world.now + STEP_TAKES);
   }
 }

@@ -8,8 +8,8 @@ import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
 import { NOBODY, PGBOUNCER } from "./installed.ts";
-import { DEADLOCK_TIMEOUT_MS, type Node, OBSERVER, type Setup } from "./trace.ts";
-import { Wire } from "./wire.ts";
+import { DEADLOCK_TIMEOUT_MS, type PostgresNode, OBSERVER, type Setup } from "./trace.ts";
+import { PostgresConnection } from "./wire.ts";
 
 const WITHIN_MS = 60_000;
 const CONF = [
@@ -29,15 +29,15 @@ const CONF = [
   `deadlock_timeout=${DEADLOCK_TIMEOUT_MS}`,
 ];
 
-type Servers = Readonly<Record<Node | "pool", ServerProcess>>;
+type Servers = Readonly<Record<PostgresNode | "pool", ServerProcess>>;
 
 export async function askOnce(port: number, sql: string): Promise<string | null | undefined> {
-  const wire = await Wire.open(port, OBSERVER);
-  return (await wire.ask(sql).finally(() => wire.close())).rows?.[0]?.[0];
+  const wire = await PostgresConnection.open(port, OBSERVER);
+  return (await wire.queryOrThrow(sql).finally(() => wire.close())).rows?.[0]?.[0];
 }
 
 const serves = (database: string) => (port: number) =>
-  Wire.open(port, OBSERVER, database)
+  PostgresConnection.open(port, OBSERVER, database)
     .then((wire) => wire.close())
     .then(
       () => true,
@@ -49,9 +49,9 @@ async function untilCount(port: number, from: string, count: number): Promise<vo
     throw new Error(`${from} never had ${count} rows`);
 }
 
-export class RealCluster {
+export class RealPostgresCluster {
   readonly servers: Servers;
-  primary: Node = "main";
+  primary: PostgresNode = "main";
   /** The folder of the executables, or `.` if they are on the PATH. */
   bin = ".";
   /** The last program's setup. Null before the first program. */
@@ -62,7 +62,7 @@ export class RealCluster {
   }
 
   /** Servers start in `prepare`, and are stopped when `work` ends. */
-  static async with<Outcome>(work: (cluster: RealCluster) => Promise<Outcome>): Promise<Outcome> {
+  static async with<Outcome>(work: (cluster: RealPostgresCluster) => Promise<Outcome>): Promise<Outcome> {
     // SIGQUIT makes PostgreSQL crash without leaving child processes behind.
     const servers = {
       pool: await ServerProcess.make(),
@@ -71,7 +71,7 @@ export class RealCluster {
     };
     try {
       if (NOBODY !== null) for (const { folder } of Object.values(servers)) chownSync(folder, NOBODY.uid, NOBODY.gid);
-      return await work(new RealCluster(servers));
+      return await work(new RealPostgresCluster(servers));
     } finally {
       await Promise.all(Object.values(servers).map((server) => server.remove()));
     }
@@ -96,7 +96,7 @@ export class RealCluster {
     if (setup.pool !== undefined) await this.#startPool(setup.pool);
   }
 
-  start(node: Node, isSynchronous = false): Promise<void> {
+  start(node: PostgresNode, isSynchronous = false): Promise<void> {
     const server = this.servers[node];
     const conf = [...CONF, `port=${server.port}`, `synchronous_standby_names=${isSynchronous ? "*" : ""}`];
     return server.start(
@@ -140,7 +140,7 @@ export class RealCluster {
     return { ...NOBODY, cwd: this.servers.main.folder };
   }
 
-  #data(node: Node): string {
+  #data(node: PostgresNode): string {
     return join(this.servers[node].folder, "data");
   }
 

@@ -5,44 +5,44 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { pause, until } from "../../loopback.ts";
-import type { RealCluster } from "./real-cluster.ts";
+import type { RealPostgresCluster } from "./real-cluster.ts";
 import {
   ACTIVITY,
   DEADLOCK_TIMEOUT_MS,
-  Normaliser,
+  PostgresNormaliser,
   OBSERVER,
-  type Outcome,
+  type StepOutcome,
   sessionsIn,
   type Setup,
-  type Step,
+  type PostgresStep,
 } from "./trace.ts";
-import { Wire } from "./wire.ts";
+import { PostgresConnection } from "./wire.ts";
 
 const REST_WITHIN_MS = 10_000;
 
-export class Recorder {
-  readonly #cluster: RealCluster;
+export class PostgresRecorder {
+  readonly #cluster: RealPostgresCluster;
   readonly #isPooled: boolean;
-  readonly #wires = new Map<string, Wire>();
-  readonly #normaliser = new Normaliser();
-  #observer: Wire | null = null;
-  #console: Wire | null = null;
+  readonly #wires = new Map<string, PostgresConnection>();
+  readonly #normaliser = new PostgresNormaliser();
+  #observer: PostgresConnection | null = null;
+  #console: PostgresConnection | null = null;
   #isStreaming: boolean;
 
-  constructor(cluster: RealCluster, { pool, replica }: Setup) {
+  constructor(cluster: RealPostgresCluster, { pool, replica }: Setup) {
     this.#cluster = cluster;
     this.#isPooled = pool !== undefined;
     this.#isStreaming = replica !== undefined;
   }
 
-  async take(step: Step, awaited: Outcome): Promise<Outcome> {
+  async runStep(step: PostgresStep, awaited: StepOutcome): Promise<StepOutcome> {
     await this.#do(step);
     const isHeard = (): boolean =>
       Object.entries(awaited.heard).every(
         ([conn, { length }]) => (this.#wires.get(conn)?.answers.length ?? 0) >= length,
       );
     const rests = async (): Promise<boolean> => {
-      const { sessions, areChecked } = await this.#look();
+      const { sessions, areChecked } = await this.#observe();
       return isHeard() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
     };
     await until(rests, REST_WITHIN_MS);
@@ -50,7 +50,7 @@ export class Recorder {
     if (awaited.sessions.some((state) => state.startsWith("waits")))
       await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
     if (this.#isStreaming) await this.#cluster.caughtUp();
-    const { sessions } = await this.#look();
+    const { sessions } = await this.#observe();
     const heard = [...this.#wires].flatMap(([conn, { answers }]) =>
       answers.length === 0 ? [] : [[conn, answers.splice(0)] as const],
     );
@@ -61,7 +61,7 @@ export class Recorder {
     for (const wire of [...this.#wires.values(), this.#observer, this.#console]) wire?.close();
   }
 
-  async #do(step: Step): Promise<void> {
+  async #do(step: PostgresStep): Promise<void> {
     switch (step.op) {
       case "query":
         return (await this.#wire(step)).send(step.sql);
@@ -84,19 +84,23 @@ export class Recorder {
     }
   }
 
-  async #wire({ conn, node = this.#cluster.primary, direct = false }: Step & { op: "query" }): Promise<Wire> {
+  async #wire({
+    conn,
+    node = this.#cluster.primary,
+    direct = false,
+  }: PostgresStep & { op: "query" }): Promise<PostgresConnection> {
     const known = this.#wires.get(conn);
     const wire = known?.isOpen
       ? known
-      : await Wire.open(this.#cluster.servers[this.#isPooled && !direct ? "pool" : node].port, conn);
+      : await PostgresConnection.open(this.#cluster.servers[this.#isPooled && !direct ? "pool" : node].port, conn);
     this.#wires.set(conn, wire);
     return wire;
   }
 
-  async #look(): Promise<{ sessions: readonly string[]; areChecked: boolean }> {
+  async #observe(): Promise<{ sessions: readonly string[]; areChecked: boolean }> {
     const { servers, primary } = this.#cluster;
-    this.#observer ??= await Wire.open(servers[primary].port, OBSERVER);
-    const activity = await this.#observer.ask(
+    this.#observer ??= await PostgresConnection.open(servers[primary].port, OBSERVER);
+    const activity = await this.#observer.queryOrThrow(
       `${ACTIVITY} AND backend_type = 'client backend' AND application_name <> '${OBSERVER}'`,
     );
     const areChecked = (activity.rows ?? []).every(
@@ -106,8 +110,8 @@ export class Recorder {
   }
 
   async #queued(): Promise<number> {
-    this.#console ??= await Wire.open(this.#cluster.servers.pool.port, OBSERVER, "pgbouncer");
-    const { rows = [] } = await this.#console.ask("SHOW CLIENTS");
+    this.#console ??= await PostgresConnection.open(this.#cluster.servers.pool.port, OBSERVER, "pgbouncer");
+    const { rows = [] } = await this.#console.queryOrThrow("SHOW CLIENTS");
     return rows.filter((row) => row.includes("waiting")).length;
   }
 }

@@ -3,26 +3,26 @@ import { SIMULATION_NOTICE } from "../../../systems/postgres/core/errors.ts";
 import type { PoolConfig } from "../../../systems/postgres/core/pool.ts";
 import type { Answer, Notice, Result } from "../../../systems/postgres/core/protocol.ts";
 
-export type Node = "main" | "replica";
+export type PostgresNode = "main" | "replica";
 
 export interface Setup {
   readonly pool?: PoolConfig;
   readonly replica?: "async" | "sync";
 }
 
-export type Step =
+export type PostgresStep =
   /** The first query on a connection opens it. */
   | {
       readonly op: "query";
       readonly conn: string;
       readonly sql: string;
-      readonly node?: Node;
+      readonly node?: PostgresNode;
       readonly direct?: boolean;
     }
   | { readonly op: "cancel" | "close"; readonly conn: string }
   | { readonly op: "restart" | "cut" | "failover" };
 
-export interface Outcome {
+export interface StepOutcome {
   /** The responses, by connection. */
   readonly heard: Readonly<Record<string, readonly Answer[]>>;
   /**
@@ -49,11 +49,11 @@ export function sessionsIn({ rows = [] }: Result, queued: number): string[] {
  * Removes the simulation's own notices and the numbers that differ between runs. Process ids are numbered in order of
  * first appearance.
  */
-export class Normaliser {
+export class PostgresNormaliser {
   readonly #pids: string[] = [];
 
-  heard(heard: Outcome["heard"]): Outcome["heard"] {
-    const alike = (answer: Answer): Answer => ({
+  heard(heard: StepOutcome["heard"]): StepOutcome["heard"] {
+    const normalise = (answer: Answer): Answer => ({
       ...answer,
       said: answer.said
         .filter((one) => !("code" in one) || one.code !== SIMULATION_NOTICE)
@@ -62,7 +62,7 @@ export class Normaliser {
     return Object.fromEntries(
       Object.keys(heard)
         .sort()
-        .map((conn) => [conn, heard[conn]?.map(alike) ?? []]),
+        .map((conn) => [conn, heard[conn]?.map(normalise) ?? []]),
     );
   }
 

@@ -45,14 +45,14 @@ function frame(kind: string, ...parts: readonly Buffer[]): Buffer {
   return Buffer.concat([Buffer.from(kind), int32(body.length + 4), body]);
 }
 
-export class Wire {
+export class PostgresConnection {
   /** Responses that no caller was waiting for. */
   readonly answers: Answer[] = [];
   readonly port: number;
   readonly #socket: Socket;
   #unread = Buffer.alloc(0);
   #key: Buffer = Buffer.alloc(0);
-  #said: (Result | Notice)[] = [];
+  #responseParts: (Result | Notice)[] = [];
   #table: { columns: NonNullable<Result["columns"]>; rows: TextRow[] } | null = null;
   #awaited: ((answer: Answer) => void) | null = null;
 
@@ -66,8 +66,8 @@ export class Wire {
     this.#socket.on("close", () => this.#answer(null));
   }
 
-  static async open(port: number, name: string, database = "postgres"): Promise<Wire> {
-    const wire = new Wire(port);
+  static async open(port: number, name: string, database = "postgres"): Promise<PostgresConnection> {
+    const wire = new PostgresConnection(port);
     wire.#socket.write(
       frame("", int32(PROTOCOL_3), Buffer.from(`user\0postgres\0database\0${database}\0application_name\0${name}\0\0`)),
     );
@@ -84,7 +84,7 @@ export class Wire {
   }
 
   /** Runs one of the recorder's own queries, and throws if it fails. */
-  async ask(sql: string): Promise<Result> {
+  async queryOrThrow(sql: string): Promise<Result> {
     if (!this.isOpen) throw new Error("the connection has ended");
     this.send(sql);
     return resultIn(await this.#next()) ?? { tag: "" };
@@ -125,17 +125,17 @@ export class Wire {
     if (kind === "K") this.#key = body;
     if (kind === "T") this.#table = { columns: columnsIn(body), rows: [] };
     if (kind === "D") this.#table?.rows.push(rowIn(body));
-    if (kind === "C") this.#said.push({ tag: body.subarray(0, -1).toString(), ...this.#table });
-    if (kind === "E" || kind === "N") this.#said.push(noticeIn(body));
+    if (kind === "C") this.#responseParts.push({ tag: body.subarray(0, -1).toString(), ...this.#table });
+    if (kind === "E" || kind === "N") this.#responseParts.push(noticeIn(body));
     if (kind === "C" || kind === "E") this.#table = null;
     if (kind === "Z") this.#answer(body.toString() as Answer["status"]);
   }
 
   #answer(status: Answer["status"]): void {
-    const answer = { said: this.#said, status };
+    const answer = { responseParts: this.#responseParts, status };
     if (this.#awaited === null) this.answers.push(answer);
     else this.#awaited(answer);
-    this.#said = [];
+    this.#responseParts = [];
     this.#awaited = null;
   }
 }

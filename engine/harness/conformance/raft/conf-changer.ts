@@ -8,7 +8,7 @@ import type { NodeId } from "../../../raft/types.ts";
 import { decimal, describeConf, describeProgress } from "./print.ts";
 import { parseSteps } from "./steps.ts";
 import { CommandError } from "./storage.ts";
-import type { Command } from "./transcript.ts";
+import type { TranscriptCommand } from "./transcript.ts";
 import { boolean, single, TranscriptError } from "./transcript.ts";
 
 const REFUSALS: Readonly<Record<ConfChangeRule, string>> = {
@@ -27,7 +27,7 @@ export class ConfChanger {
   #members: Members = NO_MEMBERS;
   #lastIndex = 0;
 
-  run(command: Command): string {
+  run(command: TranscriptCommand): string {
     try {
       return this.#change(command);
     } catch (error) {
@@ -39,7 +39,7 @@ export class ConfChanger {
     }
   }
 
-  #change({ name, args, input }: Command): string {
+  #change({ name, args, input }: TranscriptCommand): string {
     const steps = parseSteps(input);
     const next = Math.max(this.#lastIndex, 1);
     const join = (id: NodeId): Progress => newProgress(id, next, INFLIGHT);

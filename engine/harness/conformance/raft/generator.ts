@@ -8,7 +8,7 @@
 import { type Rng, rngFor } from "../../../base/rng.ts";
 
 /** Runs one command and returns its output. */
-export type Ask = (text: string, input?: string) => string;
+export type RunCommand = (text: string, input?: string) => string;
 
 interface Action {
   readonly share: number;
@@ -17,9 +17,9 @@ interface Action {
 
 const STEPS = 60;
 const NODES_MAX = 7;
-const NOBODY = 9;
+const ABSENT_NODE = 9;
 /** Configuration changes may name ids up to this one, even though those members do not exist. */
-const STRANGER = 20;
+const MEMBER_ID_MAX = 20;
 const TYPES = [
   "MsgApp",
   "MsgAppResp",
@@ -37,18 +37,18 @@ const TYPES = [
   "MsgStorageApplyResp",
 ];
 
-export function randomScript(seed: number, ask: Ask): void {
+export function randomScript(seed: number, runCommand: RunCommand): void {
   const rng = rngFor(seed, "raft script");
   const kind = rng.below(20);
-  if (kind === 0) quorumTables(rng, ask);
-  else if (kind === 1) confChanges(rng, ask);
-  else new Interaction(rng, ask).run();
+  if (kind === 0) quorumTables(rng, runCommand);
+  else if (kind === 1) confChanges(rng, runCommand);
+  else new Interaction(rng, runCommand).run();
 }
 
 const TABLES = 100;
 
 /** Majority and joint quorums. A voter may be in both configurations, and may not have responded. */
-function quorumTables(rng: Rng, ask: Ask): void {
+function quorumTables(rng: Rng, runCommand: RunCommand): void {
   for (let i = 0; i < TABLES; i += 1) {
     const [incoming, outgoing] = [someIds(rng), rng.below(2) === 0 ? someIds(rng) : []];
     const isVote = rng.below(2) === 0;
@@ -61,7 +61,7 @@ function quorumTables(rng: Rng, ask: Ask): void {
     if (incoming.length > 0) command.push(`cfg=(${incoming.join(",")})`);
     if (outgoing.length > 0) command.push(`cfgj=(${outgoing.join(",")})`);
     else if (rng.below(2) === 0) command.push("cfgj=zero");
-    ask([...command, `${isVote ? "votes" : "idx"}=(${values.join(",")})`].join(" "));
+    runCommand([...command, `${isVote ? "votes" : "idx"}=(${values.join(",")})`].join(" "));
   }
 }
 
@@ -71,13 +71,13 @@ function someIds(rng: Rng): readonly number[] {
 }
 
 /** Valid and invalid configuration changes, without a cluster. */
-function confChanges(rng: Rng, ask: Ask): void {
+function confChanges(rng: Rng, runCommand: RunCommand): void {
   for (let i = 0; i < TABLES; i += 1) {
     const command = rng.below(4);
-    if (command === 0) ask("leave-joint");
+    if (command === 0) runCommand("leave-joint");
     else if (command === 1)
-      ask(`enter-joint${rng.below(3) === 0 ? " autoleave=true" : ""}`, changes(rng, rng.below(5), 5));
-    else ask("simple", changes(rng, rng.below(3), 5));
+      runCommand(`enter-joint${rng.below(3) === 0 ? " autoleave=true" : ""}`, changes(rng, rng.below(5), 5));
+    else runCommand("simple", changes(rng, rng.below(3), 5));
   }
 }
 
@@ -88,17 +88,17 @@ function changes(rng: Rng, count: number, ids: number): string {
 /** Generates a script for a whole cluster. */
 class Interaction {
   readonly #rng: Rng;
-  readonly #ask: Ask;
+  readonly #runCommand: RunCommand;
   #nodes = 0;
   #async = false;
   #proposals = 0;
   /** Set when the test storage has rejected a write, after which that node is unusable. */
   #isBroken = false;
 
-  constructor(rng: Rng, ask: Ask) {
+  constructor(rng: Rng, runCommand: RunCommand) {
     this.#rng = rng;
-    this.#ask = (text, input) => {
-      const answer = ask(text, input);
+    this.#runCommand = (text, input) => {
+      const answer = runCommand(text, input);
       this.#isBroken ||= answer.includes("can't apply snapshot and entries at the same time");
       return answer;
     };
@@ -109,10 +109,10 @@ class Interaction {
     const actions = this.#actions();
     for (let i = 0; i < STEPS && !this.#isBroken; i += 1) this.#step(actions);
     if (this.#isBroken) return;
-    this.#ask("log-level debug");
-    this.#ask("stabilize");
-    this.#ask("raft-state");
-    for (let id = 1; id <= this.#nodes; id += 1) this.#ask(`status ${id}`);
+    this.#runCommand("log-level debug");
+    this.#runCommand("stabilize");
+    this.#runCommand("raft-state");
+    for (let id = 1; id <= this.#nodes; id += 1) this.#runCommand(`status ${id}`);
   }
 
   #one<T>(items: readonly T[]): T {
@@ -147,13 +147,13 @@ class Interaction {
       for (let id = 1; id <= count; id += 1)
         this.#addNodes(1, [...conf, `index=${index}`, ...(this.#percent(50) ? options : this.#options())]);
     if (this.#percent(85)) {
-      this.#ask(`campaign ${this.#rng.between(1, voters)}`);
-      this.#ask(this.#percent(70) ? "stabilize log-level=none" : "stabilize");
+      this.#runCommand(`campaign ${this.#rng.between(1, voters)}`);
+      this.#runCommand(this.#percent(70) ? "stabilize log-level=none" : "stabilize");
     }
   }
 
   #addNodes(count: number, options: readonly string[]): void {
-    this.#ask(`add-nodes ${count} ${options.join(" ")}`.trimEnd());
+    this.#runCommand(`add-nodes ${count} ${options.join(" ")}`.trimEnd());
     this.#nodes += count;
   }
 
@@ -182,25 +182,25 @@ class Interaction {
       { share: 20, act: () => this.#stabilize() },
       { share: 40, act: () => this.#propose() },
       often(80, () => this.#stabilize()),
-      often(100, () => this.#ask(`process-ready ${this.#ids()}`)),
-      often(this.#async ? 70 : 2, () => this.#ask(`process-append-thread ${this.#ids()}`)),
-      often(this.#async ? 50 : 2, () => this.#ask(`process-apply-thread ${this.#ids()}`)),
+      often(100, () => this.#runCommand(`process-ready ${this.#ids()}`)),
+      often(this.#async ? 70 : 2, () => this.#runCommand(`process-append-thread ${this.#ids()}`)),
+      often(this.#async ? 50 : 2, () => this.#runCommand(`process-apply-thread ${this.#ids()}`)),
       often(80, () => this.#deliver()),
       often(50, () => this.#drop()),
       often(70, () => this.#propose()),
       often(50, () => this.#proposeConfChange()),
-      often(50, () => this.#ask(`campaign ${id()}`)),
+      often(50, () => this.#runCommand(`campaign ${id()}`)),
       often(60, () => this.#tick("heartbeat", leader())),
-      often(30, () => this.#usurp()),
+      often(30, () => this.#divergeLogs()),
       often(40, () => this.#tick("election", this.#percent(30) ? leader() : id())),
-      often(25, () => this.#ask(`transfer-leadership from=${this.#percent(70) ? leader() : id()} to=${id()}`)),
-      often(15, () => this.#ask(`forget-leader ${id()}`)),
-      often(20, () => this.#ask(`report-unreachable ${leader()} ${id()}`)),
+      often(25, () => this.#runCommand(`transfer-leadership from=${this.#percent(70) ? leader() : id()} to=${id()}`)),
+      often(15, () => this.#runCommand(`forget-leader ${id()}`)),
+      often(20, () => this.#runCommand(`report-unreachable ${leader()} ${id()}`)),
       often(15, () => this.#sendSnapshot()),
       often(30, () => this.#compact(this.#percent(70) ? leader() : id())),
-      often(10, () => this.#ask(`status ${leader()}`)),
-      often(10, () => this.#ask(`raft-log ${id()}`)),
-      often(4, () => this.#ask(`log-level ${this.#one(["debug", "INFO", "warn", "error", "none"])}`)),
+      often(10, () => this.#runCommand(`status ${leader()}`)),
+      often(10, () => this.#runCommand(`raft-log ${id()}`)),
+      often(4, () => this.#runCommand(`log-level ${this.#one(["debug", "INFO", "warn", "error", "none"])}`)),
       often(4, () => this.#addLate()),
     ];
   }
@@ -220,38 +220,38 @@ class Interaction {
   }
 
   #leaders(): readonly number[] {
-    return [...this.#ask("raft-state").matchAll(/^(\d+): StateLeader/gm)].map((match) => Number(match[1]));
+    return [...this.#runCommand("raft-state").matchAll(/^(\d+): StateLeader/gm)].map((match) => Number(match[1]));
   }
 
   #stabilize(): void {
     const nodes = this.#percent(50) ? "" : ` ${this.#ids()}`;
-    this.#ask(`stabilize${nodes}${this.#percent(10) ? " log-level=none" : ""}`);
+    this.#runCommand(`stabilize${nodes}${this.#percent(10) ? " log-level=none" : ""}`);
   }
 
   /** Makes one node win some votes and append entries that the others may never see, so that logs diverge. */
-  #usurp(): void {
+  #divergeLogs(): void {
     const node = this.#id();
     const others = this.#ids();
-    this.#ask(`campaign ${node}`);
-    this.#ask(`deliver-msgs drop=(${this.#id()})`);
-    if (this.#percent(50)) this.#ask(`stabilize ${node} ${others}`);
+    this.#runCommand(`campaign ${node}`);
+    this.#runCommand(`deliver-msgs drop=(${this.#id()})`);
+    if (this.#percent(50)) this.#runCommand(`stabilize ${node} ${others}`);
     else
       for (let i = 0; i < 3; i += 1) {
-        this.#ask(`process-ready ${node} ${others}`);
-        if (this.#async) this.#ask(`process-append-thread ${node} ${others}`);
-        this.#ask(`deliver-msgs ${node} ${others}`);
+        this.#runCommand(`process-ready ${node} ${others}`);
+        if (this.#async) this.#runCommand(`process-append-thread ${node} ${others}`);
+        this.#runCommand(`deliver-msgs ${node} ${others}`);
       }
     for (let i = this.#rng.below(4); i > 0; i -= 1) this.#proposeTo(node);
-    this.#ask(`process-ready ${node}`);
+    this.#runCommand(`process-ready ${node}`);
   }
 
   #deliver(): void {
-    const drop = this.#percent(10) ? ` drop=(${NOBODY})` : "";
-    this.#ask(`deliver-msgs ${this.#ids()}${drop}${this.#ofType()}`);
+    const drop = this.#percent(10) ? ` drop=(${ABSENT_NODE})` : "";
+    this.#runCommand(`deliver-msgs ${this.#ids()}${drop}${this.#ofType()}`);
   }
 
   #drop(): void {
-    this.#ask(`deliver-msgs drop=(${this.#ids().replaceAll(" ", ",")})${this.#ofType()}`);
+    this.#runCommand(`deliver-msgs drop=(${this.#ids().replaceAll(" ", ",")})${this.#ofType()}`);
   }
 
   #ofType(): string {
@@ -266,27 +266,27 @@ class Interaction {
 
   #proposeTo(node: number): void {
     this.#proposals += 1;
-    this.#ask(`propose ${node} prop_${this.#proposals}`);
+    this.#runCommand(`propose ${node} prop_${this.#proposals}`);
   }
 
   #proposeConfChange(): void {
     const node = this.#percent(85) ? this.#leader() : this.#id();
     if (this.#percent(25)) {
-      this.#ask(`propose-conf-change ${node} v1=true`, this.#changes(1));
+      this.#runCommand(`propose-conf-change ${node} v1=true`, this.#changes(1));
       return;
     }
     const transition = this.#one(["", "", " transition=auto", " transition=implicit", " transition=explicit"]);
-    this.#ask(`propose-conf-change ${node}${transition}`, this.#changes(this.#one([0, 0, 1, 1, 1, 2, 3])));
+    this.#runCommand(`propose-conf-change ${node}${transition}`, this.#changes(this.#one([0, 0, 1, 1, 1, 2, 3])));
   }
 
   #changes(count: number): string {
-    return changes(this.#rng, count, this.#percent(10) ? STRANGER : this.#nodes);
+    return changes(this.#rng, count, this.#percent(10) ? MEMBER_ID_MAX : this.#nodes);
   }
 
   /** The library uses its own RNG for election timeouts, so each timeout is set before time advances. */
   #tick(timer: "heartbeat" | "election", node: number): void {
-    this.#ask(`set-randomized-election-timeout ${node} timeout=${this.#rng.between(3, 5)}`);
-    this.#ask(`tick-${timer} ${node}`);
+    this.#runCommand(`set-randomized-election-timeout ${node} timeout=${this.#rng.between(3, 5)}`);
+    this.#runCommand(`tick-${timer} ${node}`);
   }
 
   /**
@@ -296,15 +296,15 @@ class Interaction {
   #sendSnapshot(): void {
     const [from] = this.#leaders();
     const to = this.#id();
-    if (from !== undefined && from !== to) this.#ask(`send-snapshot ${from} ${to}`);
+    if (from !== undefined && from !== to) this.#runCommand(`send-snapshot ${from} ${to}`);
   }
 
   /** Compacts only applied entries. A snapshot sent to a nonexistent node reveals the applied index. */
   #compact(node: number): void {
-    const applied = Number(/Index:(\d+)/.exec(this.#ask(`send-snapshot ${node} ${NOBODY}`))?.[1] ?? 0);
-    const log = [...this.#ask(`raft-log ${node}`).matchAll(/^\d+\/(\d+) /gm)].map((match) => Number(match[1]));
+    const applied = Number(/Index:(\d+)/.exec(this.#runCommand(`send-snapshot ${node} ${ABSENT_NODE}`))?.[1] ?? 0);
+    const log = [...this.#runCommand(`raft-log ${node}`).matchAll(/^\d+\/(\d+) /gm)].map((match) => Number(match[1]));
     const indexes = log.filter((index) => index <= applied);
-    if (indexes.length > 0) this.#ask(`compact ${node} ${this.#one(indexes)}`);
+    if (indexes.length > 0) this.#runCommand(`compact ${node} ${this.#one(indexes)}`);
   }
 
   #addLate(): void {

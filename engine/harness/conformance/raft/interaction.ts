@@ -16,7 +16,7 @@ import type { Level } from "./log-lines.ts";
 import { LEVELS, logLines } from "./log-lines.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { nodeOptions } from "./node-options.ts";
-import type { Wire } from "./print.ts";
+import type { InteractionMessage } from "./print.ts";
 import {
   decimal,
   describeEntry,
@@ -31,7 +31,7 @@ import {
 } from "./print.ts";
 import { parseSteps, unsigned } from "./steps.ts";
 import { CommandError, EMPTY_SNAPSHOT, MemoryStorage } from "./storage.ts";
-import type { Argument, Command } from "./transcript.ts";
+import type { Argument, TranscriptCommand } from "./transcript.ts";
 import { boolean, integer, memberId, single, TranscriptError } from "./transcript.ts";
 
 const ELECTION_TICKS = 3;
@@ -46,19 +46,19 @@ interface Node {
   readonly peer: Peer;
   readonly storage: MemoryStorage;
   readonly asyncStorage: boolean;
-  readonly appendWork: Wire[];
-  readonly applyWork: Wire[];
+  readonly appendWork: InteractionMessage[];
+  readonly applyWork: InteractionMessage[];
   readonly history: Snapshot[];
 }
 
 export class Interaction {
   #nodes: Node[] = [];
-  #messages: Wire[] = [];
+  #messages: InteractionMessage[] = [];
   #output = "";
   #level: Level = "DEBUG";
 
   /** Runs one command and returns its output. */
-  run(command: Command): string {
+  run(command: TranscriptCommand): string {
     this.#output = "";
     try {
       this.#dispatch(command);
@@ -69,7 +69,7 @@ export class Interaction {
     return this.#output === "" ? "ok" : this.#output;
   }
 
-  #dispatch(command: Command): void {
+  #dispatch(command: TranscriptCommand): void {
     const { name, args } = command;
     switch (name) {
       case "add-nodes":
@@ -87,11 +87,11 @@ export class Interaction {
       case "set-randomized-election-timeout":
         return this.#setElectionTimeout(args);
       case "process-ready":
-        return this.#eachAlone(args, "handling Ready", (node) => this.#processReady(node));
+        return this.#forEachNode(args, "handling Ready", (node) => this.#processReady(node));
       case "process-append-thread":
-        return this.#eachAlone(args, "processing append thread", (node) => this.#processAppend(node));
+        return this.#forEachNode(args, "processing append thread", (node) => this.#processAppend(node));
       case "process-apply-thread":
-        return this.#eachAlone(args, "processing apply thread", (node) => this.#processApply(node));
+        return this.#forEachNode(args, "processing apply thread", (node) => this.#processApply(node));
       case "deliver-msgs":
         return this.#deliverMessages(args);
       case "stabilize":
@@ -260,15 +260,15 @@ export class Interaction {
   // Ready and the storage threads
 
   /** Runs the step on each node. A single node's output has no header or indentation. */
-  #eachAlone(args: readonly Argument[], what: string, step: (node: Node) => void): void {
+  #forEachNode(args: readonly Argument[], what: string, step: (node: Node) => void): void {
     const nodes = this.#nodesOf(args);
     for (const node of nodes) {
       if (nodes.length === 1) step(node);
-      else this.#announced(node, what, () => step(node));
+      else this.#withHeader(node, what, () => step(node));
     }
   }
 
-  #announced(node: Node, what: string, step: () => void): void {
+  #withHeader(node: Node, what: string, step: () => void): void {
     this.#write(`> ${decimal(node.id)} ${what}\n`);
     this.#indented(step);
   }
@@ -334,7 +334,7 @@ export class Interaction {
     this.#respond(work);
   }
 
-  #respond(work: Wire): void {
+  #respond(work: InteractionMessage): void {
     this.#write("Responses:\n");
     for (const response of responsesOf(work)) {
       this.#write(`${describeWire(response)}\n`);
@@ -369,7 +369,7 @@ export class Interaction {
   /** Messages may be dropped on their way to a node that does not exist yet. */
   #deliver(id: NodeId, drop: boolean, type: string | null): number {
     const taken = this.#messages.filter(
-      (wire) => recipientOf(wire) === id && (type === null || wireType(wire) === type) && !(drop && isOwn(wire)),
+      (wire) => recipientOf(wire) === id && (type === null || wireType(wire) === type) && !(drop && isLocal(wire)),
     );
     this.#messages = this.#messages.filter((wire) => !taken.includes(wire));
     for (const wire of taken) {
@@ -403,7 +403,7 @@ export class Interaction {
       for (const node of nodes) {
         if (!hasWork(node)) continue;
         busy = true;
-        this.#announced(node, what, () => step(node));
+        this.#withHeader(node, what, () => step(node));
       }
     };
     pass(
@@ -435,7 +435,7 @@ export class Interaction {
 
   #sendSnapshot(from: Node, to: NodeId): void {
     const snapshot = from.history.at(-1) ?? EMPTY_SNAPSHOT;
-    const wire: Wire = {
+    const wire: InteractionMessage = {
       kind: "peer",
       message: { type: "InstallSnapshot", from: from.id, to, term: from.peer.term, snapshot },
     };
@@ -478,8 +478,8 @@ export class Interaction {
  * The messages sent with a Ready. With synchronous storage these include acknowledgements, which otherwise wait in the
  * storage work.
  */
-function messagesOf(node: Node, { send, persist, apply }: Ready): readonly Wire[] {
-  const wires: Wire[] = send.map((message) => ({ kind: "peer", message }));
+function messagesOf(node: Node, { send, persist, apply }: Ready): readonly InteractionMessage[] {
+  const wires: InteractionMessage[] = send.map((message) => ({ kind: "peer", message }));
   if (node.asyncStorage) {
     if (persist !== null) wires.push({ kind: "append", from: node.id, persist });
     if (apply.length > 0) wires.push({ kind: "apply", from: node.id, entries: apply });
@@ -489,7 +489,7 @@ function messagesOf(node: Node, { send, persist, apply }: Ready): readonly Wire[
   return wires;
 }
 
-function receive({ peer }: Node, wire: Wire): undefined | StepError {
+function receive({ peer }: Node, wire: InteractionMessage): undefined | StepError {
   switch (wire.kind) {
     case "peer":
       return peer.step({ type: "message", message: wire.message });
@@ -507,13 +507,13 @@ function receive({ peer }: Node, wire: Wire): undefined | StepError {
   }
 }
 
-function recipientOf(wire: Wire): NodeId | null {
+function recipientOf(wire: InteractionMessage): NodeId | null {
   if (wire.kind === "peer") return wire.message.to;
   return wire.kind === "append-done" || wire.kind === "apply-done" ? wire.to : null;
 }
 
 /** Whether a message comes from the node itself or its storage, and so cannot be lost. */
-function isOwn(wire: Wire): boolean {
+function isLocal(wire: InteractionMessage): boolean {
   return wire.kind !== "peer" || wire.message.from === wire.message.to;
 }
 

@@ -6,7 +6,7 @@
  */
 import { UsageError } from "../../../node/usage.ts";
 import { randomScript } from "./generator.ts";
-import { type Line, Oracle } from "./oracle.ts";
+import { type ScriptCommand, RaftLibraryOracle } from "./oracle.ts";
 import { interpreterFor, runTranscript } from "./suite.ts";
 import { parseTranscript } from "./transcript.ts";
 
@@ -15,7 +15,7 @@ export async function live(args: readonly string[]): Promise<number> {
   const [count, first] = [Number(args[0] ?? "500"), Number(args[1] ?? "1")];
   if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first) || count < 1)
     throw new UsageError("usage: conformance raft --live COUNT [FIRST]");
-  const oracle = Oracle.build();
+  const oracle = RaftLibraryOracle.build();
   if (typeof oracle === "string") {
     process.stdout.write(`skipped: ${oracle}\n`);
     return 0;
@@ -26,7 +26,7 @@ export async function live(args: readonly string[]): Promise<number> {
       const script = scriptOf(seed);
       if (!differs(oracle, script)) continue;
       failed += 1;
-      const transcript = transcriptOf(oracle, shortest(oracle, script));
+      const transcript = transcriptOf(oracle, shrink(oracle, script));
       process.stdout.write(`FAILED seed ${seed}\n${transcript}${runTranscript(transcript)}\n`);
     }
   } finally {
@@ -37,8 +37,8 @@ export async function live(args: readonly string[]): Promise<number> {
 }
 
 /** Generates a script while running it on Lockstep's Raft. The script ends if that throws. */
-function scriptOf(seed: number): readonly Line[] {
-  const script: Line[] = [];
+function scriptOf(seed: number): readonly ScriptCommand[] {
+  const script: ScriptCommand[] = [];
   let interpreter: ReturnType<typeof interpreterFor> | null = null;
   try {
     randomScript(seed, (text, input = "") => {
@@ -53,30 +53,30 @@ function scriptOf(seed: number): readonly Line[] {
   return script;
 }
 
-function differs(oracle: Oracle, script: readonly Line[]): boolean {
+function differs(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): boolean {
   const transcript = transcriptOf(oracle, script);
   return transcript !== "" && runTranscript(transcript) !== null;
 }
 
 /** The script with the library's output, as far as the library got. */
-function transcriptOf(oracle: Oracle, script: readonly Line[]): string {
+function transcriptOf(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): string {
   return oracle
     .answers(script)
-    .map((answer, i) => written(script[i] as Line, answer))
+    .map((answer, i) => written(script[i] as ScriptCommand, answer))
     .join("");
 }
 
-function written({ text, input }: Line, answer: string): string {
+function written({ text, input }: ScriptCommand, answer: string): string {
   return `${text}\n${input === "" ? "" : `${input}\n`}----\n${answer.replace(/\n$/, "")}\n\n`;
 }
 
 /** Shrinks a script by removing ever smaller chunks for as long as the output still differs. */
-function shortest(oracle: Oracle, script: readonly Line[]): readonly Line[] {
+function shrink(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): readonly ScriptCommand[] {
   let rest = script;
   for (let size = Math.ceil(script.length / 2); size >= 1; size = Math.floor(size / 2))
     for (let at = 0; at < rest.length; ) {
       const shorter = [...rest.slice(0, at), ...rest.slice(at + size)];
-      if (isDetermined(shorter) && differs(oracle, shorter)) rest = shorter;
+      if (isDeterministic(shorter) && differs(oracle, shorter)) rest = shorter;
       else at += 1;
     }
   return rest;
@@ -86,7 +86,7 @@ function shortest(oracle: Oracle, script: readonly Line[]): readonly Line[] {
  * The library randomises election timeouts, so a script is deterministic only if it sets a node's timeout before
  * ticking it.
  */
-function isDetermined(script: readonly Line[]): boolean {
+function isDeterministic(script: readonly ScriptCommand[]): boolean {
   return script.every(({ text }, i) => {
     const node = /^tick-\w+ (\d+)/.exec(text)?.[1];
     return node === undefined || script[i - 1]?.text.startsWith(`set-randomized-election-timeout ${node} `) === true;

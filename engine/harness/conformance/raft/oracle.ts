@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { removeSync } from "../../remove.ts";
 
 /** A command of a script, and its input. */
-export interface Line {
+export interface ScriptCommand {
   readonly text: string;
   readonly input: string;
 }
@@ -14,7 +14,7 @@ export interface Line {
 const TIMEOUT_MS = 10_000;
 const OUTPUT_MAX = 100_000_000;
 
-export class Oracle {
+export class RaftLibraryOracle {
   readonly #folder: string;
 
   private constructor(folder: string) {
@@ -27,7 +27,7 @@ export class Oracle {
    *
    * @returns the oracle, or why it could not be built
    */
-  static build(): Oracle | string {
+  static build(): RaftLibraryOracle | string {
     if (spawnSync("go", ["version"]).status !== 0) return "no Go is installed";
     const folder = mkdtempSync(join(tmpdir(), "lockstep-raft-"));
     const packages = join(folder, "packages");
@@ -41,20 +41,20 @@ export class Oracle {
       },
     );
     removeSync(packages);
-    if (status === 0) return new Oracle(folder);
+    if (status === 0) return new RaftLibraryOracle(folder);
     removeSync(folder);
     return `go.etcd.io/raft can't be built here: ${stderr.trim().split("\n").at(-1)}`;
   }
 
   /** The output of each command, up to the one at which the library panics or hangs. */
-  answers(script: readonly Line[]): readonly string[] {
+  answers(script: readonly ScriptCommand[]): readonly string[] {
     const { status, stdout } = spawnSync(join(this.#folder, "oracle"), {
       input: JSON.stringify(script),
       encoding: "utf8",
       timeout: TIMEOUT_MS,
       maxBuffer: OUTPUT_MAX,
     });
-    return status === 0 ? (JSON.parse(stdout) as readonly string[]).map(oneBlankEach) : [];
+    return status === 0 ? (JSON.parse(stdout) as readonly string[]).map(collapseSpaces) : [];
   }
 
   remove(): void {
@@ -63,6 +63,6 @@ export class Oracle {
 }
 
 /** Go's protobuf doubles the spaces of its text format in some builds, to stop programs from relying on it. */
-function oneBlankEach(answer: string): string {
+function collapseSpaces(answer: string): string {
   return answer.replaceAll(/ConfState .*; should never happen/g, (line) => line.replaceAll("  ", " "));
 }

@@ -10,7 +10,7 @@ import type { Persist, ReadState, Ready, Written } from "../../../raft/peer.ts";
 import type { ConfState, Entry, EntryType, HardState, Message, NodeId, Role, Snapshot } from "../../../raft/types.ts";
 
 /** A message in an interaction test: between peers, or between a node and its storage threads. */
-export type Wire =
+export type InteractionMessage =
   | { readonly kind: "peer"; readonly message: Message }
   | { readonly kind: "append"; readonly from: NodeId; readonly persist: Persist }
   | { readonly kind: "append-done"; readonly to: NodeId; readonly written: Written }
@@ -60,7 +60,7 @@ export function messageType(message: Message): string {
   }
 }
 
-export function wireType(wire: Wire): string {
+export function wireType(wire: InteractionMessage): string {
   switch (wire.kind) {
     case "peer":
       return messageType(wire.message);
@@ -118,14 +118,14 @@ interface Fields {
   readonly vote?: NodeId | null;
   readonly entries?: readonly string[];
   readonly snapshot?: Snapshot | null;
-  readonly responses?: readonly Wire[];
+  readonly responses?: readonly InteractionMessage[];
 }
 
-export function describeWire(wire: Wire): string {
+export function describeWire(wire: InteractionMessage): string {
   return line(fieldsOf(wire));
 }
 
-function fieldsOf(wire: Wire): Fields {
+function fieldsOf(wire: InteractionMessage): Fields {
   const type = wireType(wire);
   switch (wire.kind) {
     case "peer":
@@ -173,16 +173,16 @@ function appendFields(from: NodeId, { hardState, entries, snapshot }: Persist): 
 }
 
 /** The messages that a storage thread sends when its work is done, to other nodes and to its own. */
-export function responsesOf(wire: Wire): readonly Wire[] {
+export function responsesOf(wire: InteractionMessage): readonly InteractionMessage[] {
   if (wire.kind === "apply") return [{ kind: "apply-done", to: wire.from, entries: wire.entries }];
   if (wire.kind !== "append") return [];
-  const acks: Wire[] = wire.persist.then.map((message) => ({ kind: "peer", message }));
+  const acks: InteractionMessage[] = wire.persist.then.map((message) => ({ kind: "peer", message }));
   const written = wire.persist.written;
   return written === null ? acks : [...acks, { kind: "append-done", to: wire.from, written }];
 }
 
 /** The work without its responses, as the storage thread prints it. */
-export function describeWork(wire: Wire): string {
+export function describeWork(wire: InteractionMessage): string {
   return line({ ...fieldsOf(wire), responses: [] });
 }
 
@@ -361,7 +361,7 @@ function describeReadState({ index, context }: ReadState): string {
 }
 
 /** Describes a Ready and its messages, which depend on whether storage writes are asynchronous. */
-export function describeReady(ready: Ready | null, messages: readonly Wire[]): string {
+export function describeReady(ready: Ready | null, messages: readonly InteractionMessage[]): string {
   const lines: string[] = [];
   const section = (title: string, items: readonly string[]): void => {
     if (items.length > 0) lines.push(title, ...items);

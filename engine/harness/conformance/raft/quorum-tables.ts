@@ -3,14 +3,14 @@ import { byLengthThenUnits } from "../../../base/compare.ts";
 import { jointCommittedIndex, jointVoteResult } from "../../../raft/quorum.ts";
 import type { Index, NodeId } from "../../../raft/types.ts";
 import { nodeId } from "../../../raft/types.ts";
-import type { Argument, Command } from "./transcript.ts";
+import type { Argument, TranscriptCommand } from "./transcript.ts";
 import { integer, memberId, TranscriptError } from "./transcript.ts";
 
 /** The distinct voters of one majority configuration. */
 type Half = readonly NodeId[];
 
 export class QuorumTables {
-  run({ name, args }: Command): string {
+  run({ name, args }: TranscriptCommand): string {
     const incoming = halfOf(args, "cfg");
     const outgoing = halfOf(args, "cfgj");
     const voters: Half = [...new Set([...incoming, ...outgoing])];

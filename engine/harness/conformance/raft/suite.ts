@@ -5,7 +5,7 @@ import type { Suite } from "../suite.ts";
 import { ConfChanger } from "./conf-changer.ts";
 import { Interaction } from "./interaction.ts";
 import { QuorumTables } from "./quorum-tables.ts";
-import type { Command } from "./transcript.ts";
+import type { TranscriptCommand } from "./transcript.ts";
 import { parseTranscript, TranscriptError } from "./transcript.ts";
 
 export const raftSuite: Suite = {
@@ -14,12 +14,12 @@ export const raftSuite: Suite = {
 };
 
 interface Interpreter {
-  run(command: Command): string;
+  run(command: TranscriptCommand): string;
 }
 
 /** @returns the first difference, or null */
 export function runTranscript(text: string): string | null {
-  let commands: readonly Command[];
+  let commands: readonly TranscriptCommand[];
   try {
     commands = parseTranscript(text);
   } catch (error) {
@@ -36,14 +36,14 @@ export function runTranscript(text: string): string | null {
 }
 
 /** Detects the kind of transcript from its commands. */
-export function interpreterFor(commands: readonly Command[]): Interpreter {
+export function interpreterFor(commands: readonly TranscriptCommand[]): Interpreter {
   const names = new Set(commands.map(({ name }) => name));
   if (names.has("committed") || names.has("vote")) return new QuorumTables();
   if (names.has("simple") || names.has("enter-joint") || names.has("leave-joint")) return new ConfChanger();
   return new Interaction();
 }
 
-function runCommand(interpreter: Interpreter, command: Command): string | null {
+function runCommand(interpreter: Interpreter, command: TranscriptCommand): string | null {
   let got: string;
   try {
     got = interpreter.run(command);

@@ -10,7 +10,7 @@ export interface Argument {
   readonly raw: string;
 }
 
-export interface Command {
+export interface TranscriptCommand {
   readonly line: number;
   readonly text: string;
   readonly name: string;
@@ -26,10 +26,10 @@ export class TranscriptError extends Error {
 
 const RULE = "----";
 
-export function parseTranscript(text: string): readonly Command[] {
+export function parseTranscript(text: string): readonly TranscriptCommand[] {
   const lines = text.split(/\r?\n/);
   if (lines.at(-1) === "") lines.pop();
-  const commands: Command[] = [];
+  const commands: TranscriptCommand[] = [];
   let at = 0;
   while (at < lines.length) {
     const line = lines[at]?.trim() ?? "";
@@ -44,7 +44,10 @@ export function parseTranscript(text: string): readonly Command[] {
   return commands;
 }
 
-function parseCommand(lines: readonly string[], start: number): { readonly command: Command; readonly next: number } {
+function parseCommand(
+  lines: readonly string[],
+  start: number,
+): { readonly command: TranscriptCommand; readonly next: number } {
   const fail = (what: string): never => {
     throw new TranscriptError(`line ${start + 1}: ${what}`);
   };

@@ -22,7 +22,7 @@ const MARGIN_MS = 2_000;
 const FAR_MS = 1e9;
 
 /** @param queued the commands whose replies an EXEC returns */
-export function alike(
+export function repliesMatch(
   args: readonly string[],
   wanted: Reply,
   got: Reply,
@@ -39,7 +39,7 @@ export function alike(
     return closeTimes(wanted.value * unitMs, got.value * unitMs);
   }
   if (name === "exec" && wanted.type === "array" && got.type === "array" && wanted.items.length === got.items.length)
-    return wanted.items.every((item, i) => alike(queued[i] ?? [], item, got.items[i] as Reply));
+    return wanted.items.every((item, i) => repliesMatch(queued[i] ?? [], item, got.items[i] as Reply));
   // A string's encoding depends on its history, and is visible only through OBJECT.
   if (name === "object" && isTextEncoding(wanted) && isTextEncoding(got)) return true;
   return same(wanted, got, UNORDERED.has(name));

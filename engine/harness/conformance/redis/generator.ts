@@ -5,7 +5,7 @@
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { lockProgram } from "./lock-generator.ts";
 import { luaScript } from "./lua-generator.ts";
-import type { Chooser, Step } from "./step.ts";
+import type { Chooser, RedisStep } from "./step.ts";
 import { xxh3 } from "../../../systems/redis/core/xxh3.ts";
 import { functionCommand } from "./function-generator.ts";
 
@@ -91,16 +91,16 @@ const INSTANTS_MS = ["4102444800000", "1000", "0", "-1", "x", "92233720368547758
 const CONDITIONS = ["NX", "XX", "GT", "LT", "nx", "what"];
 const PATTERNS = ["*", "l*", "?", "[a-b]", "[^a]*", "*s*t*", "\\*", "list?", "[", "h[a", "", "**", "none"];
 
-export class Generator implements Chooser {
+export class RedisGenerator implements Chooser {
   readonly #rng: Rng;
 
   constructor(seed: number) {
     this.#rng = rngFor(seed, "redis-live");
   }
 
-  program(): Step[] {
+  program(): RedisStep[] {
     if (this.#rng.below(12) === 0) return lockProgram(this);
-    const steps: Step[] = [];
+    const steps: RedisStep[] = [];
     const withTime = this.#rng.below(8) === 0;
     // Some features take several commands to exercise, so some programs concentrate on one of them.
     const theme = this.pick([null, null, functionCommand, tracking, conditional]);
@@ -127,7 +127,11 @@ export class Generator implements Chooser {
       else if (kind < 42) steps.push({ op: "cmd", conn, args: this.script() });
       else if (kind < 48) steps.push({ op: "cmd", conn, args: this.transaction() });
       else
-        steps.push({ op: "cmd", conn, args: this.#bent(theme !== null && kind < 75 ? theme(this) : this.command()) });
+        steps.push({
+          op: "cmd",
+          conn,
+          args: this.#perturbed(theme !== null && kind < 75 ? theme(this) : this.command()),
+        });
     }
     return steps;
   }
@@ -146,7 +150,7 @@ export class Generator implements Chooser {
   }
 
   /** Occasionally drops or adds an argument, or changes the case. */
-  #bent(args: string[]): string[] {
+  #perturbed(args: string[]): string[] {
     const kind = this.#rng.below(30);
     // Other arguments could make these commands pick at random, or set a timeout of 0, which blocks forever.
     if (/^(SPOP|SRANDMEMBER|ZRANDMEMBER|SCAN|B[LRZ]|WAIT)/.test(args[0] ?? "")) return args;
@@ -206,7 +210,7 @@ export class Generator implements Chooser {
   readonly pattern = (): string => this.pick(PATTERNS);
 }
 
-type Make = (g: Generator) => string[];
+type Make = (g: RedisGenerator) => string[];
 
 const setOption: Make = (g) =>
   g.pick([

@@ -1,11 +1,11 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
-import { Generator } from "./generator.ts";
-import { RealConnection } from "./real-server.ts";
+import { RedisGenerator } from "./generator.ts";
+import { RealRedisConnection } from "./real-server.ts";
 
 it("no random program waits with a timeout of 0, which is for ever", () => {
-  const steps = Array.from({ length: 600 }, (_, seed) => new Generator(seed).program()).flat();
+  const steps = Array.from({ length: 600 }, (_, seed) => new RedisGenerator(seed).program()).flat();
   const waits = steps.flatMap((step) =>
     step.op === "cmd" && /^(B[LRZ]|WAIT)/i.test(step.args[0] ?? "") ? [step.args] : [],
   );
@@ -17,7 +17,7 @@ it("a server that never answers is given up, and so is what is asked of it after
   const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
   onTestFinished(() => void silent.close());
   await once(silent, "listening");
-  const connection = await RealConnection.open((silent.address() as AddressInfo).port);
+  const connection = await RealRedisConnection.open((silent.address() as AddressInfo).port);
   expect(await connection.command(["BZPOPMAX", "z", "-0"], 1)).toBeNull();
   expect(await connection.command(["PING"])).toBeNull();
 });

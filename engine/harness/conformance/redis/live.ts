@@ -9,12 +9,12 @@ import { pause } from "../../loopback.ts";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
-import { alike } from "./alike.ts";
-import { Generator } from "./generator.ts";
+import { repliesMatch } from "./alike.ts";
+import { RedisGenerator } from "./generator.ts";
 import { REAL_REDIS } from "./installed.ts";
-import { RealConnection, startServer } from "./real-server.ts";
+import { RealRedisConnection, startServer } from "./real-server.ts";
 import { recordTrace } from "./recorder.ts";
-import type { Step } from "./step.ts";
+import type { RedisStep } from "./step.ts";
 import { TraceWorld } from "./trace-world.ts";
 import { ClientIds, readablePush } from "./trace.ts";
 
@@ -27,7 +27,7 @@ const OPENING = [
   ["PSUBSCRIBE", "__key*@0__:*"],
   ["PSUBSCRIBE", "lock:*"],
   ["SUBSCRIBE", INVALIDATE],
-].map((args): Step => ({ op: "cmd", conn: "S", args }));
+].map((args): RedisStep => ({ op: "cmd", conn: "S", args }));
 /**
  * A key may expire between the real reply and the simulated one. Such timing differences do not repeat on every try.
  */
@@ -37,10 +37,10 @@ const SHOWN_STEPS = 7;
 /** @returns the exit code */
 export function live(args: readonly string[]): Promise<number> {
   return compareSeeds(REAL_REDIS, args, async (server, seed) => {
-    const program = [...OPENING, ...new Generator(seed).program()];
+    const program = [...OPENING, ...new RedisGenerator(seed).program()];
     for (let tries = 1; ; tries += 1) {
       const difference = await compare(server, program);
-      if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: alike at try ${tries}\n`);
+      if (difference === null && tries > 1) process.stdout.write(`seed ${seed}: matched on attempt ${tries}\n`);
       if (difference === null || tries === TRIES) return difference;
     }
   });
@@ -52,20 +52,20 @@ export function record(args: readonly string[]): Promise<number> {
 }
 
 /** Returns the first difference, or null. Each program gets a fresh server, so a seed is reproducible by itself. */
-async function compare(installed: Installed, program: readonly Step[]): Promise<string | null> {
+async function compare(installed: Installed, program: readonly RedisStep[]): Promise<string | null> {
   const server = await ServerProcess.make();
   try {
     await startServer(server, installed, OPTIONS);
     const both = new SideBySide(server.port, new TraceWorld(OPTIONS, [], installed.release));
     for (const [i, step] of program.entries()) {
-      const difference = await both.take(step);
+      const difference = await both.runStep(step);
       if (difference !== null)
         return [
           `step ${i}`,
           ...program
             .slice(0, i + 1)
             .slice(-SHOWN_STEPS)
-            .map(shownStep),
+            .map(describeStep),
           difference,
         ].join("\n");
     }
@@ -76,36 +76,36 @@ async function compare(installed: Installed, program: readonly Step[]): Promise<
 }
 
 interface Client {
-  readonly real: RealConnection;
+  readonly real: RealRedisConnection;
   /** The commands since MULTI, whose replies EXEC returns. */
   queued: (readonly string[])[];
 }
 
 class SideBySide {
   readonly #port: number;
-  readonly #page: TraceWorld;
+  readonly #simulation: TraceWorld;
   readonly #clients = new Map<string, Client>();
   readonly #ids = new ClientIds();
   readonly #began = Date.now();
 
-  constructor(port: number, page: TraceWorld) {
+  constructor(port: number, simulation: TraceWorld) {
     this.#port = port;
-    this.#page = page;
+    this.#simulation = simulation;
   }
 
   /** @returns the difference, or null */
-  async take(step: Step): Promise<string | null> {
+  async runStep(step: RedisStep): Promise<string | null> {
     if (step.op === "sleep") return pause(step.ms).then(() => null);
     const client = await this.#client(step.conn);
     const args = this.#ids.filled(step.args);
     const sentAt = Date.now() - this.#began;
     const wanted = await client.real.command(args);
     // On a busy machine a key can expire while the real server responds, so simulated time follows real time.
-    this.#page.sleep(Math.max(0, sentAt - Math.floor(this.#page.now / MS)));
-    const got = this.#page.command(step.conn, args);
-    if (wanted === null || got === null || !alike(args, wanted, got, client.queued))
-      return `  redis ${JSON.stringify(wanted ?? "no answer")}\n  page  ${JSON.stringify(got ?? "no answer")}`;
-    this.#ids.heard(step.conn, args, wanted);
+    this.#simulation.sleep(Math.max(0, sentAt - Math.floor(this.#simulation.now / MS)));
+    const got = this.#simulation.command(step.conn, args);
+    if (wanted === null || got === null || !repliesMatch(args, wanted, got, client.queued))
+      return `  redis ${JSON.stringify(wanted ?? "no answer")}\n  sim   ${JSON.stringify(got ?? "no answer")}`;
+    this.#ids.noteReply(step.conn, args, wanted);
     // SCAN deletes the expired keys that it finds in its own order.
     const isUnordered = [args, ...client.queued].some(([name]) => name === "SCAN");
     if (wanted.type === "status" && wanted.value === "QUEUED") client.queued.push(args);
@@ -117,9 +117,10 @@ class SideBySide {
     const { real } = await this.#client("S");
     // Once PING is answered, all messages published earlier have arrived.
     await real.command(["PING"]);
-    const own: Push[] = [];
-    for (let push = this.#page.nextPush("S", 0); push !== null; push = this.#page.nextPush("S", 0)) own.push(push);
-    const [wanted, got] = [real.pushes.splice(0), own].map((pushes) => {
+    const simulated: Push[] = [];
+    for (let push = this.#simulation.nextPush("S", 0); push !== null; push = this.#simulation.nextPush("S", 0))
+      simulated.push(push);
+    const [wanted, got] = [real.pushes.splice(0), simulated].map((pushes) => {
       const all = pushes.map((push) => JSON.stringify(readablePush(push).slice(-2)));
       // The position of an invalidation among a command's events is unspecified.
       const [invalidations, events] = [
@@ -128,20 +129,20 @@ class SideBySide {
       ];
       return [...(isUnordered ? events.sort() : events), ...invalidations.sort()].join(" ");
     });
-    return wanted === got ? null : `  published by redis: ${wanted}\n  by the page:        ${got}`;
+    return wanted === got ? null : `  published by redis: ${wanted}\n  by the simulation:  ${got}`;
   }
 
   async #client(name: string): Promise<Client> {
     const known = this.#clients.get(name);
     if (known !== undefined) return known;
-    const client = { real: await RealConnection.open(this.#port), queued: [] };
+    const client = { real: await RealRedisConnection.open(this.#port), queued: [] };
     this.#clients.set(name, client);
-    this.#page.open(name, "main");
+    this.#simulation.open(name, "main");
     return client;
   }
 }
 
-function shownStep(step: Step): string {
+function describeStep(step: RedisStep): string {
   return step.op === "sleep"
     ? `  sleep ${step.ms}`
     : `  ${step.conn}> ${step.args.map((arg) => JSON.stringify(arg)).join(" ")}`;

@@ -24,11 +24,11 @@ export function startServer(server: ServerProcess, { path }: Installed, options:
 
 /** Sends one command on a new connection. */
 export async function ask(port: number, args: readonly string[]): Promise<Reply | null> {
-  const connection = await RealConnection.open(port);
+  const connection = await RealRedisConnection.open(port);
   return connection.command(args).finally(() => connection.close());
 }
 
-export class RealConnection {
+export class RealRedisConnection {
   readonly #socket: Socket;
   #buffer = "";
   readonly #waiting: ((reply: Reply | null) => void)[] = [];
@@ -46,11 +46,11 @@ export class RealConnection {
     socket.on("error", () => undefined);
   }
 
-  static open(port: number): Promise<RealConnection> {
+  static open(port: number): Promise<RealRedisConnection> {
     return new Promise((resolve, reject) => {
       const socket = connect({ host: "127.0.0.1", port });
       socket.setNoDelay(true);
-      socket.once("connect", () => resolve(new RealConnection(socket)));
+      socket.once("connect", () => resolve(new RealRedisConnection(socket)));
       socket.once("error", reject);
     });
   }

@@ -3,20 +3,20 @@ import { present } from "../../../base/assert.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
-import type { Line } from "../trace-lines.ts";
-import { ask, RealConnection, startServer } from "./real-server.ts";
+import type { TraceLine } from "../trace-lines.ts";
+import { ask, RealRedisConnection, startServer } from "./real-server.ts";
 import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
 const PUSH_WITHIN_MS = 3_000;
 const SYNC_WITHIN_MS = 20_000;
 
-export async function recordTrace(installed: Installed, program: readonly Line[]): Promise<readonly Line[]> {
+export async function recordTrace(installed: Installed, program: readonly TraceLine[]): Promise<readonly TraceLine[]> {
   const recorder = new Recorder(installed);
-  const lines: Line[] = [];
+  const lines: TraceLine[] = [];
   try {
     // Steps are sequential.
     // oxlint-disable-next-line no-await-in-loop
-    for (const line of program) lines.push(...(await recorder.take(line as RedisLine)));
+    for (const line of program) lines.push(...(await recorder.runStep(line as RedisLine)));
     return lines;
   } finally {
     await recorder.close();
@@ -26,7 +26,7 @@ export async function recordTrace(installed: Installed, program: readonly Line[]
 class Recorder {
   readonly #installed: Installed;
   readonly #servers = new Map<string, ServerProcess>();
-  readonly #connections = new Map<string, RealConnection>();
+  readonly #connections = new Map<string, RealRedisConnection>();
   readonly #ids = new ClientIds();
   #options: readonly string[] = [];
 
@@ -34,10 +34,10 @@ class Recorder {
     this.#installed = installed;
   }
 
-  async take(line: RedisLine): Promise<readonly Line[]> {
+  async runStep(line: RedisLine): Promise<readonly TraceLine[]> {
     if (line.op === "cmd") return [await this.#command(line)];
     if (line.op === "push" || line.op === "nopush") return this.#pushes(line.op, line.conn);
-    await this.#carryOut(line);
+    await this.#runControlStep(line);
     return [line];
   }
 
@@ -46,7 +46,7 @@ class Recorder {
   }
 
   /** Runs a step that has no reply. */
-  async #carryOut(line: RedisLine): Promise<unknown> {
+  async #runControlStep(line: RedisLine): Promise<unknown> {
     switch (line.op) {
       case "case":
         this.#options = line.conf ?? [];
@@ -67,7 +67,7 @@ class Recorder {
       case "open":
         return this.#connections.set(
           line.conn,
-          await RealConnection.open((await this.#server(line.node ?? "main")).port),
+          await RealRedisConnection.open((await this.#server(line.node ?? "main")).port),
         );
       case "close":
         return this.#connection(line.conn).command(["QUIT"]);
@@ -80,10 +80,10 @@ class Recorder {
     }
   }
 
-  async #command(line: RedisLine & { readonly op: "cmd" }): Promise<Line> {
+  async #command(line: RedisLine & { readonly op: "cmd" }): Promise<TraceLine> {
     const reply = await this.#connection(line.conn).command(this.#ids.filled(line.args).map(toBytes));
     if (reply === null) throw new Error(`no answer to ${line.args.join(" ")}`);
-    this.#ids.heard(line.conn, line.args, reply);
+    this.#ids.noteReply(line.conn, line.args, reply);
     // Keep a recorded reply that still matches, because it may allow a range of values.
     return line.reply !== undefined && matches(line.reply, readable(reply))
       ? line
@@ -91,7 +91,7 @@ class Recorder {
   }
 
   /** `push` waits for one message, and `nopush` records all that have arrived. */
-  async #pushes(op: "push" | "nopush", conn: string): Promise<readonly Line[]> {
+  async #pushes(op: "push" | "nopush", conn: string): Promise<readonly TraceLine[]> {
     const connection = this.#connection(conn);
     if (op === "nopush") await connection.command(["PING"]);
     else await until(() => connection.pushes.length > 0, PUSH_WITHIN_MS);
@@ -105,7 +105,7 @@ class Recorder {
     await startServer(server, this.#installed, ["--replicaof", "127.0.0.1", String(primary.port)]);
     const isInStep = async (): Promise<boolean> =>
       JSON.stringify(await ask(server.port, ["ROLE"])).includes('"connected"');
-    if (!(await until(isInStep, SYNC_WITHIN_MS))) throw new Error("the replica does not catch up");
+    if (!(await until(isInStep, SYNC_WITHIN_MS))) throw new Error("the replica did not catch up in time");
   }
 
   async #server(name: string): Promise<ServerProcess> {
@@ -114,7 +114,7 @@ class Recorder {
     return server;
   }
 
-  #connection(name: string): RealConnection {
+  #connection(name: string): RealRedisConnection {
     return present(this.#connections.get(name), `an open connection ${name}`);
   }
 }

@@ -1,6 +1,6 @@
 /** The types that the Redis program generators share: a step, and a source of random choices. */
 
-export type Step =
+export type RedisStep =
   | { readonly op: "cmd"; readonly conn: "A" | "B" | "S"; readonly args: readonly string[] }
   | { readonly op: "sleep"; readonly ms: number };
 

@@ -30,13 +30,13 @@ function replay(lines: readonly RedisLine[], release: string): readonly string[]
   const world = new TraceWorld(first?.conf ?? [], nodes, release);
   const differences: string[] = [];
   for (const line of lines) {
-    const difference = play(world, ids, line);
+    const difference = replayLine(world, ids, line);
     if (difference !== null) differences.push(`line ${line.i}: ${difference} (as ${release})`);
   }
   return differences;
 }
 
-function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
+function replayLine(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
   switch (line.op) {
     case "case":
     case "note":
@@ -46,7 +46,7 @@ function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null
       return null;
     case "cmd": {
       const reply = world.command(line.conn, ids.filled(line.args).map(toBytes));
-      ids.heard(line.conn, line.args, reply);
+      ids.noteReply(line.conn, line.args, reply);
       const got = reply === null ? null : readable(reply);
       if (got !== null && matches(line.reply, got)) return null;
       return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;

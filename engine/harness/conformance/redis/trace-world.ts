@@ -33,7 +33,7 @@ interface Connection {
 }
 
 /** The process that owns the trace's connections. It sends queued commands and collects the replies. */
-class Wire implements Process {
+class ClientProcess implements Process {
   readonly out: Out;
   readonly connections: Map<ConnectionId, Connection>;
 
@@ -62,7 +62,7 @@ class Wire implements Process {
 }
 
 /** Wraps a server so that its files survive SIGKILL. */
-class Kept implements Process {
+class PersistentServer implements Process {
   readonly #server: RedisServer;
   readonly #files: Map<string, Uint8Array>;
 
@@ -196,7 +196,7 @@ export class TraceWorld {
   node(name: string, primary: string): void {
     const id = name as ProcessId;
     this.#configs.set(id, { replicaOf: primary as ProcessId, peers: this.#peers, options: [] });
-    this.#carryOut({ type: "spawn", process: id });
+    this.#execute({ type: "spawn", process: id });
     this.#until(() => this.#roleOf(name) === "connected");
   }
 
@@ -207,7 +207,7 @@ export class TraceWorld {
   }
 
   kill(name: string): void {
-    this.#carryOut({ type: "crash", process: name as ProcessId });
+    this.#execute({ type: "crash", process: name as ProcessId });
     this.#settle();
   }
 
@@ -215,8 +215,8 @@ export class TraceWorld {
   restart(name: string): void {
     const id = name as ProcessId;
     this.#configs.set(id, { replicaOf: null, peers: this.#peers, options: this.#options });
-    this.#carryOut({ type: "crash", process: id });
-    this.#carryOut({ type: "restart", process: id });
+    this.#execute({ type: "crash", process: id });
+    this.#execute({ type: "restart", process: id });
     this.#settle();
     this.#ask(name, ["PING"]);
   }
@@ -224,13 +224,17 @@ export class TraceWorld {
   // ── internals ──
 
   #build(id: ProcessId, env: Env): Process {
-    if (id === CLIENT) return new Wire(env.out, this.#connections);
+    if (id === CLIENT) return new ClientProcess(env.out, this.#connections);
     const files = this.#files.get(id) ?? new Map<string, Uint8Array>();
     this.#files.set(id, files);
-    return new Kept({ ...present(this.#configs.get(id), `a config for ${id}`), release: this.#release }, env, files);
+    return new PersistentServer(
+      { ...present(this.#configs.get(id), `a config for ${id}`), release: this.#release },
+      env,
+      files,
+    );
   }
 
-  #carryOut(command: Parameters<World["command"]>[0]): void {
+  #execute(command: Parameters<World["command"]>[0]): void {
     const refusal = this.#world.command(command, this.#host);
     if (refusal !== null) throw new Error(`${JSON.stringify(command)} was refused: ${JSON.stringify(refusal)}`);
   }

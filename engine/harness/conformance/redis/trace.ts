@@ -62,7 +62,7 @@ export class ClientIds {
     return args.map((word) => this.#ids.get(word) ?? word);
   }
 
-  heard(conn: string, args: readonly string[], reply: Reply | null): void {
+  noteReply(conn: string, args: readonly string[], reply: Reply | null): void {
     if (reply?.type === "int" && args.join(" ") === "CLIENT ID") this.#ids.set(`$id:${conn}`, String(reply.value));
   }
 }

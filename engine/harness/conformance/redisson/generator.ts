@@ -4,8 +4,15 @@
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { A } from "../../../labs/stories/parts.ts";
-import { type ClientLine, type FaultLine, type HandLine, type Head, LOCK_NAME, type Recording } from "./recording.ts";
-import { difference, ownRun } from "./suite.ts";
+import {
+  type ClientLine,
+  type FaultLine,
+  type HandLine,
+  type RedissonHeader,
+  LOCK_NAME,
+  type RedissonRecording,
+} from "./recording.ts";
+import { difference, simulate } from "./suite.ts";
 
 const VARIANTS = ["watchdog", "lease-time", "fair", "fenced"] as const;
 const ENDS_AT = 26_000;
@@ -15,16 +22,16 @@ const SEEN_MAX = 100;
 
 const pick = <const T>(rng: Rng, ...among: readonly T[]): T => among[rng.below(among.length)] as T;
 
-export function programOf(seed: number): Recording {
+export function programOf(seed: number): RedissonRecording {
   const rng = rngFor(seed, "redisson");
   const variant = pick(rng, ...VARIANTS);
   for (;;) {
-    const program = drawn(rng, variant);
+    const program = randomProgram(rng, variant);
     if (!hasRace(program) && isSteady(program)) return program;
   }
 }
 
-function drawn(rng: Rng, variant: Head["variant"]): Recording {
+function randomProgram(rng: Rng, variant: RedissonHeader["variant"]): RedissonRecording {
   const ttl = variant === "lease-time" ? rng.between(3, 9) * 1_000 : pick(rng, 15_000, 18_000, 30_000);
   const replica = rng.below(4) === 0 && { replica: pick(rng, "sentinel", "unchecked", "single") };
   // With a non-fair lock, several waiters would race for it.
@@ -41,11 +48,11 @@ function drawn(rng: Rng, variant: Head["variant"]): Recording {
   return [
     { op: "case", variant, ttl, fairLockWaitTimeout: 300_000, ...replica, endsAt: ENDS_AT },
     ...clients,
-    ...mishap(rng),
+    ...randomFault(rng),
   ];
 }
 
-function mishap(rng: Rng): readonly (FaultLine | HandLine)[] {
+function randomFault(rng: Rng): readonly (FaultLine | HandLine)[] {
   const at = rng.between(10, 90) * 100;
   const toA = { op: "fault", process: A, at } as const;
   const faults = pick<readonly FaultLine[]>(
@@ -74,13 +81,13 @@ function mishap(rng: Rng): readonly (FaultLine | HandLine)[] {
 }
 
 /** When a fair lock has been lost, the first unlock wakes a waiter, whose attempt then races with the second unlock. */
-function hasRace([{ variant }, ...lines]: Recording): boolean {
+function hasRace([{ variant }, ...lines]: RedissonRecording): boolean {
   const unlocksTwice = lines.some((line) => line.op === "client" && line.reentry === "balanced");
   return variant === "fair" && unlocksTwice && lines.some(({ op }) => op === "hand");
 }
 
-function isSteady(program: Recording): boolean {
-  const seen = ownRun(program);
+function isSteady(program: RedissonRecording): boolean {
+  const seen = simulate(program);
   const shifted = program.flatMap((line, i) =>
     Object.entries(line)
       .filter(([name, value]) => ["at", "work", "endsAt"].includes(name) && value !== 0)
@@ -90,6 +97,6 @@ function isSteady(program: Recording): boolean {
   );
   return (
     seen.length <= SEEN_MAX &&
-    shifted.every((other) => difference(seen, ownRun(other as unknown as Recording), 2 * DELAY_MS) === null)
+    shifted.every((other) => difference(seen, simulate(other as unknown as RedissonRecording), 2 * DELAY_MS) === null)
   );
 }

@@ -73,10 +73,10 @@ export class Jvm {
     listener: Listener,
   ): (order: "run" | "close") => void {
     const id = this.#listeners.push(listener) - 1;
-    const tell = (order: string): void => void this.#child.stdin.write(`${id} ${order}\n`);
+    const send = (order: string): void => void this.#child.stdin.write(`${id} ${order}\n`);
     const given = Object.entries(settings).filter(([, value]) => value !== undefined);
-    tell(["open", ...given.map((pair) => pair.join("="))].join(" "));
-    return tell;
+    send(["open", ...given.map((pair) => pair.join("="))].join(" "));
+    return send;
   }
 
   signal(signal: NodeJS.Signals): void {

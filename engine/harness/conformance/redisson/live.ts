@@ -7,16 +7,16 @@ import { join } from "node:path";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { findServer, type Installed } from "../real-system.ts";
 import { REAL_REDIS } from "../redis/installed.ts";
-import type { Line } from "../trace-lines.ts";
+import type { TraceLine } from "../trace-lines.ts";
 import { programOf } from "./generator.ts";
 import { compile, Jvm, REAL_REDISSON } from "./jvm.ts";
-import { type Bench, Take } from "./recorder.ts";
-import type { Recording } from "./recording.ts";
+import { type RedissonEnvironment, RedissonRecorder } from "./recorder.ts";
+import type { RedissonRecording } from "./recording.ts";
 import { differenceIn } from "./suite.ts";
 
 const AT_ONCE = 20;
 
-type Recorder = (library: Installed, program: readonly Line[]) => Promise<Recording>;
+type Recorder = (library: Installed, program: readonly TraceLine[]) => Promise<RedissonRecording>;
 
 export async function live(args: readonly string[]): Promise<number> {
   const code = await withRecorder((recorded) =>
@@ -45,15 +45,15 @@ async function withRecorder(work: (recorder: Recorder) => Promise<number>): Prom
   const redis = hasJdk ? findServer(REAL_REDIS, REAL_REDIS.newest) : null;
   if (redis === null) return null;
   const folder = mkdtempSync(join(tmpdir(), "lockstep-redisson-"));
-  let bench: Bench | undefined;
+  let environment: RedissonEnvironment | undefined;
   try {
     return await work((library, program) => {
-      const classPath = bench?.classPath ?? compile(library, folder);
-      bench ??= { redis, classPath, jvm: new Jvm(classPath), preparing: 0 };
-      return new Take(bench, program as Recording).record();
+      const classPath = environment?.classPath ?? compile(library, folder);
+      environment ??= { redis, classPath, jvm: new Jvm(classPath), preparing: 0 };
+      return new RedissonRecorder(environment, program as RedissonRecording).record();
     });
   } finally {
-    bench?.jvm.signal("SIGKILL");
+    environment?.jvm.signal("SIGKILL");
     await rm(folder, { recursive: true, force: true });
   }
 }

@@ -10,13 +10,19 @@ import type { Installed } from "../real-system.ts";
 import { ask, startServer } from "../redis/real-server.ts";
 import { ServerProcess } from "../../server-process.ts";
 import { Jvm } from "./jvm.ts";
-import { type ClientLine, commandSeen, LOCK_NAME, type Recording, type Seen } from "./recording.ts";
+import {
+  type ClientLine,
+  normaliseCommand,
+  LOCK_NAME,
+  type RedissonRecording,
+  type RedissonObservation,
+} from "./recording.ts";
 
 const SIGNALS = { crash: "SIGKILL", pause: "SIGSTOP", resume: "SIGCONT" } as const;
 const READY_WITHIN_MS = 240_000;
 
 /** The resources that concurrent recordings share. */
-export interface Bench {
+export interface RedissonEnvironment {
   readonly redis: Installed;
   readonly classPath: string;
   /** The JVM for clients that no fault affects. */
@@ -25,26 +31,26 @@ export interface Bench {
   preparing: number;
 }
 
-export class Take {
-  readonly #bench: Bench;
-  readonly #program: Recording;
+export class RedissonRecorder {
+  readonly #environment: RedissonEnvironment;
+  readonly #program: RedissonRecording;
   readonly #processes = new Map<string, Jvm | ServerProcess>();
   readonly #clients = new Map<ClientLine, ReturnType<Jvm["open"]>>();
   readonly #ports: number[] = [];
   readonly #cleanUps: (() => unknown)[] = [];
   /** With wall-clock timestamps. */
-  readonly #seen: Seen[] = [];
+  readonly #seen: RedissonObservation[] = [];
 
-  constructor(bench: Bench, [head, ...lines]: Recording) {
-    this.#bench = bench;
+  constructor(environment: RedissonEnvironment, [head, ...lines]: RedissonRecording) {
+    this.#environment = environment;
     this.#program = [head, ...lines.filter(({ op }) => op !== "seen")];
   }
 
-  async record(): Promise<Recording> {
+  async record(): Promise<RedissonRecording> {
     try {
-      this.#bench.preparing += 1;
-      await this.#prepare().finally(() => (this.#bench.preparing -= 1));
-      await until(() => this.#bench.preparing === 0, READY_WITHIN_MS);
+      this.#environment.preparing += 1;
+      await this.#prepare().finally(() => (this.#environment.preparing -= 1));
+      await until(() => this.#environment.preparing === 0, READY_WITHIN_MS);
       await pause(1_000);
       const began = Date.now();
       await Promise.all(this.#program.map((line) => this.#play(line)));
@@ -72,7 +78,7 @@ export class Take {
   async #serve(options: readonly string[]): Promise<number> {
     const server = await ServerProcess.make();
     this.#cleanUps.push(() => server.remove());
-    await startServer(server, this.#bench.redis, options);
+    await startServer(server, this.#environment.redis, options);
     this.#processes.set(`n${this.#ports.push(server.port)}`, server);
     return server.port;
   }
@@ -80,23 +86,23 @@ export class Take {
   async #open(line: ClientLine): Promise<void> {
     const by = `c${this.#clients.size + 1}`;
     const isStruck = this.#program.some((one) => one.op === "fault" && one.process === by);
-    const jvm = isStruck ? new Jvm(this.#bench.classPath) : this.#bench.jvm;
+    const jvm = isStruck ? new Jvm(this.#environment.classPath) : this.#environment.jvm;
     const [{ variant, ttl, fairLockWaitTimeout, replica }] = this.#program;
     const [n1, n2] = this.#ports.map((port) => `redis://127.0.0.1:${port}`);
     const settings = { ...line, client: by, lock: LOCK_NAME, variant, ttl, fairLockWaitTimeout, replica, n1, n2 };
     let first: string | undefined;
-    const tell = jvm.open(settings, (at, what) => {
+    const send = jvm.open(settings, (at, what) => {
       first ??= what;
       this.#seen.push({ op: "seen", at, by, what });
     });
     this.#processes.set(by, jvm);
-    this.#clients.set(line, tell);
-    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : tell("close")));
+    this.#clients.set(line, send);
+    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : send("close")));
     await until(() => first !== undefined, READY_WITHIN_MS);
-    if (first !== "open") throw new Error(`Redisson does not start: ${first ?? "it says nothing"}`);
+    if (first !== "open") throw new Error(`Redisson did not start: ${first ?? "no output"}`);
   }
 
-  async #play(line: Recording[number]): Promise<void> {
+  async #play(line: RedissonRecording[number]): Promise<void> {
     await pause(line.op === "case" ? line.endsAt : line.at);
     if (line.op === "client") this.#clients.get(line)?.("run");
     if (line.op === "fault") this.#processes.get(line.process)?.signal(SIGNALS[line.type]);
@@ -105,8 +111,8 @@ export class Take {
 }
 
 /** Keeps at most six attempts per 300 ms from a busy-polling client. */
-function thinned(seen: readonly Seen[]): readonly Seen[] {
-  const kept: Seen[] = [];
+function thinned(seen: readonly RedissonObservation[]): readonly RedissonObservation[] {
+  const kept: RedissonObservation[] = [];
   for (const one of seen)
     if (kept.filter(({ at, by, what }) => by === one.by && what === one.what && one.at - at < 300).length < 6)
       kept.push(one);
@@ -114,7 +120,7 @@ function thinned(seen: readonly Seen[]): readonly Seen[] {
 }
 
 /** Connections are identified by the names that their clients set. */
-function monitor(port: number, seen: Seen[]): Promise<Socket> {
+function monitor(port: number, seen: RedissonObservation[]): Promise<Socket> {
   const names = new Map<string, string | undefined>();
   const socket = connect(port, "127.0.0.1");
   socket.write("MONITOR\r\n");
@@ -126,7 +132,7 @@ function monitor(port: number, seen: Seen[]): Promise<Socket> {
         const [, seconds, address = ""] = /^\+([\d.]+) \[\d+ (\S+)\]/.exec(line) ?? [];
         const args = Array.from(line.matchAll(/"((?:[^"\\]|\\.)*)"/g), ([, arg = ""]) => arg);
         if (args[1] === "SETNAME") names.set(address, args[2]);
-        const [by, what] = [names.get(address), commandSeen(args)];
+        const [by, what] = [names.get(address), normaliseCommand(args)];
         if (by !== undefined && what !== null)
           seen.push({ op: "seen", at: Math.round(Number(seconds) * 1_000), by, what });
       });

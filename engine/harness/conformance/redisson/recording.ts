@@ -4,7 +4,7 @@
 import type { LOCK } from "../../../labs/locks/redisson/lock.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 
-export type Head = {
+export type RedissonHeader = {
   readonly op: "case";
   readonly variant: keyof typeof LOCK.variants;
   readonly ttl: number;
@@ -29,16 +29,24 @@ export type FaultLine = {
 };
 export type HandLine = { readonly op: "hand"; readonly at: number; readonly args: readonly string[] };
 /** A command that reached the primary, or an event that the application observed. */
-export type Seen = { readonly op: "seen"; readonly at: number; readonly by: string; readonly what: string };
+export type RedissonObservation = {
+  readonly op: "seen";
+  readonly at: number;
+  readonly by: string;
+  readonly what: string;
+};
 
-export type Recording = readonly [Head, ...(ClientLine | FaultLine | HandLine | Seen)[]];
+export type RedissonRecording = readonly [
+  RedissonHeader,
+  ...(ClientLine | FaultLine | HandLine | RedissonObservation)[],
+];
 
 export const LOCK_NAME = "lock";
 
 /**
  * Normalises a command by removing script text, random ids and timestamps. Null if it is not part of the lock protocol.
  */
-export function commandSeen([name = "", ...args]: readonly string[]): string | null {
+export function normaliseCommand([name = "", ...args]: readonly string[]): string | null {
   if (!["EVAL", "WAIT", "DEL", "SUBSCRIBE", "UNSUBSCRIBE"].includes(name)) return null;
   return [name, ...args.slice(name === "EVAL" ? 1 : 0)]
     .join(" ")

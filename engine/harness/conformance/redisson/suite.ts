@@ -12,7 +12,7 @@ import type { AnyEvent } from "../../../sim/events.ts";
 import { clientOf } from "../../../systems/contract/oracle.ts";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
-import { commandSeen, type Recording, type Seen } from "./recording.ts";
+import { normaliseCommand, type RedissonRecording, type RedissonObservation } from "./recording.ts";
 
 /** Redisson's timer ticks every 100 ms, its delays are random, and the recording machine may have been busy. */
 const SLACK_MS = 900;
@@ -21,23 +21,28 @@ const BURST_MS = 400;
 
 export const redissonSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
-  run: (_, text) => Promise.resolve(differenceIn(linesOf(text) as unknown as Recording)),
+  run: (_, text) => Promise.resolve(differenceIn(linesOf(text) as unknown as RedissonRecording)),
 };
 
-export function differenceIn(recording: Recording): string | null {
+export function differenceIn(recording: RedissonRecording): string | null {
   return difference(
     recording.filter((line) => line.op === "seen"),
-    ownRun(recording),
+    simulate(recording),
     SLACK_MS,
   );
 }
 
 /** Different commands use different connections, so only their timestamps order them. */
-export function difference(real: readonly Seen[], own: readonly Seen[], slack: number): string | null {
-  const laneOf = ({ by, what }: Seen): string => `${by} ${what.split(" ")[0]}`;
-  const shown = (lane: readonly Seen[]): string => lane.map(({ at, what }) => `\n    ${at} ${what}`).join("");
-  for (const lane of new Set([...real, ...own].map(laneOf))) {
-    const [expected = [], got = []] = [real, own].map((all) =>
+export function difference(
+  real: readonly RedissonObservation[],
+  simulated: readonly RedissonObservation[],
+  slack: number,
+): string | null {
+  const laneOf = ({ by, what }: RedissonObservation): string => `${by} ${what.split(" ")[0]}`;
+  const shown = (lane: readonly RedissonObservation[]): string =>
+    lane.map(({ at, what }) => `\n    ${at} ${what}`).join("");
+  for (const lane of new Set([...real, ...simulated].map(laneOf))) {
+    const [expected = [], got = []] = [real, simulated].map((all) =>
       withoutBursts(all.filter((one) => laneOf(one) === lane)),
     );
     const isSame = expected.every(({ at, what }, i) => got[i]?.what === what && Math.abs(got[i].at - at) <= slack);
@@ -47,14 +52,14 @@ export function difference(real: readonly Seen[], own: readonly Seen[], slack: n
 }
 
 /** Drops rapid repeats, but keeps the first two attempts and every unlock, which are deterministic. */
-function withoutBursts(lane: readonly Seen[]): readonly Seen[] {
+function withoutBursts(lane: readonly RedissonObservation[]): readonly RedissonObservation[] {
   return lane.filter(
     ({ at, what }, i) =>
       i < 2 || what.includes("latch") || lane[i - 1]?.what !== what || at - (lane[i - 1]?.at ?? 0) > BURST_MS,
   );
 }
 
-export function ownRun(recording: Recording): readonly Seen[] {
+export function simulate(recording: RedissonRecording): readonly RedissonObservation[] {
   const lab = labFor(recording);
   const hand = `c${lab.clients.length}`;
   const steps = recording
@@ -62,7 +67,7 @@ export function ownRun(recording: Recording): readonly Seen[] {
     .map(({ at, type, process }) => doneAt(at / 1_000, { type, process }));
   // The real servers had no sentinel.
   if (lab.servers > 1) steps.unshift(doneAt(0, { type: "pause", process: SENTINEL }));
-  const seen: Seen[] = [];
+  const seen: RedissonObservation[] = [];
   const thrown = new Map<string, string>();
   runLabStory(
     { id: "recorded", lab, seed: 1, steps, endsAt: recording[0].endsAt / 1_000, expect: [] },
@@ -81,12 +86,12 @@ export function ownRun(recording: Recording): readonly Seen[] {
 }
 
 function whatOf(event: AnyEvent): string | null {
-  if (event.type === "redis-command") return commandSeen(event.args);
+  if (event.type === "redis-command") return normaliseCommand(event.args);
   if (event.type === "lock-believes" && event.holds) return `holds [${event.token ?? ""}]`;
   return event.type === "program-state" && ["done", "gave-up"].includes(event.state) ? "returns" : null;
 }
 
-function labFor([{ variant, ttl, fairLockWaitTimeout, replica }, ...lines]: Recording): LabConfig {
+function labFor([{ variant, ttl, fairLockWaitTimeout, replica }, ...lines]: RedissonRecording): LabConfig {
   const clients = lines
     .filter((line) => line.op === "client")
     .map(({ at, work, limit, reentry = "none" }) => ({

@@ -27,7 +27,7 @@ export interface Hello {
 }
 
 /** One client of the trace: its connection, its pings and the packets it has received. */
-class Wire implements Process {
+class ClientProcess implements Process {
   readonly #env: Env;
   connection: ConnectionId | null = null;
   hello: Hello | null = null;
@@ -122,7 +122,9 @@ export class Ensemble {
       tree: { overflow: "sticks", counters: {} },
     } as const;
     this.#host = new InlineHost((spec, env) =>
-      spec.kind === "member" ? new Replica(replica, new ZooKeeperService(spec.id, zookeeper), env) : new Wire(env),
+      spec.kind === "member"
+        ? new Replica(replica, new ZooKeeperService(spec.id, zookeeper), env)
+        : new ClientProcess(env),
     );
     const latency = { latencyMin: MS / 2, latencyMax: MS / 2 };
     this.#world = new World(
@@ -187,8 +189,8 @@ export class Ensemble {
     return { first: xids[0] ?? 0, packets: wire.packets.splice(0) };
   }
 
-  wire(client: string): Wire {
+  wire(client: string): ClientProcess {
     const id = `client ${client}` as ProcessId;
-    return this.#host.get(id) as Wire;
+    return this.#host.get(id) as ClientProcess;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { type Acl, ANYONE, OPEN_ACL, PERMS, READ_ONLY_ACL } from "../../../systems/zookeeper/core/acl.ts";
-import type { Line } from "../trace-lines.ts";
+import type { TraceLine } from "../trace-lines.ts";
 
 /** A call in trace format. */
 type TraceCall = readonly [name: string, ...args: unknown[]];
@@ -31,7 +31,7 @@ const ACLS: readonly (readonly Acl[])[] = [
   [],
 ];
 
-export class Generator {
+export class ZkGenerator {
   readonly #rng: Rng;
 
   constructor(seed: number) {
@@ -39,10 +39,10 @@ export class Generator {
   }
 
   /** The lines of a trace, without responses. */
-  program(): Line[] {
+  program(): TraceLine[] {
     const open = CLIENTS.slice(0, 2);
     let opened = open.length;
-    const steps = open.map((client): Line => ({ op: "open", client, askedTimeout: TIMEOUT_MS }));
+    const steps = open.map((client): TraceLine => ({ op: "open", client, askedTimeout: TIMEOUT_MS }));
     for (let i = 0; i < STEPS; i += 1) {
       const kind = this.#rng.below(100);
       const client = this.#pick(open);
@@ -78,7 +78,7 @@ export class Generator {
   }
 
   /** The client disconnects, another client writes, and the first reconnects and usually restores its watches. */
-  #reconnect(client: string, open: readonly string[]): readonly Line[] {
+  #reconnect(client: string, open: readonly string[]): readonly TraceLine[] {
     const other = this.#pick(open.filter((one) => one !== client));
     const kinds = ["data", "exist", "child", "persistent", "recursive"];
     const watches = Object.fromEntries(kinds.map((kind) => [kind, PATHS.filter(() => this.#rng.below(8) === 0)]));
@@ -111,7 +111,7 @@ export class Generator {
   #call(): TraceCall {
     const kind = this.#rng.below(100);
     if (kind < 45) return this.#write();
-    if (kind < 57) return ["multi", ...this.#some(5, () => this.#part())];
+    if (kind < 57) return ["multi", ...this.#some(5, () => this.#multiOp())];
     if (kind < 60) return ["sync", this.#path()];
     if (kind < 64)
       return ["setACL", this.#pick(PATHS.filter((path) => path !== "/")), this.#pick(ACLS), this.#pick(VERSIONS)];
@@ -142,13 +142,13 @@ export class Generator {
   }
 
   /** An operation of a multi. The server does not respond to a successful check outside a multi. */
-  #part(): TraceCall {
+  #multiOp(): TraceCall {
     return this.#rng.below(5) === 0 ? ["check", this.#path(), this.#pick(VERSIONS)] : this.#write();
   }
 }
 
 /** Several calls are pipelined. */
-function requests(client: string, calls: readonly TraceCall[]): readonly Line[] {
+function requests(client: string, calls: readonly TraceCall[]): readonly TraceLine[] {
   return calls.map(([call, ...args], i) => ({
     op: "request",
     client,

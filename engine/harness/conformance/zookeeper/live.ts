@@ -4,7 +4,7 @@
  */
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import { textOf } from "../trace-lines.ts";
-import { Generator } from "./generator.ts";
+import { ZkGenerator } from "./generator.ts";
 import { REAL_ZOOKEEPER } from "./installed.ts";
 import { recordTrace } from "./recorder.ts";
 import { runTrace } from "./suite.ts";
@@ -16,7 +16,7 @@ const SHOWN_LINES = 6;
 export function live(args: readonly string[]): Promise<number> {
   return compareSeeds(REAL_ZOOKEEPER, args, async (server, seed) => {
     const head = { op: "case", server: `zookeeper ${server.release}`, tickTime: TICK_MS };
-    const trace = await recordTrace(server, [head, ...new Generator(seed).program()]);
+    const trace = await recordTrace(server, [head, ...new ZkGenerator(seed).program()]);
     return runTrace(textOf(trace))?.split("\n").slice(0, SHOWN_LINES).join("\n") ?? null;
   });
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { Call, WatchEvent, WatchEventType } from "../../../systems/zookeeper/core/api.ts";
 import type { Installed } from "../real-system.ts";
 import type { ServerProcess } from "../../server-process.ts";
-import { errorName, Reader, requestOf, resultOf, type WireResult, Writer } from "./wire.ts";
+import { errorName, JuteReader, requestOf, resultOf, type WireResult, JuteWriter } from "./wire.ts";
 
 const MODE_WITHIN_MS = 400;
 const ANSWER_WITHIN_MS = 20_000;
@@ -64,18 +64,18 @@ export type RealPacket =
 const EVENTS: readonly WatchEventType[] = ["NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"];
 const EVENT_XID = -1;
 const PING_XID = -2;
-const PING = new Writer().int(PING_XID).int(11).done();
+const PING = new JuteWriter().int(PING_XID).int(11).done();
 const NO_SESSION: RealSession = { id: 0n, password: Buffer.alloc(16) };
 
 /** One connection. Received packets are kept in wire order. */
-export class RealConnection {
+export class RealZkConnection {
   readonly #socket: Socket;
   #buffer = Buffer.alloc(0);
   #xid = 0;
   #pings: NodeJS.Timeout | undefined;
   readonly #calls = new Map<number, Call>();
   #packets: RealPacket[] = [];
-  #heard: () => void = () => undefined;
+  #onPacket: () => void = () => undefined;
   #hello: { readonly timeout: number; readonly session: RealSession } | null = null;
 
   private constructor(socket: Socket) {
@@ -85,14 +85,19 @@ export class RealConnection {
     socket.on("error", () => undefined);
     socket.on("close", () => {
       this.stall();
-      this.#heard();
+      this.#onPacket();
     });
   }
 
-  static async open(port: number, timeout: number, old: RealSession | null, lastZxid: number): Promise<RealConnection> {
-    const connection = new RealConnection(connect({ host: "127.0.0.1", port }));
+  static async open(
+    port: number,
+    timeout: number,
+    old: RealSession | null,
+    lastZxid: number,
+  ): Promise<RealZkConnection> {
+    const connection = new RealZkConnection(connect({ host: "127.0.0.1", port }));
     const { id, password } = old ?? NO_SESSION;
-    const hello = new Writer().int(0).long(BigInt(lastZxid)).int(timeout).long(id).block(password).flag(false);
+    const hello = new JuteWriter().int(0).long(BigInt(lastZxid)).int(timeout).long(id).block(password).flag(false);
     connection.#send(hello.done());
     await connection.#until(() => connection.#hello !== null);
     if (connection.timeout > 0)
@@ -124,7 +129,7 @@ export class RealConnection {
       const xid = this.#xid;
       const { code, body } = requestOf(call);
       this.#calls.set(xid, call);
-      this.#send(new Writer().int(xid).int(code).bytes(body).done());
+      this.#send(new JuteWriter().int(xid).int(code).bytes(body).done());
     }
     await this.#until(() => this.#calls.size === 0 || this.isClosed);
     return { first, packets: this.#packets.splice(0) };
@@ -135,14 +140,14 @@ export class RealConnection {
   }
 
   #send(packet: Buffer): void {
-    this.#socket.write(new Writer().block(packet).done());
+    this.#socket.write(new JuteWriter().block(packet).done());
   }
 
   async #until(done: () => boolean): Promise<void> {
     const timer = setTimeout(() => this.close(), ANSWER_WITHIN_MS);
     // Packets arrive sequentially.
     // oxlint-disable-next-line no-await-in-loop
-    while (!done() && !this.isClosed) await new Promise<void>((resolve) => (this.#heard = resolve));
+    while (!done() && !this.isClosed) await new Promise<void>((resolve) => (this.#onPacket = resolve));
     clearTimeout(timer);
     if (!done()) throw new Error("the server did not answer");
   }
@@ -151,13 +156,13 @@ export class RealConnection {
     this.#buffer = Buffer.concat([this.#buffer, data]);
     while (this.#buffer.length >= 4 && this.#buffer.length >= 4 + this.#buffer.readInt32BE()) {
       const end = 4 + this.#buffer.readInt32BE();
-      this.#take(new Reader(this.#buffer.subarray(4, end)));
+      this.#take(new JuteReader(this.#buffer.subarray(4, end)));
       this.#buffer = this.#buffer.subarray(end);
     }
-    this.#heard();
+    this.#onPacket();
   }
 
-  #take(from: Reader): void {
+  #take(from: JuteReader): void {
     if (this.#hello === null) {
       // the protocol's version
       from.int();

@@ -4,14 +4,14 @@ import type { WatchEvent } from "../../../systems/zookeeper/core/api.ts";
 import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
-import type { Line } from "../trace-lines.ts";
-import { RealConnection, type RealPacket, type RealSession, startServer } from "./real-server.ts";
+import type { TraceLine } from "../trace-lines.ts";
+import { RealZkConnection, type RealPacket, type RealSession, startServer } from "./real-server.ts";
 import { callOf, TraceError } from "./trace.ts";
 import type { WireResult, WireStat } from "./wire.ts";
 
 const WAIT_MS = 3_000;
 
-export async function recordTrace(installed: Installed, program: readonly Line[]): Promise<readonly Line[]> {
+export async function recordTrace(installed: Installed, program: readonly TraceLine[]): Promise<readonly TraceLine[]> {
   const server = await ServerProcess.make();
   const recorder = new Recorder(server.port, () =>
     startServer(server, installed, Number(program[0]?.["tickTime"] ?? 2_000)),
@@ -24,7 +24,7 @@ export async function recordTrace(installed: Installed, program: readonly Line[]
 }
 
 interface Client {
-  readonly connection: RealConnection;
+  readonly connection: RealZkConnection;
   readonly session: RealSession;
   lastZxid: number;
   /** Events that have arrived but are not recorded yet. */
@@ -35,7 +35,7 @@ class Recorder {
   readonly #port: number;
   readonly #start: () => Promise<void>;
   readonly #clients = new Map<unknown, Client>();
-  #todo: Line[] = [];
+  #todo: TraceLine[] = [];
   /** The trace's zxids are relative to this one. */
   #base = 0;
 
@@ -44,15 +44,15 @@ class Recorder {
     this.#start = start;
   }
 
-  async record(program: readonly Line[]): Promise<readonly Line[]> {
-    const lines: Line[] = [];
+  async record(program: readonly TraceLine[]): Promise<readonly TraceLine[]> {
+    const lines: TraceLine[] = [];
     this.#todo = [...program];
     for (let line = this.#todo.shift(); line !== undefined; line = this.#todo.shift())
       lines.push(...(await this.#take(line)));
     return lines;
   }
 
-  async #take(line: Line): Promise<readonly Line[]> {
+  async #take(line: TraceLine): Promise<readonly TraceLine[]> {
     switch (line.op) {
       case "open":
       case "reopen":
@@ -63,13 +63,13 @@ class Recorder {
       case "noevent":
         return this.#events(line);
       default:
-        if ((await this.#carryOut(line)) === false) throw new TraceError(`${JSON.stringify(line)} did not come true`);
+        if ((await this.#runControlStep(line)) === false) throw new TraceError(`${JSON.stringify(line)} timed out`);
         return [line];
     }
   }
 
   /** Runs a step that has no response. Returns false if the step timed out. */
-  async #carryOut(line: Line): Promise<unknown> {
+  async #runControlStep(line: TraceLine): Promise<unknown> {
     switch (line.op) {
       case "note":
         return true;
@@ -93,11 +93,11 @@ class Recorder {
     }
   }
 
-  async #open(line: Line): Promise<Line> {
+  async #open(line: TraceLine): Promise<TraceLine> {
     const old = line.op === "reopen" ? this.#client(line["client"]) : null;
     const lastZxid = old?.lastZxid ?? 0;
     old?.connection.close();
-    const connection = await RealConnection.open(
+    const connection = await RealZkConnection.open(
       this.#port,
       Number(line["askedTimeout"]),
       old?.session ?? null,
@@ -105,7 +105,7 @@ class Recorder {
     );
     const client: Client = { connection, session: old?.session ?? connection.session, lastZxid, events: [] };
     this.#clients.set(line["client"], client);
-    this.#base ||= (await look(client))?.zxid ?? 0;
+    this.#base ||= (await readBarrier(client))?.zxid ?? 0;
     const { timeout } = connection;
     return old === null
       ? { ...line, timeout }
@@ -113,33 +113,34 @@ class Recorder {
   }
 
   /** `event` waits for one event, and `noevent` records all that have arrived. */
-  async #events({ op, client: name }: Line): Promise<readonly Line[]> {
+  async #events({ op, client: name }: TraceLine): Promise<readonly TraceLine[]> {
     const client = this.#client(name);
-    if (op === "noevent") await look(client);
-    else await until(async () => client.events.length > 0 || (await look(client)) === undefined, WAIT_MS);
+    if (op === "noevent") await readBarrier(client);
+    else await until(async () => client.events.length > 0 || (await readBarrier(client)) === undefined, WAIT_MS);
     const lines = client.events.splice(0, op === "event" ? 1 : Infinity).map((event) => eventLine(name, event));
     return op === "event" && lines.length > 0 ? lines : [...lines, { op: "noevent", client: name }];
   }
 
-  async #gone({ seenBy, path, betweenMs }: Line): Promise<boolean> {
+  async #gone({ seenBy, path, betweenMs }: TraceLine): Promise<boolean> {
     const [least, most] = betweenMs as readonly [number, number];
     const from = Date.now();
-    const isGone = async (): Promise<boolean> => (await look(this.#client(seenBy), String(path)))?.err === "NoNode";
+    const isGone = async (): Promise<boolean> =>
+      (await readBarrier(this.#client(seenBy), String(path)))?.err === "NoNode";
     return (await until(isGone, most)) && Date.now() - from >= least;
   }
 
-  async #request(line: Line): Promise<readonly Line[]> {
+  async #request(line: TraceLine): Promise<readonly TraceLine[]> {
     const name = line["client"];
     const client = this.#client(name);
-    const requests = this.#sentWith(line).map((request) => this.#completed(request, client));
+    const requests = this.#pipelinedWith(line).map((request) => this.#withLastZxid(request, client));
     const { first, packets } = await client.connection.exchange(
       requests.map(({ call, args }) => callOf(String(call), args as readonly unknown[], this.#base)),
     );
     if (this.#todo[0]?.["lost"] !== undefined) return requests;
-    const answers = packets.map((packet): Line => {
+    const answers = packets.map((packet): TraceLine => {
       if (packet.type === "event") return eventLine(name, packet.event);
       client.lastZxid = Math.max(client.lastZxid, packet.zxid);
-      const { call, n } = requests[packet.xid - first] as Line;
+      const { call, n } = requests[packet.xid - first] as TraceLine;
       const zxid = call === "setWatches" || call === "addAuth" ? undefined : packet.zxid - this.#base;
       return { op: "reply", client: name, n, err: packet.err, ...this.#result(packet.result), zxid };
     });
@@ -148,17 +149,17 @@ class Recorder {
   }
 
   /** Consumes the requests that are pipelined with this one, and drops their old responses. */
-  #sentWith(line: Line): readonly Line[] {
+  #pipelinedWith(line: TraceLine): readonly TraceLine[] {
     const todo = this.#todo;
     const requests = [line];
-    while (todo[0]?.op === "request" && Number(todo[0]["n"]) > 1) requests.push(todo.shift() as Line);
+    while (todo[0]?.op === "request" && Number(todo[0]["n"]) > 1) requests.push(todo.shift() as TraceLine);
     const next = todo.findIndex(({ op }) => op !== "reply" && op !== "event");
     todo.splice(0, todo.slice(0, next < 0 ? undefined : next).findLastIndex(({ op }) => op === "reply") + 1);
     return requests;
   }
 
   /** Fills in the client's last zxid, which a program cannot know in advance. */
-  #completed(request: Line, { lastZxid }: Client): Line {
+  #withLastZxid(request: TraceLine, { lastZxid }: Client): TraceLine {
     if (request["call"] !== "setWatches") return request;
     const [watches] = request["args"] as readonly object[];
     return { ...request, args: [{ lastZxid: Math.max(0, lastZxid - this.#base), ...watches }] };
@@ -178,17 +179,17 @@ class Recorder {
 
   #client(name: unknown): Client {
     const client = this.#clients.get(name);
-    if (client === undefined) throw new TraceError(`${String(name)} is not there`);
+    if (client === undefined) throw new TraceError(`unknown client: ${String(name)}`);
     return client;
   }
 }
 
-function eventLine(client: unknown, event: WatchEvent): Line {
+function eventLine(client: unknown, event: WatchEvent): TraceLine {
   return { op: "event", client, ...event };
 }
 
 /** An unrecorded read. Once it is answered, everything that the server sent earlier has arrived. */
-async function look(
+async function readBarrier(
   client: Client,
   path = "/zookeeper",
 ): Promise<(RealPacket & { readonly type: "reply" }) | undefined> {

@@ -2,7 +2,7 @@
 import type { Acl } from "../../../systems/zookeeper/core/acl.ts";
 import type { Call, CreateMode, MultiOp, WatcherType } from "../../../systems/zookeeper/core/api.ts";
 
-export interface Line {
+export interface ZkTraceLine {
   readonly i: number;
   readonly op: string;
   readonly client?: string;
@@ -13,18 +13,18 @@ export class TraceError extends Error {
   override readonly name = "TraceError";
 }
 
-export function parseTrace(text: string): readonly Line[] {
+export function parseTrace(text: string): readonly ZkTraceLine[] {
   const lines = text
     .split("\n")
     .filter((line) => line.trim() !== "")
-    .map((line, n): Line => {
+    .map((line, n): ZkTraceLine => {
       try {
-        return JSON.parse(line) as Line;
+        return JSON.parse(line) as ZkTraceLine;
       } catch {
         throw new TraceError(`line ${n + 1} is not JSON: ${line}`);
       }
     });
-  if (lines[0]?.op !== "case") throw new TraceError("a trace begins with its case");
+  if (lines[0]?.op !== "case") throw new TraceError("the first line of a trace must be its case header");
   return lines;
 }
 

@@ -3,7 +3,7 @@ import { Buffer } from "node:buffer";
 import type { Call, MultiOp } from "../../../systems/zookeeper/core/api.ts";
 import { type Acl, type Id, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
 
-export class Writer {
+export class JuteWriter {
   readonly #parts: Buffer[] = [];
 
   int(value: number): this {
@@ -45,7 +45,7 @@ export class Writer {
   }
 }
 
-export class Reader {
+export class JuteReader {
   readonly #bytes: Buffer;
   #at = 0;
 
@@ -118,7 +118,7 @@ const MODES = [
 
 /** The call's opcode and request body. */
 export function requestOf(call: Call): { readonly code: number; readonly body: Buffer } {
-  const to = new Writer();
+  const to = new JuteWriter();
   write(call, to);
   return { code: codeOf(call), body: to.done() };
 }
@@ -129,7 +129,7 @@ function codeOf(call: Call): number {
   return call.mode.endsWith("_TTL") ? CODES.createTTL : CODES[call.call];
 }
 
-function write(call: Call, to: Writer): void {
+function write(call: Call, to: JuteWriter): void {
   switch (call.call) {
     case "create":
     case "create2":
@@ -210,7 +210,7 @@ export interface WireResult {
   readonly results?: readonly ({ readonly err: string } | (WireResult & { readonly op: string }))[];
 }
 
-export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
+export function resultOf(call: Call | MultiOp, from: JuteReader): WireResult {
   switch (call.call) {
     case "create":
     case "sync":
@@ -241,7 +241,7 @@ export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
 }
 
 /** One result of a multi. Its header says whether a create includes a stat. */
-function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[number] {
+function partOf(op: MultiOp, from: JuteReader): NonNullable<WireResult["results"]>[number] {
   const code = from.int();
   from.flag();
   from.int();
@@ -250,7 +250,7 @@ function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[n
   return { op: call, ...resultOf({ ...op, call } as MultiOp, from) };
 }
 
-function stat(from: Reader): WireStat {
+function stat(from: JuteReader): WireStat {
   const [czxid, mzxid] = [Number(from.long()), Number(from.long())];
   // ctime and mtime
   from.long();

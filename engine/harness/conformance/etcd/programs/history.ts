@@ -1,7 +1,19 @@
 /** Generates random programs on MVCC history: reads of old revisions, compactions and hashes, with restarts. */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, type Program, prefixOf, restart, spanOf, type Span } from "./kit.ts";
+import {
+  b64,
+  Draw,
+  EVERYTHING,
+  runSequentially,
+  keyOf,
+  KV,
+  type EtcdProgram,
+  prefixOf,
+  restart,
+  rangeOf,
+  type RequestRange,
+} from "./kit.ts";
 
-export function historyProgram(seed: number): Program {
+export function historyProgram(seed: number): EtcdProgram {
   return {
     name: `history-${seed}`,
     about: "old revisions, compactions, hashes and restarts",
@@ -10,12 +22,12 @@ export function historyProgram(seed: number): Program {
       const draw = new Draw(seed, "history");
       const keys = draw.pick([3, 8, 40]);
       const key = (): string => `k${draw.below(keys)}`;
-      const span = (): Span =>
-        draw.way<Span>([
+      const span = (): RequestRange =>
+        draw.weighted<RequestRange>([
           [4, () => keyOf(key())],
           [3, () => prefixOf("k")],
           [1, () => EVERYTHING],
-          [2, () => spanOf(key(), key())],
+          [2, () => rangeOf(key(), key())],
         ]);
       const put = (): Promise<unknown> =>
         recorder.call(`${KV}put`, { key: b64(key()), value: b64(`v${draw.below(99)}`) });
@@ -28,7 +40,7 @@ export function historyProgram(seed: number): Program {
           () =>
             recorder.call(`${KV}txn`, {
               success: [...new Set(draw.many(2, 9, key))].map((each) =>
-                draw.rng(60)
+                draw.percent(60)
                   ? { request_put: { key: b64(each), value: b64("t") } }
                   : { request_delete_range: keyOf(each) },
               ),
@@ -40,7 +52,7 @@ export function historyProgram(seed: number): Program {
             recorder.call(`${KV}range`, {
               ...span(),
               revision: revision(),
-              ...(draw.rng(30) && { count_only: true }),
+              ...(draw.percent(30) && { count_only: true }),
             }),
         ],
         [
@@ -49,12 +61,15 @@ export function historyProgram(seed: number): Program {
             recorder.call(`${KV}txn`, {
               success: [
                 { request_range: { ...span(), revision: revision() } },
-                ...(draw.rng(50) ? [{ request_put: { key: b64(key()), value: b64("r") } }] : []),
+                ...(draw.percent(50) ? [{ request_put: { key: b64(key()), value: b64("r") } }] : []),
               ],
             }),
         ],
-        [5, () => recorder.call(`${KV}compaction`, { revision: revision(), ...(draw.rng(50) && { physical: true }) })],
-        [10, () => recorder.hashKV(draw.rng(30) ? undefined : Number(revision()))],
+        [
+          5,
+          () => recorder.call(`${KV}compaction`, { revision: revision(), ...(draw.percent(50) && { physical: true }) }),
+        ],
+        [10, () => recorder.hashKV(draw.percent(30) ? undefined : Number(revision()))],
         [
           1,
           () =>
@@ -63,9 +78,9 @@ export function historyProgram(seed: number): Program {
             }),
         ],
       ];
-      await inTurn(draw.between(1, 3), async (i) => {
+      await runSequentially(draw.between(1, 3), async (i) => {
         if (i > 0) await restart(recorder, draw.pick(["graceful", "kill"]));
-        await inTurn(45, () => draw.way(steps));
+        await runSequentially(45, () => draw.weighted(steps));
       });
       await recorder.call(`${KV}range`, EVERYTHING);
       await recorder.hashKV();

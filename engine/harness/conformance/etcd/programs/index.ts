@@ -1,6 +1,6 @@
 /** The generators of random etcd programs, by topic. */
 import { historyProgram } from "./history.ts";
-import type { Program } from "./kit.ts";
+import type { EtcdProgram } from "./kit.ts";
 import { leasingProgram } from "./leasing.ts";
 import { mixProgram } from "./mix.ts";
 import { readsProgram } from "./reads.ts";
@@ -12,7 +12,7 @@ import { upkeepProgram } from "./upkeep.ts";
 import { usersProgram } from "./users.ts";
 import { watchingProgram } from "./watching.ts";
 
-export const TOPICS: Readonly<Record<string, (seed: number) => Program>> = {
+export const TOPICS: Readonly<Record<string, (seed: number) => EtcdProgram>> = {
   mix: mixProgram,
   reads: readsProgram,
   txns: txnsProgram,

@@ -5,16 +5,16 @@
 import { type Rng, rngFor } from "../../../../base/rng.ts";
 
 /** The parts of a response that programs use. */
-export interface Told {
+export interface RecordedResponse {
   readonly status: number;
   readonly res?: { readonly [name: string]: unknown };
 }
 
 /** Executes each call and records it with its response. */
-export interface Recorder {
+export interface EtcdRecorder {
   /** The highest revision in any response so far. */
   readonly revision: number;
-  call(path: string, request?: object | string): Promise<Told>;
+  call(path: string, request?: object | string): Promise<RecordedResponse>;
   /** Sends later requests as this user, or unauthenticated if `user` is null. */
   logIn(user: string | null, password: string): Promise<void>;
   hashKV(revision?: number): Promise<void>;
@@ -23,7 +23,7 @@ export interface Recorder {
   watchDrain(id: string): Promise<unknown>;
   watchClose(id: string): void;
   callAsync(id: string, path: string, request: object): Promise<void>;
-  await(id: string): Promise<Told>;
+  await(id: string): Promise<RecordedResponse>;
   stillBlocked(id: string): void;
   abort(id: string): Promise<void>;
   streamOpen(id: string, path: string, request: object): Promise<void>;
@@ -33,12 +33,12 @@ export interface Recorder {
   restart(mode: "graceful" | "kill"): Promise<void>;
 }
 
-export interface Program {
+export interface EtcdProgram {
   readonly name: string;
   readonly about: string;
   readonly seed: number;
   readonly flags?: readonly string[];
-  run(recorder: Recorder): Promise<void>;
+  run(recorder: EtcdRecorder): Promise<void>;
 }
 
 /** Seeded random choices. */
@@ -57,7 +57,7 @@ export class Draw {
     return this.#rng.between(least, most);
   }
   /** Returns true with the given probability, in percent. */
-  rng(percent: number): boolean {
+  percent(percent: number): boolean {
     return this.#rng.below(100) < percent;
   }
   pick<T>(items: readonly T[]): T {
@@ -67,18 +67,18 @@ export class Draw {
     return Array.from({ length: this.between(least, most) }, (_, i) => make(i));
   }
   /** Calls one of the functions, chosen by weight. */
-  way<T>(ways: readonly (readonly [weight: number, way: () => T])[]): T {
-    let at = this.below(ways.reduce((sum, [weight]) => sum + weight, 0));
-    for (const [weight, way] of ways) {
+  weighted<T>(choices: readonly (readonly [weight: number, way: () => T])[]): T {
+    let at = this.below(choices.reduce((sum, [weight]) => sum + weight, 0));
+    for (const [weight, weighted] of choices) {
       at -= weight;
-      if (at < 0) return way();
+      if (at < 0) return weighted();
     }
-    throw new Error("weights are numbers above 0");
+    throw new Error("weights must be positive numbers");
   }
 }
 
 /** Runs the steps sequentially. */
-export async function inTurn(steps: number, step: (i: number) => Promise<unknown>): Promise<void> {
+export async function runSequentially(steps: number, step: (i: number) => Promise<unknown>): Promise<void> {
   // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
   // oxlint-disable-next-line no-await-in-loop -- that is what a program is
   for (let i = 0; i < steps; i += 1) await step(i);
@@ -89,7 +89,7 @@ export async function inTurn(steps: number, step: (i: number) => Promise<unknown
  * write, and they can behave differently the second time: leases granted later exist, and a transaction's reads are
  * skipped.
  */
-export async function restart(recorder: Recorder, mode: "graceful" | "kill"): Promise<void> {
+export async function restart(recorder: EtcdRecorder, mode: "graceful" | "kill"): Promise<void> {
   await recorder.call(`${KV}put`, { key: b64("before restart"), value: b64(mode) });
   recorder.watchOpen("quiet");
   await recorder.watchDrain("quiet");
@@ -110,15 +110,15 @@ export function prefixEnd(prefix: string): string {
   return "\0";
 }
 
-export interface Span {
+export interface RequestRange {
   readonly key: string;
   readonly range_end?: string;
 }
 
-export const keyOf = (key: string): Span => ({ key: b64(key) });
-export const spanOf = (key: string, end: string): Span => ({ key: b64(key), range_end: b64(end) });
-export const prefixOf = (prefix: string): Span => spanOf(prefix, prefixEnd(prefix));
-export const EVERYTHING: Span = spanOf("\0", "\0");
+export const keyOf = (key: string): RequestRange => ({ key: b64(key) });
+export const rangeOf = (key: string, end: string): RequestRange => ({ key: b64(key), range_end: b64(end) });
+export const prefixOf = (prefix: string): RequestRange => rangeOf(prefix, prefixEnd(prefix));
+export const EVERYTHING: RequestRange = rangeOf("\0", "\0");
 
 export const KV = "/v3/kv/";
 export const LEASE = "/v3/lease/";

@@ -2,7 +2,7 @@
  * Generates random lease programs: unusual TTLs and ids, keys that move between leases, revocations, renewals and
  * restarts.
  */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, restart } from "./kit.ts";
+import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram, restart } from "./kit.ts";
 
 const KEYS = ["a", "b", "c", "d", "e"];
 const IDS = ["1", "2", "3", "77", "-5", "9223372036854775807", "-9223372036854775808", "4611686018427387904"];
@@ -20,7 +20,7 @@ const TIMES = [
   "-9223372036854775808",
 ];
 
-export function leasingProgram(seed: number): Program {
+export function leasingProgram(seed: number): EtcdProgram {
   return {
     name: `leasing-${seed}`,
     about: "leases with odd times and ids, their keys, their ends",
@@ -30,30 +30,30 @@ export function leasingProgram(seed: number): Program {
       let made = 0;
       let watches = 0;
       const key = (): string => b64(draw.pick(KEYS));
-      const id = (): string => (made > 0 && draw.rng(25) ? `$lease:${1 + draw.below(made)}` : draw.pick(IDS));
+      const id = (): string => (made > 0 && draw.percent(25) ? `$lease:${1 + draw.below(made)}` : draw.pick(IDS));
       const below = (): string => draw.pick([LEASE, LEASE, `${KV}lease/`]);
       // A short lease expires at an unpredictable step, so it gets no keys and is never queried.
-      const time = (): string => (draw.rng(60) ? draw.pick(["600", "9000"]) : draw.pick(TIMES));
+      const time = (): string => (draw.percent(60) ? draw.pick(["600", "9000"]) : draw.pick(TIMES));
       const isShort = (ttl: string): boolean => BigInt(ttl) < 600n;
       const grant = async (): Promise<unknown> => {
         const ttl = time();
-        if (draw.rng(20) && !isShort(ttl)) {
-          const told = await recorder.call(`${LEASE}grant`, { TTL: ttl, ...(draw.rng(40) && { ID: "0" }) });
-          if (told.status === 200) made += 1;
-          return told;
+        if (draw.percent(20) && !isShort(ttl)) {
+          const response = await recorder.call(`${LEASE}grant`, { TTL: ttl, ...(draw.percent(40) && { ID: "0" }) });
+          if (response.status === 200) made += 1;
+          return response;
         }
         const chosen = draw.pick(IDS);
-        const told = await recorder.call(`${LEASE}grant`, { TTL: ttl, ID: chosen });
+        const response = await recorder.call(`${LEASE}grant`, { TTL: ttl, ID: chosen });
         // Revoke it before it expires.
-        if (told.status === 200 && isShort(ttl)) await recorder.call(`${LEASE}revoke`, { ID: chosen });
-        return told;
+        if (response.status === 200 && isShort(ttl)) await recorder.call(`${LEASE}revoke`, { ID: chosen });
+        return response;
       };
       const put = (): object => ({
         key: key(),
-        ...(draw.rng(85) ? { value: b64(`v${draw.below(5)}`) } : { ignore_value: true }),
-        ...(draw.rng(65) && { lease: id() }),
-        ...(draw.rng(10) && { ignore_lease: true }),
-        ...(draw.rng(20) && { prev_kv: true }),
+        ...(draw.percent(85) ? { value: b64(`v${draw.below(5)}`) } : { ignore_value: true }),
+        ...(draw.percent(65) && { lease: id() }),
+        ...(draw.percent(10) && { ignore_lease: true }),
+        ...(draw.percent(20) && { prev_kv: true }),
       });
       const steps: readonly (readonly [number, () => Promise<unknown>])[] = [
         [14, grant],
@@ -63,13 +63,13 @@ export function leasingProgram(seed: number): Program {
           () =>
             recorder.call(`${KV}txn`, {
               success: draw.many(1, 3, () =>
-                draw.rng(70) ? { request_put: put() } : { request_delete_range: { key: key() } },
+                draw.percent(70) ? { request_put: put() } : { request_delete_range: { key: key() } },
               ),
             }),
         ],
         [4, () => recorder.call(`${KV}deleterange`, keyOf(draw.pick(KEYS)))],
         [9, () => recorder.call(`${below()}revoke`, { ID: id() })],
-        [14, () => recorder.call(`${below()}timetolive`, { ID: id(), ...(draw.rng(75) && { keys: true }) })],
+        [14, () => recorder.call(`${below()}timetolive`, { ID: id(), ...(draw.percent(75) && { keys: true }) })],
         [4, () => recorder.call(`${below()}leases`, {})],
         [6, () => recorder.call(`${LEASE}keepalive`, { ID: id() })],
         [4, () => recorder.call(`${KV}range`, EVERYTHING)],
@@ -100,13 +100,13 @@ export function leasingProgram(seed: number): Program {
       watches += 1;
       recorder.watchOpen(`w${watches}`);
       await recorder.watchSend(`w${watches}`, { create_request: { ...EVERYTHING, prev_kv: true } });
-      await inTurn(90, () => draw.way(steps));
+      await runSequentially(90, () => draw.weighted(steps));
       await recorder.watchDrain(`w${watches}`);
       recorder.watchClose(`w${watches}`);
-      if (draw.rng(40)) {
+      if (draw.percent(40)) {
         await restart(recorder, draw.pick(["graceful", "kill"]));
-        await inTurn(8, () => draw.way(steps));
-        await inTurn(IDS.length, (i) => recorder.call(`${LEASE}timetolive`, { ID: IDS[i], keys: true }));
+        await runSequentially(8, () => draw.weighted(steps));
+        await runSequentially(IDS.length, (i) => recorder.call(`${LEASE}timetolive`, { ID: IDS[i], keys: true }));
       }
       await recorder.call(`${LEASE}leases`, {});
       await recorder.call(`${KV}range`, EVERYTHING);

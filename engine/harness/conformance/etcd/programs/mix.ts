@@ -3,15 +3,15 @@ import {
   b64,
   Draw,
   EVERYTHING,
-  inTurn,
+  runSequentially,
   keyOf,
   KV,
   LEASE,
-  type Program,
+  type EtcdProgram,
   prefixOf,
-  type Recorder,
-  type Span,
-  spanOf,
+  type EtcdRecorder,
+  type RequestRange,
+  rangeOf,
 } from "./kit.ts";
 
 const USUAL = ["a", "b", "c", "d", "aa", "ab", "b/1", "b/2", "b/3", "dir/a", "dir/b", "dir/sub/x", "dir/sub/y"];
@@ -30,7 +30,7 @@ const FIELD = {
 const STEPS = 200;
 const STREAMS = 5;
 
-export function mixProgram(seed: number): Program {
+export function mixProgram(seed: number): EtcdProgram {
   return {
     name: `mix-${seed}`,
     about: "puts, ranges, transactions, leases, compactions and watches",
@@ -40,13 +40,13 @@ export function mixProgram(seed: number): Program {
 }
 
 class Mix {
-  readonly #recorder: Recorder;
+  readonly #recorder: EtcdRecorder;
   readonly #draw: Draw;
   readonly #streams: string[] = [];
   #values = 0;
   #compacted = 0;
 
-  constructor(recorder: Recorder, draw: Draw) {
+  constructor(recorder: EtcdRecorder, draw: Draw) {
     this.#recorder = recorder;
     this.#draw = draw;
   }
@@ -55,8 +55,8 @@ class Mix {
     const recorder = this.#recorder;
     await recorder.call(`${LEASE}grant`, { TTL: "9000", ID: "1001" });
     await recorder.call(`${LEASE}grant`, { TTL: "9000", ID: "1002" });
-    await inTurn(STEPS, () => this.#step());
-    await inTurn(this.#streams.length, async (i) => {
+    await runSequentially(STEPS, () => this.#step());
+    await runSequentially(this.#streams.length, async (i) => {
       await recorder.watchDrain(this.#streams[i] as string);
       recorder.watchClose(this.#streams[i] as string);
     });
@@ -67,29 +67,29 @@ class Mix {
 
   #step(): Promise<unknown> {
     const [draw, recorder] = [this.#draw, this.#recorder];
-    return draw.way<Promise<unknown>>([
+    return draw.weighted<Promise<unknown>>([
       [34, () => recorder.call(`${KV}put`, this.#put())],
       [22, () => recorder.call(`${KV}range`, this.#range(true))],
       [9, () => recorder.call(`${KV}deleterange`, this.#delete())],
       [16, () => recorder.call(`${KV}txn`, this.#txn(0))],
       [4, () => recorder.call(`${LEASE}grant`, { TTL: draw.pick(["600", "1200", "9000"]), ID: draw.pick(LEASES) })],
       [2, () => recorder.call(`${LEASE}revoke`, { ID: this.#lease() })],
-      [3, () => recorder.call(`${LEASE}timetolive`, { ID: this.#lease(), keys: draw.rng(80) })],
+      [3, () => recorder.call(`${LEASE}timetolive`, { ID: this.#lease(), keys: draw.percent(80) })],
       [1, () => recorder.call(`${LEASE}leases`)],
       [1, () => recorder.call(`${LEASE}keepalive`, { ID: this.#lease() })],
       [2, () => this.#compact()],
       [2, () => (this.#streams.length < STREAMS ? this.#watch() : recorder.call(`${KV}range`, EVERYTHING))],
-      [2, () => recorder.hashKV(draw.rng(50) ? undefined : this.#revision())],
+      [2, () => recorder.hashKV(draw.percent(50) ? undefined : this.#revision())],
     ]);
   }
 
   #key(): string {
-    return this.#draw.rng(85) ? this.#draw.pick(USUAL) : this.#draw.pick(ODD);
+    return this.#draw.percent(85) ? this.#draw.pick(USUAL) : this.#draw.pick(ODD);
   }
 
   #value(): string {
     this.#values += 1;
-    const text = this.#draw.way([
+    const text = this.#draw.weighted([
       [6, () => ""],
       [28, () => `v${this.#draw.below(4)}`],
       [66, () => `v${this.#values}`],
@@ -98,13 +98,13 @@ class Mix {
   }
 
   #lease(): string {
-    return this.#draw.rng(90) ? this.#draw.pick(LEASES) : NEVER_GRANTED;
+    return this.#draw.percent(90) ? this.#draw.pick(LEASES) : NEVER_GRANTED;
   }
 
   /** A recent, compacted, future or arbitrary revision. */
   #revision(): number {
     const [draw, now] = [this.#draw, this.#recorder.revision];
-    return draw.way([
+    return draw.weighted([
       [55, () => Math.max(1, now - draw.below(25))],
       [15, () => now],
       [10, () => Math.max(1, this.#compacted - 1 + draw.below(3))],
@@ -113,28 +113,28 @@ class Mix {
     ]);
   }
 
-  #span(): Span {
+  #span(): RequestRange {
     const draw = this.#draw;
-    return draw.way<Span>([
+    return draw.weighted<RequestRange>([
       [38, () => keyOf(this.#key())],
       [28, () => prefixOf(draw.pick(PREFIXES))],
       [10, () => EVERYTHING],
-      [8, () => spanOf(this.#key(), "\0")],
-      [16, () => spanOf(this.#key(), this.#key())],
+      [8, () => rangeOf(this.#key(), "\0")],
+      [16, () => rangeOf(this.#key(), this.#key())],
     ]);
   }
 
   #put(): object {
     const draw = this.#draw;
-    const keepsValue = draw.rng(5);
-    const keepsLease = draw.rng(7);
+    const keepsValue = draw.percent(5);
+    const keepsLease = draw.percent(7);
     return {
-      key: b64(draw.rng(99) ? this.#key() : ""),
-      ...((!keepsValue || draw.rng(15)) && { value: this.#value() }),
+      key: b64(draw.percent(99) ? this.#key() : ""),
+      ...((!keepsValue || draw.percent(15)) && { value: this.#value() }),
       ...(keepsValue && { ignore_value: true }),
-      ...(draw.rng(keepsLease ? 4 : 25) && { lease: this.#lease() }),
+      ...(draw.percent(keepsLease ? 4 : 25) && { lease: this.#lease() }),
       ...(keepsLease && { ignore_lease: true }),
-      ...(draw.rng(20) && { prev_kv: true }),
+      ...(draw.percent(20) && { prev_kv: true }),
     };
   }
 
@@ -142,28 +142,28 @@ class Mix {
     const draw = this.#draw;
     if (!hasOptions) return this.#span();
     const near = (most: number): string => String(Math.max(1, this.#recorder.revision - draw.below(most)));
-    const target = draw.rng(30) ? draw.pick(["KEY", "VERSION", "CREATE", "MOD", "VALUE"]) : null;
+    const target = draw.percent(30) ? draw.pick(["KEY", "VERSION", "CREATE", "MOD", "VALUE"]) : null;
     // The server's sort is not stable above twelve rows, so sorts by anything but the key use a smaller range.
     const span = target === null || target === "KEY" ? this.#span() : prefixOf(draw.pick(PREFIXES));
     return {
       ...span,
-      ...(draw.rng(30) && { limit: String(draw.below(5)) }),
-      ...(draw.rng(35) && { revision: String(this.#revision()) }),
-      ...(draw.rng(30) && { sort_order: draw.pick(["NONE", "ASCEND", "DESCEND"]) }),
+      ...(draw.percent(30) && { limit: String(draw.below(5)) }),
+      ...(draw.percent(35) && { revision: String(this.#revision()) }),
+      ...(draw.percent(30) && { sort_order: draw.pick(["NONE", "ASCEND", "DESCEND"]) }),
       ...(target !== null && { sort_target: target }),
-      ...(draw.rng(15) && { serializable: true }),
-      ...(draw.rng(12) && { keys_only: true }),
-      ...(draw.rng(10) && { count_only: true }),
-      ...(draw.rng(10) && { min_mod_revision: near(30) }),
-      ...(draw.rng(10) && { max_mod_revision: near(20) }),
-      ...(draw.rng(8) && { min_create_revision: near(40) }),
-      ...(draw.rng(8) && { max_create_revision: near(20) }),
+      ...(draw.percent(15) && { serializable: true }),
+      ...(draw.percent(12) && { keys_only: true }),
+      ...(draw.percent(10) && { count_only: true }),
+      ...(draw.percent(10) && { min_mod_revision: near(30) }),
+      ...(draw.percent(10) && { max_mod_revision: near(20) }),
+      ...(draw.percent(8) && { min_create_revision: near(40) }),
+      ...(draw.percent(8) && { max_create_revision: near(20) }),
     };
   }
 
   #delete(): object {
-    const span = this.#draw.rng(75) ? keyOf(this.#key()) : this.#span();
-    return { ...span, ...(this.#draw.rng(35) && { prev_kv: true }) };
+    const span = this.#draw.percent(75) ? keyOf(this.#key()) : this.#span();
+    return { ...span, ...(this.#draw.percent(35) && { prev_kv: true }) };
   }
 
   #txn(depth: number): object {
@@ -172,9 +172,9 @@ class Mix {
   }
 
   #op(depth: number): object {
-    return this.#draw.way<object>([
+    return this.#draw.weighted<object>([
       [42, () => ({ request_put: this.#put() })],
-      [28, () => ({ request_range: this.#range(this.#draw.rng(40)) })],
+      [28, () => ({ request_range: this.#range(this.#draw.percent(40)) })],
       [20, () => ({ request_delete_range: this.#delete() })],
       [10, () => (depth < 2 ? { request_txn: this.#txn(depth + 1) } : { request_delete_range: this.#delete() })],
     ]);
@@ -183,22 +183,27 @@ class Mix {
   #compare(): object {
     const draw = this.#draw;
     const target = draw.pick(Object.keys(FIELD) as (keyof typeof FIELD)[]);
-    const revision = (): string => (draw.rng(35) ? "0" : String(this.#revision()));
-    const figure = {
+    const revision = (): string => (draw.percent(35) ? "0" : String(this.#revision()));
+    const operand = {
       VERSION: () => String(draw.below(4)),
       CREATE: revision,
       MOD: revision,
-      LEASE: () => (draw.rng(50) ? "0" : this.#lease()),
+      LEASE: () => (draw.percent(50) ? "0" : this.#lease()),
       VALUE: () => this.#value(),
     }[target];
-    const span = draw.rng(75) ? keyOf(this.#key()) : this.#span();
-    return { ...span, target, result: draw.pick(["EQUAL", "GREATER", "LESS", "NOT_EQUAL"]), [FIELD[target]]: figure() };
+    const span = draw.percent(75) ? keyOf(this.#key()) : this.#span();
+    return {
+      ...span,
+      target,
+      result: draw.pick(["EQUAL", "GREATER", "LESS", "NOT_EQUAL"]),
+      [FIELD[target]]: operand(),
+    };
   }
 
   async #compact(): Promise<void> {
     const draw = this.#draw;
-    const revision = draw.rng(80) ? Math.max(1, this.#recorder.revision - draw.below(20)) : this.#revision();
-    const physical = draw.rng(50) ? { physical: true } : {};
+    const revision = draw.percent(80) ? Math.max(1, this.#recorder.revision - draw.below(20)) : this.#revision();
+    const physical = draw.percent(50) ? { physical: true } : {};
     const { status } = await this.#recorder.call(`${KV}compaction`, { revision: String(revision), ...physical });
     if (status === 200) this.#compacted = revision;
   }
@@ -208,9 +213,9 @@ class Mix {
     const stream = `w${this.#streams.length + 1}`;
     this.#streams.push(stream);
     recorder.watchOpen(stream);
-    await inTurn(draw.between(1, 4), async () => {
+    await runSequentially(draw.between(1, 4), async () => {
       await recorder.watchSend(stream, { create_request: this.#watchRequest() });
-      if (draw.rng(15)) await recorder.watchSend(stream, { cancel_request: { watch_id: String(draw.below(4)) } });
+      if (draw.percent(15)) await recorder.watchSend(stream, { cancel_request: { watch_id: String(draw.below(4)) } });
     });
   }
 
@@ -221,10 +226,10 @@ class Mix {
     const start = revision === this.#compacted ? revision + 1 : revision;
     return {
       ...this.#span(),
-      ...(draw.rng(55) && { start_revision: String(start) }),
-      ...(draw.rng(40) && { prev_kv: true }),
-      ...(draw.rng(20) && { filters: [draw.pick(["NOPUT", "NODELETE"])] }),
-      ...(draw.rng(20) && { watch_id: String(draw.between(1, 6)) }),
+      ...(draw.percent(55) && { start_revision: String(start) }),
+      ...(draw.percent(40) && { prev_kv: true }),
+      ...(draw.percent(20) && { filters: [draw.pick(["NOPUT", "NODELETE"])] }),
+      ...(draw.percent(20) && { watch_id: String(draw.between(1, 6)) }),
     };
   }
 }

@@ -3,15 +3,15 @@ import {
   b64,
   Draw,
   EVERYTHING,
-  inTurn,
+  runSequentially,
   keyOf,
   KV,
   LEASE,
   prefixOf,
-  type Program,
-  type Recorder,
-  type Span,
-  spanOf,
+  type EtcdProgram,
+  type EtcdRecorder,
+  type RequestRange,
+  rangeOf,
 } from "./kit.ts";
 
 const AUTH = "/v3/auth/";
@@ -21,7 +21,7 @@ const PASSWORD = "pw";
 
 type Call = readonly [path: string, request: object];
 
-export function rightsProgram(seed: number): Program {
+export function rightsProgram(seed: number): EtcdProgram {
   return {
     name: `rights-${seed}`,
     about: "what root, ordinary users and nobody may do",
@@ -31,16 +31,16 @@ export function rightsProgram(seed: number): Program {
       const draw = new Draw(seed, "rights");
       await setUp(recorder, draw);
       const turns = ["root", "ann", "bob", null, "root", "ann"];
-      await inTurn(turns.length, async (turn) => {
+      await runSequentially(turns.length, async (turn) => {
         await recorder.logIn(turns[turn] ?? null, PASSWORD);
-        await inTurn(20, () => recorder.call(...(draw.rng(70) ? storeCall(draw) : otherCall(draw))));
+        await runSequentially(20, () => recorder.call(...(draw.percent(70) ? storeCall(draw) : otherCall(draw))));
         if (turns[turn] !== "root") await watch(recorder, draw);
       });
     },
   };
 }
 
-async function setUp(recorder: Recorder, draw: Draw): Promise<void> {
+async function setUp(recorder: EtcdRecorder, draw: Draw): Promise<void> {
   const perm = (): object => ({ ...span(draw), permType: draw.pick(["READ", "WRITE", "READWRITE"]) });
   const calls = USERS.flatMap((name): Call[] => [
     [`${AUTH}user/add`, { name, password: PASSWORD }],
@@ -49,12 +49,12 @@ async function setUp(recorder: Recorder, draw: Draw): Promise<void> {
     ...draw.many(2, 3, (): Call => [`${AUTH}role/grant`, { name, perm: perm() }]),
   ]);
   calls.push([`${LEASE}grant`, { ID: "1", TTL: "600" }], [`${AUTH}enable`, {}]);
-  await inTurn(calls.length, (i) => recorder.call(...(calls[i] as Call)));
+  await runSequentially(calls.length, (i) => recorder.call(...(calls[i] as Call)));
 }
 
-function span(draw: Draw): Span {
+function span(draw: Draw): RequestRange {
   const key = draw.pick(KEYS);
-  return draw.pick([keyOf(key), keyOf(key), keyOf(key), prefixOf(key), spanOf(key, "\0"), spanOf("a", "c")]);
+  return draw.pick([keyOf(key), keyOf(key), keyOf(key), prefixOf(key), rangeOf(key, "\0"), rangeOf("a", "c")]);
 }
 
 const lease = (draw: Draw): string => draw.pick(["1", "1", "2"]);
@@ -63,30 +63,30 @@ function put(draw: Draw): object {
   return {
     ...keyOf(draw.pick(KEYS)),
     value: b64("v"),
-    prev_kv: draw.rng(40),
-    ...(draw.rng(40) && { lease: lease(draw) }),
+    prev_kv: draw.percent(40),
+    ...(draw.percent(40) && { lease: lease(draw) }),
   };
 }
 
 function txn(draw: Draw): object {
-  const operation = draw.way<object>([
+  const operation = draw.weighted<object>([
     [3, () => ({ request_put: put(draw) })],
     [1, () => ({ request_range: span(draw) })],
-    [1, () => ({ request_delete_range: { ...span(draw), prev_kv: draw.rng(50) } })],
+    [1, () => ({ request_delete_range: { ...span(draw), prev_kv: draw.percent(50) } })],
     [3, () => ({ request_txn: txn(draw) })],
   ]);
-  const compare = draw.rng(25) ? [{ ...span(draw), target: "VERSION", version: "0" }] : [];
-  return { compare, [draw.rng(80) ? "success" : "failure"]: [operation] };
+  const compare = draw.percent(25) ? [{ ...span(draw), target: "VERSION", version: "0" }] : [];
+  return { compare, [draw.percent(80) ? "success" : "failure"]: [operation] };
 }
 
 function storeCall(draw: Draw): Call {
-  return draw.way<Call>([
+  return draw.weighted<Call>([
     [5, () => [`${KV}put`, put(draw)]],
     [2, () => [`${KV}range`, span(draw)]],
-    [1, () => [`${KV}deleterange`, { ...span(draw), prev_kv: draw.rng(50) }]],
+    [1, () => [`${KV}deleterange`, { ...span(draw), prev_kv: draw.percent(50) }]],
     [7, () => [`${KV}txn`, txn(draw)]],
     [2, () => [`${LEASE}grant`, { ID: lease(draw), TTL: "600" }]],
-    [2, () => [`${LEASE}timetolive`, { ID: lease(draw), keys: draw.rng(60) }]],
+    [2, () => [`${LEASE}timetolive`, { ID: lease(draw), keys: draw.percent(60) }]],
     [2, () => [`${LEASE}${draw.pick(["revoke", "keepalive"])}`, { ID: lease(draw) }]],
     [1, () => [`${LEASE}leases`, {}]],
   ]);
@@ -111,9 +111,11 @@ function otherCall(draw: Draw): Call {
   ]);
 }
 
-async function watch(recorder: Recorder, draw: Draw): Promise<void> {
+async function watch(recorder: EtcdRecorder, draw: Draw): Promise<void> {
   recorder.watchOpen("w");
-  await inTurn(3, () => recorder.watchSend("w", { create_request: draw.rng(90) ? span(draw) : EVERYTHING }));
+  await runSequentially(3, () =>
+    recorder.watchSend("w", { create_request: draw.percent(90) ? span(draw) : EVERYTHING }),
+  );
   await recorder.watchDrain("w");
   recorder.watchClose("w");
 }

@@ -2,11 +2,11 @@
  * Generates random programs for the Lock and Election services: waiters that queue, cancel or acquire, sessions that
  * end, and observers.
  */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf } from "./kit.ts";
+import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram, prefixOf } from "./kit.ts";
 
 const LEASES = [0x51, 0x52, 0x53, 0x54];
 
-export function servicesProgram(seed: number): Program {
+export function servicesProgram(seed: number): EtcdProgram {
   return {
     name: `services-${seed}`,
     about: "locks and elections with waiters",
@@ -52,7 +52,7 @@ export function servicesProgram(seed: number): Program {
           5,
           async () => {
             if (owner === null) return;
-            await (draw.rng(70)
+            await (draw.percent(70)
               ? recorder.call("/v3/lock/unlock", { key: lockKey(owner) })
               : recorder.call(`${KV}deleterange`, { key: lockKey(owner) }));
             await passOn();
@@ -93,12 +93,12 @@ export function servicesProgram(seed: number): Program {
             const place = draw.pick(["e", "f", "g"]);
             if (foreign.has(place)) return;
             const lease = { e: 0x61, f: 0x62, g: 0x63 }[place] as number;
-            const told = await recorder.call("/v3/election/campaign", {
+            const response = await recorder.call("/v3/election/campaign", {
               ...election(place),
               lease: String(lease),
               value: value(),
             });
-            if (told.status === 200) leaders.set(place, told.res?.["leader"]);
+            if (response.status === 200) leaders.set(place, response.res?.["leader"]);
           },
         ],
         [4, () => recorder.call("/v3/election/leader", election(draw.pick(["e", "f", "g", "h", ""])))],
@@ -113,7 +113,7 @@ export function servicesProgram(seed: number): Program {
           3,
           () => {
             const leader = leaders.get(draw.pick(["e", "f", "g"])) as { readonly rev?: string } | undefined;
-            const given = leader === undefined ? {} : { leader: draw.rng(80) ? leader : { ...leader, rev: "1" } };
+            const given = leader === undefined ? {} : { leader: draw.percent(80) ? leader : { ...leader, rev: "1" } };
             return recorder.call("/v3/election/resign", given);
           },
         ],
@@ -152,16 +152,18 @@ export function servicesProgram(seed: number): Program {
           },
         ],
       ];
-      await inTurn(LEASES.length, (i) => recorder.call(`${LEASE}grant`, { ID: String(LEASES[i]), TTL: "9000" }));
-      await inTurn(3, (i) => recorder.call(`${LEASE}grant`, { ID: String(0x61 + i), TTL: "9000" }));
+      await runSequentially(LEASES.length, (i) =>
+        recorder.call(`${LEASE}grant`, { ID: String(LEASES[i]), TTL: "9000" }),
+      );
+      await runSequentially(3, (i) => recorder.call(`${LEASE}grant`, { ID: String(0x61 + i), TTL: "9000" }));
       const steps = seed % 2 === 0 ? lockSteps : leaderSteps;
-      await inTurn(45, () => draw.way(steps));
-      await inTurn(observers.size, async (i) => {
+      await runSequentially(45, () => draw.weighted(steps));
+      await runSequentially(observers.size, async (i) => {
         const id = [...observers][i] as string;
         await recorder.streamDrain(id);
         recorder.streamClose(id);
       });
-      await inTurn(locks.length, (i) => recorder.abort((locks[i] as { readonly id: string }).id));
+      await runSequentially(locks.length, (i) => recorder.abort((locks[i] as { readonly id: string }).id));
       await recorder.call(`${KV}range`, EVERYTHING);
     },
   };

@@ -2,9 +2,9 @@
  * Generates requests in unusual but possibly valid JSON: field names, numbers, bytes, whitespace, and missing or
  * duplicate fields.
  */
-import { b64, Draw, EVERYTHING, inTurn, KV, LEASE, type Program } from "./kit.ts";
+import { b64, Draw, EVERYTHING, runSequentially, KV, LEASE, type EtcdProgram } from "./kit.ts";
 
-export function spellingProgram(seed: number): Program {
+export function spellingProgram(seed: number): EtcdProgram {
   return {
     name: `spelling-${seed}`,
     about: "what the JSON gateway reads in odd spellings",
@@ -33,7 +33,7 @@ export function spellingProgram(seed: number): Program {
           "[]",
           "{}",
         ]);
-      const figure = (): string =>
+      const numberText = (): string =>
         draw.pick([
           "0",
           "1",
@@ -74,10 +74,10 @@ export function spellingProgram(seed: number): Program {
       const field = (known: string, value: string): string =>
         `${space()}"${name(known)}"${space()}:${space()}${value}${space()}`;
       const object = (fields: readonly string[]): string =>
-        `${space()}{${fields.join(",")}${draw.rng(3) ? "," : ""}}${draw.rng(95) ? space() : draw.pick(["x", "{}", "]"])}`;
+        `${space()}{${fields.join(",")}${draw.percent(3) ? "," : ""}}${draw.percent(95) ? space() : draw.pick(["x", "{}", "]"])}`;
       const some = (fields: readonly (() => string)[]): string[] =>
-        fields.filter(() => draw.rng(45)).map((make) => make());
-      const key = (): string => field("key", draw.rng(60) ? '"Zm9v"' : text());
+        fields.filter(() => draw.percent(45)).map((make) => make());
+      const key = (): string => field("key", draw.percent(60) ? '"Zm9v"' : text());
       const unknown = (): string => `"bogus":${draw.pick(["1", "[1,2]", '{"a":[null]}', '"x"'])}`;
       const put = (): string[] => [
         key(),
@@ -85,14 +85,14 @@ export function spellingProgram(seed: number): Program {
           () => field("value", text()),
           () => field("prev_kv", flag()),
           () => field("ignore_value", flag()),
-          () => field("lease", figure()),
+          () => field("lease", numberText()),
           unknown,
         ]),
       ];
       const range = (): string[] => [
         key(),
         ...some([
-          () => field("limit", figure()),
+          () => field("limit", numberText()),
           () => field("sort_order", order()),
           () => field("sort_target", target()),
           () => field("keys_only", flag()),
@@ -107,7 +107,7 @@ export function spellingProgram(seed: number): Program {
           draw.pick([
             "[]",
             "null",
-            `[${object([key(), field("target", draw.pick(['"VERSION"', '"CREATE"', "0", "1", '"LEASE"', "null"])), field("result", draw.pick(['"EQUAL"', '"GREATER"', "0", "1", "null"])), field(draw.pick(["version", "create_revision", "lease"]), figure())])}]`,
+            `[${object([key(), field("target", draw.pick(['"VERSION"', '"CREATE"', "0", "1", '"LEASE"', "null"])), field("result", draw.pick(['"EQUAL"', '"GREATER"', "0", "1", "null"])), field(draw.pick(["version", "create_revision", "lease"]), numberText())])}]`,
           ]),
         ),
         field(
@@ -177,7 +177,7 @@ export function spellingProgram(seed: number): Program {
         ],
       ];
       await recorder.call(`${KV}put`, { key: b64("foo"), value: b64("bar") });
-      await inTurn(110, () => draw.way(steps));
+      await runSequentially(110, () => draw.weighted(steps));
       await recorder.call(`${KV}range`, EVERYTHING);
     },
   };

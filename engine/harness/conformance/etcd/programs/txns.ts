@@ -1,5 +1,17 @@
 /** Generates random transactions: range comparisons, nested branches, many operations, and invalid ones. */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
+import {
+  b64,
+  Draw,
+  EVERYTHING,
+  runSequentially,
+  keyOf,
+  KV,
+  LEASE,
+  type EtcdProgram,
+  prefixOf,
+  rangeOf,
+  type RequestRange,
+} from "./kit.ts";
 
 const KEYS = ["a", "a/1", "a/2", "a/3", "b", "b/1", "b/2", "c", "c/x", "d"];
 const RESULTS = ["EQUAL", "GREATER", "LESS", "NOT_EQUAL"];
@@ -11,7 +23,7 @@ const FIELD = {
   VALUE: "value",
 } as const;
 
-export function txnsProgram(seed: number): Program {
+export function txnsProgram(seed: number): EtcdProgram {
   return {
     name: `txns-${seed}`,
     about: "nested transactions over compares of ranges",
@@ -20,61 +32,63 @@ export function txnsProgram(seed: number): Program {
       const draw = new Draw(seed, "txns");
       const key = (): string => draw.pick(KEYS);
       const value = (): string => b64(`v${draw.below(4)}`);
-      const lease = (): string => (draw.rng(95) ? draw.pick(["11", "12", "0"]) : "99");
-      const span = (): Span =>
-        draw.way<Span>([
+      const lease = (): string => (draw.percent(95) ? draw.pick(["11", "12", "0"]) : "99");
+      const span = (): RequestRange =>
+        draw.weighted<RequestRange>([
           [6, () => keyOf(key())],
           [4, () => prefixOf(draw.pick(["a", "a/", "b/", "c", "z"]))],
-          [2, () => spanOf(key(), key())],
-          [1, () => spanOf(key(), "\0")],
+          [2, () => rangeOf(key(), key())],
+          [1, () => rangeOf(key(), "\0")],
           [1, () => EVERYTHING],
         ]);
       const near = (): string => String(Math.max(0, recorder.revision - draw.below(12)));
       const compare = (): object => {
         const target = draw.pick(Object.keys(FIELD) as (keyof typeof FIELD)[]);
-        const figure = {
+        const operand = {
           VERSION: () => String(draw.below(4)),
           CREATE: near,
           MOD: near,
           LEASE: lease,
           VALUE: value,
         }[target];
-        const says = draw.rng(92) ? { [FIELD[target]]: figure() } : {};
-        const shape = { ...span(), ...says };
+        const operandField = draw.percent(92) ? { [FIELD[target]]: operand() } : {};
+        const shape = { ...span(), ...operandField };
         // The default target is VERSION, and the default result is EQUAL.
         return {
           ...shape,
-          ...(target === "VERSION" && draw.rng(20) ? {} : { target }),
-          ...(draw.rng(92) && { result: draw.pick(RESULTS) }),
+          ...(target === "VERSION" && draw.percent(20) ? {} : { target }),
+          ...(draw.percent(92) && { result: draw.pick(RESULTS) }),
         };
       };
       const put = (): object => ({
-        key: b64(draw.rng(98) ? key() : ""),
-        ...(draw.rng(85) ? { value: value() } : { ignore_value: true, ...(draw.rng(15) && { value: value() }) }),
-        ...(draw.rng(25) && { lease: lease() }),
-        ...(draw.rng(8) && { ignore_lease: true }),
-        ...(draw.rng(25) && { prev_kv: true }),
+        key: b64(draw.percent(98) ? key() : ""),
+        ...(draw.percent(85)
+          ? { value: value() }
+          : { ignore_value: true, ...(draw.percent(15) && { value: value() }) }),
+        ...(draw.percent(25) && { lease: lease() }),
+        ...(draw.percent(8) && { ignore_lease: true }),
+        ...(draw.percent(25) && { prev_kv: true }),
       });
       const range = (): object => ({
         ...span(),
-        ...(draw.rng(20) && { limit: String(draw.below(4)) }),
-        ...(draw.rng(10) && { revision: draw.rng(85) ? near() : String(recorder.revision + draw.below(3)) }),
-        ...(draw.rng(10) && { count_only: true }),
-        ...(draw.rng(15) && {
+        ...(draw.percent(20) && { limit: String(draw.below(4)) }),
+        ...(draw.percent(10) && { revision: draw.percent(85) ? near() : String(recorder.revision + draw.below(3)) }),
+        ...(draw.percent(10) && { count_only: true }),
+        ...(draw.percent(15) && {
           sort_order: draw.pick(["ASCEND", "DESCEND"]),
           sort_target: draw.pick(["KEY", "MOD", "VALUE"]),
         }),
       });
       const op = (depth: number): object =>
-        draw.way<object>([
+        draw.weighted<object>([
           [40, () => ({ request_put: put() })],
           [30, () => ({ request_range: range() })],
           [
             20,
             () => ({
               request_delete_range: {
-                ...(draw.rng(75) ? keyOf(key()) : span()),
-                ...(draw.rng(40) && { prev_kv: true }),
+                ...(draw.percent(75) ? keyOf(key()) : span()),
+                ...(draw.percent(40) && { prev_kv: true }),
               },
             }),
           ],
@@ -86,15 +100,15 @@ export function txnsProgram(seed: number): Program {
         failure: draw.many(0, depth > 1 ? 2 : 3, () => op(depth)),
       });
       const wide = (count: number): object => ({
-        compare: draw.rng(30) ? Array.from({ length: count }, compare) : [],
+        compare: draw.percent(30) ? Array.from({ length: count }, compare) : [],
         success: Array.from({ length: count }, (_, i) => ({ request_put: { key: b64(`w${i}`), value: value() } })),
-        ...(draw.rng(50) && { failure: [{ request_txn: { success: draw.many(1, 3, () => op(4)) } }] }),
+        ...(draw.percent(50) && { failure: [{ request_txn: { success: draw.many(1, 3, () => op(4)) } }] }),
       });
       await recorder.call(`${LEASE}grant`, { ID: "11", TTL: "9000" });
       await recorder.call(`${LEASE}grant`, { ID: "12", TTL: "9000" });
-      await inTurn(12, () => recorder.call(`${KV}put`, put()));
-      await inTurn(110, () =>
-        draw.way<Promise<unknown>>([
+      await runSequentially(12, () => recorder.call(`${KV}put`, put()));
+      await runSequentially(110, () =>
+        draw.weighted<Promise<unknown>>([
           [70, () => recorder.call(`${KV}txn`, txn(0))],
           [14, () => recorder.call(`${KV}put`, put())],
           [5, () => recorder.call(`${KV}deleterange`, span())],

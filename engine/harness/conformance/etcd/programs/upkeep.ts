@@ -1,10 +1,10 @@
 /** Generates random maintenance programs: membership, alarms, the quota and size limits. */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program } from "./kit.ts";
+import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram } from "./kit.ts";
 
 const MEMBER = "/v3/cluster/member/";
 const MAINTENANCE = "/v3/maintenance/";
 
-export function upkeepProgram(seed: number): Program {
+export function upkeepProgram(seed: number): EtcdProgram {
   const small = seed % 2 === 0;
   return {
     name: `upkeep-${seed}`,
@@ -15,7 +15,7 @@ export function upkeepProgram(seed: number): Program {
       const draw = new Draw(seed, "upkeep");
       let members = 1;
       const member = (): string =>
-        draw.rng(85) ? `$member:${1 + draw.below(members)}` : draw.pick(["12345", "0", "18446744073709551615"]);
+        draw.percent(85) ? `$member:${1 + draw.below(members)}` : draw.pick(["12345", "0", "18446744073709551615"]);
       const urls = (): string[] =>
         draw.pick([
           ["http://127.0.0.1:1"],
@@ -43,8 +43,8 @@ export function upkeepProgram(seed: number): Program {
         [
           4,
           async () => {
-            const told = await recorder.call(`${MEMBER}add`, { peerURLs: urls(), isLearner: true });
-            if (told.status === 200) members += 1;
+            const response = await recorder.call(`${MEMBER}add`, { peerURLs: urls(), isLearner: true });
+            if (response.status === 200) members += 1;
           },
         ],
         [
@@ -53,7 +53,7 @@ export function upkeepProgram(seed: number): Program {
             // A real etcd crashes when a known member is updated with an invalid URL.
             recorder.call(
               `${MEMBER}update`,
-              members > 1 && draw.rng(70)
+              members > 1 && draw.percent(70)
                 ? { ID: `$member:${2 + draw.below(members - 1)}`, peerURLs: [`http://127.0.0.1:${draw.between(1, 4)}`] }
                 : { ID: "12345", peerURLs: urls() },
             ),
@@ -63,7 +63,7 @@ export function upkeepProgram(seed: number): Program {
           4,
           () =>
             recorder.call(`${MEMBER}remove`, {
-              ID: members > 1 && draw.rng(80) ? `$member:${2 + draw.below(members - 1)}` : "12345",
+              ID: members > 1 && draw.percent(80) ? `$member:${2 + draw.below(members - 1)}` : "12345",
             }),
         ],
         [8, () => recorder.call(`${MAINTENANCE}alarm`, alarm())],
@@ -92,7 +92,7 @@ export function upkeepProgram(seed: number): Program {
         [2, () => recorder.call(`${KV}compaction`, { revision: String(recorder.revision), physical: true })],
       ];
       await recorder.call(`${MEMBER}list`, {});
-      await inTurn(55, () => draw.way(steps));
+      await runSequentially(55, () => draw.weighted(steps));
       await recorder.call(`${MAINTENANCE}alarm`, { action: "GET" });
       await recorder.call(`${KV}range`, { ...EVERYTHING, keys_only: true });
     },

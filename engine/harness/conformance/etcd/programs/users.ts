@@ -1,11 +1,23 @@
 /** Generates random programs on users, roles and permissions, before and after authentication is enabled. */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf, spanOf, type Span } from "./kit.ts";
+import {
+  b64,
+  Draw,
+  EVERYTHING,
+  runSequentially,
+  keyOf,
+  KV,
+  LEASE,
+  type EtcdProgram,
+  prefixOf,
+  rangeOf,
+  type RequestRange,
+} from "./kit.ts";
 
 const AUTH = "/v3/auth/";
 const USERS = ["root", "ann", "bob", "", "née"];
 const ROLES = ["root", "reader", "writer", "", "r:1"];
 
-export function usersProgram(seed: number): Program {
+export function usersProgram(seed: number): EtcdProgram {
   return {
     name: `users-${seed}`,
     about: "users, roles, permissions; authentication on and off",
@@ -17,17 +29,17 @@ export function usersProgram(seed: number): Program {
       const user = (): string => draw.pick(USERS);
       const role = (): string => draw.pick(ROLES);
       const password = (): string => draw.pick(["pw", "secret", "", "pw"]);
-      const span = (): Span =>
-        draw.way<Span>([
+      const span = (): RequestRange =>
+        draw.weighted<RequestRange>([
           [4, () => keyOf(draw.pick(["a", "b", "c", "k1", ""]))],
           [3, () => prefixOf(draw.pick(["a", "k", "b"]))],
-          [2, () => spanOf(draw.pick(["a", "b", "k"]), draw.pick(["c", "d", "l", "a"]))],
+          [2, () => rangeOf(draw.pick(["a", "b", "k"]), draw.pick(["c", "d", "l", "a"]))],
           [1, () => EVERYTHING],
-          [1, () => spanOf(draw.pick(["a", "b"]), "\0")],
+          [1, () => rangeOf(draw.pick(["a", "b"]), "\0")],
         ]);
       const perm = (): object => ({
         ...span(),
-        ...(draw.rng(85) && { permType: draw.pick(["READ", "WRITE", "READWRITE"]) }),
+        ...(draw.percent(85) && { permType: draw.pick(["READ", "WRITE", "READWRITE"]) }),
       });
       const ask = (verb: string, request: object): Promise<unknown> => recorder.call(`${AUTH}${verb}`, request);
       const steps: readonly (readonly [number, () => Promise<unknown>])[] = [
@@ -37,7 +49,7 @@ export function usersProgram(seed: number): Program {
             ask("user/add", {
               name: user(),
               password: password(),
-              ...(draw.rng(8) && { options: { no_password: true } }),
+              ...(draw.percent(8) && { options: { no_password: true } }),
             }),
         ],
         [6, () => ask("user/get", { name: user() })],
@@ -56,9 +68,9 @@ export function usersProgram(seed: number): Program {
         [1, () => ask("disable", {})],
         [3, () => recorder.call(`${KV}put`, { key: b64("a"), value: b64("1") })],
       ];
-      await inTurn(60, () => draw.way(steps));
+      await runSequentially(60, () => draw.weighted(steps));
       await ask("enable", {});
-      if (draw.rng(70)) {
+      if (draw.percent(70)) {
         // Make sure that root is set up correctly, whatever the earlier steps did.
         await ask("user/add", { name: "root", password: "pw" });
         await ask("role/add", { name: "root" });
@@ -68,7 +80,7 @@ export function usersProgram(seed: number): Program {
         await ask("authenticate", { name: "root", password: "wrong" });
         await ask("authenticate", { name: "nobody", password: "pw" });
         await ask("authenticate", { name: "", password: "" });
-        await inTurn(12, () => draw.way(steps));
+        await runSequentially(12, () => draw.weighted(steps));
         await recorder.call(`${KV}range`, EVERYTHING);
         await recorder.call(`${KV}deleterange`, EVERYTHING);
         await recorder.call(`${KV}txn`, { success: [{ request_put: { key: b64("a"), value: b64("2") } }] });

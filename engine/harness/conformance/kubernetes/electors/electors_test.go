@@ -179,6 +179,6 @@ func TestElection(t *testing.T) {
 		}
 		time.Sleep(election.EndsAt.span())
 		cancel()
-		time.Sleep(24 * time.Hour) // all must have ended when this returns
+		time.Sleep(24 * time.Hour) // Every goroutine must have ended when this returns.
 	})
 }
