@@ -1,5 +1,6 @@
 /**
- * The program that `runner.ts` bundles to test etcd's member and client. It runs every case and prints one line of JSON.
+ * The program that `runner.ts` bundles to test etcd's member and client. It runs every case and prints
+ * one line of JSON.
  */
 import { argv } from "node:process";
 import { MEMBER_CASES, type MemberCase, runMemberCase } from "./member-cases.ts";

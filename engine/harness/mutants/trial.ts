@@ -1,6 +1,6 @@
 /**
- * The program that `runner.ts` bundles to test Raft. It runs the mutant's scenario, then random seeds, then transcripts,
- * until an expected check fails. Prints one line of JSON.
+ * The program that `runner.ts` bundles to test Raft. It runs the mutant's scenario, then random seeds, then
+ * transcripts, until an expected check fails. Prints one line of JSON.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

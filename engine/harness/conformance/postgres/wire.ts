@@ -132,7 +132,7 @@ export class PostgresConnection {
   }
 
   #answer(status: Answer["status"]): void {
-    const answer = { responseParts: this.#responseParts, status };
+    const answer = { said: this.#responseParts, status };
     if (this.#awaited === null) this.answers.push(answer);
     else this.#awaited(answer);
     this.#responseParts = [];
