@@ -1,4 +1,4 @@
-/** `npm run picture`: a moment as SVG or PNG, a stretch as GIF or WebM. */
+/** `npm run picture`: exports one frame of a run as SVG or PNG, or a time range as GIF or WebM. */
 import { readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -27,9 +27,9 @@ const WORD = /** @type {const} */ ({ type: "string" });
 /** @param {string[]} args */
 export async function main(args) {
   try {
-    const wish = readWish(args);
-    write(wish.file, await make(wish));
-    process.stdout.write(`${wish.file}\n`);
+    const request = parseRequest(args);
+    write(request.file, await make(request));
+    process.stdout.write(`${request.file}\n`);
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
     process.exitCode = 2;
@@ -37,7 +37,7 @@ export async function main(args) {
 }
 
 /** @param {string[]} args */
-function readWish(args) {
+function parseRequest(args) {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
@@ -77,20 +77,20 @@ function readWish(args) {
   };
 }
 
-/** @param {ReturnType<typeof readWish>} wish */
-async function make(wish) {
-  const { kind, still, width, seconds } = wish;
+/** @param {ReturnType<typeof parseRequest>} request */
+async function make(request) {
+  const { kind, still, width, seconds } = request;
   /** @type {typeof import("./picture/source.ts")} */
   const pictures = await importSource("scripts/picture/source.ts");
-  const { scenery, span } = await pictures.find({ ...wish, seconds: still ? pictures.STILL_SECONDS : seconds });
-  const last = pictures.pictureAt(scenery, span.to, wish);
+  const { scenery, span } = await pictures.find({ ...request, seconds: still ? pictures.STILL_SECONDS : seconds });
+  const last = pictures.pictureAt(scenery, span.to, request);
   if (kind === ".svg")
     return last.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   const { needFont, raster } = await import("./picture/raster.mjs");
-  await needFont(wish.lang, last);
+  await needFont(request.lang, last);
   if (kind === ".png") return (await raster(last, width)).asPng();
   const perSecond = kind === ".gif" ? pictures.GIF_FRAMES_A_SECOND : pictures.VIDEO_FRAMES_A_SECOND;
-  const frames = pictures.framesOf(scenery, span, wish, perSecond * (seconds ?? pictures.secondsOf(scenery, span)));
+  const frames = pictures.framesOf(scenery, span, request, perSecond * (seconds ?? pictures.secondsOf(scenery, span)));
   if (kind === ".webm") return await webm({ frames, perSecond, width });
   return await pictures.gifOf(frames, async (svg) => {
     const { height, pixels } = await raster(svg, width);
@@ -103,7 +103,7 @@ async function webm(video) {
   const executablePath = await findChromium();
   if (executablePath === null)
     throw new Error("WebM needs Chromium or Chrome. Install one, set CHROMIUM_PATH, or make a GIF.");
-  // Only a secure page has the encoder: a file is one, about:blank is not.
+  // The video encoder needs a secure context, which a file URL is and about:blank is not.
   const empty = join(ROOT, ".tmp/empty.html");
   write(empty, "<!doctype html>");
   const browser = await (await import("@playwright/test")).chromium.launch({ executablePath });

@@ -1,4 +1,4 @@
-/** Checks what a narrator shows against the oracle. It uses none of the code that places scenes or monitors claims. */
+/** Checks a story's narration against the oracle, without using the code that places scenes or monitors claims. */
 import type { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly, type ReplayState } from "../../app/playback/replay/state.ts";
 import type { Micros } from "../../engine/index.ts";
@@ -23,8 +23,12 @@ interface Statement {
 }
 
 /** One line for each false sentence or wrong verdict. */
-export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
-  const { replay, chapter } = telling;
+export function problemsOf({
+  story,
+  plot,
+  state: narration,
+}: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
+  const { replay, chapter } = narration;
   const snapshots = snapshotsOf(plot, replay.own, replay.endsAt);
   const arrivals = replay.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
   const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(replay), ...arrivals])].sort(
@@ -39,7 +43,7 @@ export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "
     // A turn's premises last until the user answers it. What a scene announces must happen before the chapter ends.
     const end = i === chapter.scenes.length - 1 ? scene.to + 1 : scene.to;
     const shownUntil = Math.min(end, scene.turn?.doneBy?.at ?? end);
-    return statementsOf(scene, story.script, telling).flatMap(({ name, is, test }) => {
+    return statementsOf(scene, story.script, narration).flatMap(({ name, is, test }) => {
       const values = results(test, scene.from, is === "eventually" ? chapter.to + 1 : shownUntil);
       return isMet(is, values) ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
     });
@@ -61,11 +65,11 @@ export function problemsOf({ story, plot, state: telling }: Pick<ReplayPlayer, "
         : "The turn is done without its outcome.";
     if (results(outcome, from, replay.endsAt).includes(true))
       return "The outcome is reached, and the turn is not done.";
-    return hasActed === isAnsweredWrongly(telling) ? [] : "A wrong answer gets no retry.";
+    return hasActed === isAnsweredWrongly(narration) ? [] : "A wrong answer gets no retry.";
   });
   const isCovered =
     replay.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
-    telling.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
+    narration.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
   return [...sentences, ...headings, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
 }
 
@@ -73,7 +77,7 @@ function isMet(is: string, values: readonly boolean[]): boolean {
   return is === "eventually" ? values.includes(true) : !values.includes(is === "never");
 }
 
-/** A claim about data that the film omits is a problem too, whatever its value. */
+/** A claim about data that the replay omits is a problem too, whatever its value. */
 function declaredIn(claims: readonly Claim[], replay: Replay): Statement[] {
   return claims.map((claim) => {
     const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };

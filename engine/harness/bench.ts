@@ -1,10 +1,10 @@
 /**
- * `bench [--json] [--only NAME]… [--long]`: measures what DESIGN.md has a budget for.
+ * `npm run bench`: runs the benchmarks and compares each result with its performance budget.
  *
- * A benchmark that misses its budget is no failure: it is what the table is for. The exit code is 1 only when one could
- * not be run. Progress goes to standard error.
+ * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a benchmark could not run.
+ * Progress goes to stderr.
  */
-import { type Benchmark, type Measured, type Result, resultOf, rounded } from "./bench/benchmark.ts";
+import { type Benchmark, type Measurement, type BenchmarkResult, resultOf, rounded } from "./bench/benchmark.ts";
 import { engineBenchmarks } from "./bench/engine.ts";
 import { gatewayBenchmarks } from "./bench/gateway.ts";
 import { pageBenchmarks } from "./bench/page.ts";
@@ -12,7 +12,7 @@ import { UsageError } from "../node/usage.ts";
 
 interface Options {
   readonly json: boolean;
-  /** Takes the hour that a budget speaks of, where a shorter run is extrapolated otherwise. */
+  /** Runs for the full hour that a budget covers, instead of extrapolating from a shorter run. */
   readonly long: boolean;
   readonly only: readonly string[];
 }
@@ -23,14 +23,14 @@ export async function bench(args: readonly string[]): Promise<number> {
   const unknown = only.filter((name) => all.every((benchmark) => benchmark.name !== name));
   if (unknown.length > 0)
     throw new UsageError(
-      `no benchmark ${unknown.join(", ")}; there are: ${all.map((benchmark) => benchmark.name).join(", ")}`,
+      `Unknown benchmark: ${unknown.join(", ")}. Choose from: ${all.map((benchmark) => benchmark.name).join(", ")}`,
     );
   const chosen = only.length === 0 ? all : all.filter(({ name }) => only.includes(name));
-  const results: Result[] = [];
+  const results: BenchmarkResult[] = [];
   const rows: Row[] = [];
   let failed = 0;
   for (const benchmark of chosen) {
-    // One after the other: two at a time would measure each other.
+    // Concurrent benchmarks would distort each other's results.
     // oxlint-disable-next-line no-await-in-loop
     const measured = await run(benchmark);
     if (measured === null) {
@@ -61,24 +61,24 @@ function readOptions(args: readonly string[]): Options {
   return { json, long, only };
 }
 
-async function run(benchmark: Benchmark): Promise<Measured | null> {
+async function run(benchmark: Benchmark): Promise<Measurement | null> {
   const { name, unit } = benchmark;
-  say(`${name} …`);
+  log(`${name} …`);
   try {
-    const measured = await benchmark.measure((line) => say(`  ${line}`));
-    say(`  ${rounded(measured.value)} ${unit} (${measured.note})`);
+    const measured = await benchmark.measure((line) => log(`  ${line}`));
+    log(`  ${rounded(measured.value)} ${unit} (${measured.note})`);
     return measured;
   } catch (error) {
-    say(`  FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    log(`  FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     return null;
   }
 }
 
-function say(line: string): void {
+function log(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-interface Row extends Result {
+interface Row extends BenchmarkResult {
   readonly note: string;
 }
 

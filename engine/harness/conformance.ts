@@ -1,13 +1,14 @@
 /**
- * `conformance SUITE [PATH…]`: runs recorded cases, prints how each failing one differs, and counts. Without a path it runs
- * the project's own recordings, of the releases that hold. With `--live` it makes its own cases
- * and asks the real library or server.
+ * `npm run conformance`: replays recorded test cases against the simulated systems, and prints how each failure
+ * differs.
  *
- * A case is a file. A folder stands for all case files below it, in order of their paths.
+ * A case is a file, and a folder stands for all case files below it, sorted by path. Without a path, it replays the
+ * repository's recordings of the required releases. `--live` generates random cases and compares with the real library
+ * or server, and `--record` writes recordings.
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { foldersThatHold, type RecordedSystem } from "./recordings.ts";
+import { requiredFolders, type RecordedSystem } from "./recordings.ts";
 import type { Suite } from "./conformance/suite.ts";
 import { UsageError } from "../node/usage.ts";
 
@@ -25,7 +26,7 @@ const SUITES: Readonly<Record<string, () => Promise<Suite>>> = {
 
 type Run = (args: readonly string[]) => Promise<number>;
 
-/** Those that make their own cases. */
+/** The `--live` and `--record` modes of each suite. */
 const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>> = {
   raft: () => import("./conformance/raft/live.ts"),
   postgres: () => import("./conformance/postgres/live.ts"),
@@ -40,22 +41,22 @@ const LIVE: Readonly<Record<string, () => Promise<{ live: Run; record?: Run }>>>
 
 export async function conformance([name = "", ...given]: readonly string[]): Promise<number> {
   const load = SUITES[name];
-  // What go.etcd.io/raft said is not the project's own.
+  // The repository has no recordings of go.etcd.io/raft, so that suite needs a path.
   if (load === undefined || (name === "raft" && given.length === 0))
     throw new UsageError(
-      `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}; raft needs a path`,
+      `usage: conformance SUITE [PATH…], where SUITE is one of: ${Object.keys(SUITES).join(", ")}. The raft suite requires a PATH.`,
     );
-  const own = LIVE[name];
-  if (given[0] === "--live" && own !== undefined) return (await own()).live(given.slice(1));
+  const loadLive = LIVE[name];
+  if (given[0] === "--live" && loadLive !== undefined) return (await loadLive()).live(given.slice(1));
   if (given[0] === "--record") {
-    const record = (await own?.())?.record;
-    if (record === undefined) throw new UsageError(`${name} has nothing to record`);
+    const record = (await loadLive?.())?.record;
+    if (record === undefined) throw new UsageError(`The ${name} suite does not support --record.`);
     return record(given.slice(1));
   }
   const suite = await load();
-  const paths = given.length > 0 ? given : foldersThatHold(name as RecordedSystem);
+  const paths = given.length > 0 ? given : requiredFolders(name as RecordedSystem);
   const files = paths.flatMap((path) => casesUnder(suite, path));
-  if (files.length === 0) throw new UsageError(`no case under: ${paths.join(" ")}`);
+  if (files.length === 0) throw new UsageError(`No test cases found in: ${paths.join(" ")}`);
   let failed = 0;
   for (const file of files) {
     const failure = await runCase(suite, file);

@@ -1,7 +1,7 @@
-/** What a benchmark is, and the little arithmetic that all of them share. */
+/** The types of a benchmark and its result, and shared timing and statistics helpers. */
 
-/** What was measured, and in what state: the figures that show that the state was reached. */
-export interface Measured {
+/** A measured value, with a note on the conditions under which it was measured. */
+export interface Measurement {
   readonly value: number;
   readonly note: string;
 }
@@ -9,14 +9,14 @@ export interface Measured {
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** From DESIGN.md's table; null for a figure that is only reported. */
+  /** Null if the value is only reported. */
   readonly budget: number | null;
   readonly better: "lower" | "higher";
-  readonly measure: (say: (line: string) => void) => Promise<Measured>;
+  readonly measure: (log: (line: string) => void) => Promise<Measurement>;
 }
 
 /** One line of the report, as `--json` prints it. */
-export interface Result {
+export interface BenchmarkResult {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
@@ -25,17 +25,17 @@ export interface Result {
   readonly ok: boolean;
 }
 
-export function resultOf({ name, unit, budget, better }: Benchmark, { value }: Measured): Result {
+export function resultOf({ name, unit, budget, better }: Benchmark, { value }: Measurement): BenchmarkResult {
   const ok = budget === null || (better === "lower" ? value <= budget : value >= budget);
   return { name, value: rounded(value), unit, budget, better, ok };
 }
 
-/** Four significant digits: no machine repeats more. */
+/** Rounds to four significant digits, because measurements are not repeatable beyond that. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Starts to measure a piece of work. @returns milliseconds since then */
+/** @returns a function that gives the milliseconds elapsed since this call */
 export function stopwatch(): () => number {
   const from = performance.now();
   return () => performance.now() - from;
@@ -45,16 +45,20 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** @param part 0 to 1; between two values the nearer to the middle of the order counts */
-export function quantile(values: readonly number[], part: number): number {
+/**
+ * Interpolates linearly between the two nearest values.
+ *
+ * @param fraction from 0 to 1
+ */
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = [...values].sort((a, b) => a - b);
-  const at = (sorted.length - 1) * part;
+  const at = (sorted.length - 1) * fraction;
   const below = sorted[Math.floor(at)] ?? Number.NaN;
   const above = sorted[Math.ceil(at)] ?? Number.NaN;
   return below + (above - below) * (at - Math.floor(at));
 }
 
-/** Several of them as a note: the spread tells how quiet the machine was. */
+/** Describes the spread of the values, which shows how noisy the machine was. */
 export function spread(values: readonly number[], digits = 0): string {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   return `${values.length} runs, ${low.toFixed(digits)} to ${high.toFixed(digits)}`;

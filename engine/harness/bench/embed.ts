@@ -1,18 +1,18 @@
-/** The example article with its ten stories, while the first is clicked and plays. */
-import { type Measured, median, spread } from "./benchmark.ts";
-import { privateMb, type Stand } from "./browser.ts";
+/** Benchmarks the example article, which embeds ten stories, while the first one is clicked and plays. */
+import { type Measurement, median, spread } from "./benchmark.ts";
+import { privateMb, type BrowserFixture } from "./browser.ts";
 
 const VISITS = 5;
 const PLAYS_MS = 3_000;
 
-/** From the click to the frame after the one in which it plays. */
+/** Measures the time from the click to the frame after playback starts. */
 const CLICK = `new Promise((resolve) => {
   const from = performance.now();
   addEventListener("lockstep-playing", () => requestAnimationFrame(() => resolve(performance.now() - from)));
   document.querySelector("lockstep-story").shadowRoot.querySelector("button").click();
 })`;
 
-async function visit({ site, browser, newPage }: Stand) {
+async function visit({ site, browser, newPage }: BrowserFixture) {
   const { page, context } = await newPage();
   const cdp = await browser.newBrowserCDPSession();
   const total = async (of: (process: { id: number; cpuTime: number }) => number): Promise<number> => {
@@ -30,8 +30,8 @@ async function visit({ site, browser, newPage }: Stand) {
   return { wait, processor, memory };
 }
 
-export async function article(stand: Stand, what: "wait" | "processor" | "memory"): Promise<Measured> {
+export async function article(fixture: BrowserFixture, what: "wait" | "processor" | "memory"): Promise<Measurement> {
   const values: number[] = [];
-  for (let i = 0; i < VISITS; i += 1) values.push((await visit(stand))[what]);
+  for (let i = 0; i < VISITS; i += 1) values.push((await visit(fixture))[what]);
   return { value: median(values), note: `ten stories, one clicked; cold cache, ${spread(values)}` };
 }

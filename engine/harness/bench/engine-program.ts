@@ -1,9 +1,10 @@
 /**
- * What `engine.ts` bundles and runs: one benchmark or one recording. In a worker it is named by a message and answered by
- * one; in Node it is named on the command line and printed as JSON. It imports nothing of Node's, so that it is bundled
- * like the product.
+ * The entry point that `engine.ts` bundles. It runs one benchmark or makes one recording.
+ *
+ * In a worker, it receives the name in a message and posts the result. In Node, it takes the name from the command line
+ * and prints JSON. It imports no Node modules, so that it is bundled like the product.
  */
-import type { Measured } from "./benchmark.ts";
+import type { Measurement } from "./benchmark.ts";
 import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
 import { measureLabStories } from "./lab-stories.ts";
 import { makeRecording } from "./recordings.ts";
@@ -20,7 +21,7 @@ import {
   measureStoreWatchers,
 } from "./store.ts";
 
-const BENCHMARKS: Readonly<Record<string, () => Measured | Promise<Measured>>> = {
+const BENCHMARKS: Readonly<Record<string, () => Measurement | Promise<Measurement>>> = {
   "engine-idle": () => measureSimulation({ timing: "etcd", writesPerS: 0, entries: 0, recorded: false }),
   "engine-writes": () => measureSimulation({ timing: "etcd", writesPerS: 10, entries: 0, recorded: false }),
   "engine-idle-10k-entries": () =>
@@ -58,12 +59,12 @@ const BENCHMARKS: Readonly<Record<string, () => Measured | Promise<Measured>>> =
 async function main([name, argument]: readonly string[]): Promise<unknown> {
   if (name === "recording") return await makeRecording(argument ?? "");
   const benchmark = name === undefined ? undefined : BENCHMARKS[name];
-  if (benchmark === undefined) throw new Error(`no such benchmark: ${name}`);
+  if (benchmark === undefined) throw new Error(`Unknown benchmark: ${name}`);
   return await benchmark();
 }
 
 if (typeof process === "undefined") {
-  // A rejection stays in a worker; an error that is reported reaches who started it.
+  // An unhandled rejection stays inside the worker, whereas a reported error reaches the worker's parent.
   addEventListener(
     "message",
     ({ data }: MessageEvent<readonly string[]>) => void main(data).then(postMessage, reportError),

@@ -1,4 +1,4 @@
-/** How fast virtual time passes: five members and a client, in one thread. */
+/** Measures simulation speed (virtual time per real time) for five members and a client in one thread. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import { build, worldConfig } from "../../scenario/build.ts";
@@ -9,18 +9,18 @@ import { InlineHost } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
 import type { TimingProfile } from "../../systems/contract/config.ts";
-import { type Measured, median, spread, stopwatch } from "./benchmark.ts";
+import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 
 interface Setting {
   readonly timing: TimingProfile;
   readonly writesPerS: number;
-  /** Written before the clock starts. */
+  /** Log entries that are written before the measurement starts. */
   readonly entries: number;
-  /** With the trace, its hash, the checks, the fold, checkpoints, and a delta for each frame, as the page takes them. */
+  /** Whether to do all that the page needs: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
   readonly recorded: boolean;
 }
 
-/** A world that goes on, and counts. */
+/** A running simulation with an event counter. */
 interface Simulated {
   readonly runTo: (at: number) => Promise<void> | void;
   readonly now: () => number;
@@ -34,12 +34,12 @@ const SLICE_MS = 400;
 const BURST = 50;
 const FRAME_MS = 1_000 / 60;
 
-export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measured> {
+export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measurement> {
   const world = recorded ? recordedWorld(timing) : bareWorld(timing);
   await world.runTo(5 * SECOND);
   for (let written = 0; written < entries; written += BURST) {
     for (let i = 0; i < BURST; i += 1) world.write(`fill ${written + i}`);
-    // The client writes one after the other: each burst is given its time.
+    // The client writes sequentially, so each burst needs time to complete.
     // oxlint-disable-next-line no-await-in-loop
     await world.runTo(world.now() + BURST * 150 * MS);
   }
@@ -65,7 +65,7 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   for (let i = 0; i < SLICES; i += 1) slices.push(await slice());
   const rates = slices.map(({ rate }) => rate);
   const events = Math.round(median(slices.map((one) => one.events)));
-  return { value: median(rates), note: `${events} events a simulated s; ${spread(rates)}` };
+  return { value: median(rates), note: `${events} events per simulated second; ${spread(rates)}` };
 }
 
 function bareWorld(timing: TimingProfile): Simulated {

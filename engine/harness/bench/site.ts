@@ -1,4 +1,4 @@
-/** The built site, served as a static host would: compressed, from memory. */
+/** Builds the site and serves it compressed from memory, like a static host. */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -22,15 +22,15 @@ interface File {
   readonly packed: Buffer;
 }
 
-export interface Site {
+export interface BenchmarkSite {
   readonly address: string;
-  /** Gzip bytes of a path that is served; 0 for one that is not. */
+  /** The gzipped size of a path, or 0 if it is not served. */
   readonly bytesOf: (path: string) => number;
   readonly close: () => void;
 }
 
-export async function openSite(say: (line: string) => void): Promise<Site> {
-  say("building the site …");
+export async function openSite(log: (line: string) => void): Promise<BenchmarkSite> {
+  log("building the site …");
   // An exceeded size budget is a result of the benchmark, not a reason to stop it.
   await promisify(execFile)(process.execPath, [join(ROOT, "scripts/run.mjs"), "build", "--any-size"]);
   const files = new Map<string, File>();

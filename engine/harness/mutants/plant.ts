@@ -1,11 +1,11 @@
-/** Plants a mutant: bundles the trial with one source changed in memory, and runs it in a process of its own. */
+/** Bundles a trial (a test program) with one source file mutated in memory, and runs it in a child process. */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { execPath } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath, type Plugin } from "vite";
-import type { Change } from "./change.ts";
+import type { SourceMutation } from "./change.ts";
 import type { TrialRequest, TrialResult } from "./trial.ts";
 
 const ENGINE = fileURLToPath(new URL("../..", import.meta.url));
@@ -18,19 +18,19 @@ const TRIALS = {
   lock: "lock-trial.ts",
 } as const;
 export type CaseTrial = Exclude<keyof typeof TRIALS, "raft">;
-/** A mutant may loop forever; that is a way to be caught too, but nobody's meaning. */
+/** A mutant may loop forever. The timeout detects that, but does not count as the expected check. */
 const TRIAL_MS_MAX = 120_000;
 
-export function sourceOf({ file }: Change): string {
+export function sourceOf({ file }: SourceMutation): string {
   return readFileSync(join(ENGINE, file), "utf8");
 }
 
-/** How often what the mutant changes stands in its file: it must be once. */
-export function matches(mutant: Change): number {
+/** Counts the occurrences of `find` in its file. There must be exactly one. */
+export function matches(mutant: SourceMutation): number {
   return sourceOf(mutant).split(mutant.find).length - 1;
 }
 
-function plugin(mutant: Change): Plugin {
+function plugin(mutant: SourceMutation): Plugin {
   const path = normalizePath(join(ENGINE, mutant.file));
   return {
     name: "mutant",
@@ -44,9 +44,9 @@ function plugin(mutant: Change): Plugin {
   };
 }
 
-/** The trial's program, with the mutant in it. */
-export async function plant(
-  mutant: Change | null,
+/** Bundles the trial with the mutant applied. */
+export async function bundleMutant(
+  mutant: SourceMutation | null,
   folder: string,
   name: string,
   trial: keyof typeof TRIALS = "raft",
@@ -75,7 +75,7 @@ export async function runTrial(program: string, request: TrialRequest): Promise<
 
 /** The cases or properties that failed. */
 export interface CasesResult {
-  readonly failed: readonly { readonly name: string; readonly wrong: string }[];
+  readonly failed: readonly { readonly name: string; readonly failure: string }[];
 }
 
 export async function runCases(program: string, request: object = {}): Promise<CasesResult> {
@@ -84,7 +84,7 @@ export async function runCases(program: string, request: object = {}): Promise<C
   return JSON.parse(out) as CasesResult;
 }
 
-/** What it printed, and how it ended if not well. */
+/** Returns the program's output, and the failure if it did not exit normally. */
 function run(program: string, request: object): Promise<{ readonly out: string; readonly failure: string | null }> {
   return new Promise((resolve) => {
     const child = spawn(execPath, [program, JSON.stringify(request)], {
@@ -97,7 +97,7 @@ function run(program: string, request: object): Promise<{ readonly out: string; 
     child.stdout.on("data", (chunk: Buffer) => (out += chunk.toString()));
     child.stderr.on("data", (chunk: Buffer) => (errors += chunk.toString()));
     child.on("close", (code) => {
-      resolve({ out, failure: code === 0 ? null : `ended with ${code ?? "a signal"}: ${errors.slice(-300)}` });
+      resolve({ out, failure: code === 0 ? null : `exited with ${code ?? "a signal"}: ${errors.slice(-300)}` });
     });
   });
 }

@@ -1,6 +1,6 @@
 /**
- * An etcd cluster in a world of its own, spoken to directly: for conformance, where a request goes out when its line says
- * so. Time passes only when something is waited for.
+ * A simulated etcd cluster for replaying recordings. Requests go directly to a member, without a client library, and
+ * time advances only while the caller waits.
  */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
@@ -23,14 +23,14 @@ import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import { Probe } from "./probe.ts";
 
 const PROBE = "c1" as ProcessId;
-/** Longer than any answer takes, a lost leader's included. */
-const PATIENCE: Micros = 60 * SECOND;
+/** Longer than any response takes, even after the loss of a leader. */
+const RESPONSE_TIMEOUT: Micros = 60 * SECOND;
 
-export type Answer = { readonly body: object } | { readonly error: EtcdError };
+export type CallResult = { readonly body: object } | { readonly error: EtcdError };
 
 export interface OpenStream {
   readonly call: number;
-  /** What has come and was not taken. */
+  /** Responses that have not been consumed yet. */
   readonly got: object[];
   ended: boolean;
   error: EtcdError | null;
@@ -45,10 +45,10 @@ export class EtcdCluster {
   #connection = "";
   #connected = false;
   #metadata: Metadata = { token: null, hasLeader: false };
-  readonly #answers = new Map<number, Answer>();
+  readonly #answers = new Map<number, CallResult>();
   readonly #streams = new Map<number, OpenStream>();
 
-  /** @param isQuick its network is as quick as loopback */
+  /** @param isQuick whether the network is as fast as loopback */
   constructor(members: number, etcd: EtcdOptions, isQuick = false) {
     const config = {
       ...DEFAULT_CONFIG,
@@ -61,9 +61,9 @@ export class EtcdCluster {
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
     const world = ALL_SYSTEMS.world({ seed: 1, config });
-    const heard = (input: Input): void => this.#heard(input);
+    const received = (input: Input): void => this.#received(input);
     this.#host = new InlineHost((spec, env: Env) =>
-      spec.id === PROBE ? new Probe(heard) : ALL_SYSTEMS.build(spec, env),
+      spec.id === PROBE ? new Probe(received) : ALL_SYSTEMS.build(spec, env),
     );
     this.#members = world.processes.filter(({ kind, present }) => kind === "member" && present).map(({ id }) => id);
     this.world = new World(
@@ -73,7 +73,7 @@ export class EtcdCluster {
     this.#connect();
   }
 
-  /** Until the member that is asked knows a leader and answers. */
+  /** Waits until the target member knows a leader and serves requests. */
   #connect(): void {
     this.until(() => {
       if (this.#connected) return true;
@@ -89,7 +89,7 @@ export class EtcdCluster {
     this.world.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
   }
 
-  #heard(input: Input): void {
+  #received(input: Input): void {
     if (input.type === "connected") this.#connected = true;
     if (input.type === "closed") {
       this.#connection = "";
@@ -118,8 +118,8 @@ export class EtcdCluster {
     this.world.outOf(PROBE).transmit(this.#connection, frame);
   }
 
-  /** Runs until `condition` holds. False when it does not in time. */
-  until(condition: () => boolean, limit: Micros = PATIENCE): boolean {
+  /** Runs until `condition` is true. Returns false on timeout. */
+  until(condition: () => boolean, limit: Micros = RESPONSE_TIMEOUT): boolean {
     const end = this.world.now + limit;
     while (!condition()) {
       if (this.world.nextAt > end) return false;
@@ -141,7 +141,11 @@ export class EtcdCluster {
     return call;
   }
 
-  /** What follows is asked as this user; null: as nobody. @returns why not */
+  /**
+   * Sends later requests as this user, or unauthenticated if `name` is null.
+   *
+   * @returns the error, or null
+   */
   logIn(name: string | null, password: string): string | null {
     this.#metadata = { ...this.#metadata, token: null };
     if (name === null) return null;
@@ -151,16 +155,16 @@ export class EtcdCluster {
     return null;
   }
 
-  answerOf(call: number): Answer | null {
+  answerOf(call: number): CallResult | null {
     return this.#answers.get(call) ?? null;
   }
 
-  await(call: number, limit: Micros = PATIENCE): Answer {
+  await(call: number, limit: Micros = RESPONSE_TIMEOUT): CallResult {
     this.until(() => this.#answers.has(call), limit);
     return this.#answers.get(call) ?? { error: { code: 4, message: "no answer came" } };
   }
 
-  call(method: UnaryMethod, body: object): Answer {
+  call(method: UnaryMethod, body: object): CallResult {
     return this.await(this.start(method, body));
   }
 
@@ -193,7 +197,7 @@ export class EtcdCluster {
 
   // ── faults ──
 
-  /** Every member stops and comes back on its disk. A graceful stop has nothing unsynced left; a kill does not wait. */
+  /** Restarts every member from its disk. A graceful stop syncs the disk first, and a kill does not. */
   restart(mode: "graceful" | "kill"): void {
     if (mode === "graceful") this.pass(100 * MS);
     for (const process of this.#members) this.#command({ type: "crash", process });

@@ -1,4 +1,4 @@
-/** A call through etcd's JSON gateway whose answer is a stream: one line of JSON after the other. */
+/** A streaming call through etcd's JSON gateway. Each response is one line of JSON. */
 import { type ClientRequest, request } from "node:http";
 import type { Json } from "../../../node/json/codec.ts";
 
@@ -6,7 +6,7 @@ export class GatewayStream {
   readonly path: string;
   readonly got: { readonly [key: string]: Json | undefined }[] = [];
   ended = false;
-  heardAt = Date.now();
+  receivedAt = Date.now();
   readonly #request: ClientRequest;
   #text = "";
 
@@ -27,7 +27,7 @@ export class GatewayStream {
   }
 
   #read(text: string): void {
-    this.heardAt = Date.now();
+    this.receivedAt = Date.now();
     const lines = (this.#text + text).split("\n");
     this.#text = lines.pop() ?? "";
     for (const line of lines) if (line.trim() !== "") this.got.push(JSON.parse(line) as (typeof this.got)[number]);

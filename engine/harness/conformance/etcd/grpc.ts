@@ -1,24 +1,26 @@
 /**
- * gRPC to a real etcd, for what its JSON gateway cannot do: a watch stream takes no further message there, and 3.4 has no
- * path for HashKV. Messages are those of `engine/systems/etcd/core/api`; over HTTP/2 each stands behind five bytes: not compressed, and
- * its length.
+ * A gRPC client for the calls that a real etcd's JSON gateway cannot make: the gateway accepts no further messages on a
+ * watch stream, and in 3.4 has no path for HashKV.
+ *
+ * Messages are those of `engine/systems/etcd/core/api`. Each has a five-byte prefix: the compression flag (0) and the
+ * length.
  */
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { STREAMS, type StreamMethod, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { decode, type Descriptor, encode } from "../../../systems/etcd/core/api/proto.ts";
 import { pause } from "../../loopback.ts";
-import type { Answer } from "./cluster.ts";
+import type { CallResult } from "./cluster.ts";
 
 const HEAD = 5;
 
-/** One call; what comes is kept until somebody takes it. */
+/** One call. Responses are buffered until they are read. */
 export class GrpcStream {
   readonly got: object[] = [];
   ended = false;
   error: EtcdError | null = null;
-  /** When something last came, in milliseconds. */
-  heardAt = Date.now();
+  /** When the last data arrived, in milliseconds. */
+  receivedAt = Date.now();
   readonly #session: ClientHttp2Session;
   readonly #stream: ClientHttp2Stream;
   readonly #request: Descriptor<object>;
@@ -68,7 +70,7 @@ export class GrpcStream {
   }
 
   #read(data: Buffer): void {
-    this.heardAt = Date.now();
+    this.receivedAt = Date.now();
     this.#buffer = Buffer.concat([this.#buffer, data]);
     while (this.#buffer.length >= HEAD && this.#buffer.length >= HEAD + this.#buffer.readUInt32BE(1)) {
       const end = HEAD + this.#buffer.readUInt32BE(1);
@@ -83,7 +85,7 @@ export async function callByGrpc(
   method: UnaryMethod,
   message: object,
   token: string | null,
-): Promise<Answer> {
+): Promise<CallResult> {
   const stream = new GrpcStream(url, method, token);
   stream.send(message);
   stream.halfClose();

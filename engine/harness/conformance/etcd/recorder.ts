@@ -1,9 +1,9 @@
 /**
- * Puts programs to the etcd that is installed, and writes down what it answers, so that it can be played here
- * (`suite.ts`). A recording is a program, too: its steps are asked again, of whichever version there is.
+ * Runs a program against a real etcd and records the responses, for `suite.ts` to replay. A recording can also serve as
+ * the program, to record it again on another version.
  *
- * Between two steps no time passes that matters, but a real server takes its own: the pauses here are as long as its loops
- * need.
+ * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
+ * server's background loops.
  */
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { WatchRequest, WatchResponse } from "../../../systems/etcd/core/api/messages.ts";
@@ -14,25 +14,29 @@ import { callByGrpc, GrpcStream } from "./grpc.ts";
 import { GatewayStream } from "./gateway-stream.ts";
 import type { InstalledEtcd } from "./installed.ts";
 import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
-import { Normaliser } from "./normalise.ts";
-import type { Program, Recorder, Told } from "./programs/kit.ts";
+import { EtcdNormaliser } from "./normalise.ts";
+import type { EtcdProgram, EtcdRecorder, RecordedResponse } from "./programs/kit.ts";
 import { RealEtcd } from "./real-server.ts";
-import { type Head, type Line, readRecording, writeRecording } from "./recording.ts";
+import { type EtcdRecordingHeader, type EtcdStep, readRecording, writeRecording } from "./recording.ts";
 import { gatewayOf } from "../../../node/release.ts";
 
-/** What waits so long is blocked, and what is asked of a stream has been done. */
+/** After this long, a pending call counts as blocked, and a stream request as processed. */
 const SETTLED_MS = 250;
-/** The loop that looks after watches of the past runs every 100 ms. */
+/** etcd's loop for unsynced watchers runs every 100 ms. */
 const CAUGHT_UP_MS = 280;
 const QUIET_MS = 350;
-/** For a stream that never falls quiet: one that tells its progress again and again. */
+/** The limit for a stream that never goes quiet, such as one with periodic progress notifications. */
 const DRAINED_MS = 900;
 const ANSWER_WITHIN_MS = 15_000;
 const EXPIRED_WITHIN_MS = 20_000;
 
 const HASH_KV = "/v3/maintenance/hashkv";
 
-type Answer = Told & { readonly err?: EtcdError; readonly stream?: readonly Json[]; readonly text?: string };
+type Answer = RecordedResponse & {
+  readonly err?: EtcdError;
+  readonly stream?: readonly Json[];
+  readonly text?: string;
+};
 type JsonObject = { readonly [key: string]: Json | undefined };
 
 interface Call {
@@ -43,23 +47,23 @@ interface Call {
 
 interface Watch {
   readonly stream: GrpcStream;
-  /** How much of what came has been written down. */
+  /** The number of responses already recorded. */
   taken: number;
 }
 
-class RealRecorder implements Recorder {
+class RealRecorder implements EtcdRecorder {
   readonly lines: object[] = [];
   revision = 1;
   #token: string | null = null;
   readonly #etcd: RealEtcd;
-  readonly #names: Normaliser;
+  readonly #names: EtcdNormaliser;
   readonly #calls = new Map<string, Call>();
   readonly #watches = new Map<string, Watch>();
   readonly #streams = new Map<string, GatewayStream>();
 
   constructor(etcd: RealEtcd) {
     this.#etcd = etcd;
-    this.#names = new Normaliser(etcd.peerUrl);
+    this.#names = new EtcdNormaliser(etcd.peerUrl);
   }
 
   close(): void {
@@ -76,14 +80,14 @@ class RealRecorder implements Recorder {
 
   // ── calls ──
 
-  /** @param request text is sent as it is */
-  async call(path: string, request: object | string = {}): Promise<Told> {
-    const asked = typeof request === "string" ? { raw: request } : { req: request };
+  /** @param request a string is sent verbatim */
+  async call(path: string, request: object | string = {}): Promise<RecordedResponse> {
+    const requestFields = typeof request === "string" ? { raw: request } : { req: request };
     const call = path === HASH_KV ? this.#hashKV(request as Json) : this.#post(path, request);
     const answer = await call.catch((cause: unknown) => {
       throw new Error(`no answer to ${path} ${JSON.stringify(request).slice(0, 1_000)}`, { cause });
     });
-    this.lines.push({ t: "call", path, ...asked, ...answer });
+    this.lines.push({ t: "call", path, ...requestFields, ...answer });
     return answer;
   }
 
@@ -101,8 +105,8 @@ class RealRecorder implements Recorder {
   }
 
   async #hashKV(request: Json): Promise<Answer> {
-    const { request: asked, response } = UNARY["Maintenance/HashKV"];
-    const message = readMessage<object>(asked, JSON.stringify(request));
+    const { request: requestFields, response } = UNARY["Maintenance/HashKV"];
+    const message = readMessage<object>(requestFields, JSON.stringify(request));
     const answer = await callByGrpc(this.#etcd.url, "Maintenance/HashKV", message, this.#token);
     if ("error" in answer)
       return { status: httpStatus(answer.error, gatewayOf(this.#etcd.version)), err: answer.error };
@@ -128,7 +132,7 @@ class RealRecorder implements Recorder {
     return { status, res };
   }
 
-  /** One answer of a stream. */
+  /** Converts one response of a stream. */
   #row(path: string, { result, error }: JsonObject): Json {
     return error === undefined ? this.#names.answer(path, result ?? {}) : { error: errorOf(error) as unknown as Json };
   }
@@ -143,9 +147,9 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "call_async", id, path, req: request, blocked: !call.isBack });
   }
 
-  async await(id: string): Promise<Told> {
+  async await(id: string): Promise<RecordedResponse> {
     const call = this.#callOf(id);
-    if (!(await until(() => call.isBack, ANSWER_WITHIN_MS))) throw new Error(`call ${id} does not return`);
+    if (!(await until(() => call.isBack, ANSWER_WITHIN_MS))) throw new Error(`call ${id} did not return in time`);
     this.#calls.delete(id);
     const answer = await call.answer;
     this.lines.push({ t: "await", id, ...answer });
@@ -174,7 +178,7 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "watch_open", stream: id });
   }
 
-  /** Until the server has acted on it: a watch is there, and one from the past has caught up. */
+  /** Waits until the server has created the watch and sent any historical events. */
   async watchSend(id: string, message: object): Promise<void> {
     const { stream } = known(this.#watches, id);
     const got = stream.got as readonly WatchResponse[];
@@ -253,7 +257,7 @@ class RealRecorder implements Recorder {
       const answer = await fetch(`${this.#etcd.url}/v3/lease/timetolive`, { method: "POST", body });
       return ((await answer.json()) as { readonly TTL?: string }).TTL === "-1";
     };
-    if (!(await until(isGone, EXPIRED_WITHIN_MS))) throw new Error(`lease ${lease} does not expire`);
+    if (!(await until(isGone, EXPIRED_WITHIN_MS))) throw new Error(`lease ${lease} did not expire in time`);
     await pause(SETTLED_MS / 2);
     this.lines.push({ t: "until_expired", lease });
   }
@@ -264,8 +268,8 @@ class RealRecorder implements Recorder {
     this.lines.push({ t: "restart", mode });
   }
 
-  /** A recorded step, asked again. */
-  async again(line: Line): Promise<void> {
+  /** Repeats a recorded step. */
+  async repeat(line: EtcdStep): Promise<void> {
     const { t, id, path, stream, req = {} } = line;
     const request = req as object;
     const steps: Readonly<Record<string, () => unknown>> = {
@@ -287,14 +291,14 @@ class RealRecorder implements Recorder {
       restart: () => this.restart(line.mode),
     };
     const step = steps[t];
-    if (step === undefined) throw new Error(`a step of an unknown kind: ${t}`);
+    if (step === undefined) throw new Error(`unknown step kind: ${t}`);
     await step();
   }
 }
 
 const NOTHING: EtcdError = { code: CODES.Unknown, message: "" };
 
-/** JSON, or a line of it for each answer of a stream; null when it is something else. */
+/** Parses one JSON value, or one per line for a stream. Null if the text is not JSON. */
 function rowsOf(text: string): readonly JsonObject[] | null {
   try {
     return [JSON.parse(text) as JsonObject];
@@ -308,27 +312,27 @@ function rowsOf(text: string): readonly JsonObject[] | null {
   }
 }
 
-/** Of a stream 3.4 names the code `grpc_code`. Null when this is no error. */
+/** Null if this is not an error. For streams, 3.4 calls the code `grpc_code`. */
 function errorOf(json: Json): EtcdError | null {
   if (json === null || typeof json !== "object") return null;
   const { code, grpc_code: grpcCode, message } = json as JsonObject;
   return { code: Number(grpcCode ?? code), message: typeof message === "string" ? message : "" };
 }
 
-async function quiet(stream: { readonly heardAt: number; readonly ended: boolean }): Promise<void> {
+async function quiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
   const from = Date.now();
-  await until(() => stream.ended || Date.now() - Math.max(from, stream.heardAt) > QUIET_MS, DRAINED_MS);
+  await until(() => stream.ended || Date.now() - Math.max(from, stream.receivedAt) > QUIET_MS, DRAINED_MS);
 }
 
 function known<T>(all: ReadonlyMap<string, T>, id: string): T {
   const found = all.get(id);
-  if (found === undefined) throw new Error(`${id} is not there`);
+  if (found === undefined) throw new Error(`no open call or stream has the id ${id}`);
   return found;
 }
 
 async function record(
   installed: InstalledEtcd,
-  head: Head,
+  head: EtcdRecordingHeader,
   run: (recorder: RealRecorder) => Promise<void>,
 ): Promise<string> {
   const etcd = await RealEtcd.start(installed, head.flags);
@@ -342,17 +346,18 @@ async function record(
   }
 }
 
-export function recordProgram(installed: InstalledEtcd, program: Program): Promise<string> {
+export function recordProgram(installed: InstalledEtcd, program: EtcdProgram): Promise<string> {
   const { name, about, seed, flags } = program;
   const head = { name, about, seed, ...(flags !== undefined && { flags }) };
   return record(installed, head, (recorder) => program.run(recorder));
 }
 
-/** The steps of a recording, with what the installed etcd answers. */
+/** Repeats a recording's steps against the installed etcd, and returns the new recording. */
 export function recordAgain(installed: InstalledEtcd, text: string): Promise<string> {
   const { head, steps } = readRecording(text);
   return record(installed, head, async (recorder) => {
+    // oxlint-disable-next-line no-await-in-loop -- a program's steps are sequential
     // oxlint-disable-next-line no-await-in-loop -- that is what a program is
-    for (const line of steps) await recorder.again(line);
+    for (const line of steps) await recorder.repeat(line);
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Programs recorded from a real etcd (JSON lines, one step each), replayed against a cluster of one member and of three;
- * those that speak of the cluster itself, on one.
+ * The `etcd` conformance suite: replays recordings of a real etcd on simulated clusters of one and three members.
+ * Recordings about the cluster itself run only on one member.
  */
 import { MS } from "../../../base/units.ts";
 import { CODES } from "../../../systems/etcd/core/api/errors.ts";
@@ -15,21 +15,21 @@ import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts
 import { type Rules, rulesOf } from "../../../systems/etcd/core/releases.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { Suite } from "../suite.ts";
-import { type Answer, EtcdCluster, type OpenStream } from "./cluster.ts";
+import { type CallResult, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { Compacting } from "./compacting.ts";
 import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "../../../node/json/routes.ts";
 import { JsonProblem } from "../../../node/json/text.ts";
 import { fill, type Json, writeMessage } from "../../../node/json/codec.ts";
-import { Normaliser } from "./normalise.ts";
-import { type Head, type Line, readRecording } from "./recording.ts";
+import { EtcdNormaliser } from "./normalise.ts";
+import { type EtcdRecordingHeader, type EtcdStep, readRecording } from "./recording.ts";
 import { gatewayOf, releaseOf } from "../../../node/release.ts";
 import * as jsonpb from "../../../node/json/codec.ts";
 import * as protojson from "../../../node/json/protojson.ts";
 
-/** A stream falls quiet: so long nothing comes, beyond the loops that look after watches. */
+/** A stream counts as drained after this much silence, which is longer than the period of etcd's watch loops. */
 const QUIET = 400 * MS;
 const BLOCKED_AFTER = 250 * MS;
-/** Longer than the shortest lease lives. */
+/** Longer than the shortest lease TTL. */
 const SHORT_LEASE = 4_000 * MS;
 
 export const etcdSuite: Suite = {
@@ -41,7 +41,8 @@ export const etcdSuite: Suite = {
     );
     for (const members of alone ? [1] : [1, 3]) {
       const failure = new Replay(members, head, false).run(steps);
-      // A recording does not say how long it took: on an idle machine a short lease outlives many more steps.
+      // Recordings have no timestamps. On an idle machine a short lease outlives more steps, so retry on a fast
+      // network.
       if (failure !== null && new Replay(members, head, true).run(steps) !== null)
         return `with ${members === 1 ? "one member" : `${members} members`}: ${failure}`;
     }
@@ -55,14 +56,14 @@ const streamRequestOf = (method: StreamMethod): Descriptor<object> => STREAMS[me
 class Replay {
   readonly #cluster: EtcdCluster;
   readonly #compacting: Compacting;
-  readonly #names = new Normaliser();
+  readonly #names = new EtcdNormaliser();
   readonly #streams = new Map<string, { readonly stream: OpenStream; readonly path: string }>();
   readonly #pending = new Map<string, { readonly call: number; readonly path: string }>();
   readonly #rules: Rules;
   readonly #gateway: 1 | 2;
   readonly #reader: Pick<typeof jsonpb, "readMessage" | "readMessages">;
 
-  constructor(members: number, head: Head, isQuick: boolean) {
+  constructor(members: number, head: EtcdRecordingHeader, isQuick: boolean) {
     this.#rules = rulesOf(releaseOf(head.etcd));
     this.#gateway = gatewayOf(head.etcd);
     this.#reader = this.#gateway === 1 ? jsonpb : protojson;
@@ -70,15 +71,15 @@ class Replay {
     this.#compacting = new Compacting(this.#cluster);
   }
 
-  run(lines: readonly Line[]): string | null {
+  run(lines: readonly EtcdStep[]): string | null {
     for (const line of lines) {
       const failure = this.#step(line);
-      if (failure !== null) return `step ${line.n} ${line.t} ${askedOf(line)}\n${failure}`;
+      if (failure !== null) return `step ${line.n} ${line.t} ${describeRequest(line)}\n${failure}`;
     }
     return null;
   }
 
-  #step(line: Line): string | null {
+  #step(line: EtcdStep): string | null {
     switch (line.t) {
       case "note":
         return null;
@@ -106,7 +107,7 @@ class Replay {
       }
       case "await": {
         const { call, path } = this.#pendingOf(line.id);
-        return differ(pick(line), this.#shown(path, this.#cluster.await(call)));
+        return differ(pick(line), this.#toRecordedForm(path, this.#cluster.await(call)));
       }
       case "abort":
         this.#cluster.cancel(this.#pendingOf(line.id).call);
@@ -156,20 +157,22 @@ class Replay {
         this.#cluster.restart(line.mode);
         return null;
       default:
-        return `a step of an unknown kind: ${line.t}`;
+        return `unknown step kind: ${line.t}`;
     }
   }
 
-  /** A recording does not say how long it took: a lease of few seconds may have run out before this line. */
-  #ofLease(line: Line): string | null {
+  /** Recordings have no timestamps, so a lease of a few seconds may have expired before this step. */
+  #ofLease(line: EtcdStep): string | null {
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
     if (difference === null || line.status !== 200) return difference;
     this.#cluster.pass(SHORT_LEASE);
     return differ(pick(line), this.#call(line.path, line.raw, line.req));
   }
 
-  /** A new member's id is made of its URLs and the second: one that was removed can come again in the next. */
-  #add(line: Line): string | null {
+  /**
+   * A member id derives from its URLs and the current second, so a removed member can be added again a second later.
+   */
+  #add(line: EtcdStep): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
     if (difference === null || !("err" in answer)) return difference;
@@ -177,16 +180,16 @@ class Replay {
     return differ(pick(line), this.#call(line.path, line.raw, line.req));
   }
 
-  #compaction(line: Line): string | null {
+  #compaction(line: EtcdStep): string | null {
     const { physical = false } = (line.req ?? {}) as { readonly physical?: boolean };
-    const told = this.#compacting.begin(physical);
+    const onAccepted = this.#compacting.begin(physical);
     const difference = differ(pick(line), this.#call(line.path, line.raw, line.req));
-    if (difference === null) told();
+    if (difference === null) onAccepted();
     return difference;
   }
 
-  /** The recorded one may be that of a store whose compaction was under way. */
-  #hash(line: Line): string | null {
+  /** The recorded hash may come from a store with a compaction in progress. */
+  #hash(line: EtcdStep): string | null {
     const answer = this.#call(line.path, line.raw, line.req);
     const difference = differ(pick(line), answer);
     const { res } = answer as { readonly res?: { readonly header?: { readonly revision?: string } } };
@@ -199,7 +202,7 @@ class Replay {
 
   #pendingOf(id: string): { readonly call: number; readonly path: string } {
     const found = this.#pending.get(id);
-    if (found === undefined) throw new Error(`no call ${id} is under way`);
+    if (found === undefined) throw new Error(`no call ${id} is in progress`);
     return found;
   }
 
@@ -209,7 +212,7 @@ class Replay {
     return found;
   }
 
-  /** A request as JSON text, its placeholders and abbreviations filled in. */
+  /** The request as JSON text, with placeholders and abbreviations expanded. */
   #textOf(request: Json = {}): string {
     return JSON.stringify(fill(this.#names.expand(request)));
   }
@@ -222,11 +225,11 @@ class Replay {
     try {
       if (isStream) return this.#keepAlive(path, text);
       if (method === undefined) return notFound(path, this.#gateway);
-      return this.#shown(path, this.#cluster.call(method, this.#reader.readMessage(requestOf(method), text)));
+      return this.#toRecordedForm(path, this.#cluster.call(method, this.#reader.readMessage(requestOf(method), text)));
     } catch (error) {
-      // A stream has begun before it is read from: what is wrong then is of an unknown kind.
+      // A stream starts before its request is parsed, so a parse error there has the code Unknown.
       if (error instanceof JsonProblem) {
-        // The newer gateway only logs it, and ends the stream.
+        // The newer gateway only logs the error and ends the stream.
         if (isStream && this.#gateway === 2) return { status: 200, stream: [] };
         const code = isStream ? CODES.Unknown : CODES.InvalidArgument;
         return { status: httpStatus({ code }, this.#gateway), err: { code, message: JSON_TEXT } };
@@ -235,13 +238,13 @@ class Replay {
     }
   }
 
-  #shown(path: string, answer: Answer): object {
+  #toRecordedForm(path: string, answer: CallResult): object {
     if ("error" in answer) return { status: httpStatus(answer.error, this.#gateway), err: answer.error };
     const method = unaryAt(path, this.#rules) as UnaryMethod;
     return { status: 200, res: this.#names.answer(path, writeMessage(UNARY[method].response, answer.body)) };
   }
 
-  /** Through the gateway: the requests, and the stream ends. */
+  /** A keep-alive through the JSON gateway, which ends the stream after the requests. */
   #keepAlive(path: string, text: string): object {
     const requests = this.#reader.readMessages(LeaseKeepAliveRequest, text);
     const stream = this.#cluster.open("Lease/LeaseKeepAlive");
@@ -259,10 +262,10 @@ class Replay {
     return { status: 200, stream: [...rows, ...errors] };
   }
 
-  #watchSend(line: Line): string | null {
+  #watchSend(line: EtcdStep): string | null {
     const { stream } = this.#streamOf(line.stream);
     this.#cluster.send(stream, this.#reader.readMessage(WatchRequest, this.#textOf(line.msg)));
-    // The server has acted on it before the next line: it is answered, and one from the past has caught up.
+    // Let the server respond, and send any historical events, before the next step.
     this.#cluster.pass(QUIET);
     return null;
   }
@@ -270,7 +273,7 @@ class Replay {
   #untilExpired(lease: string): string | null {
     const id = this.#names.expand(lease) as string;
     const body = create(LeaseTimeToLiveRequest, { id: (leaseFromHex(BigInt(id).toString(16)) ?? "0") as never });
-    for (let looks = 0; looks < 600; looks += 1) {
+    for (let polls = 0; polls < 600; polls += 1) {
       const answer = this.#cluster.call("Lease/LeaseTimeToLive", body);
       if ("body" in answer && (answer.body as { readonly ttl: number }).ttl === -1) {
         this.#cluster.pass(120 * MS);
@@ -278,23 +281,23 @@ class Replay {
       }
       this.#cluster.pass(50 * MS);
     }
-    return `lease ${lease} does not expire`;
+    return `lease ${lease} did not expire in time`;
   }
 }
 
-/** What a step asks, for people. */
-function askedOf(line: Line): string {
+/** Describes a step's request for failure messages. */
+function describeRequest(line: EtcdStep): string {
   const { path, stream, raw, req } = line;
   return `${path ?? stream ?? ""} ${raw ?? (req === undefined ? "" : JSON.stringify(req))}`.slice(0, 300).trim();
 }
 
-/** Error texts of Go's JSON reader are not compared. */
+/** The error texts of Go's JSON parser are not compared. */
 const JSON_TEXT = "(of the JSON reader)";
 const FROM_READER =
   /^(?:json:|invalid character|illegal base64|proto:|unknown value|unexpected EOF|unexpected end of JSON|strconv\.)/u;
 
-/** Of a recorded line, what the answer is compared with. */
-function pick({ status, res, err, stream, text }: Line): object {
+/** The fields of a recorded step that are compared. */
+function pick({ status, res, err, stream, text }: EtcdStep): object {
   const error = err === undefined ? undefined : FROM_READER.test(err.message) ? { ...err, message: JSON_TEXT } : err;
   return {
     status,
@@ -305,22 +308,22 @@ function pick({ status, res, err, stream, text }: Line): object {
   };
 }
 
-function optionsOf({ etcd, flags = [] }: Head): EtcdOptions {
+function optionsOf({ etcd, flags = [] }: EtcdRecordingHeader): EtcdOptions {
   const at = flags.indexOf("--experimental-watch-progress-notify-interval");
   const quota = flags.indexOf("--quota-backend-bytes");
   return {
     release: releaseOf(etcd),
-    ...(at >= 0 && { progressEvery: spanOf(flags[at + 1] ?? "") }),
+    ...(at >= 0 && { progressEvery: parseDuration(flags[at + 1] ?? "") }),
     ...(quota >= 0 && { quotaBytes: Number(flags[quota + 1]) }),
   };
 }
 
-/** A span as Go writes it: 300ms, 5s, 1m. */
-function spanOf(text: string): number {
+/** Parses a Go duration such as 300ms, 5s or 1m. */
+function parseDuration(text: string): number {
   const [, figure, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/u.exec(text) ?? [];
   const units: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
   const size = units[unit ?? ""];
-  if (size === undefined) throw new Error(`${text} is no span of time`);
+  if (size === undefined) throw new Error(`${text} is not a duration`);
   return Number(figure) * size;
 }
 
@@ -343,14 +346,16 @@ function splitRevision(responses: readonly Json[]): string | null {
   return null;
 }
 
-/** Null when they are alike; else both, the recorded one first. */
+/** Null if they are equal. Otherwise shows both values, the recorded one first. */
 function differ(expected: unknown, actual: unknown): string | null {
-  const [a, b] = [expected, actual].map((json) => withoutChance(canonical(json) ?? ""));
+  const [a, b] = [expected, actual].map((json) => maskRandomText(canonical(json) ?? ""));
   return a === b ? null : `recorded ${a}\nanswered ${b}`;
 }
 
-/** Tokens are drawn, and Google's protobuf writes one blank or two, by the hash of the binary that it is in. */
-function withoutChance(text: string): string {
+/**
+ * Masks random text: auth tokens, and the one or two spaces that Go's protobuf prints depending on the binary's hash.
+ */
+function maskRandomText(text: string): string {
   return text.replace(/"token":"[A-Za-z]{16}\.\d+"/u, '"token":"(drawn)"').replaceAll("  alarm:", " alarm:");
 }
 

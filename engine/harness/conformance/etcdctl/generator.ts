@@ -1,17 +1,21 @@
 /**
- * Random sessions with one member: keys, transactions, leases, upkeep, users and help, in every format, with the flags of
- * every release and some mistakes. Every third one has authentication on. Nothing in them depends on timing.
+ * Generates random etcdctl sessions for one member: keys, transactions, leases, maintenance, users and help, in every
+ * output format, with the flags of every release and some mistakes. Every third session enables authentication. None
+ * depends on timing.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { nameOf } from "../../../systems/etcd/core/ctl/cobra/command.ts";
 import { toolRulesOf } from "../../../systems/etcd/core/ctl/rules.ts";
 import { treeOf } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { NEWEST } from "../../../systems/etcd/core/releases.ts";
-import type { Session, Step } from "./session.ts";
+import type { EtcdctlSession, EtcdctlStep } from "./session.ts";
 
 const COMMANDS = 50;
 
-/** `{name}` is one of that name's texts, `[text]` is there one time in four, `∅` is an empty word. */
+/**
+ * Templates: `{name}` expands to one of that name's texts, `[text]` appears one time in four, and `∅` is an empty
+ * argument.
+ */
 const TEXTS: Readonly<Record<string, readonly string[]>> = {
   key: ["a", "a", "a/1", "a/2", "b", "c", "钥匙", "∅"],
   value: ["1", "2", "one", "<&>", "é", "∅"],
@@ -96,7 +100,7 @@ const USERS = [
   "auth enable",
 ];
 
-export function randomSession(seed: number): Session {
+export function randomSession(seed: number): EtcdctlSession {
   const rng = rngFor(seed, "etcdctl");
   const hasUsers = seed % 3 === 0;
   const drawn = Array.from({ length: COMMANDS }, () => `{line} {format} [--hex] ${hasUsers ? "{who}" : ""}`);
@@ -104,7 +108,7 @@ export function randomSession(seed: number): Session {
   return { head: { session: `random-${seed}`, members: 1 }, steps };
 }
 
-function stepOf(rng: Rng, line: string): Step {
+function stepOf(rng: Rng, line: string): EtcdctlStep {
   const args = filled(rng, line)
     .trim()
     .split(/ +/u)

@@ -1,13 +1,13 @@
 /**
- * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: random sessions, put to a real etcdctl and then to the page's.
- * Help texts are compared in full.
+ * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: runs random sessions on the real and the simulated
+ * etcdctl and compares the output, including the full help texts.
  */
 import { takeOption, twoAtOnce } from "../etcd/options.ts";
 import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { randomSession } from "./generator.ts";
 import { findTools, recordSession } from "./real-bench.ts";
-import { playInWorld } from "./suite.ts";
+import { replaySimulated } from "./suite.ts";
 
 export { record } from "./record.ts";
 
@@ -21,14 +21,14 @@ export async function live(args: readonly string[]): Promise<number> {
   const etcd = findTools(release);
   if (etcd === null) return 0;
   process.stderr.write(
-    `${count} sessions for the real etcdctl ${etcd.version} and the page's ${releaseOf(etcd.version)}\n`,
+    `${count} sessions for the real etcdctl ${etcd.version} and the simulated ${releaseOf(etcd.version)}\n`,
   );
   let failed = 0;
   await twoAtOnce(
     Array.from({ length: count }, (_, i) => randomSession(first + i)),
     async (session) => {
-      const compare = () => recordSession(etcd, session).then(playInWorld).catch(String);
-      // once more: on a busy machine a real command may run out of time
+      const compare = () => recordSession(etcd, session).then(replaySimulated).catch(String);
+      // Retry once, because a real command can time out on a busy machine.
       const difference = (await compare()) === null ? null : await compare();
       if (difference === null) return;
       failed += 1;

@@ -1,4 +1,4 @@
-/** A bench of the real tools, at a real cluster that is started for one session. */
+/** Runs an etcdctl session with the real tools, against a real cluster that is started for that session. */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -8,15 +8,15 @@ import { EXIT } from "../../../systems/etcd/core/ctl/ctl.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { findEtcd, type InstalledEtcd } from "../etcd/installed.ts";
 import { until } from "../../loopback.ts";
-import type { Bench, Printed } from "./bench.ts";
-import { Normaliser } from "./normaliser.ts";
-import { killed, PLAIN_ENV, RealCluster } from "./real-cluster.ts";
-import { recordSteps, type Session } from "./session.ts";
+import type { SessionEnvironment, Printed } from "./bench.ts";
+import { EtcdctlNormaliser } from "./normaliser.ts";
+import { killed, PLAIN_ENV, RealEtcdCluster } from "./real-cluster.ts";
+import { recordSteps, type EtcdctlSession } from "./session.ts";
 
-/** A member that was added got an id of fewer than sixteen digits, which the normaliser would not know for one. */
+/** An added member got an id of fewer than sixteen digits, which the normaliser would not recognise. */
 class ShortId extends Error {}
 
-/** A server with the etcdctl of its own release. Null after a line that says why there is none. */
+/** Finds a server and an etcdctl of the same release. If there are none, prints the reason and returns null. */
 export function findTools(release: string | undefined): InstalledEtcd | null {
   const found = findEtcd(release);
   if (found === null) return null;
@@ -26,33 +26,33 @@ export function findTools(release: string | undefined): InstalledEtcd | null {
   return null;
 }
 
-/** The session with what the installed release gives. */
-export async function recordSession(installed: InstalledEtcd, session: Session): Promise<Session> {
-  const cluster = await RealCluster.plan(installed.etcd, session.head);
-  const bench = new RealBench(installed, cluster);
+/** Returns the session with the output of the installed release. */
+export async function recordSession(installed: InstalledEtcd, session: EtcdctlSession): Promise<EtcdctlSession> {
+  const cluster = await RealEtcdCluster.plan(installed.etcd, session.head);
+  const environment = new RealEnvironment(installed, cluster);
   try {
     await cluster.start();
-    const steps = await recordSteps(session, bench, new Normaliser(bench.names));
+    const steps = await recordSteps(session, environment, new EtcdctlNormaliser(environment.names));
     return { head: { ...session.head, etcd: installed.version }, steps };
   } catch (error) {
     if (!(error instanceof ShortId)) throw error;
   } finally {
-    await bench.close();
+    await environment.close();
   }
   return recordSession(installed, session);
 }
 
-class RealBench implements Bench {
-  readonly names: Bench["names"];
+class RealEnvironment implements SessionEnvironment {
+  readonly names: SessionEnvironment["names"];
   readonly #installed: InstalledEtcd;
-  readonly #cluster: RealCluster;
+  readonly #cluster: RealEtcdCluster;
   readonly #cwd: string;
   readonly #children = new Map<number, ChildProcessWithoutNullStreams>();
   readonly #printed = new Map<number, Printed>();
   /** Why a tool could not be started. */
   #failure: string | null = null;
 
-  constructor(installed: InstalledEtcd, cluster: RealCluster) {
+  constructor(installed: InstalledEtcd, cluster: RealEtcdCluster) {
     this.names = cluster.names;
     this.#installed = installed;
     this.#cluster = cluster;
@@ -61,7 +61,7 @@ class RealBench implements Bench {
   }
 
   run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
-    // Never the tool's own default: somebody's etcd may listen there.
+    // Never use the tool's default endpoint, because the user's own etcd may listen there.
     const flags = args.slice(0, args.includes("--") ? args.indexOf("--") : args.length);
     const isNamed = flags.some((word) => /^--endpoints(?:=|$)/u.test(word));
     const env = isNamed ? PLAIN_ENV : { ...PLAIN_ENV, ETCDCTL_ENDPOINTS: this.names.addresses["ep:1"] };
@@ -76,7 +76,7 @@ class RealBench implements Bench {
     child.once("error", ({ message }) => {
       this.#failure = message;
     });
-    // it may end without having read
+    // The command may exit without reading its input.
     child.stdin.on("error", () => {});
     if (stdin !== null) child.stdin.end(stdin, "latin1");
     this.#children.set(console, child);
@@ -103,9 +103,9 @@ class RealBench implements Bench {
   }
 
   async until(condition: () => boolean, limit: Micros): Promise<boolean> {
-    const came = await until(condition, limit / MS);
+    const isMet = await until(condition, limit / MS);
     if (this.#failure !== null) throw new Error(this.#failure);
-    return came;
+    return isMet;
   }
 
   async settle(): Promise<void> {

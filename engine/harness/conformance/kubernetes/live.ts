@@ -1,4 +1,4 @@
-/** `conformance kubernetes --live COUNT [FIRST]` and `--record [NAME…]`: one real control plane serves all programs. */
+/** `conformance kubernetes --live COUNT [FIRST]` and `--record [NAME…]`. All programs share one real control plane. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { findEtcd } from "../etcd/installed.ts";
@@ -6,14 +6,14 @@ import { RealEtcd } from "../etcd/real-server.ts";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
-import type { Line } from "../trace-lines.ts";
+import type { TraceLine } from "../trace-lines.ts";
 import { programOf } from "./generator.ts";
 import { REAL_KUBERNETES, RealApiServer } from "./real-server.ts";
 import { buildElectors, recordProgram } from "./recorder.ts";
 import type { KubeLine } from "./recording.ts";
 import { differenceIn } from "./suite.ts";
 
-type Recorder = (installed: Installed, program: readonly Line[]) => Promise<readonly KubeLine[]>;
+type Recorder = (installed: Installed, program: readonly TraceLine[]) => Promise<readonly KubeLine[]>;
 
 export async function live(args: readonly string[]): Promise<number> {
   const code = await withRecorder((recorded) =>
@@ -28,7 +28,7 @@ export async function record(args: readonly string[]): Promise<number> {
   return (await withRecorder((recorded) => recordAgain(REAL_KUBERNETES, args, recorded))) ?? 1;
 }
 
-/** @returns null after a line that says what is missing */
+/** @returns null, after printing the reason, if a prerequisite is missing */
 async function withRecorder(work: (recorder: Recorder) => Promise<number>): Promise<number | null> {
   const hasGo = spawnSync("go", ["version"]).status === 0;
   if (!hasGo) process.stdout.write("skipped: client-go needs Go\n");

@@ -1,8 +1,10 @@
-/** The lines of a recording of Kubernetes (`engine/harness/recordings/README.md`). Instants and spans are microseconds. */
+/**
+ * The format of Kubernetes recordings (`engine/harness/recordings/README.md`). Times and durations are in microseconds.
+ */
 import type { ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
 
-/** What becomes of an elector's requests for a while. */
-export interface Trouble {
+/** A fault that affects an elector's requests for some time. */
+export interface ElectorFault {
   readonly from: number;
   readonly to: number;
   readonly lost?: "request" | "answer" | "connection";
@@ -19,9 +21,9 @@ export type ElectorLine = {
   readonly retry: number;
   readonly releaseOnCancel: boolean;
   readonly work: number;
-  /** From a request to its answer, when there is no trouble. */
+  /** The latency of a request when there is no fault. */
   readonly takes: number;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly ElectorFault[];
 };
 
 export type CallLine = {
@@ -32,7 +34,7 @@ export type CallLine = {
 };
 
 export type RequestLine = Omit<CallLine, "op"> &
-  Pick<Trouble, "lost" | "takes"> & { readonly op: "request"; readonly by: number; readonly at: number };
+  Pick<ElectorFault, "lost" | "takes"> & { readonly op: "request"; readonly by: number; readonly at: number };
 
 export type KubeLine =
   | { readonly op: "case"; readonly endsAt?: number }
@@ -41,12 +43,15 @@ export type KubeLine =
   | RequestLine
   | { readonly op: "says"; readonly by: number; readonly at: number; readonly what: string };
 
-/** The Lease of every election. */
+/** The name of the Lease that every election uses. */
 export const ELECTED = "leader";
 
 const UNKNOWN = "999999999";
 
-/** No two servers give the same uids and versions: `$v2` is the second version that was seen, `$v` the last. */
+/**
+ * Replaces uids and resource versions, which differ between servers. `$v2` is the second version seen, and `$v` the
+ * latest.
+ */
 export class Placeholders {
   readonly #seen = { v: [] as string[], uid: [] as string[] };
 
@@ -55,7 +60,7 @@ export class Placeholders {
     return JSON.parse(JSON.stringify(request).replaceAll(/\$(v|uid)(\d*)/g, real)) as ApiRequest;
   }
 
-  heard(response: ApiResponse): ApiResponse {
+  normalise(response: ApiResponse): ApiResponse {
     const { uid, resourceVersion } = response.lease?.metadata ?? {};
     if (uid !== undefined && !this.#seen.uid.includes(uid)) this.#seen.uid.push(uid);
     if (resourceVersion !== undefined && !this.#seen.v.includes(resourceVersion)) this.#seen.v.push(resourceVersion);

@@ -1,23 +1,24 @@
 /**
- * Random programs of four sessions. The model runs along, so that only a session that is free speaks, and so that no two
- * are woken to race for a row: which of them wins is up to the operating system.
+ * Generates random PostgreSQL programs of four sessions. The simulated server runs alongside, so that only idle
+ * sessions send queries, and so that two sessions are never woken to race for a row, which the operating system would
+ * decide.
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { ROW_MODES } from "../../../systems/postgres/core/modes.ts";
-import { Model } from "./model.ts";
-import type { Outcome, Setup, Step } from "./trace.ts";
+import { SimulatedPostgres } from "./model.ts";
+import type { StepOutcome, Setup, PostgresStep } from "./trace.ts";
 
-export interface Program {
+export interface PostgresProgram {
   readonly setup: Setup;
-  /** With what the model says. */
-  readonly steps: readonly (Step & Outcome)[];
+  /** Each step includes the simulated server's outcome. */
+  readonly steps: readonly (PostgresStep & StepOutcome)[];
 }
 
 const LENGTH = 60;
 const CONNS = ["A", "B", "C", "D"];
 const TABLE = "CREATE TABLE t (id int PRIMARY KEY, v int NOT NULL DEFAULT 0); INSERT INTO t VALUES (1), (2), (3)";
 
-/** `{a|b}` is one of them, and `#` a key. */
+/** In these templates, `{a|b}` is a random choice and `#` a random key. */
 const FOR = `FOR {UPDATE|UPDATE|${Object.keys(ROW_MODES).join("|").toUpperCase()}}{||| NOWAIT| SKIP LOCKED}`;
 const ROWS = [
   `SELECT * FROM t WHERE id = #{|| AND v % 2 = 0} ${FOR}`,
@@ -62,7 +63,7 @@ function nextSql(rng: Rng, status: string, theme: readonly string[]): string {
   return sqlFrom(rng, lot < 90 ? theme : OTHERS);
 }
 
-export function randomProgram(seed: number, hasPool: boolean): Program {
+export function randomProgram(seed: number, hasPool: boolean): PostgresProgram {
   const rng = rngFor(seed, "postgres");
   const pool = {
     mode: pick(rng, ["session", "no-reset", "transaction", "transaction"] as const),
@@ -70,11 +71,11 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
   };
   const setup: Setup = hasPool && seed % 4 === 0 ? { pool } : {};
   const theme = pick(rng, [ROWS, ROWS, ADVISORY, [...ROWS, ...ADVISORY]]);
-  const model = new Model(setup);
-  const steps: (Step & Outcome)[] = [];
+  const model = new SimulatedPostgres(setup);
+  const steps: (PostgresStep & StepOutcome)[] = [];
   const statuses = new Map<string, string>();
-  const take = (step: Step & { conn: string }): Outcome => {
-    const outcome = model.take(step);
+  const take = (step: PostgresStep & { conn: string }): StepOutcome => {
+    const outcome = model.runStep(step);
     steps.push({ ...step, ...outcome });
     if (step.op !== "cancel") statuses.set(step.conn, step.op === "close" ? "I" : "busy");
     for (const [conn, answers] of Object.entries(outcome.heard)) statuses.set(conn, answers.at(-1)?.status ?? "I");
@@ -93,9 +94,12 @@ export function randomProgram(seed: number, hasPool: boolean): Program {
   return { setup, steps: setup.pool === undefined ? steps : untilRace(steps) };
 }
 
-/** Sessions that come back to a pool at once do so in either order, and the next client gets the later one. */
-function untilRace(steps: Program["steps"]): Program["steps"] {
-  const count = (state: string, step?: Outcome): number =>
+/**
+ * Cuts the program off before a race: when connections return to the pool together, their order is arbitrary, and the
+ * next client gets the later one.
+ */
+function untilRace(steps: PostgresProgram["steps"]): PostgresProgram["steps"] {
+  const count = (state: string, step?: StepOutcome): number =>
     step?.sessions.filter((one) => one.startsWith(state)).length ?? 0;
   const race = steps.findIndex((step, i) => {
     const [waiting, queued] = [count("waits", steps[i - 1]), count("queued", steps[i - 1])];

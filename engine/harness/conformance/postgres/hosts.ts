@@ -1,13 +1,14 @@
 /**
- * Makes programs of the listings, by giving each what it says that an application brings. Its job is the lines of its input;
- * it prints the token of each write, and each value that it thinks about until the next line.
+ * Turns the code listings into runnable programs, by supplying the declarations that each expects from its application.
+ * The job is driven by lines on stdin. The program prints the token of each write, and each value that it holds until
+ * the next line.
  */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import spawn from "cross-spawn";
 import type { ListingLanguage } from "../../../labs/listings/listings.ts";
 
-export interface Host {
+export interface ListingHost {
   readonly language: ListingLanguage;
   readonly needs: string;
   /** @returns for each listing, the command that runs it in that folder */
@@ -28,8 +29,8 @@ const run = (cwd: string, tool: string, ...args: string[]): void => {
   if (status !== 0) throw new Error(`${tool} failed:\n${stdout}${stderr}`);
 };
 
-/** Those of the lines whose names the listing declares. */
-function brought(source: string, lines: Readonly<Record<string, string>>): string {
+/** Selects the lines for the names that the listing declares. */
+function suppliedLines(source: string, lines: Readonly<Record<string, string>>): string {
   const declared = /application brings\.\n([^]*?)\n\n/.exec(source)?.[1]?.replaceAll(/\/\/.*/g, "") ?? "";
   return Object.entries(lines)
     .flatMap(([name, line]) => (new RegExp(`\\b${name}\\b`).test(declared) ? line : []))
@@ -45,7 +46,7 @@ func Main() error {
   go func() { for line := ""; ; lines <- line { if _, err := fmt.Scanln(&line); err != nil { close(lines); return } } }()
   ctx, lock = context.Background(), os.Getenv("LOCK")
   db, _ = sql.Open("pgx", "default_query_exec_mode=exec")
-  ${brought(source, {
+  ${suppliedLines(source, {
     me: 'me = os.Getenv("ME")',
     id: "id = me",
     ttl: "ttl = 600e9",
@@ -68,7 +69,7 @@ class Host extends Listing {
     source.setUrl("jdbc:postgresql://127.0.0.1:" + System.getenv("PGPORT") + "/postgres?user=postgres&prepareThreshold=0");
     db = source;
     lock = System.getenv("LOCK");
-    ${brought(source, {
+    ${suppliedLines(source, {
       me: 'me = System.getenv("ME");',
       id: "id = me;",
       ttl: "ttl = 600_000;",
@@ -92,7 +93,7 @@ Object.assign(globalThis, {
 await run();
 await pool.end();`;
 
-export const HOSTS: readonly Host[] = [
+export const HOSTS: readonly ListingHost[] = [
   {
     language: "typescript",
     needs: "npm",

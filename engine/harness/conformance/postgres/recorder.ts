@@ -1,55 +1,56 @@
 /**
- * Puts steps to real servers. Nothing tells when those have come to rest, so the model says what to wait for: as many
- * answers, and sessions in the same states. If that does not come, what is there after a while is what is recorded.
+ * Records steps on real PostgreSQL servers. They give no signal when they are idle, so the recorder waits for the
+ * simulation's outcome: the same number of responses and the same session states. After a timeout, it records whatever
+ * state it finds.
  */
 import { isDeepStrictEqual } from "node:util";
 import { pause, until } from "../../loopback.ts";
-import type { RealCluster } from "./real-cluster.ts";
+import type { RealPostgresCluster } from "./real-cluster.ts";
 import {
   ACTIVITY,
   DEADLOCK_TIMEOUT_MS,
-  Normaliser,
+  PostgresNormaliser,
   OBSERVER,
-  type Outcome,
+  type StepOutcome,
   sessionsIn,
   type Setup,
-  type Step,
+  type PostgresStep,
 } from "./trace.ts";
-import { Wire } from "./wire.ts";
+import { PostgresConnection } from "./wire.ts";
 
 const REST_WITHIN_MS = 10_000;
 
-export class Recorder {
-  readonly #cluster: RealCluster;
+export class PostgresRecorder {
+  readonly #cluster: RealPostgresCluster;
   readonly #isPooled: boolean;
-  readonly #wires = new Map<string, Wire>();
-  readonly #normaliser = new Normaliser();
-  #observer: Wire | null = null;
-  #console: Wire | null = null;
+  readonly #wires = new Map<string, PostgresConnection>();
+  readonly #normaliser = new PostgresNormaliser();
+  #observer: PostgresConnection | null = null;
+  #console: PostgresConnection | null = null;
   #isStreaming: boolean;
 
-  constructor(cluster: RealCluster, { pool, replica }: Setup) {
+  constructor(cluster: RealPostgresCluster, { pool, replica }: Setup) {
     this.#cluster = cluster;
     this.#isPooled = pool !== undefined;
     this.#isStreaming = replica !== undefined;
   }
 
-  async take(step: Step, awaited: Outcome): Promise<Outcome> {
+  async runStep(step: PostgresStep, awaited: StepOutcome): Promise<StepOutcome> {
     await this.#do(step);
     const isHeard = (): boolean =>
       Object.entries(awaited.heard).every(
         ([conn, { length }]) => (this.#wires.get(conn)?.answers.length ?? 0) >= length,
       );
     const rests = async (): Promise<boolean> => {
-      const { sessions, areChecked } = await this.#look();
+      const { sessions, areChecked } = await this.#observe();
       return isHeard() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
     };
     await until(rests, REST_WITHIN_MS);
-    // One that was woken may wait anew, and look for a deadlock anew.
+    // A woken session may start a new wait, with a new deadlock check.
     if (awaited.sessions.some((state) => state.startsWith("waits")))
       await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
     if (this.#isStreaming) await this.#cluster.caughtUp();
-    const { sessions } = await this.#look();
+    const { sessions } = await this.#observe();
     const heard = [...this.#wires].flatMap(([conn, { answers }]) =>
       answers.length === 0 ? [] : [[conn, answers.splice(0)] as const],
     );
@@ -60,7 +61,7 @@ export class Recorder {
     for (const wire of [...this.#wires.values(), this.#observer, this.#console]) wire?.close();
   }
 
-  async #do(step: Step): Promise<void> {
+  async #do(step: PostgresStep): Promise<void> {
     switch (step.op) {
       case "query":
         return (await this.#wire(step)).send(step.sql);
@@ -74,7 +75,7 @@ export class Recorder {
         return this.#cluster.cut();
       case "restart":
       case "failover":
-        // A machine that dies has no last words.
+        // A crashed machine sends no final messages.
         for (const [conn, { port }] of this.#wires)
           if (port === this.#cluster.servers.main.port) this.#wires.delete(conn);
         this.#observer = null;
@@ -83,19 +84,23 @@ export class Recorder {
     }
   }
 
-  async #wire({ conn, node = this.#cluster.primary, direct = false }: Step & { op: "query" }): Promise<Wire> {
+  async #wire({
+    conn,
+    node = this.#cluster.primary,
+    direct = false,
+  }: PostgresStep & { op: "query" }): Promise<PostgresConnection> {
     const known = this.#wires.get(conn);
     const wire = known?.isOpen
       ? known
-      : await Wire.open(this.#cluster.servers[this.#isPooled && !direct ? "pool" : node].port, conn);
+      : await PostgresConnection.open(this.#cluster.servers[this.#isPooled && !direct ? "pool" : node].port, conn);
     this.#wires.set(conn, wire);
     return wire;
   }
 
-  async #look(): Promise<{ sessions: readonly string[]; areChecked: boolean }> {
+  async #observe(): Promise<{ sessions: readonly string[]; areChecked: boolean }> {
     const { servers, primary } = this.#cluster;
-    this.#observer ??= await Wire.open(servers[primary].port, OBSERVER);
-    const activity = await this.#observer.ask(
+    this.#observer ??= await PostgresConnection.open(servers[primary].port, OBSERVER);
+    const activity = await this.#observer.queryOrThrow(
       `${ACTIVITY} AND backend_type = 'client backend' AND application_name <> '${OBSERVER}'`,
     );
     const areChecked = (activity.rows ?? []).every(
@@ -105,8 +110,8 @@ export class Recorder {
   }
 
   async #queued(): Promise<number> {
-    this.#console ??= await Wire.open(this.#cluster.servers.pool.port, OBSERVER, "pgbouncer");
-    const { rows = [] } = await this.#console.ask("SHOW CLIENTS");
+    this.#console ??= await PostgresConnection.open(this.#cluster.servers.pool.port, OBSERVER, "pgbouncer");
+    const { rows = [] } = await this.#console.queryOrThrow("SHOW CLIENTS");
     return rows.filter((row) => row.includes("waiting")).length;
   }
 }

@@ -1,35 +1,38 @@
-/** A recording of PostgreSQL: steps, each with what came of it once everything had come to rest. */
+/** The format of PostgreSQL recordings: steps, each with its outcome once the servers are idle. */
 import { SIMULATION_NOTICE } from "../../../systems/postgres/core/errors.ts";
 import type { PoolConfig } from "../../../systems/postgres/core/pool.ts";
 import type { Answer, Notice, Result } from "../../../systems/postgres/core/protocol.ts";
 
-export type Node = "main" | "replica";
+export type PostgresNode = "main" | "replica";
 
 export interface Setup {
   readonly pool?: PoolConfig;
   readonly replica?: "async" | "sync";
 }
 
-export type Step =
-  /** The first on a connection opens it. */
+export type PostgresStep =
+  /** The first query on a connection opens it. */
   | {
       readonly op: "query";
       readonly conn: string;
       readonly sql: string;
-      readonly node?: Node;
+      readonly node?: PostgresNode;
       readonly direct?: boolean;
     }
   | { readonly op: "cancel" | "close"; readonly conn: string }
   | { readonly op: "restart" | "cut" | "failover" };
 
-export interface Outcome {
-  /** By connection. */
+export interface StepOutcome {
+  /** The responses, by connection. */
   readonly heard: Readonly<Record<string, readonly Answer[]>>;
-  /** Of each session of the primary: what it waits for, or else its state. `queued`: a client that waits for the pool. Sorted. */
+  /**
+   * For each session on the primary, what it waits for or else its state, sorted. `queued` is a client that waits for
+   * the pool.
+   */
   readonly sessions: readonly string[];
 }
 
-/** Short, as every wait lasts until its check is over. */
+/** This is short because the recorder lets every wait pass its deadlock check. */
 export const DEADLOCK_TIMEOUT_MS = 10;
 export const OBSERVER = "observer";
 export const ACTIVITY =
@@ -42,12 +45,15 @@ export function sessionsIn({ rows = [] }: Result, queued: number): string[] {
   return [...states, ...Array.from({ length: queued }, () => "queued")].sort();
 }
 
-/** Takes out the simulation's own notices, and the numbers that no two runs share. Process ids are counted in the order in which they are first seen. */
-export class Normaliser {
+/**
+ * Removes the simulation's own notices and the numbers that differ between runs. Process ids are numbered in order of
+ * first appearance.
+ */
+export class PostgresNormaliser {
   readonly #pids: string[] = [];
 
-  heard(heard: Outcome["heard"]): Outcome["heard"] {
-    const alike = (answer: Answer): Answer => ({
+  heard(heard: StepOutcome["heard"]): StepOutcome["heard"] {
+    const normalise = (answer: Answer): Answer => ({
       ...answer,
       said: answer.said
         .filter((one) => !("code" in one) || one.code !== SIMULATION_NOTICE)
@@ -56,7 +62,7 @@ export class Normaliser {
     return Object.fromEntries(
       Object.keys(heard)
         .sort()
-        .map((conn) => [conn, heard[conn]?.map(alike) ?? []]),
+        .map((conn) => [conn, heard[conn]?.map(normalise) ?? []]),
     );
   }
 

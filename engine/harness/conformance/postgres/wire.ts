@@ -1,6 +1,6 @@
 /**
- * A connection to a real server. Client libraries drop what a recording is for: the results before an error, the order of
- * warnings among them, and the status of the transaction.
+ * A minimal PostgreSQL wire protocol client. Client libraries drop details that recordings need: results before an
+ * error, the order of warnings among results, and the transaction status.
  */
 import { connect, type Socket } from "node:net";
 import {
@@ -15,7 +15,7 @@ import {
 const PROTOCOL_3 = 196_608;
 const CANCEL_REQUEST = 80_877_102;
 const SILENCE_MS = 120_000;
-/** By oid. The model has no `smallint` (21) or `oid` (26), which `pg_locks` uses. */
+/** Type names by oid. The simulation has no `smallint` (21) or `oid` (26), which `pg_locks` uses. */
 const TYPES: Readonly<Record<number, string>> = {
   16: "boolean",
   19: "name",
@@ -45,14 +45,14 @@ function frame(kind: string, ...parts: readonly Buffer[]): Buffer {
   return Buffer.concat([Buffer.from(kind), int32(body.length + 4), body]);
 }
 
-export class Wire {
-  /** Those that nobody awaited. */
+export class PostgresConnection {
+  /** Responses that no caller was waiting for. */
   readonly answers: Answer[] = [];
   readonly port: number;
   readonly #socket: Socket;
   #unread = Buffer.alloc(0);
   #key: Buffer = Buffer.alloc(0);
-  #said: (Result | Notice)[] = [];
+  #responseParts: (Result | Notice)[] = [];
   #table: { columns: NonNullable<Result["columns"]>; rows: TextRow[] } | null = null;
   #awaited: ((answer: Answer) => void) | null = null;
 
@@ -61,13 +61,13 @@ export class Wire {
     this.#socket = connect({ port, host: "127.0.0.1", noDelay: true, timeout: SILENCE_MS });
     this.#socket.on("data", (bytes) => this.#read(bytes));
     this.#socket.on("timeout", () => this.close());
-    // `close` follows.
+    // A `close` event follows every error.
     this.#socket.on("error", () => {});
     this.#socket.on("close", () => this.#answer(null));
   }
 
-  static async open(port: number, name: string, database = "postgres"): Promise<Wire> {
-    const wire = new Wire(port);
+  static async open(port: number, name: string, database = "postgres"): Promise<PostgresConnection> {
+    const wire = new PostgresConnection(port);
     wire.#socket.write(
       frame("", int32(PROTOCOL_3), Buffer.from(`user\0postgres\0database\0${database}\0application_name\0${name}\0\0`)),
     );
@@ -83,8 +83,8 @@ export class Wire {
     this.#socket.write(frame("Q", Buffer.from(`${sql}\0`)));
   }
 
-  /** For the recorder's own questions: an error is thrown. */
-  async ask(sql: string): Promise<Result> {
+  /** Runs one of the recorder's own queries, and throws if it fails. */
+  async queryOrThrow(sql: string): Promise<Result> {
     if (!this.isOpen) throw new Error("the connection has ended");
     this.send(sql);
     return resultIn(await this.#next()) ?? { tag: "" };
@@ -100,7 +100,7 @@ export class Wire {
     });
   }
 
-  /** Without a word, as a process that is killed. */
+  /** Closes without a Terminate message, like a killed process. */
   close(): void {
     this.#socket.destroy();
   }
@@ -125,17 +125,17 @@ export class Wire {
     if (kind === "K") this.#key = body;
     if (kind === "T") this.#table = { columns: columnsIn(body), rows: [] };
     if (kind === "D") this.#table?.rows.push(rowIn(body));
-    if (kind === "C") this.#said.push({ tag: body.subarray(0, -1).toString(), ...this.#table });
-    if (kind === "E" || kind === "N") this.#said.push(noticeIn(body));
+    if (kind === "C") this.#responseParts.push({ tag: body.subarray(0, -1).toString(), ...this.#table });
+    if (kind === "E" || kind === "N") this.#responseParts.push(noticeIn(body));
     if (kind === "C" || kind === "E") this.#table = null;
     if (kind === "Z") this.#answer(body.toString() as Answer["status"]);
   }
 
   #answer(status: Answer["status"]): void {
-    const answer = { said: this.#said, status };
+    const answer = { said: this.#responseParts, status };
     if (this.#awaited === null) this.answers.push(answer);
     else this.#awaited(answer);
-    this.#said = [];
+    this.#responseParts = [];
     this.#awaited = null;
   }
 }

@@ -1,11 +1,11 @@
 /**
- * Runs a transcript of go.etcd.io/raft and shows the first command whose output differs.
+ * The `raft` conformance suite: runs a go.etcd.io/raft transcript and reports the first command whose output differs.
  */
 import type { Suite } from "../suite.ts";
 import { ConfChanger } from "./conf-changer.ts";
 import { Interaction } from "./interaction.ts";
 import { QuorumTables } from "./quorum-tables.ts";
-import type { Command } from "./transcript.ts";
+import type { TranscriptCommand } from "./transcript.ts";
 import { parseTranscript, TranscriptError } from "./transcript.ts";
 
 export const raftSuite: Suite = {
@@ -14,12 +14,12 @@ export const raftSuite: Suite = {
 };
 
 interface Interpreter {
-  run(command: Command): string;
+  run(command: TranscriptCommand): string;
 }
 
-/** Null when every command says what it should. */
+/** @returns the first difference, or null */
 export function runTranscript(text: string): string | null {
-  let commands: readonly Command[];
+  let commands: readonly TranscriptCommand[];
   try {
     commands = parseTranscript(text);
   } catch (error) {
@@ -35,15 +35,15 @@ export function runTranscript(text: string): string | null {
   return null;
 }
 
-/** The kind of a file shows in its commands. */
-export function interpreterFor(commands: readonly Command[]): Interpreter {
+/** Detects the kind of transcript from its commands. */
+export function interpreterFor(commands: readonly TranscriptCommand[]): Interpreter {
   const names = new Set(commands.map(({ name }) => name));
   if (names.has("committed") || names.has("vote")) return new QuorumTables();
   if (names.has("simple") || names.has("enter-joint") || names.has("leave-joint")) return new ConfChanger();
   return new Interaction();
 }
 
-function runCommand(interpreter: Interpreter, command: Command): string | null {
+function runCommand(interpreter: Interpreter, command: TranscriptCommand): string | null {
   let got: string;
   try {
     got = interpreter.run(command);
@@ -57,7 +57,7 @@ function runCommand(interpreter: Interpreter, command: Command): string | null {
 
 const CONTEXT_LINES = 3;
 
-/** Lines that are expected and missing with `-`, lines that came instead with `+`, and a few before and after. */
+/** A diff with a few lines of context: `-` for expected lines and `+` for actual ones. */
 export function difference(expected: string, got: string): string {
   const want = expected.split("\n");
   const have = got.split("\n");

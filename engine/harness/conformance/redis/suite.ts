@@ -1,7 +1,7 @@
 /**
- * The `redis` suite: traces of a real server, one JSON object a line, replayed on the servers of the page.
+ * The `redis` conformance suite: replays JSON-lines traces of a real server on the simulated servers.
  *
- * An answer that differs is told with its line; the rest of the trace is replayed all the same.
+ * Each differing reply is reported with its line number, and the replay continues.
  */
 import { MS } from "../../../base/units.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
@@ -10,7 +10,7 @@ import { TraceWorld } from "./trace-world.ts";
 import { linesOf, releasesIn } from "../trace-lines.ts";
 import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
-/** A message that is awaited may take as long as a key takes to expire. */
+/** An expected message may not arrive until a key expires. */
 const PUSH_WITHIN = 600_000 * MS;
 
 export const redisSuite: Suite = {
@@ -22,7 +22,7 @@ export const redisSuite: Suite = {
   },
 };
 
-/** The lines that differ. */
+/** @returns the differences */
 function replay(lines: readonly RedisLine[], release: string): readonly string[] {
   const ids = new ClientIds();
   const first = lines[0]?.op === "case" ? lines[0] : null;
@@ -30,13 +30,13 @@ function replay(lines: readonly RedisLine[], release: string): readonly string[]
   const world = new TraceWorld(first?.conf ?? [], nodes, release);
   const differences: string[] = [];
   for (const line of lines) {
-    const difference = play(world, ids, line);
+    const difference = replayLine(world, ids, line);
     if (difference !== null) differences.push(`line ${line.i}: ${difference} (as ${release})`);
   }
   return differences;
 }
 
-function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
+function replayLine(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
   switch (line.op) {
     case "case":
     case "note":
@@ -46,7 +46,7 @@ function play(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null
       return null;
     case "cmd": {
       const reply = world.command(line.conn, ids.filled(line.args).map(toBytes));
-      ids.heard(line.conn, line.args, reply);
+      ids.noteReply(line.conn, line.args, reply);
       const got = reply === null ? null : readable(reply);
       if (got !== null && matches(line.reply, got)) return null;
       return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;

@@ -1,5 +1,8 @@
-/** Runs a program with the real Redisson against a Redis of its own, in real time, and notes what MONITOR and the clients say. */
-/* oxlint-disable no-await-in-loop -- one after the other */
+/**
+ * Runs a program in real time with the real Redisson and its own Redis, and records the output of MONITOR and the
+ * clients.
+ */
+/** oxlint-disable no-await-in-loop -- steps are sequential */
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pause, until } from "../../loopback.ts";
@@ -7,41 +10,47 @@ import type { Installed } from "../real-system.ts";
 import { ask, startServer } from "../redis/real-server.ts";
 import { ServerProcess } from "../../server-process.ts";
 import { Jvm } from "./jvm.ts";
-import { type ClientLine, commandSeen, LOCK_NAME, type Recording, type Seen } from "./recording.ts";
+import {
+  type ClientLine,
+  normaliseCommand,
+  LOCK_NAME,
+  type RedissonRecording,
+  type RedissonObservation,
+} from "./recording.ts";
 
 const SIGNALS = { crash: "SIGKILL", pause: "SIGSTOP", resume: "SIGCONT" } as const;
 const READY_WITHIN_MS = 240_000;
 
-/** What programs that run side by side share. */
-export interface Bench {
+/** The resources that concurrent recordings share. */
+export interface RedissonEnvironment {
   readonly redis: Installed;
   readonly classPath: string;
-  /** For clients that no fault meets. */
+  /** The JVM for clients that no fault affects. */
   readonly jvm: Jvm;
-  /** None begins while another still keeps the machine busy. */
+  /** The number of recordings still being set up. None starts while another's setup loads the machine. */
   preparing: number;
 }
 
-export class Take {
-  readonly #bench: Bench;
-  readonly #program: Recording;
+export class RedissonRecorder {
+  readonly #environment: RedissonEnvironment;
+  readonly #program: RedissonRecording;
   readonly #processes = new Map<string, Jvm | ServerProcess>();
   readonly #clients = new Map<ClientLine, ReturnType<Jvm["open"]>>();
   readonly #ports: number[] = [];
   readonly #cleanUps: (() => unknown)[] = [];
-  /** By the calendar. */
-  readonly #seen: Seen[] = [];
+  /** With wall-clock timestamps. */
+  readonly #seen: RedissonObservation[] = [];
 
-  constructor(bench: Bench, [head, ...lines]: Recording) {
-    this.#bench = bench;
+  constructor(environment: RedissonEnvironment, [head, ...lines]: RedissonRecording) {
+    this.#environment = environment;
     this.#program = [head, ...lines.filter(({ op }) => op !== "seen")];
   }
 
-  async record(): Promise<Recording> {
+  async record(): Promise<RedissonRecording> {
     try {
-      this.#bench.preparing += 1;
-      await this.#prepare().finally(() => (this.#bench.preparing -= 1));
-      await until(() => this.#bench.preparing === 0, READY_WITHIN_MS);
+      this.#environment.preparing += 1;
+      await this.#prepare().finally(() => (this.#environment.preparing -= 1));
+      await until(() => this.#environment.preparing === 0, READY_WITHIN_MS);
       await pause(1_000);
       const began = Date.now();
       await Promise.all(this.#program.map((line) => this.#play(line)));
@@ -69,7 +78,7 @@ export class Take {
   async #serve(options: readonly string[]): Promise<number> {
     const server = await ServerProcess.make();
     this.#cleanUps.push(() => server.remove());
-    await startServer(server, this.#bench.redis, options);
+    await startServer(server, this.#environment.redis, options);
     this.#processes.set(`n${this.#ports.push(server.port)}`, server);
     return server.port;
   }
@@ -77,23 +86,23 @@ export class Take {
   async #open(line: ClientLine): Promise<void> {
     const by = `c${this.#clients.size + 1}`;
     const isStruck = this.#program.some((one) => one.op === "fault" && one.process === by);
-    const jvm = isStruck ? new Jvm(this.#bench.classPath) : this.#bench.jvm;
+    const jvm = isStruck ? new Jvm(this.#environment.classPath) : this.#environment.jvm;
     const [{ variant, ttl, fairLockWaitTimeout, replica }] = this.#program;
     const [n1, n2] = this.#ports.map((port) => `redis://127.0.0.1:${port}`);
     const settings = { ...line, client: by, lock: LOCK_NAME, variant, ttl, fairLockWaitTimeout, replica, n1, n2 };
     let first: string | undefined;
-    const tell = jvm.open(settings, (at, what) => {
+    const send = jvm.open(settings, (at, what) => {
       first ??= what;
       this.#seen.push({ op: "seen", at, by, what });
     });
     this.#processes.set(by, jvm);
-    this.#clients.set(line, tell);
-    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : tell("close")));
+    this.#clients.set(line, send);
+    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : send("close")));
     await until(() => first !== undefined, READY_WITHIN_MS);
-    if (first !== "open") throw new Error(`Redisson does not start: ${first ?? "it says nothing"}`);
+    if (first !== "open") throw new Error(`Redisson did not start: ${first ?? "no output"}`);
   }
 
-  async #play(line: Recording[number]): Promise<void> {
+  async #play(line: RedissonRecording[number]): Promise<void> {
     await pause(line.op === "case" ? line.endsAt : line.at);
     if (line.op === "client") this.#clients.get(line)?.("run");
     if (line.op === "fault") this.#processes.get(line.process)?.signal(SIGNALS[line.type]);
@@ -101,17 +110,17 @@ export class Take {
   }
 }
 
-/** Of a client that asks without a pause, six tries in 300 ms are kept. */
-function thinned(seen: readonly Seen[]): readonly Seen[] {
-  const kept: Seen[] = [];
+/** Keeps at most six attempts per 300 ms from a busy-polling client. */
+function thinned(seen: readonly RedissonObservation[]): readonly RedissonObservation[] {
+  const kept: RedissonObservation[] = [];
   for (const one of seen)
     if (kept.filter(({ at, by, what }) => by === one.by && what === one.what && one.at - at < 300).length < 6)
       kept.push(one);
   return kept;
 }
 
-/** A connection is known by the name that its client gives it. */
-function monitor(port: number, seen: Seen[]): Promise<Socket> {
+/** Connections are identified by the names that their clients set. */
+function monitor(port: number, seen: RedissonObservation[]): Promise<Socket> {
   const names = new Map<string, string | undefined>();
   const socket = connect(port, "127.0.0.1");
   socket.write("MONITOR\r\n");
@@ -123,7 +132,7 @@ function monitor(port: number, seen: Seen[]): Promise<Socket> {
         const [, seconds, address = ""] = /^\+([\d.]+) \[\d+ (\S+)\]/.exec(line) ?? [];
         const args = Array.from(line.matchAll(/"((?:[^"\\]|\\.)*)"/g), ([, arg = ""]) => arg);
         if (args[1] === "SETNAME") names.set(address, args[2]);
-        const [by, what] = [names.get(address), commandSeen(args)];
+        const [by, what] = [names.get(address), normaliseCommand(args)];
         if (by !== undefined && what !== null)
           seen.push({ op: "seen", at: Math.round(Number(seconds) * 1_000), by, what });
       });

@@ -1,8 +1,8 @@
-/** A ZooKeeper trace: its lines, as engine/harness/recordings/README.md has them. */
+/** Parses ZooKeeper traces (engine/harness/recordings/README.md). */
 import type { Acl } from "../../../systems/zookeeper/core/acl.ts";
 import type { Call, CreateMode, MultiOp, WatcherType } from "../../../systems/zookeeper/core/api.ts";
 
-export interface Line {
+export interface ZkTraceLine {
   readonly i: number;
   readonly op: string;
   readonly client?: string;
@@ -13,24 +13,24 @@ export class TraceError extends Error {
   override readonly name = "TraceError";
 }
 
-export function parseTrace(text: string): readonly Line[] {
+export function parseTrace(text: string): readonly ZkTraceLine[] {
   const lines = text
     .split("\n")
     .filter((line) => line.trim() !== "")
-    .map((line, n): Line => {
+    .map((line, n): ZkTraceLine => {
       try {
-        return JSON.parse(line) as Line;
+        return JSON.parse(line) as ZkTraceLine;
       } catch {
         throw new TraceError(`line ${n + 1} is not JSON: ${line}`);
       }
     });
-  if (lines[0]?.op !== "case") throw new TraceError("a trace begins with its case");
+  if (lines[0]?.op !== "case") throw new TraceError("the first line of a trace must be its case header");
   return lines;
 }
 
 type Args = readonly unknown[];
 
-/** A request of the trace as a call. `base`: the zxid that the trace counts from. */
+/** Converts a trace's request to a call. The trace's zxids are relative to `base`. */
 export function callOf(name: string, args: Args, base: number): Call {
   switch (name) {
     case "create":

@@ -1,9 +1,9 @@
-/** ZooKeeper's wire format (jute), as far as the calls of traces need it: big-endian numbers, texts behind their length. */
+/** ZooKeeper's wire format (jute), for the calls that traces use: big-endian numbers and length-prefixed strings. */
 import { Buffer } from "node:buffer";
 import type { Call, MultiOp } from "../../../systems/zookeeper/core/api.ts";
 import { type Acl, type Id, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
 
-export class Writer {
+export class JuteWriter {
   readonly #parts: Buffer[] = [];
 
   int(value: number): this {
@@ -32,7 +32,7 @@ export class Writer {
     for (const { perms, scheme, id } of entries) this.int(perms).text(scheme).text(id);
     return this;
   }
-  /** With its length in front. */
+  /** Writes a length-prefixed buffer. */
   block(value: Buffer): this {
     return this.int(value.length).bytes(value);
   }
@@ -45,7 +45,7 @@ export class Writer {
   }
 }
 
-export class Reader {
+export class JuteReader {
   readonly #bytes: Buffer;
   #at = 0;
 
@@ -100,7 +100,7 @@ const CODES = {
   addAuth: 100,
   getEphemerals: 103,
   getAllChildrenNumber: 104,
-  /** setWatches2, which has the persistent ones too. */
+  /** This is setWatches2, which includes persistent watches. */
   setWatches: 105,
   addWatch: 106,
   whoAmI: 107,
@@ -116,9 +116,9 @@ const MODES = [
   "PERSISTENT_SEQUENTIAL_WITH_TTL",
 ];
 
-/** The call's code and what follows the head of its request. */
+/** The call's opcode and request body. */
 export function requestOf(call: Call): { readonly code: number; readonly body: Buffer } {
-  const to = new Writer();
+  const to = new JuteWriter();
   write(call, to);
   return { code: codeOf(call), body: to.done() };
 }
@@ -129,7 +129,7 @@ function codeOf(call: Call): number {
   return call.mode.endsWith("_TTL") ? CODES.createTTL : CODES[call.call];
 }
 
-function write(call: Call, to: Writer): void {
+function write(call: Call, to: JuteWriter): void {
   switch (call.call) {
     case "create":
     case "create2":
@@ -194,11 +194,11 @@ export interface WireStat {
   readonly cversion: number;
   readonly dataLength: number;
   readonly numChildren: number;
-  /** 0: nobody's. */
+  /** The session that owns an ephemeral node, or 0. */
   readonly owner: bigint;
 }
 
-/** What an answer holds, in the names of traces. */
+/** A response's fields, named as in traces. */
 export interface WireResult {
   readonly path?: string;
   readonly data?: string;
@@ -210,7 +210,7 @@ export interface WireResult {
   readonly results?: readonly ({ readonly err: string } | (WireResult & { readonly op: string }))[];
 }
 
-export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
+export function resultOf(call: Call | MultiOp, from: JuteReader): WireResult {
   switch (call.call) {
     case "create":
     case "sync":
@@ -240,8 +240,8 @@ export function resultOf(call: Call | MultiOp, from: Reader): WireResult {
   }
 }
 
-/** Of a multi; its head says whether a create comes with a stat. */
-function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[number] {
+/** One result of a multi. Its header says whether a create includes a stat. */
+function partOf(op: MultiOp, from: JuteReader): NonNullable<WireResult["results"]>[number] {
   const code = from.int();
   from.flag();
   from.int();
@@ -250,7 +250,7 @@ function partOf(op: MultiOp, from: Reader): NonNullable<WireResult["results"]>[n
   return { op: call, ...resultOf({ ...op, call } as MultiOp, from) };
 }
 
-function stat(from: Reader): WireStat {
+function stat(from: JuteReader): WireStat {
   const [czxid, mzxid] = [Number(from.long()), Number(from.long())];
   // ctime and mtime
   from.long();

@@ -1,9 +1,12 @@
-/** The Lock and Election services: waiters that come, give up, are woken; sessions that end; who watches. */
-import { b64, Draw, EVERYTHING, inTurn, keyOf, KV, LEASE, type Program, prefixOf } from "./kit.ts";
+/**
+ * Generates random programs for the Lock and Election services: waiters that queue, cancel or acquire, sessions that
+ * end, and observers.
+ */
+import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram, prefixOf } from "./kit.ts";
 
 const LEASES = [0x51, 0x52, 0x53, 0x54];
 
-export function servicesProgram(seed: number): Program {
+export function servicesProgram(seed: number): EtcdProgram {
   return {
     name: `services-${seed}`,
     about: "locks and elections with waiters",
@@ -11,21 +14,21 @@ export function servicesProgram(seed: number): Program {
     run: async (recorder) => {
       const draw = new Draw(seed, "services");
       let calls = 0;
-      // Who waits, in the order of the queue: the first owns it.
+      // The lock's queue. The first entry is the holder.
       const locks: { readonly id: string; readonly lease: number }[] = [];
       let owner: number | null = null;
       const name = b64("q");
       const lockKey = (lease: number): string => b64(`q/${lease.toString(16)}`);
       const free = (): number[] =>
         LEASES.filter((lease) => lease !== owner && locks.every((each) => each.lease !== lease));
-      /** The owner's key has gone: the next one in the queue owns. */
+      /** After the holder's key is deleted, the next waiter acquires the lock. */
       const passOn = async (): Promise<void> => {
         const next = locks.shift();
         owner = next?.lease ?? null;
         if (next !== undefined) await recorder.await(next.id);
       };
       const leaders = new Map<string, unknown>();
-      /** Where a key stands that is no candidate's: who campaigns waits for it to go. */
+      /** Elections whose prefix has a key that belongs to no candidate. A campaign blocks until that key is deleted. */
       const foreign = new Set<string>();
       const observers = new Set<string>();
       const lockSteps: readonly (readonly [number, () => Promise<unknown>])[] = [
@@ -49,7 +52,7 @@ export function servicesProgram(seed: number): Program {
           5,
           async () => {
             if (owner === null) return;
-            await (draw.rng(70)
+            await (draw.percent(70)
               ? recorder.call("/v3/lock/unlock", { key: lockKey(owner) })
               : recorder.call(`${KV}deleterange`, { key: lockKey(owner) }));
             await passOn();
@@ -90,12 +93,12 @@ export function servicesProgram(seed: number): Program {
             const place = draw.pick(["e", "f", "g"]);
             if (foreign.has(place)) return;
             const lease = { e: 0x61, f: 0x62, g: 0x63 }[place] as number;
-            const told = await recorder.call("/v3/election/campaign", {
+            const response = await recorder.call("/v3/election/campaign", {
               ...election(place),
               lease: String(lease),
               value: value(),
             });
-            if (told.status === 200) leaders.set(place, told.res?.["leader"]);
+            if (response.status === 200) leaders.set(place, response.res?.["leader"]);
           },
         ],
         [4, () => recorder.call("/v3/election/leader", election(draw.pick(["e", "f", "g", "h", ""])))],
@@ -110,7 +113,7 @@ export function servicesProgram(seed: number): Program {
           3,
           () => {
             const leader = leaders.get(draw.pick(["e", "f", "g"])) as { readonly rev?: string } | undefined;
-            const given = leader === undefined ? {} : { leader: draw.rng(80) ? leader : { ...leader, rev: "1" } };
+            const given = leader === undefined ? {} : { leader: draw.percent(80) ? leader : { ...leader, rev: "1" } };
             return recorder.call("/v3/election/resign", given);
           },
         ],
@@ -149,16 +152,18 @@ export function servicesProgram(seed: number): Program {
           },
         ],
       ];
-      await inTurn(LEASES.length, (i) => recorder.call(`${LEASE}grant`, { ID: String(LEASES[i]), TTL: "9000" }));
-      await inTurn(3, (i) => recorder.call(`${LEASE}grant`, { ID: String(0x61 + i), TTL: "9000" }));
+      await runSequentially(LEASES.length, (i) =>
+        recorder.call(`${LEASE}grant`, { ID: String(LEASES[i]), TTL: "9000" }),
+      );
+      await runSequentially(3, (i) => recorder.call(`${LEASE}grant`, { ID: String(0x61 + i), TTL: "9000" }));
       const steps = seed % 2 === 0 ? lockSteps : leaderSteps;
-      await inTurn(45, () => draw.way(steps));
-      await inTurn(observers.size, async (i) => {
+      await runSequentially(45, () => draw.weighted(steps));
+      await runSequentially(observers.size, async (i) => {
         const id = [...observers][i] as string;
         await recorder.streamDrain(id);
         recorder.streamClose(id);
       });
-      await inTurn(locks.length, (i) => recorder.abort((locks[i] as { readonly id: string }).id));
+      await runSequentially(locks.length, (i) => recorder.abort((locks[i] as { readonly id: string }).id));
       await recorder.call(`${KV}range`, EVERYTHING);
     },
   };
