@@ -11,7 +11,7 @@ async function start(): Promise<void> {
   if (root === null) throw new Error("the document has no #root");
   const own = ownStory();
   if (own === undefined && location.hash !== "" && (await import("./shared/link/fragment.ts")).isLink(location.hash)) {
-    const isRedirected = await (await import("./shared/link/releases.ts")).goesToRelease();
+    const isRedirected = await (await import("./shared/link/releases.ts")).redirectToRelease();
     return isRedirected ? undefined : await startSandbox(root);
   }
   const route = routeOf(parseParams(location.search), STORY_IDS, own);

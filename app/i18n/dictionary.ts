@@ -1,14 +1,14 @@
-/** The types of the dictionaries: keys, plural forms, and the figures that a sentence asks for. */
+/** The types of the keyed dictionaries: keys, plural forms and parameters. */
 import type { en } from "./en.ts";
 
 export type English = typeof en;
 export type TextKey = keyof English;
 
-/** A sentence, or its plural forms by the categories of `Intl.PluralRules`, chosen by the figure `count`. */
-export type Phrase = string | { readonly one?: string; readonly other: string };
+/** A string, or its plural forms by `Intl.PluralRules` category, which the parameter `count` selects. */
+export type DictionaryEntry = string | { readonly one?: string; readonly other: string };
 
-/** What every language gives: each key, no other. */
-export type Dictionary = { readonly [Key in TextKey]: Phrase };
+/** Every language must have exactly the English keys. */
+export type Dictionary = { readonly [Key in TextKey]: DictionaryEntry };
 
 type NamesIn<Sentence extends string> = Sentence extends `${string}{${infer Name}}${infer Rest}`
   ? Name | NamesIn<Rest>
@@ -18,8 +18,8 @@ type SentenceOf<P> = P extends string ? P : P extends { readonly other: infer Ot
 
 export type ParamNames<Key extends TextKey> = NamesIn<SentenceOf<English[Key]>>;
 
-export type Figure = string | number;
-export type Figures<Key extends TextKey> = { readonly [Name in ParamNames<Key>]: Figure };
+export type ParamValue = string | number;
+export type TextParams<Key extends TextKey> = { readonly [Name in ParamNames<Key>]: ParamValue };
 
-/** The rest of the arguments: figures where the sentence has any, and nothing where it has none. */
-export type ParamArgs<Key extends TextKey> = [ParamNames<Key>] extends [never] ? [] : [figures: Figures<Key>];
+/** A parameters argument is required if the string has placeholders, and forbidden otherwise. */
+export type ParamArgs<Key extends TextKey> = [ParamNames<Key>] extends [never] ? [] : [figures: TextParams<Key>];

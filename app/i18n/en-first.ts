@@ -1,6 +1,6 @@
 /**
- * English that the page needs from the start: the stage, the transport, the first election. It is fetched with the page;
- * `en-rest.ts` follows when something asks for one of its keys, or once the first leader is there.
+ * The English strings that the sandbox needs at startup. `en-rest.ts` loads when one of its keys is first used, or
+ * after the first election.
  */
 export const enFirst = {
   "app.skip": "Skip to the stage",

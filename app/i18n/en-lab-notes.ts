@@ -1,4 +1,4 @@
-/** English of the notes that the listings of several locks have: what is wrong with a line, or was mended in it. */
+/** English annotations shared by several locks' code listings. Each explains a line's bug or fix. */
 export const enLabNotes = {
   "lab.note.watch-from-read": "The watch starts at the revision after the read, so no event is missed.",
   "lab.note.read-again": "Re-check after waking: an event does not mean that this client is first.",

@@ -1,4 +1,4 @@
-/** English of the lock labs: the queue, beliefs and truth, the resource, the form. A lock's own words are in its folder. */
+/** English strings for the lock sandbox. Each lock's own strings are in its folder in the engine. */
 import { EN_OF_LOCKS } from "../../engine/strings.ts";
 
 export const enLabs = {

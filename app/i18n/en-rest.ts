@@ -1,6 +1,6 @@
-/** The rest of English: dialogs, panels behind tabs, faults, refusals, stories. See `en-first.ts`. */
+/** The English strings that load on demand: dialogs, panels, faults, refusals and stories. See `en-first.ts`. */
 export const enRest = {
-  // Before the first leader nobody writes, and by the first settings nobody asks for a pre-vote.
+  // Not needed at startup: nothing is written before the first election, and pre-vote is off by default.
   "head.call-committed": "Your {call} is committed. {member} has yet to answer",
   "head.call-proposed": "Your {call} is being replicated",
   "head.call-sent": "Your {call} goes to {member}",

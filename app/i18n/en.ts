@@ -1,10 +1,8 @@
 /**
- * All of English, and with it the list of keys: every other language satisfies `Dictionary`, so a missing key fails the build.
- *
- * `{name}` is replaced by a figure of that name, typed at the call. Where the wording depends on a number, the value is
- * an object of plural forms, chosen by the figure `count`. A sentence for a new note, rule or refusal needs only its key
- * here: `note.<what>`, `rule.<rule>`, `refusal.<rule>`. A rule may have a second, `.plain`, for when its figures are
- * not known.
+ * The complete English dictionary, which defines the keys. A key that another language lacks fails the build. `{name}`
+ * is a typed parameter. A value may be an object of plural forms, selected by the parameter `count`.
+ * A new note, rule or refusal needs only its key: `note.<what>`, `rule.<rule>` or `refusal.<rule>`. A rule may add a
+ * `.plain` key, which is used when its parameters are unknown.
  */
 import { enSystems } from "../../engine/systems/all/en.ts";
 import { commandWords, type NeededKey } from "../../engine/strings.ts";

@@ -1,12 +1,13 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Phrase, TextKey } from "./dictionary.ts";
+import type { DictionaryEntry, TextKey } from "./dictionary.ts";
 import { en } from "./en.ts";
 import { pickLang } from "./lang.ts";
 import { joinParts, type Language, languageOf, loadLang } from "./language.ts";
 import { zh } from "./zh.ts";
 
-const forms = (phrase: Phrase): readonly string[] => (typeof phrase === "string" ? [phrase] : Object.values(phrase));
-const names = (phrase: Phrase): readonly string[] =>
+const forms = (phrase: DictionaryEntry): readonly string[] =>
+  typeof phrase === "string" ? [phrase] : Object.values(phrase);
+const names = (phrase: DictionaryEntry): readonly string[] =>
   [
     ...new Set(forms(phrase).flatMap((form) => [...form.matchAll(/\{(\w+)\}/gu)].map((match) => match[1] ?? ""))),
   ].sort();
@@ -23,7 +24,7 @@ describe("the dictionaries", () => {
   });
   it("use none of the Chinese words for which the glossary has another", () => {
     expect(
-      Object.values<Phrase>(zh)
+      Object.values<DictionaryEntry>(zh)
         .flatMap(forms)
         .filter((form) => /监视|修订号|候选人/u.test(form)),
     ).toEqual([]);
@@ -33,7 +34,7 @@ describe("the dictionaries", () => {
     const shared =
       /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|lock\.order\..*|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
     // Figures, and the names of a server's settings, are no words.
-    const wordless = (phrase: Phrase): boolean =>
+    const wordless = (phrase: DictionaryEntry): boolean =>
       !/[a-z]/iu.test((forms(phrase)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));
     for (const key of Object.keys(en) as TextKey[]) {
       if (shared.test(key) || wordless(en[key])) continue;
@@ -62,19 +63,21 @@ describe("a sentence", () => {
     expect(english.text("stage.cuts", { count: 3 })).toBe("Cuts 3 links");
   });
   it("of a note carries its reason, with the places of entries in words", () => {
-    const figures = { process: "n3", for: "n2", term: 4, rule: "log-up-to-date", theirs: "2/9", ours: "3/7" };
-    expect(english.sayText("note", "vote-refused", figures)).toBe(
+    const params = { process: "n3", for: "n2", term: 4, rule: "log-up-to-date", theirs: "2/9", ours: "3/7" };
+    expect(english.translateText("note", "vote-refused", params)).toBe(
       "n3 refuses to vote for n2 in term 4: the candidate's log ends at term 2, index 9, behind the voter's at term 3, index 7 (§5.4.1).",
     );
   });
   it("says nothing where a log holds no entry", () => {
-    const figures = { process: "n6", from: "n5", index: 1, rule: "log-matching", prev: "1/1", ours: "0/1" };
-    expect(english.sayText("note", "append-refused", figures)).toContain("there its log has nothing (§5.3)");
+    const params = { process: "n6", from: "n5", index: 1, rule: "log-matching", prev: "1/1", ours: "0/1" };
+    expect(english.translateText("note", "append-refused", params)).toContain("there its log has nothing (§5.3)");
   });
   it("falls back to the plain wording when figures are missing", () => {
-    expect(english.sayText("note", "voted", { process: "n1", for: "n2", term: 3 })).toBe("n1 votes for n2 in term 3.");
+    expect(english.translateText("note", "voted", { process: "n1", for: "n2", term: 3 })).toBe(
+      "n1 votes for n2 in term 3.",
+    );
     expect(
-      english.sayText("note", "vote-refused", {
+      english.translateText("note", "vote-refused", {
         process: "n1",
         for: "n2",
         term: 3,
@@ -84,13 +87,13 @@ describe("a sentence", () => {
     ).toContain("it has already voted, or knows a leader");
   });
   it("for something that the dictionary does not know still says its name", () => {
-    expect(english.sayText("note", "levitated", { process: "n1" })).toBe("n1: levitated");
-    expect(english.sayText("note", "levitated", {})).toBe("levitated");
-    expect(english.sayText("rule", "gravity", {})).toBe("gravity");
-    expect(languageOf("zh-CN").sayText("refusal", "gravity", {})).toContain("gravity");
+    expect(english.translateText("note", "levitated", { process: "n1" })).toBe("n1: levitated");
+    expect(english.translateText("note", "levitated", {})).toBe("levitated");
+    expect(english.translateText("rule", "gravity", {})).toBe("gravity");
+    expect(languageOf("zh-CN").translateText("refusal", "gravity", {})).toContain("gravity");
   });
   it("keeps its figures apart from its words", () => {
-    const parts = english.say("note", "paused", { process: "n4" });
+    const parts = english.translate("note", "paused", { process: "n4" });
     expect(parts[0]).toEqual({ name: "process", value: "n4" });
     expect(joinParts(parts)).toBe("n4 is paused: it processes no messages or timers.");
   });

@@ -1,20 +1,18 @@
 /**
- * A language at work: sentences with their figures, numbers and times by Intl.
- *
- * Notes, rules and refusals come from the engine by name, with figures that no type here knows. `say` finds their
- * sentence by key, falls back to the `.plain` one when figures are missing, and to the bare name when there is none:
- * an engine that tells of something new never breaks the page.
+ * Loads dictionaries, and formats strings, numbers and times in one language.
+ * The engine sends notes, rules and refusals by name, with untyped parameters. `translate` looks them up, and falls
+ * back to the `.plain` key if parameters are missing, or else to the name, so a new name never breaks the page.
  */
-import type { Dictionary, Figure, ParamArgs, Phrase, TextKey } from "./dictionary.ts";
+import type { Dictionary, ParamValue, ParamArgs, DictionaryEntry, TextKey } from "./dictionary.ts";
 import { enFirst } from "./en-first.ts";
 import type { Lang } from "./lang.ts";
 
-/** What is here of each language: of English the first part always, the rest and other languages when asked for. */
+/** The dictionaries loaded so far. The first part of English is always present. */
 const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);
 const whole = new Set<Lang>();
 const listeners = new Set<() => void>();
 
-/** Fetches all of a language; `languageOf` gives it from then on. */
+/** Loads a language's complete dictionary. */
 export async function loadLang(lang: Lang): Promise<void> {
   if (whole.has(lang)) return;
   dictionaries.set(lang, lang === "en" ? (await import("./en.ts")).en : (await import("./zh.ts")).zh);
@@ -23,26 +21,26 @@ export async function loadLang(lang: Lang): Promise<void> {
   for (const listener of listeners) listener();
 }
 
-/** Calls back when more of a language has come. */
+/** Calls the listener whenever a dictionary has loaded. */
 export function onLoaded(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
 
-/** A stretch of a sentence; a figure keeps its name, so that a process can be set in bold. */
-export type Part = string | { readonly name: string; readonly value: string };
+/** Literal text or a substituted parameter. A parameter keeps its name, so that it can be styled. */
+export type SentencePart = string | { readonly name: string; readonly value: string };
 
-export type LooseParams = Readonly<Record<string, string | number | null | undefined>>;
+export type UntypedParams = Readonly<Record<string, string | number | null | undefined>>;
 
-/** What the engine tells of by name: events, reasons, refused commands, broken rules. */
-export type Family = "note" | "rule" | "refusal" | "breach";
+/** The kinds of name that the engine sends: events, reasons, refused commands and invariant violations. */
+export type KeyPrefix = "note" | "rule" | "refusal" | "breach";
 
 export interface Language {
   readonly lang: Lang;
   readonly text: <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>) => string;
-  /** A sentence by a key known only at run time: `note`, `rule`, `refusal` and the name of the thing. */
-  readonly say: (family: Family, name: string, figures: LooseParams) => readonly Part[];
-  readonly sayText: (family: Family, name: string, figures: LooseParams) => string;
+  /** Formats the string with the key `prefix.name`. */
+  readonly translate: (prefix: KeyPrefix, name: string, params: UntypedParams) => readonly SentencePart[];
+  readonly translateText: (prefix: KeyPrefix, name: string, params: UntypedParams) => string;
   /** The text of a key known only at run time, or null. */
   readonly find: (key: string) => string | null;
   readonly number: (value: number, digits?: number) => string;
@@ -54,15 +52,15 @@ export interface Language {
   readonly list: (items: readonly string[]) => string;
 }
 
-function sentenceOf(phrase: Phrase, rules: Intl.PluralRules, count: Figure | null | undefined): string {
+function sentenceOf(phrase: DictionaryEntry, rules: Intl.PluralRules, count: ParamValue | null | undefined): string {
   if (typeof phrase === "string") return phrase;
   const category = rules.select(typeof count === "number" ? count : Number.NaN);
   return (category === "one" ? phrase.one : undefined) ?? phrase.other;
 }
 
-/** Splits a sentence at its figures; null when one of them is missing. */
-function fill(sentence: string, value: (name: string) => string | null): readonly Part[] | null {
-  const parts: Part[] = [];
+/** Splits a string at its placeholders and fills them. Returns null if a value is missing. */
+function fill(sentence: string, value: (name: string) => string | null): readonly SentencePart[] | null {
+  const parts: SentencePart[] = [];
   let from = 0;
   for (const match of sentence.matchAll(/\{(\w+)\}/gu)) {
     const name = match[1] ?? "";
@@ -76,7 +74,7 @@ function fill(sentence: string, value: (name: string) => string | null): readonl
   return parts;
 }
 
-export function joinParts(parts: readonly Part[]): string {
+export function joinParts(parts: readonly SentencePart[]): string {
   return parts.map((part) => (typeof part === "string" ? part : part.value)).join("");
 }
 
@@ -95,61 +93,62 @@ function createLanguage(lang: Lang): Language {
     }
     return format.format(value);
   };
-  const plain = (value: Figure): string => (typeof value === "number" ? String(value) : value);
+  const plain = (value: ParamValue): string => (typeof value === "number" ? String(value) : value);
 
-  const phrase = (key: string): Phrase | undefined => {
+  const phrase = (key: string): DictionaryEntry | undefined => {
     if (Object.hasOwn(dictionary, key)) return dictionary[key as TextKey];
     void loadLang(lang);
     return undefined;
   };
 
   const text = <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>): string => {
-    const figures: Readonly<Record<string, Figure>> = args[0] ?? {};
+    const params: Readonly<Record<string, ParamValue>> = args[0] ?? {};
     const known = phrase(key);
-    if (known === undefined) return ""; // it is on its way
-    const sentence = sentenceOf(known, rules, figures["count"]);
+    if (known === undefined) return ""; // the dictionary is still loading
+    const sentence = sentenceOf(known, rules, params["count"]);
     const parts = fill(sentence, (name) => {
-      const value = figures[name];
+      const value = params[name];
       return value === undefined ? "" : plain(value);
     });
     return joinParts(parts ?? [sentence]);
   };
 
-  const say = (family: Family, name: string, figures: LooseParams): readonly Part[] => {
+  const translate = (prefix: KeyPrefix, name: string, params: UntypedParams): readonly SentencePart[] => {
     const value = (figure: string): string | null => {
-      const raw = figures[figure];
+      const raw = params[figure];
       if (raw === null || raw === undefined || raw === "") return null;
-      if (figure === "rule") return sayText("rule", String(raw), figures);
+      if (figure === "rule") return translateText("rule", String(raw), params);
       if (figure === "role") return sentenceOf(phrase(`role.${raw}`) ?? String(raw), rules, null);
-      // The place of an entry travels as "term/index": both languages put it in words.
+      // The engine sends a log position as "term/index", which each language spells out.
       const place = typeof raw === "string" ? /^(\d+)\/(\d+)$/u.exec(raw) : null;
       if (place?.[2] === "0") return text("entry.none");
       if (place?.[1] === "0") return text("entry.missing");
       if (place !== null) return text("entry.place", { term: place[1] ?? "", index: place[2] ?? "" });
       return plain(raw);
     };
-    for (const key of [`${family}.${name}`, `${family}.${name}.plain`]) {
+    for (const key of [`${prefix}.${name}`, `${prefix}.${name}.plain`]) {
       const known = phrase(key);
-      const parts = known === undefined ? null : fill(sentenceOf(known, rules, figures["count"]), value);
+      const parts = known === undefined ? null : fill(sentenceOf(known, rules, params["count"]), value);
       if (parts !== null) return parts;
     }
     if (!whole.has(lang)) return []; // it is on its way
     // Nothing fits: the bare sentence with gaps if there is one, and the thing's own name otherwise.
-    const known = phrase(`${family}.${name}.plain`) ?? phrase(`${family}.${name}`);
+    const known = phrase(`${prefix}.${name}.plain`) ?? phrase(`${prefix}.${name}`);
     if (known !== undefined)
-      return fill(sentenceOf(known, rules, figures["count"]), (figure) => value(figure) ?? "–") ?? [name];
-    const bare = { what: name, rule: name, process: figures["process"] ?? null };
-    const fallback = bare.process === null ? phrase(`${family}.unknown.plain`) : undefined;
-    const sentence = sentenceOf(fallback ?? phrase(`${family}.unknown`) ?? name, rules, null);
+      return fill(sentenceOf(known, rules, params["count"]), (figure) => value(figure) ?? "–") ?? [name];
+    const bare = { what: name, rule: name, process: params["process"] ?? null };
+    const fallback = bare.process === null ? phrase(`${prefix}.unknown.plain`) : undefined;
+    const sentence = sentenceOf(fallback ?? phrase(`${prefix}.unknown`) ?? name, rules, null);
     return fill(sentence, (figure) => String(bare[figure as keyof typeof bare] ?? "–")) ?? [name];
   };
-  const sayText = (family: Family, name: string, figures: LooseParams): string => joinParts(say(family, name, figures));
+  const translateText = (prefix: KeyPrefix, name: string, params: UntypedParams): string =>
+    joinParts(translate(prefix, name, params));
 
   return {
     lang,
     text,
-    say,
-    sayText,
+    translate,
+    translateText,
     find: (key) => {
       const known = phrase(key);
       return known === undefined ? null : sentenceOf(known, rules, null);

@@ -1,8 +1,14 @@
 import { Fragment, type ReactNode } from "react";
-import type { Part } from "./language.ts";
+import type { SentencePart } from "./language.ts";
 
-/** A sentence with the names in it set in bold: those of the figures that `strong` says are names. */
-export function Sentence({ parts, strong }: { readonly parts: readonly Part[]; readonly strong: ReadonlySet<string> }) {
+/** Renders a translated sentence, with the parameters named in `strong` in bold. */
+export function Sentence({
+  parts,
+  strong,
+}: {
+  readonly parts: readonly SentencePart[];
+  readonly strong: ReadonlySet<string>;
+}) {
   const pieces: ReactNode[] = parts.map((part, i) => {
     const key = `${i} ${typeof part === "string" ? "" : part.name}`;
     if (typeof part === "string") return <Fragment key={key}>{part}</Fragment>;

@@ -1,4 +1,4 @@
-/** Chinese of the notes that the listings of several locks have: what is wrong with a line, or was mended in it. */
+/** Chinese annotations shared by several locks' code listings. Each explains a line's bug or fix. */
 export const zhLabNotes = {
   "lab.note.watch-from-read": "监听紧接在读到的 revision 之后：不会错过。",
   "lab.note.read-again": "被唤醒不等于队首：先重读，再确认。",

@@ -1,4 +1,4 @@
-/** Chinese of the lock labs: the queue, beliefs and truth, the resource, the form. A lock's own words are in its folder. */
+/** Chinese strings for the lock sandbox. Each lock's own strings are in its folder in the engine. */
 import { ZH_OF_LOCKS } from "../../engine/strings.ts";
 
 export const zhLabs = {

@@ -1,4 +1,4 @@
-/** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
+/** The Simplified Chinese dictionary. It uses the standard terms: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
 import { commandWords } from "../../engine/strings.ts";
 import { zhSystems } from "../../engine/systems/all/zh.ts";
 import type { Dictionary } from "./dictionary.ts";

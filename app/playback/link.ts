@@ -1,7 +1,7 @@
 /** Makes links and run files from a playback. Loaded when a run is first shared. */
 import type { Recording } from "../../engine/index.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
-import { encodeLink, type Outcome } from "../shared/link/link.ts";
+import { encodeLink, type LinkResult } from "../shared/link/link.ts";
 import type { Playback } from "./playback.ts";
 
 export interface ShareOptions {
@@ -12,7 +12,7 @@ export interface ShareOptions {
 type SharedRecording = Recording & { readonly view: SharedView };
 
 /** The URL fragment, without "#", that replays the run up to the current position. */
-export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<Outcome<string>> {
+export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<LinkResult<string>> {
   const run = await recordingOf(playback, options).catch(() => null);
   if (run === null) return { ok: false, problem: { why: "not-replayable", detail: "no run" } };
   const whole = await encode(playback, run);
@@ -39,7 +39,7 @@ async function recordingOf(playback: Playback, { masked }: ShareOptions): Promis
 }
 
 /** Marking reruns the simulation, so the size limits are checked first. */
-async function encode(playback: Playback, run: SharedRecording): Promise<Outcome<string>> {
+async function encode(playback: Playback, run: SharedRecording): Promise<LinkResult<string>> {
   const unmarked = await encodeLink(run);
   return unmarked.ok ? await encodeLink(await withMarks(playback, run)) : unmarked;
 }

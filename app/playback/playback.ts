@@ -1,8 +1,7 @@
 /**
- * The interface between a run and the features built on it: sharing, export, "Why?", branches, embeds, talks and keyboard
- * shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
- *
- * Times are simulated microseconds since the run began. A page's clock shows them minus `Position.origin`.
+ * The interface between a run and the features built on it: sharing, export, "Why?", branches, embeds, talks and
+ * keyboard shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
+ * Times are simulated microseconds since the run began. A page's clock shows them minus `PlaybackPosition.origin`.
  */
 import type { Command, Coordinator, Micros, ProcessId, Recording, Refusal, StepKind } from "../../engine/index.ts";
 import type { Localized, Replay, ShownScene, Span, TimeScale } from "../../engine/replay.ts";
@@ -10,7 +9,7 @@ import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 
 export interface Playback {
-  position(): Position;
+  position(): PlaybackPosition;
   /** @param at no later than the current position, which is the default */
   view(at?: Micros): RunView;
   /** The times at which the view may change, in order. */
@@ -24,7 +23,7 @@ export interface Playback {
   pause(): void;
   toggle(): void;
   setSpeed(speed: Speed): void;
-  /** A time after `Position.end` goes to the end. */
+  /** A time after `PlaybackPosition.end` goes to the end. */
   seek(at: Micros): Promise<void>;
   /** Pauses, and goes to the next event of that kind. */
   step(kind: StepKind): Promise<void>;
@@ -43,7 +42,7 @@ export interface Playback {
 
 export type Compute = Playback["compute"];
 
-export interface Position {
+export interface PlaybackPosition {
   readonly at: Micros;
   /** How far the run has been simulated. */
   readonly end: Micros;

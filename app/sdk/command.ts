@@ -1,8 +1,8 @@
-/** The package has this type spelt out, from the engine's schema (`scripts/build/sdk.mjs`). */
+/** The SDK's command type. `scripts/build/sdk.mjs` replaces it with one generated from the engine's schema. */
 import type { Command as EngineCommand, ProcessId } from "../../engine/index.ts";
 
-/** A host names processes by plain strings. */
+/** A host page uses plain strings as process ids. */
 type Plain<T> = T extends ProcessId ? string : T extends object ? { readonly [Key in keyof T]: Plain<T[Key]> } : T;
 
-/** Any command of the page. In place of a process's id may stand `leader`, `holder`, or a program's letter. */
+/** Any simulation command. A process may also be named `leader`, `holder`, or by a client's letter. */
 export type Command = Plain<EngineCommand>;

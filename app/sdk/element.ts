@@ -1,6 +1,6 @@
 /**
- * `<lockstep-story>`: the story's picture, and with the click its frame. What stands inside is for readers without scripts.
- * The frame is a child of the element, not of its shadow: only there do frames find one another.
+ * The `<lockstep-story>` element. It shows a poster image, and creates the iframe on click. Its children are the
+ * fallback without JavaScript. The iframe is in the light DOM, because frames cannot find each other in shadow DOM.
  */
 import {
   addressIn,
@@ -15,7 +15,7 @@ import {
 } from "./embed.ts";
 
 export interface StoryElement extends HTMLElement, Omit<Verbs, "until"> {
-  /** Asking for it makes the frame. */
+  /** Reading this creates the iframe. */
   readonly ready: Promise<Stage>;
 }
 
@@ -37,7 +37,7 @@ const STYLE =
   "b{display:inline-block;margin:12px;padding:12px 2em;border-radius:2em;background:#234;color:#fff}@media print{b{display:none}}";
 const NARROW_PX = 480;
 
-/** A page may have the script once for each story, and a server that renders it has no elements. */
+/** Does nothing if the script was already included, or during server-side rendering. */
 export function define(): void {
   if (!globalThis.customElements || customElements.get(NAME)) return;
   class Story extends HTMLElement {
@@ -64,10 +64,10 @@ export function define(): void {
       const changes = new MutationObserver((records) => records.map(fitIfAround));
       const listening = new AbortController();
       changes.observe(document, { subtree: true, attributeFilter: ["lang", "class", "data-theme"] });
-      changes.observe(this, { childList: true }); // the parser brings the fallback later
+      changes.observe(this, { childList: true }); // the fallback is parsed later
       matchMedia("(prefers-color-scheme:dark)").addEventListener("change", fit, listening);
       addEventListener("transitionend", fitIfAround, listening);
-      // It may be made in a closed dialog or tab. A frame later, since another picture changes its size again.
+      // The element may start in a hidden dialog or tab. Wait a frame, because a new poster changes its size again.
       const sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#leave && fit()));
       sizes.observe(this);
       this.#leave = () => {
@@ -98,7 +98,7 @@ export function define(): void {
       const alt = this.querySelector("img")?.alt ?? story;
       if (look + alt === this.#look) return;
       this.#look = look + alt;
-      // Only a story's best moment has a file. Any other the frame draws, and it says what is wrong with a name.
+      // Only a story's default poster is a file. The iframe draws any other moment, and reports an unknown story.
       const inFrame = (): unknown => this.ready.then((stage) => stage.set({ lang, theme })).catch(() => {});
       if (this.#stage || !story || at || start !== "poster") return void inFrame();
       const src = addressIn(site, `story/${story}/poster.${look}.svg`);
@@ -130,7 +130,7 @@ export function define(): void {
       }
     }
   }
-  // Vue and React would write an attribute into a property of its name, so `until` stays the attribute's.
+  // There is no `until` method, because Vue and React would overwrite it with the attribute of that name.
   for (const verb of VERBS)
     Object.assign(Story.prototype, {
       async [verb](this: Story, ...given: []) {

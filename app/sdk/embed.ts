@@ -1,4 +1,4 @@
-/** The host's side of the protocol. It goes into other people's pages: no dependency, and 3 kB with the element. */
+/** The host page's side of the embed protocol. It has no dependencies, and must fit in 3 kB with the element. */
 import {
   type Answer,
   type Command,
@@ -17,13 +17,13 @@ export type * from "./protocol.ts";
 type Fields<Type> = Omit<Extract<Request, { type: Type }>, "type">;
 type AnyEvent = { [Type in keyof Events]: EventOf<Type> }[keyof Events];
 
-/** What is refused rejects, with an error that has the `rule` and its `figures`. */
+/** A refused request rejects with an error that has `rule` and `figures`. */
 export interface Verbs {
   play(): Promise<Position>;
   pause(): Promise<Position>;
   next(): Promise<Position>;
   back(): Promise<Position>;
-  /** @param play plays the scene that leads there */
+  /** @param play whether to play the scene that leads to the mark */
   seek(to: Mark, play?: boolean): Promise<Position>;
   step(how?: Fields<"step">): Promise<Position>;
   open(what: Fields<"open">): Promise<Position>;
@@ -31,7 +31,7 @@ export interface Verbs {
   do(command: Command): Promise<Position>;
   link(): Promise<string>;
   picture(how: Fields<"picture">): Promise<Blob>;
-  /** Plays until such an event comes. Rejects when the run stops first, or after `within` of its seconds. */
+  /** Plays until a matching event. Rejects if the run stops first, or after `within` simulated seconds. */
   until<Type extends keyof Events>(
     type: Type,
     test?: (event: EventOf<Type>) => boolean,
@@ -41,29 +41,29 @@ export interface Verbs {
 
 export interface Stage extends Verbs {
   readonly frame: HTMLIFrameElement;
-  /** What the frame said when it opened its story, and where it was when it last spoke. */
+  /** The frame's latest `ready` event, and its last reported position. */
   ready: EventOf<"ready">;
   now: Position;
   /** @returns a function that unsubscribes */
   on<Type extends keyof Events>(type: Type, listener: (event: EventOf<Type>) => unknown): () => void;
   on(type: "*", listener: (event: AnyEvent) => unknown): () => void;
-  /** Removes the frame too. */
+  /** Also removes the iframe. */
   close(): void;
 }
 
 export interface Placing extends Options {
-  /** Where the built site is published, with its last slash. */
+  /** The URL of the published site, with a trailing slash. */
   readonly site?: string;
 }
 
-/** That of the script tag; else the page's own folder. */
+/** The default site: the script tag's URL, or else the page's folder. */
 export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
 const PATIENCE_MS = 10_000;
 const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
 
 export const addressIn = (site: string, path: string): string => new URL(path, new URL(site, document.baseURI)).href;
 
-/** Light ink means a dark page, whether or not it names a `color-scheme`. A canvas reads any notation of a colour. */
+/** Detects language and theme. Light text means a dark page. A canvas is used because it parses any colour syntax. */
 export function lookOf(place: Element): { lang: string; theme: "light" | "dark" } {
   const pen = document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D;
   pen.fillStyle = getComputedStyle(place).color;
@@ -74,17 +74,17 @@ export function lookOf(place: Element): { lang: string; theme: "light" | "dark" 
   };
 }
 
-/** Puts a frame at the end of `where`, in its language and colours, and as high as it needs. */
+/** Appends an iframe to `where`. It follows the page's language and theme, and adjusts its own height. */
 export async function mount(where: string | Element, { site = SITE, ...options }: Placing): Promise<Stage> {
   const place = typeof where === "string" ? document.querySelector(where) : where;
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");
-  const given = new URLSearchParams({ ...lookOf(place), ...JSON.parse(JSON.stringify(options)) }); // without what is undefined
+  const given = new URLSearchParams({ ...lookOf(place), ...JSON.parse(JSON.stringify(options)) }); // drops undefined options
   frame.sandbox = "allow-scripts";
   frame.title = "Lockstep";
   frame.slot = "frame";
   frame.style.cssText = "display:block;width:100%;height:480px;border:0";
-  // `anew`: the page of an older engine would not answer.
+  // `anew` prevents a redirect to an older release, whose page does not support this protocol.
   frame.src = addressIn(site, `embed.html#anew&${given}`);
   place.append(frame);
   const stage = await connect(frame);
@@ -94,7 +94,7 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   return stage;
 }
 
-/** To a frame that is there, loaded or not. */
+/** Connects to an existing iframe, whether or not it has loaded. */
 export function connect(frame: HTMLIFrameElement): Promise<Stage> {
   const stage = stages.get(frame) ?? greet(frame);
   stages.set(frame, stage);
@@ -119,7 +119,7 @@ function greet(frame: HTMLIFrameElement): Promise<Stage> {
       port1.onmessage = ({ data }) => resolve(stageOf(frame, port1, data));
       frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello" }, "*", [port2]);
     };
-    // A slow download is no failure: the time counts from its end.
+    // The timeout starts after loading, so a slow download does not fail.
     const loaded = (): void => {
       hello();
       setTimeout(fail, PATIENCE_MS);

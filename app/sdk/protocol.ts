@@ -1,6 +1,6 @@
 /**
- * What a host page and a frame say to each other; docs/protocol.md has an example of each. Within a version things are
- * only added. Times are seconds of the story.
+ * The messages between a host page and an embed. docs/protocol.md has an example of each. Changes within a version are
+ * only additive. Times are simulated seconds since the story's start.
  */
 import type { Command } from "./command.ts";
 
@@ -8,7 +8,10 @@ export type { Command };
 
 export const VERSION = 1;
 
-/** Seconds, or a name. `step:3+` is what comes of the reader's turn with which scene 3 ends its chapter. */
+/**
+ * A time in seconds, or a named position. `step:3+` is the outcome of the reader's turn in scene 3, which ends its
+ * chapter.
+ */
 export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `step:${number}${"" | "+"}`;
 
 export interface Settings {
@@ -21,7 +24,7 @@ export interface Settings {
   readonly ticks?: boolean;
 }
 
-/** The parameters of a frame's address, which are also the element's attributes. */
+/** The iframe's URL parameters, which are also the element's attributes. */
 export interface Options extends Omit<Settings, "ticks"> {
   readonly story?: string;
   /** What follows `#s=` in a link. */
@@ -51,10 +54,10 @@ export type Request =
   | { readonly type: "do"; readonly command: Command }
   | { readonly type: "picture"; readonly as: "svg" | "png"; readonly width?: number };
 
-/** Every event and every `done` has it. */
+/** Included in every event and every `done` reply. */
 export interface Position {
   readonly at: number;
-  /** The number of the trace's last event; null where no engine runs, as in a story's film. */
+  /** The number of the last trace event. Null in a precomputed replay. */
   readonly event: number | null;
   /** The scene, from 1; 0 in a run without scenes. */
   readonly step: number;
@@ -62,7 +65,7 @@ export interface Position {
 }
 
 export interface Refusal {
-  /** The protocol's, or the engine's own: `no-leader`, `already-down`. */
+  /** A protocol error, or an engine refusal such as `no-leader` or `already-down`. */
   readonly rule: string;
   readonly figures: Readonly<Record<string, unknown>>;
 }
@@ -89,7 +92,7 @@ export interface Events {
   readonly acted: { readonly command: Command; readonly by: "reader" | "host" };
   readonly height: { readonly px: number };
   readonly key: { readonly key: string; readonly keyCode: number };
-  /** The reader wants the whole page, which a sandboxed frame cannot open. */
+  /** The reader asked for the full page, which a sandboxed frame cannot open. */
   readonly page: { readonly address: string };
   readonly tick: object;
   readonly failed: { readonly why: string };

@@ -1,4 +1,7 @@
-/** `lockstep-reveal.js`: joins the page's deck by itself, wherever its tag stands and however often. */
+/**
+ * The entry point of `lockstep-reveal.js`. It attaches to the page's deck once, wherever and however often it is
+ * included.
+ */
 import lockstep, { type Deck } from "./reveal.ts";
 
 interface PageDeck extends Deck {
@@ -6,7 +9,7 @@ interface PageDeck extends Deck {
 }
 
 const page = globalThis as { Reveal?: Partial<PageDeck>; RevealLockstep?: typeof lockstep };
-/** The deck drops from its address a fragment that is not there yet. */
+/** Read this early, because reveal.js removes a slide fragment from the URL if it does not exist yet. */
 const [, fragment] = /^#\/(?:\d+\/\d+|\D[^/]*)\/(\d+)$/.exec(location.hash) ?? [];
 
 async function join(): Promise<void> {

@@ -1,10 +1,10 @@
 /**
- * A plugin for reveal.js: `<section data-lockstep="figure-8">` gets the story, and a fragment for each of its scenes.
- * The deck alone says where the talk is; the frame is told the scene, so no way through the deck can put them apart.
+ * A reveal.js plugin. `<section data-lockstep="figure-8">` gets that story, with one slide fragment per scene. The deck
+ * owns the position and sends it to the iframe, so the two cannot get out of step.
  */
 import { mount, type Placing, SITE, type Stage } from "./embed.ts";
 
-/** As much of reveal.js as is used. */
+/** The part of the reveal.js API that the plugin uses. */
 export interface Deck {
   getRevealElement(): HTMLElement | null;
   getCurrentSlide(): HTMLElement | undefined;
@@ -46,19 +46,19 @@ function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
   const className = slide.closest(".past") === null ? "fragment" : "fragment visible";
   const fragments = steps.slice(1).map(() => Object.assign(document.createElement("span"), { className }));
   slide.append(...fragments);
-  /** The place among `steps`; -1 while another slide is shown. */
+  /** The index in `steps`, or -1 while another slide is shown. */
   let shown = -1;
   const show = (): void => {
     const before = shown;
     shown = deck.getCurrentSlide() === slide ? fragments.filter((one) => one.matches(".visible")).length : -1;
     if (shown >= 0) fit(deck, stage.frame);
     if (shown === before) return;
-    // A hidden frame would keep the keys.
+    // A hidden iframe would keep the keyboard focus.
     if (shown < 0 && document.activeElement === stage.frame) window.focus();
     const step = steps[shown];
     const going =
       step !== undefined ? stage.seek(step, shown === before + 1) : shown < 0 ? stage.pause() : stage.play();
-    going.catch(() => null); // the frame says what failed
+    going.catch(() => null); // the iframe displays its own failure
   };
   for (const type of ["ready", "slidechanged", "fragmentshown", "fragmenthidden", "resize"])
     deck.on(type, () => queueMicrotask(show));
@@ -67,7 +67,7 @@ function follow(deck: Deck, slide: HTMLElement, stage: Stage): void {
   show();
 }
 
-/** All that is left of the slide's height, and the screen's width: a deck of 4:3 has room beside it. */
+/** Gives the iframe the slide's remaining height and the screen's full width, even in a 4:3 deck. */
 function fit(deck: Deck, frame: HTMLIFrameElement): void {
   const { height, presentationWidth } = deck.getComputedSlideSize();
   const width = presentationWidth / deck.getScale();

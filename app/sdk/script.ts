@@ -1,4 +1,4 @@
-/** `lockstep.js`. A classic script: a module from another origin needs a header that not every host sends, and no disk. */
+/** The entry point of `lockstep.js`. It is a classic script, because modules need CORS headers and fail from disk. */
 import { define } from "./element.ts";
 import { connect, mount } from "./embed.ts";
 

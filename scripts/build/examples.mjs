@@ -26,14 +26,14 @@ export async function buildExamples(job) {
  */
 export async function exampleFiles({ files, folderOf }) {
   /** @type {typeof import("../../app/features/share/embed/lines.ts")} */
-  const { lineFor } = await importSource("app/features/share/embed/lines.ts");
+  const { snippetFor } = await importSource("app/features/share/embed/lines.ts");
   const titles = new Map(readReplays(folderOf("replays")).map(({ story }) => [story.id, story.script.title[0]]));
   return {
     source: (path) =>
       readText(ROOT, "examples/embed", path).replaceAll(/PASTE (\S+) (\S+)/g, (_, kind, story) => {
         const title = titles.get(story)?.replaceAll("\n", " ");
         if (title === undefined) throw new UserError(`examples/embed/${path} names an unknown story: ${story}.`);
-        return lineFor(kind, { site: SITE, title, lang: "en", named: { story } });
+        return snippetFor(kind, { site: SITE, title, lang: "en", named: { story } });
       }),
     save: (path, text) => write(join(files, "examples", path), text.replaceAll(SITE, "../../")),
   };

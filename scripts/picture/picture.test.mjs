@@ -12,7 +12,7 @@ import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { momentOf } from "../../engine/story/record-replay.ts";
 import { siteUrl } from "../build/hosting.mjs";
-import { find, framesOf, pictureAt } from "./source.ts";
+import { find, framesOf, imageAt } from "./source.ts";
 import { ROOT } from "../lib/files.mjs";
 import { raster } from "./raster.mjs";
 
@@ -24,7 +24,7 @@ describe("the command", () => {
     const split = story("split-vote");
     const titleOf = async (/** @type {Parameters<typeof momentOf>[2]} */ own) => {
       const link = await encodeLink({ ...momentOf(ALL_SYSTEMS, split, own, SECOND / 5), view: { story: split.id } });
-      return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).scenery.title;
+      return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).exportSource.title;
     };
     expect(await titleOf([])).toEqual(split.script?.title);
     expect(await titleOf([{ at: 1, command: { type: "crash", process: N1 } }])).not.toEqual(split.script?.title);
@@ -36,24 +36,24 @@ describe("the command", () => {
 
   it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
     const link = await encodeLink(momentOf(ALL_SYSTEMS, story("crash-the-leader"), [], SECOND));
-    const { scenery, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
-    const svg = pictureAt({ ...scenery, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
+    const { exportSource, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
+    const svg = imageAt({ ...exportSource, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
     expect(svg).toContain("n5 leads term 1");
     const { height, pixels } = await raster(svg, 1_200);
     expect([height, Math.max(...pixels.subarray(0, 3)) < 40]).toEqual([630, true]);
   });
 
   it("films a scene from its start to its end", async () => {
-    const { scenery, span } = await find({
+    const { exportSource, span } = await find({
       ...LOOKS,
       source: "figure-8",
       still: false,
       from: "scene:2",
       to: "scene:2",
     });
-    const frames = framesOf(scenery, span, LOOKS, 5);
+    const frames = framesOf(exportSource, span, LOOKS, 5);
     expect(new Set(frames).size).toBe(5);
-    for (const frame of frames) expect(frame).toContain(scenery.scenes[1]?.title[0]);
+    for (const frame of frames) expect(frame).toContain(exportSource.scenes[1]?.title[0]);
   });
 
   it.each([

@@ -1,4 +1,4 @@
-/** How else a story might have gone, from where its reader stands. */
+/** Finds the alternative branches that a story can offer at the reader's position. */
 import type { Both } from "../../../engine/index.ts";
 import {
   type Chapter,
@@ -15,42 +15,44 @@ import { EN } from "./en.ts";
 import { type ActionKind, isFault, kindOf } from "./names.ts";
 import { ZH } from "./zh.ts";
 
-export interface Way {
+export interface BranchPlan {
   readonly plot: Plot;
   readonly own: readonly RecordedAction[];
-  /** Where its deeds would not say it well. */
+  /** Overrides the name derived from the branch's actions. */
   readonly name?: Localized | undefined;
 }
 
 export interface Alternative {
   readonly label: Localized;
-  readonly ways: Both<Way>;
-  /** How the story itself can show the other one: by a chapter, or with other deeds of the reader's. */
+  readonly plans: Both<BranchPlan>;
+  /** How to play the other branch: the index of its chapter, or the user actions to replay. */
   readonly watch?: number | readonly RecordedAction[] | undefined;
 }
 
-interface Stand {
+interface StoryPosition {
   readonly replay: Replay;
   readonly chapter: Chapter;
   /** The user's earlier actions, if the user went back and acted differently. */
   readonly undone: readonly RecordedAction[] | null;
 }
 
-const inBoth = (say: (words: typeof EN) => string | undefined): Localized => [say(EN) ?? "", say(ZH) ?? ""];
-const without = (kind: ActionKind): Localized => inBoth(({ deeds }) => deeds[kind][1]);
+const localized = (pick: (strings: typeof EN) => string | undefined): Localized => [pick(EN) ?? "", pick(ZH) ?? ""];
+const without = (kind: ActionKind): Localized => localized(({ deeds }) => deeds[kind][1]);
 
-export function alternativesOf(story: ScriptedStory, stand: Stand, isAtEnd: boolean): Alternative[] {
-  const told = story.script.scenes[stand.chapter.first]?.future;
-  const here = { plot: plotOf(story, told), own: stand.replay.own };
-  const tries = ofReader(here, stand);
-  return isAtEnd ? [...tries, ...ofFutures(story, told, here, stand), ...withoutFault(here)] : tries;
+export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): Alternative[] {
+  const currentBranch = story.script.scenes[position.chapter.first]?.future;
+  const here = { plot: plotOf(story, currentBranch), own: position.replay.own };
+  const tries = userAlternatives(here, position);
+  return isAtEnd
+    ? [...tries, ...scriptedAlternatives(story, currentBranch, here, position), ...withoutFault(here)]
+    : tries;
 }
 
-function withActions(label: Localized, here: Way, own: readonly RecordedAction[]): Alternative {
-  return { label, ways: [here, { ...here, own }], watch: own };
+function withActions(label: Localized, here: BranchPlan, own: readonly RecordedAction[]): Alternative {
+  return { label, plans: [here, { ...here, own }], watch: own };
 }
 
-function ofReader(here: Way, { replay, chapter, undone }: Stand): Alternative[] {
+function userAlternatives(here: BranchPlan, { replay, chapter, undone }: StoryPosition): Alternative[] {
   const turn = chapter.scenes.findLast((scene) => scene.turn?.doneBy)?.turn;
   const done = turn?.doneBy;
   const command = turn && done && !isAsMeant(turn, done.command) && solutionOf(turn, replay, done.at - 1);
@@ -59,46 +61,51 @@ function ofReader(here: Way, { replay, chapter, undone }: Stand): Alternative[] 
       ? []
       : [
           withActions(
-            inBoth((words) => words.undone),
+            localized((strings) => strings.undone),
             here,
             undone,
           ),
         ];
   if (!command) return tried;
-  const label = inBoth(({ goBack }) => goBack[typeof turn.solve === "string" ? turn.solve : "other"]);
+  const label = localized(({ goBack }) => goBack[typeof turn.solve === "string" ? turn.solve : "other"]);
   return [
     withActions(
       label,
       here,
-      here.own.map((deed) => (deed === done ? { at: deed.at, command } : deed)),
+      here.own.map((action) => (action === done ? { at: action.at, command } : action)),
     ),
     ...tried,
   ];
 }
 
-/** A rerun is another run from its start, and shares nothing that could be drawn once. */
-function ofFutures(story: ScriptedStory, told: string | undefined, here: Way, { replay }: Stand): Alternative[] {
+/** The script's own branches. Reruns are left out, because they differ from the start and share no history. */
+function scriptedAlternatives(
+  story: ScriptedStory,
+  currentBranch: string | undefined,
+  here: BranchPlan,
+  { replay }: StoryPosition,
+): Alternative[] {
   const { scenes } = story.script;
   const known: Readonly<Record<string, Localized>> = {
-    fence: inBoth((words) => words.addFence),
-    kept: inBoth((words) => words.keepRule),
+    fence: localized((strings) => strings.addFence),
+    kept: localized((strings) => strings.keepRule),
   };
-  return Object.keys(story.futures).flatMap((future): Alternative[] => {
-    const index = scenes.findIndex((scene) => scene.future === future);
-    const name = future in known ? undefined : scenes[index]?.offer?.label;
-    const first = { ...here, plot: plotOf(story), name: name && inBoth((words) => words.asFirst) };
-    const ways = [first, { ...here, plot: plotOf(story, future), name }] as const;
-    if (told === future) return [{ label: inBoth((words) => words.bothEndings), ways }];
-    const label = known[future];
-    const isOfUse = future !== "fence" || replay.writes.some(({ lostUpdate }) => lostUpdate);
-    return told === undefined && label !== undefined && isOfUse
-      ? [{ label, ways, watch: index < 0 ? undefined : index }]
+  return Object.keys(story.futures).flatMap((branch): Alternative[] => {
+    const index = scenes.findIndex((scene) => scene.future === branch);
+    const name = branch in known ? undefined : scenes[index]?.offer?.label;
+    const first = { ...here, plot: plotOf(story), name: name && localized((strings) => strings.asFirst) };
+    const plans = [first, { ...here, plot: plotOf(story, branch), name }] as const;
+    if (currentBranch === branch) return [{ label: localized((strings) => strings.bothEndings), plans }];
+    const label = known[branch];
+    const isOfUse = branch !== "fence" || replay.writes.some(({ lostUpdate }) => lostUpdate);
+    return currentBranch === undefined && label !== undefined && isOfUse
+      ? [{ label, plans, watch: index < 0 ? undefined : index }]
       : [];
   });
 }
 
-/** The reader's last fault, or else the story's first. What would mend it makes no sense then, and is left out by itself. */
-function withoutFault(here: Way): Alternative[] {
+/** Removes the user's last fault, or else the story's first. Its repair is then refused, so it drops out too. */
+function withoutFault(here: BranchPlan): Alternative[] {
   const { plot, own } = here;
   const last = own.findLast(({ command }) => isFault(kindOf(command)));
   if (last !== undefined)
@@ -106,21 +113,25 @@ function withoutFault(here: Way): Alternative[] {
       withActions(
         without(kindOf(last.command)),
         here,
-        own.filter((deed) => deed !== last),
+        own.filter((action) => action !== last),
       ),
     ];
-  const kinds = plot.steps.map(({ deed }): ActionKind => {
-    if (deed.do === "command") return kindOf(deed.command);
-    return deed.do === "lose" ? "drop" : deed.do === "to-leader" && deed.type !== "resume" ? deed.type : "other";
+  const kinds = plot.steps.map(({ deed: action }): ActionKind => {
+    if (action.do === "command") return kindOf(action.command);
+    return action.do === "lose"
+      ? "drop"
+      : action.do === "to-leader" && action.type !== "resume"
+        ? action.type
+        : "other";
   });
   const kind = kinds.includes("crash") ? "crash" : kinds.find(isFault);
   if (kind === undefined) return [];
   const name =
-    kinds.filter((one) => one === "crash").length > 1 ? inBoth((words) => words.withoutFirst) : without(kind);
+    kinds.filter((one) => one === "crash").length > 1 ? localized((strings) => strings.withoutFirst) : without(kind);
   return [
     {
       label: name,
-      ways: [here, { own, name, plot: { ...plot, steps: plot.steps.toSpliced(kinds.indexOf(kind), 1) } }],
+      plans: [here, { own, name, plot: { ...plot, steps: plot.steps.toSpliced(kinds.indexOf(kind), 1) } }],
     },
   ];
 }

@@ -8,11 +8,11 @@ import { solved } from "../../../engine/story/solved.ts";
 import { cutOff, heardLeader, type RecordedAction } from "../../../engine/replay.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "./alternatives.ts";
-import { standing } from "./difference.ts";
-import { figureOf, studyOf } from "./figure.ts";
+import { aspectsAt } from "./difference.ts";
+import { comparisonImages, comparisonOf } from "./figure.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { nameOf } from "./names.ts";
-import { WORDS } from "./words.ts";
+import { MESSAGES } from "./words.ts";
 
 await loadLang("en");
 const storyOf = (id: string) =>
@@ -25,26 +25,26 @@ const storyOf = (id: string) =>
 function click(id: string, label: string, deeds: readonly RecordedAction[] = []) {
   const story = storyOf(id);
   const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, deeds);
-  const { ways } = present(
+  const { plans } = present(
     alternativesOf(story, { replay, chapter, undone: null }, true).find((one) => one.label[0] === label),
     label,
   );
-  const runs = both(ways, ({ plot, own }) => momentOf(ALL_SYSTEMS, plot, own, replay.endsAt));
+  const runs = both(plans, ({ plot, own }) => momentOf(ALL_SYSTEMS, plot, own, replay.endsAt));
   const fork = forkOf(ALL_SYSTEMS, runs, story.startsAt, story.startsAt + replay.endsAt);
-  const study = studyOf(fork, WORDS.en);
+  const comparison = comparisonOf(fork, MESSAGES.en);
   return {
-    ...study,
-    names: both(runs, (run, i) => nameOf(run, runs[i === 0 ? 1 : 0], story.startsAt, WORDS.en)),
-    ends: both(runs, (_, side) => standing(fork, side, fork.to, study.difference.about, WORDS.en)[0]),
-    forked: study.lanes.filter(({ forksAt }) => forksAt !== null).map(({ name }) => name),
+    ...comparison,
+    names: both(runs, (run, i) => nameOf(run, runs[i === 0 ? 1 : 0], story.startsAt, MESSAGES.en)),
+    ends: both(runs, (_, side) => aspectsAt(fork, side, fork.to, comparison.difference.about, MESSAGES.en)[0]),
+    forked: comparison.lanes.filter(({ forksAt }) => forksAt !== null).map(({ name }) => name),
   };
 }
 
 describe("a fence", () => {
-  const study = click("pause-open-write", "Add a fence");
+  const comparison = click("pause-open-write", "Add a fence");
 
   it("changes one message, so only the file's lane forks", () => {
-    const { fork, difference, forked, names, ends } = study;
+    const { fork, difference, forked, names, ends } = comparison;
     expect(fork.messages).toEqual([fork.same + 1, fork.same + 1]);
     expect([difference.headline, forked, names]).toEqual([
       "One answer differs.",
@@ -53,19 +53,19 @@ describe("a fence", () => {
     ]);
     expect(ends).toMatchObject([
       { is: "A’s update", remark: "B’s update lost" },
-      { is: "B’s update", harm: false },
+      { is: "B’s update", isAnomaly: false },
     ]);
   });
 
   it("leaves all other rows of the table to both", () => {
-    const own = rowsOf(study.lanes).filter(({ side }) => side !== null);
+    const own = rowsOf(comparison.lanes).filter(({ side }) => side !== null);
     expect(new Set(own.map(({ name }) => name))).toEqual(new Set(["file"]));
   });
 
   it("turns the letter back once it has arrived, and draws a name as words", () => {
-    const { whole } = figureOf(study, ["<script>", "b"], "light", 900);
-    expect(whole(study.fork.to)).toContain("2? I have seen 3.");
-    expect(whole(study.sameUntil)).not.toMatch(/I have seen|<script/);
+    const { whole } = comparisonImages(comparison, ["<script>", "b"], "light", 900);
+    expect(whole(comparison.fork.to)).toContain("2? I have seen 3.");
+    expect(whole(comparison.sameUntil)).not.toMatch(/I have seen|<script/);
   });
 });
 
@@ -94,5 +94,5 @@ it("futures that are too long are compared up to one instant, and the cut makes 
   const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
   const fork = forkOf(ALL_SYSTEMS, [run, run], 0, 86_400 * SECOND, 500);
   expect(fork).toMatchObject({ isCut: true, partsAt: null });
-  expect(studyOf(fork, WORDS.en).difference.headline).toBe("Nothing differs.");
+  expect(comparisonOf(fork, MESSAGES.en).difference.headline).toBe("Nothing differs.");
 });

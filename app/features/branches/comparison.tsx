@@ -1,4 +1,4 @@
-/** Two futures, in a story and in the sandbox alike. */
+/** The side-by-side comparison of two branches, for both stories and the sandbox. */
 import { type ReactNode, useMemo, useState } from "react";
 import { type Both, both, MS } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
@@ -6,75 +6,76 @@ import { Button } from "../../shared/ui/button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import { addressOf, stillOf } from "../export/canvas.ts";
+import { dataUrlOf, imageBlob } from "../export/canvas.ts";
 import css from "./branches.module.css";
-import { standing } from "./difference.ts";
-import { figureOf, type Study, studyOf } from "./figure.ts";
+import { aspectsAt } from "./difference.ts";
+import { comparisonImages, type ComparisonData, comparisonOf } from "./figure.ts";
 import { rowsOf } from "./forked-lanes.ts";
-import { when, type Words } from "./words.ts";
+import { formatTime, type BranchStrings } from "./words.ts";
 
 interface Props {
-  /** Undefined while both are run. */
+  /** Undefined while the branches are being simulated. */
   readonly fork: Fork | Error | undefined;
   readonly names: Both<string>;
-  readonly words: Words;
-  /** The ways on. */
+  readonly strings: BranchStrings;
+  /** The action buttons. */
   readonly children?: ReactNode;
 }
 
-export function BranchComparison({ fork, names, words, children }: Props) {
-  const study = useMemo(
-    () => (fork === undefined || fork instanceof Error ? null : studyOf(fork, words)),
-    [fork, words],
+export function BranchComparison({ fork, names, strings, children }: Props) {
+  const comparison = useMemo(
+    () => (fork === undefined || fork instanceof Error ? null : comparisonOf(fork, strings)),
+    [fork, strings],
   );
   return (
     <div className={css["futures"]}>
       <div role="status">
-        <h2>{study?.difference.headline ?? (fork === undefined ? words.working : words.failed)}</h2>
+        <h2>{comparison?.difference.headline ?? (fork === undefined ? strings.working : strings.failed)}</h2>
         <p>
-          {study?.difference.count} {study?.fork.isCut === true ? words.cut(when(words, study.fork.to)) : null}
+          {comparison?.difference.count}{" "}
+          {comparison?.fork.isCut === true ? strings.cut(formatTime(strings, comparison.fork.to)) : null}
         </p>
       </div>
-      {study === null ? (
+      {comparison === null ? (
         <div className={css["ways"]}>{children}</div>
       ) : (
-        <Figure {...{ study, names }}>{children}</Figure>
+        <ComparisonImage {...{ comparison, names }}>{children}</ComparisonImage>
       )}
-      {study === null ? null : <Table {...{ study, names }} />}
+      {comparison === null ? null : <Table {...{ comparison, names }} />}
     </div>
   );
 }
 
-type Shown = Pick<Props, "names" | "children"> & { readonly study: Study };
+type Shown = Pick<Props, "names" | "children"> & { readonly comparison: ComparisonData };
 
-/** Wider than this, it grows as a whole. */
+/** Above this width the image is scaled up. */
 const WIDTH_MAX = 900;
 
-function Figure({ study, names, children }: Shown) {
-  const { fork, difference, words } = study;
+function ComparisonImage({ comparison, names, children }: Shown) {
+  const { fork, difference, words: strings } = comparison;
   const theme = useResolvedTheme();
   const [ref, size] = useSize();
   const [back, setBack] = useState(0);
   const width = Math.min(WIDTH_MAX, size?.width || WIDTH_MAX);
-  const figure = useMemo(() => figureOf(study, names, theme, width), [study, names, theme, width]);
+  const images = useMemo(() => comparisonImages(comparison, names, theme, width), [comparison, names, theme, width]);
   const at = Math.max(fork.from, fork.to - back);
   const step = Math.max(MS, fork.grain);
-  const said = both(names, (name, side) => {
-    const all = standing(fork, side, at, difference.about, words);
+  const summary = both(names, (name, side) => {
+    const all = aspectsAt(fork, side, at, difference.about, strings);
     return `${name}: ${all.map((one) => [one.name, one.is, one.remark].filter(Boolean).join(", ")).join("; ")}.`;
   }).join(" ");
   const save = async (as: "svg" | "png"): Promise<void> =>
-    saveFile(await stillOf(figureOf(study, names, theme, WIDTH_MAX).whole(at), as), `two-futures.${as}`);
-  const { left, right } = figure.margins;
+    saveFile(await imageBlob(comparisonImages(comparison, names, theme, WIDTH_MAX).whole(at), as), `two-futures.${as}`);
+  const { left, right } = images.margins;
   return (
     <>
-      <img src={addressOf(figure.ends(at))} alt={said} />
+      <img src={dataUrlOf(images.ends(at))} alt={summary} />
       <div ref={ref} className={css["lanes"]}>
-        <img src={addressOf(figure.lanes(at))} alt={words.lanes} />
+        <img src={dataUrlOf(images.lanes(at))} alt={strings.lanes} />
         <input
           type="range"
-          aria-label={words.stage.shownMoment}
-          aria-valuetext={`${when(words, at)}. ${said}`}
+          aria-label={strings.stage.shownMoment}
+          aria-valuetext={`${formatTime(strings, at)}. ${summary}`}
           style={{ left: `${(100 * left) / width}%`, width: `${(100 * (width - left - right)) / width}%` }}
           {...{ min: -Math.ceil((fork.to - fork.from) / step) * step, max: 0, step, value: -back }}
           onChange={(event) => setBack(-event.target.valueAsNumber)}
@@ -82,7 +83,7 @@ function Figure({ study, names, children }: Shown) {
       </div>
       <div className={css["ways"]}>
         {children}
-        <b>{when(words, at)}</b>
+        <b>{formatTime(strings, at)}</b>
         <Button look="quiet" onClick={() => void save("svg")}>
           ↓ SVG
         </Button>
@@ -96,10 +97,10 @@ function Figure({ study, names, children }: Shown) {
 
 const ROWS = 100;
 
-function Table({ study: { lanes, words }, names }: Shown) {
+function Table({ comparison: { lanes, words: strings }, names }: Shown) {
   const rows = useMemo(() => rowsOf(lanes), [lanes]);
   const [shown, setShown] = useState(ROWS);
-  const { stage } = words;
+  const { stage } = strings;
   const marks: Readonly<Record<string, string>> = {
     down: stage.roles.crashed,
     refused: stage.lost,
@@ -107,11 +108,11 @@ function Table({ study: { lanes, words }, names }: Shown) {
   };
   return (
     <details>
-      <summary>{words.table}</summary>
+      <summary>{strings.table}</summary>
       <table>
         <thead>
           <tr>
-            {words.columns.map((column) => (
+            {strings.columns.map((column) => (
               <th key={column}>{column}</th>
             ))}
           </tr>
@@ -120,16 +121,16 @@ function Table({ study: { lanes, words }, names }: Shown) {
           {rows.slice(0, shown).map(({ name, side, from, to, kind, label }, i) => (
             <tr key={i}>
               <th scope="row">{name}</th>
-              <td>{side === null ? words.inBoth : <b>{names[side]}</b>}</td>
-              <td>{when(words, from)}</td>
-              <td>{when(words, to)}</td>
+              <td>{side === null ? strings.inBoth : <b>{names[side]}</b>}</td>
+              <td>{formatTime(strings, from)}</td>
+              <td>{formatTime(strings, to)}</td>
               <td>{label || marks[kind]}</td>
             </tr>
           ))}
         </tbody>
       </table>
       {rows.length > shown ? (
-        <Button onClick={() => setShown(shown + ROWS)}>{words.moreRows(rows.length - shown)}</Button>
+        <Button onClick={() => setShown(shown + ROWS)}>{strings.moreRows(rows.length - shown)}</Button>
       ) : null}
     </details>
   );

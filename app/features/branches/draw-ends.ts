@@ -1,41 +1,41 @@
-/** One line that forks: from what both futures share to how each of them stands. */
+/** Draws the fork diagram: a card for the shared state, which splits into a card for each branch's outcome. */
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
-import { type Box, circle, cross, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
+import { type Rect, circle, cross, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
-import type { Pen } from "../export/draw/pen.ts";
+import type { DrawStyle } from "../export/draw/pen.ts";
 import { text } from "../export/draw/text.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
-import { type Difference, standing } from "./difference.ts";
-import { when, type Words } from "./words.ts";
+import { type Difference, aspectsAt } from "./difference.ts";
+import { formatTime, type BranchStrings } from "./words.ts";
 
 export interface Ends {
   readonly fork: Fork;
   readonly difference: Difference;
   readonly names: Both<string>;
-  readonly words: Words;
+  readonly strings: BranchStrings;
   /** The last instant at which nothing differs. */
   readonly sameUntil: Micros;
 }
 
 export const ENDS_HEIGHT = 262;
 const CARD_HEIGHT = 100;
-/** Below this there is no room for what both share. */
+/** Below this width, the card for the shared state is left out. */
 export const WIDE_MIN = 620;
 
-export function drawEnds(pen: Pen, ends: Ends, at: Micros, width: number): Shapes {
-  const { fork, difference, names, words } = ends;
+export function drawEnds(style: DrawStyle, ends: Ends, at: Micros, width: number): Shapes {
+  const { fork, difference, names, strings } = ends;
   const isWide = width >= WIDE_MIN;
   const x = isWide ? width * 0.6 : 76;
   const boxes = both([26, 158], (y) => ({ x, y, width: width - x - 2, height: CARD_HEIGHT }));
   const shared = { x: 2, y: 92, width: width * 0.3, height: CARD_HEIGHT };
   const ring = { x: isWide ? width * 0.41 : 10, y: shared.y + CARD_HEIGHT / 2 };
-  const stands = both(names, (_, side) => standing(fork, side, at, difference.about, words));
-  const harmed = both(stands, (all) => all.some(({ harm }) => harm));
+  const states = both(names, (_, side) => aspectsAt(fork, side, at, difference.about, strings));
+  const hasAnomaly = both(states, (all) => all.some(({ isAnomaly }) => isAnomaly));
   return [
-    isWide && drawShared(pen, ends, shared, ring.x),
+    isWide && drawShared(style, ends, shared, ring.x),
     both(boxes, (box, side) => {
-      const color = harmed[side] ? pen.harm : harmed.includes(true) ? pen.keeping : pen["ink-2"];
+      const color = hasAnomaly[side] ? style.harm : hasAnomaly.includes(true) ? style.keeping : style["ink-2"];
       const write = difference.write?.[side];
       const isFenced = write?.taken === false;
       const [y, bend] = [box.y + CARD_HEIGHT / 2, Math.min(36, (x - ring.x) / 3)];
@@ -43,41 +43,53 @@ export function drawEnds(pen: Pen, ends: Ends, at: Micros, width: number): Shape
       return [
         path(
           `M${ring.x} ${ring.y}C${ring.x + bend} ${ring.y} ${ring.x + bend / 2} ${y} ${ring.x + 2 * bend} ${y}H${x - (isFenced ? 20 : 0)}`,
-          stroke(isFenced ? pen["ink-2"] : color, 2.2),
+          stroke(isFenced ? style["ink-2"] : color, 2.2),
         ),
-        isFenced && path(`M${x - 13} ${box.y}v${CARD_HEIGHT}`, stroke(pen.keeping, 4, "12 5.6")),
+        isFenced && path(`M${x - 13} ${box.y}v${CARD_HEIGHT}`, stroke(style.keeping, 4, "12 5.6")),
         isFenced &&
           at >= write.at &&
-          turnedBack(pen, x - 20, y, side === 0 ? -1 : 1, isWide ? words.hasSeen(write.token ?? "", seen ?? "") : ""),
-        card(pen, names[side], stands[side], box, color),
+          rejectedWrite(
+            style,
+            x - 20,
+            y,
+            side === 0 ? -1 : 1,
+            isWide ? strings.hasSeen(write.token ?? "", seen ?? "") : "",
+          ),
+        card(style, names[side], states[side], box, color),
       ];
     }),
-    circle(ring.x, ring.y, 7, pen.paper, stroke(pen.ink, 2.5)),
+    circle(ring.x, ring.y, 7, style.paper, stroke(style.ink, 2.5)),
   ];
 }
 
-function drawShared(pen: Pen, { fork, difference, words, sameUntil }: Ends, box: Box, ringX: number): Shapes {
+function drawShared(
+  style: DrawStyle,
+  { fork, difference, strings, sameUntil }: Ends,
+  box: Rect,
+  ringX: number,
+): Shapes {
   const [write] = difference.write ?? [];
   const sentAt = fork.replays[0].trips.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
-  const writer = sentAt === undefined ? [] : aspectsOf(fork, 0, sentAt, words).filter(({ id }) => id === write?.client);
+  const writer =
+    sentAt === undefined ? [] : aspectsOf(fork, 0, sentAt, strings).filter(({ id }) => id === write?.client);
   const [right, y] = [box.x + box.width, box.y + box.height / 2];
   const middle = (right + ringX) / 2 - 3;
   return [
-    path(`M${right} ${y}H${ringX}`, stroke(pen["ink-2"], 2.2)),
+    path(`M${right} ${y}H${ringX}`, stroke(style["ink-2"], 2.2)),
     card(
-      pen,
-      words.until(when(words, sameUntil)),
-      writer.length > 0 ? writer : standing(fork, 0, sameUntil, difference.about, words),
+      style,
+      strings.until(formatTime(strings, sameUntil)),
+      writer.length > 0 ? writer : aspectsAt(fork, 0, sameUntil, difference.about, strings),
       box,
-      pen.mark,
+      style.mark,
     ),
     write && [
-      rect({ x: middle - 15, y: y - 10, width: 30, height: 20 }, 3, pen.accent),
-      path(`M${middle - 12} ${y - 7}l12 9 12-9`, stroke(pen.paper, 2)),
-      text(words.stage.ticket(write.token ?? ""), middle, y + 22, {
+      rect({ x: middle - 15, y: y - 10, width: 30, height: 20 }, 3, style.accent),
+      path(`M${middle - 12} ${y - 7}l12 9 12-9`, stroke(style.paper, 2)),
+      text(strings.stage.ticket(write.token ?? ""), middle, y + 22, {
         size: 12,
         bold: true,
-        fill: pen.accent,
+        fill: style.accent,
         anchor: "middle",
         room: ringX - right - 8,
       }),
@@ -86,29 +98,35 @@ function drawShared(pen: Pen, { fork, difference, words, sameUntil }: Ends, box:
 }
 
 /** @param away 1 for downwards */
-function turnedBack(pen: Pen, x: number, y: number, away: number, answer: string): Shapes {
+function rejectedWrite(style: DrawStyle, x: number, y: number, away: number, answer: string): Shapes {
   const at = { x: x - 34, y: y + 36 * away };
   return [
-    path(`M${x} ${y}Q${x - 4} ${at.y} ${at.x + 14} ${at.y}`, stroke(pen["ink-2"], 1.6, "4 3")),
-    rect({ x: at.x - 14, y: at.y - 10, width: 28, height: 20 }, 3, pen.raised, stroke(pen.accent, 2)),
-    cross(at.x, at.y, 4.5, pen.harm),
-    text(answer, at.x - 22, at.y, { size: 14, fill: pen["ink-2"], anchor: "end" }),
+    path(`M${x} ${y}Q${x - 4} ${at.y} ${at.x + 14} ${at.y}`, stroke(style["ink-2"], 1.6, "4 3")),
+    rect({ x: at.x - 14, y: at.y - 10, width: 28, height: 20 }, 3, style.raised, stroke(style.accent, 2)),
+    cross(at.x, at.y, 4.5, style.harm),
+    text(answer, at.x - 22, at.y, { size: 14, fill: style["ink-2"], anchor: "end" }),
   ];
 }
 
-/** The first thing large, the others in a line each. */
-function card(pen: Pen, title: string, [first, ...others]: readonly Aspect[], box: Box, color: string): Shapes {
-  const small = { size: 13, fill: pen["ink-2"], room: box.width - 28 };
+/** Draws the first fact in large type, and the others on one line each. */
+function card(
+  style: DrawStyle,
+  title: string,
+  [first, ...others]: readonly Aspect[],
+  box: Rect,
+  color: string,
+): Shapes {
+  const small = { size: 13, fill: style["ink-2"], room: box.width - 28 };
   const lines = [
-    ...(first?.remark ? [{ says: first.remark, fill: color, bold: true }] : []),
-    ...others.map(({ name, is, harm }) => ({ says: `${name}: ${is}`, fill: harm ? pen.harm : small.fill })),
+    ...(first?.remark ? [{ text: first.remark, fill: color, bold: true }] : []),
+    ...others.map(({ name, is, isAnomaly }) => ({ text: `${name}: ${is}`, fill: isAnomaly ? style.harm : small.fill })),
   ].slice(0, 2);
   const [x, y] = [box.x + 16, box.y + 36 - 9.5 * lines.length];
   return [
-    text(title, box.x, box.y - 13, { size: 15, bold: true, fill: pen.ink, room: box.width }),
-    rect(box, 10, pen.raised, stroke(color, 2)),
+    text(title, box.x, box.y - 13, { size: 15, bold: true, fill: style.ink, room: box.width }),
+    rect(box, 10, style.raised, stroke(color, 2)),
     text(first?.name ?? "", x, y, small),
-    text(first?.is ?? "", x, y + 23, { ...small, size: 22, bold: true, fill: pen.ink }),
-    lines.map(({ says, ...type }, i) => text(says, x, y + 47 + 18 * i, { ...small, ...type })),
+    text(first?.is ?? "", x, y + 23, { ...small, size: 22, bold: true, fill: style.ink }),
+    lines.map(({ text: content, ...type }, i) => text(content, x, y + 47 + 18 * i, { ...small, ...type })),
   ];
 }

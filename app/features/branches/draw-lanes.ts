@@ -1,10 +1,10 @@
-/** What is the same is drawn once: a lane forks at a ring, with the first future above and the second below. */
+/** Draws two branches' lanes. Shared history is drawn once, then the lane forks: first branch above, second below. */
 import { sum } from "d3-array";
 import type { Both } from "../../../engine/index.ts";
 import type { TimeAxis } from "../../shared/draw/lanes.ts";
 import { circle, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { drawLane, drawTicks } from "../export/draw/lanes.ts";
-import type { Pen } from "../export/draw/pen.ts";
+import type { DrawStyle } from "../export/draw/pen.ts";
 import { text } from "../export/draw/text.ts";
 import type { ForkedLane } from "./forked-lanes.ts";
 
@@ -17,9 +17,9 @@ export function lanesHeight(lanes: readonly ForkedLane[]): number {
   return Math.ceil(sum(lanes, (lane) => heightOf(lane, rowOf(lanes)))) + TICKS_HEIGHT;
 }
 
-/** @param room for the futures' names, right of the axis */
+/** @param room the width for the branch names, to the right of the axis */
 export function drawForkedLanes(
-  pen: Pen,
+  style: DrawStyle,
   lanes: readonly ForkedLane[],
   names: Both<string>,
   axis: TimeAxis,
@@ -33,8 +33,8 @@ export function drawForkedLanes(
     const y = top + heightOf(lane, row) / 2;
     top += heightOf(lane, row);
     const common = [
-      text(name, 0, y, { size: Math.min(13, row), bold: true, fill: pen.ink, room: left - 10 }),
-      drawLane(pen, bands[0], { ...axis, to: Math.max(axis.from, forksAt ?? axis.to) }, y, row * 0.78),
+      text(name, 0, y, { size: Math.min(13, row), bold: true, fill: style.ink, room: left - 10 }),
+      drawLane(style, bands[0], { ...axis, to: Math.max(axis.from, forksAt ?? axis.to) }, y, row * 0.78),
     ];
     if (forksAt === null) return common;
     const from = Math.max(axis.from, forksAt);
@@ -42,15 +42,25 @@ export function drawForkedLanes(
     const ys = [y - row / 2, y + row / 2] as const;
     return [
       common,
-      rect({ x, y, width: right + room - x, height: row }, 3, pen.sunk),
+      rect({ x, y, width: right + room - x, height: row }, 3, style.sunk),
       ([0, 1] as const).map((side) => [
-        drawLane(side === 0 ? pen : { ...pen, paper: pen.sunk }, bands[side], { ...axis, from }, ys[side], row * 0.74),
-        path(`M${x - 9} ${y}Q${x - 9} ${ys[side]} ${x} ${ys[side]}`, stroke(pen.ink)),
+        drawLane(
+          side === 0 ? style : { ...style, paper: style.sunk },
+          bands[side],
+          { ...axis, from },
+          ys[side],
+          row * 0.74,
+        ),
+        path(`M${x - 9} ${y}Q${x - 9} ${ys[side]} ${x} ${ys[side]}`, stroke(style.ink)),
         room > 50 &&
-          text(names[side], right + 8, ys[side], { size: Math.min(12, row - 2), fill: pen["ink-2"], room: room - 10 }),
+          text(names[side], right + 8, ys[side], {
+            size: Math.min(12, row - 2),
+            fill: style["ink-2"],
+            room: room - 10,
+          }),
       ]),
-      circle(x - 9, y, row / 5, pen.paper, stroke(pen.ink, 2)),
+      circle(x - 9, y, row / 5, style.paper, stroke(style.ink, 2)),
     ];
   });
-  return [drawn, drawTicks(pen, axis, top + 2)];
+  return [drawn, drawTicks(style, axis, top + 2)];
 }

@@ -29,7 +29,7 @@ export const EN = {
     `${count(same)} of ${count(all)} messages are the same, to the microsecond. The first that differs is sent at ${from}.`,
 
   inBoth: "In both",
-  until: (when: string) => `In both, until ${when}`,
+  until: (formatTime: string) => `In both, until ${formatTime}`,
   rules: "invariants",
   hold: "all hold",
   broken: "one is violated",
@@ -66,8 +66,8 @@ export const EN = {
   },
   withoutFirst: "Without the first crash",
   sameActions: "The same actions",
-  deed: (what: string, when: string) => `${what} at ${when}`,
-  /** With it, and without. */
+  deed: (what: string, formatTime: string) => `${what} at ${formatTime}`,
+  /** For each kind of action, the names of the branches with and without it. */
   deeds: {
     crash: ["{} crashes", "Without the crash"],
     pause: ["{} pauses", "Without the pause"],

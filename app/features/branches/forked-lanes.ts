@@ -1,23 +1,23 @@
-/** The timeline's lanes for two futures: each is one for as long as both agree. */
+/** Merges the timeline lanes of two branches, and finds where each lane diverges. */
 import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import type { StoryBand } from "../../views/story/timeline/lane.ts";
-import type { Words } from "./words.ts";
+import type { BranchStrings } from "./words.ts";
 
 export interface ForkedLane {
   readonly name: string;
   readonly bands: Both<readonly StoryBand[]>;
-  /** Null when it never does. */
+  /** Null if the lane never diverges. */
   readonly forksAt: Micros | null;
 }
 
-/** A lease's level is compared at so many instants. */
+/** The number of times at which a lease's remaining time is compared. */
 const LEVELS = 200;
 
-export function forkedLanes({ replays, to }: Fork, words: Words): ForkedLane[] {
-  const lanes = both(replays, (replay) => lanesOf(replay, words.stage));
+export function forkedLanes({ replays, to }: Fork, strings: BranchStrings): ForkedLane[] {
+  const lanes = both(replays, (replay) => lanesOf(replay, strings.stage));
   return [...new Set(lanes.flat().map(({ name }) => name))].map((name) => {
     const bands = both(lanes, (all) => all.filter((lane) => lane.name === name).flatMap((lane) => lane.bands));
     const forksAt = Math.min(agreeUntil(bands[0], bands[1]), agreeUntil(bands[1], bands[0]));
@@ -46,7 +46,7 @@ function partsAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined): Mi
   return drained ?? (to === twin.to ? Number.POSITIVE_INFINITY : end);
 }
 
-/** The same as rows; `side` is null for what both have. */
+/** The lanes as table rows. `side` is null for a band that both branches have. */
 export function rowsOf(lanes: readonly ForkedLane[]) {
   return lanes.flatMap(({ name, bands }) => {
     const ends = both(bands, (all) => new Map(all.map((band) => [keyOf(band), band.to])));

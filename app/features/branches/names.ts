@@ -1,4 +1,4 @@
-/** A future that nobody has named is called by the first deed that sets it apart. */
+/** Names a branch after the first action that distinguishes it, unless the user has named it. */
 import {
   clientName,
   type Command,
@@ -7,9 +7,9 @@ import {
   type Recorded,
   type RunSpec,
 } from "../../../engine/index.ts";
-import { when, type Words } from "./words.ts";
+import { formatTime, type BranchStrings } from "./words.ts";
 
-export type ActionKind = keyof Words["deeds"];
+export type ActionKind = keyof BranchStrings["deeds"];
 type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
 
 const KINDS: Partial<Record<Command["type"], ActionKind>> = {
@@ -35,26 +35,26 @@ export function kindOf(command: Command): ActionKind {
 }
 
 export const isFault = (kind: ActionKind): boolean => ["crash", "pause", "cut", "drop"].includes(kind);
-/** It holds for the whole run: when it was set says nothing. */
+/** A setting applies to the whole run, so the name leaves out its time. */
 const isSetting = ({ command }: Recorded): boolean =>
   ["fence", "unfence", "rule", "poll", "unpoll"].includes(kindOf(command));
 
 export const processName = (id: string, isLab: boolean): string => (isLab && /^c\d+$/.test(id) ? clientName(id) : id);
 
-export function nameOf(future: Named, other: Named, origin: Micros, words: Words): string {
-  if (future.name !== undefined) return future.name;
-  const [own, lacks] = [firstOwn(future, other), firstOwn(other, future)];
-  const isLab = (future.spec ?? other.spec)?.config.lab !== undefined;
-  const say = ({ command }: Recorded, form: 0 | 1): string =>
-    words.deeds[kindOf(command)][form]?.replace(
+export function nameOf(branch: Named, other: Named, origin: Micros, strings: BranchStrings): string {
+  if (branch.name !== undefined) return branch.name;
+  const [own, lacks] = [firstOwn(branch, other), firstOwn(other, branch)];
+  const isLab = (branch.spec ?? other.spec)?.config.lab !== undefined;
+  const describe = ({ command }: Recorded, form: 0 | 1): string =>
+    strings.deeds[kindOf(command)][form]?.replace(
       "{}",
       "process" in command ? processName(String(command.process), isLab) : "",
     ) ?? "";
-  // Settings come as a whole: beside a rule that is off, the others are the same in both.
-  const [ownRule, theirs] = [own, lacks].map((deed) => deed !== undefined && kindOf(deed.command) === "rule");
-  if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return say(own, 0);
-  if (lacks !== undefined && (own === undefined || isSetting(lacks))) return say(lacks, 1);
-  return own === undefined ? words.sameActions : words.deed(say(own, 0), when(words, own.at - origin));
+  // Settings are sent as a whole. If a rule is disabled, the other settings are the same in both branches.
+  const [ownRule, theirs] = [own, lacks].map((action) => action !== undefined && kindOf(action.command) === "rule");
+  if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return describe(own, 0);
+  if (lacks !== undefined && (own === undefined || isSetting(lacks))) return describe(lacks, 1);
+  return own === undefined ? strings.sameActions : strings.deed(describe(own, 0), formatTime(strings, own.at - origin));
 }
 
 function firstOwn({ commands }: Named, other: Named): Recorded | undefined {
@@ -62,7 +62,7 @@ function firstOwn({ commands }: Named, other: Named): Recorded | undefined {
   return commands.find((recorded) => !theirs.has(keyOf(recorded)));
 }
 
-/** A link gives fields back in another order, and another future gives a message another number. */
+/** Ignores field order, which a link changes, and message ids, which differ between branches. */
 function keyOf({ at, command }: Recorded): string {
   const fields = Object.entries(command).filter(([name]) => name !== "message");
   return JSON.stringify([at, fields.toSorted(([a], [b]) => a.localeCompare(b))]);

@@ -6,13 +6,13 @@ import { ZH as STAGE_ZH } from "../../views/story/zh.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
-export type Words = typeof EN & { readonly lang: Lang; readonly stage: typeof STAGE_EN };
+export type BranchStrings = typeof EN & { readonly lang: Lang; readonly stage: typeof STAGE_EN };
 
-export const WORDS = defineMessages<Words>({
+export const MESSAGES = defineMessages<BranchStrings>({
   en: { ...EN, lang: "en", stage: STAGE_EN },
   zh: { ...ZH, lang: "zh-CN", stage: STAGE_ZH },
 });
 
-export function when({ stage }: Words, at: Micros): string {
+export function formatTime({ stage }: BranchStrings, at: Micros): string {
   return stage.seconds(String(Number((at / SECOND).toFixed(3))));
 }

@@ -1,12 +1,12 @@
-/** From SVG to pixels, in a browser. */
+/** Rasterises SVG in the browser. */
 import { present } from "../../../engine/index.ts";
 
-/** The page's policy allows pictures from `data:`, and none from a blob. */
-export const addressOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+/** The Content-Security-Policy allows `data:` images, but not `blob:`. */
+export const dataUrlOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
-/** @param width in pixels; twice its own when left out */
-export async function painted(svg: string, width?: number): Promise<CanvasRenderingContext2D> {
-  const image = Object.assign(new Image(), { src: addressOf(svg) });
+/** @param width in pixels. Default: twice the SVG's width. */
+export async function rasterize(svg: string, width?: number): Promise<CanvasRenderingContext2D> {
+  const image = Object.assign(new Image(), { src: dataUrlOf(svg) });
   await image.decode();
   const canvas = document.createElement("canvas");
   canvas.width = width ?? 2 * image.width;
@@ -16,8 +16,8 @@ export async function painted(svg: string, width?: number): Promise<CanvasRender
   return context;
 }
 
-export async function stillOf(svg: string, as: "svg" | "png", width?: number): Promise<Blob> {
+export async function imageBlob(svg: string, as: "svg" | "png", width?: number): Promise<Blob> {
   if (as === "svg") return new Blob([svg], { type: "image/svg+xml" });
-  const { canvas } = await painted(svg, width);
+  const { canvas } = await rasterize(svg, width);
   return present(await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)), "a PNG");
 }

@@ -1,42 +1,46 @@
-/** The picture of a case: its whole run as lanes. It needs no engine. */
+/** Draws a case's whole run as lanes, from its precomputed outcome. */
 import type { CaseOutcome } from "../../../engine/outcomes.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
-import type { Box, Shapes } from "../../shared/draw/svg.ts";
-import { framed, type Lettering, WIDE } from "./draw/frame.ts";
+import type { Rect, Shapes } from "../../shared/draw/svg.ts";
+import { framed, type FrameText, WIDE } from "./draw/frame.ts";
 import { drawLanes, drawTicks } from "./draw/lanes.ts";
-import { type Looks, type Pen, penOf, sheet } from "./draw/pen.ts";
-import { keptLanes } from "./kept-lanes.ts";
+import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/pen.ts";
+import { cachedLanes } from "./kept-lanes.ts";
 
 type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
 
-export function pictureOfCase({ seen, endsAt }: Seen, lettering: Lettering, looks: Looks, frame = WIDE): string {
-  const pen = penOf(looks);
-  return framed(pen, frame, lettering, drawRun(pen, { seen, endsAt }, frame.inside));
+export function caseImage({ seen, endsAt }: Seen, frameText: FrameText, appearance: Appearance, frame = WIDE): string {
+  const style = drawStyleOf(appearance);
+  return framed(style, frame, frameText, drawRun(style, { seen, endsAt }, frame.inside));
 }
 
-/** Without title and caption, for a frame that has them as text. */
-export function lanesOfCase(run: Seen, looks: Looks, { width, height }: Pick<Box, "width" | "height">): string {
-  const pen = penOf(looks);
-  return sheet(pen, width, height, "", drawRun(pen, run, { x: 0, y: 0, width: width - 12, height }));
+/** Leaves out the title and caption, for an embed that shows them as text. */
+export function lanesOfCase(
+  run: Seen,
+  appearance: Appearance,
+  { width, height }: Pick<Rect, "width" | "height">,
+): string {
+  const style = drawStyleOf(appearance);
+  return svgDocument(style, width, height, "", drawRun(style, run, { x: 0, y: 0, width: width - 12, height }));
 }
 
-function drawRun(pen: Pen, { seen, endsAt }: Seen, inside: Box): Shapes {
+function drawRun(style: DrawStyle, { seen, endsAt }: Seen, inside: Rect): Shapes {
   const box = { ...inside, height: inside.height - 26 };
   const axis = linearAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
-  return [drawLanes(pen, lanesIn(seen, pen), box, axis), drawTicks(pen, axis, box.y + box.height + 4)];
+  return [drawLanes(style, lanesIn(seen, style), box, axis), drawTicks(style, axis, box.y + box.height + 4)];
 }
 
-function lanesIn(seen: Seen["seen"], pen: Pen) {
-  const { words } = pen;
-  if ("replay" in seen) return keptLanes(seen.replay, pen);
+function lanesIn(seen: Seen["seen"], style: DrawStyle) {
+  const { strings } = style;
+  if ("replay" in seen) return cachedLanes(seen.replay, style);
   return seen.lanes.map(({ name, bands }) => {
     const labels = {
-      holds: words.hasIt(name),
-      wrong: words.thinksSo(name),
-      unaware: words.lab.inItsName,
-      waits: words.waits,
-      down: words.roles.crashed,
-      frozen: words.roles.paused,
+      holds: strings.hasIt(name),
+      wrong: strings.thinksSo(name),
+      unaware: strings.lab.inItsName,
+      waits: strings.waits,
+      down: strings.roles.crashed,
+      frozen: strings.roles.paused,
       works: "",
     };
     return { name, bands: bands.map((band) => ({ ...band, label: labels[band.kind] })) };

@@ -1,4 +1,4 @@
-/** Frames to a GIF, in Node and in the page. A frame holds only the pixels that changed, with a palette of its own. */
+/** Encodes frames as a GIF, in Node or a browser. Each frame has its own palette and stores only changed pixels. */
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc";
 
 export interface Bitmap {
@@ -8,9 +8,9 @@ export interface Bitmap {
   readonly data: Uint8Array | Uint8ClampedArray;
 }
 
-/** A GIF counts in hundredths of a second. */
+/** GIF delays are in hundredths of a second. */
 export const GIF_FRAMES_A_SECOND = 10;
-/** The end stands so long before it begins again. */
+/** How long the last frame is shown before the animation loops. */
 const LAST_MS = 2_000;
 const UNCHANGED = 0;
 const KEEP_FRAME = 1;
@@ -40,7 +40,7 @@ export async function gifOf(
   return gif.bytes();
 }
 
-/** So many colours are kept exactly: paper that is a shade off shows where something has passed. */
+/** The most common colours are kept exactly, because a slightly wrong background would leave visible trails. */
 const EXACT = 64;
 const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
 

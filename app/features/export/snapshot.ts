@@ -1,14 +1,13 @@
 /**
- * Any part of the page as it is shown, as SVG around a copy of its HTML. Browsers draw that; slide programs do not.
- *
- * The whole document is copied, and the picture is a window on it: what a part looks like depends on all around it.
+ * Takes a screenshot of part of the page, as SVG around a copy of the HTML. Browsers render this, but slide programs do
+ * not. The whole document is copied and then cropped, because an element's appearance depends on its surroundings.
  */
-import { type Box, escaped, tag } from "../../shared/draw/svg.ts";
-import { addressOf } from "./canvas.ts";
+import { type Rect, escaped, tag } from "../../shared/draw/svg.ts";
+import { dataUrlOf } from "./canvas.ts";
 
-export function snapshotOf({ x, y, width, height }: Box, theme: "light" | "dark"): string {
+export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark"): string {
   const size = { width: Math.ceil(width), height: Math.ceil(height) };
-  // A picture within the picture, so that queries of the width get the window's.
+  // The copy is a nested image, so that media queries see the window's width.
   const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(y + scrollY + height)) };
   const rules = ownRules();
   const copy = new XMLSerializer().serializeToString(copyOf(document.body, rules));
@@ -32,13 +31,13 @@ export function snapshotOf({ x, y, width, height }: Box, theme: "light" | "dark"
   return tag(
     "svg",
     { xmlns: SVG, ...size },
-    tag("image", { x: -x - scrollX, y: -y - scrollY, ...page, href: addressOf(whole) }),
+    tag("image", { x: -x - scrollX, y: -y - scrollY, ...page, href: dataUrlOf(whole) }),
   );
 }
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** A sheet that an extension has added may not be read. */
+/** Style sheets added by browser extensions may not be readable. */
 function ownRules(): CSSRule[] {
   const own = [...document.styleSheets].filter(({ href }) => href?.startsWith(location.origin) ?? true);
   return own.flatMap(({ cssRules }) => [...cssRules]);
@@ -59,7 +58,7 @@ function copyOf(body: HTMLElement, rules: readonly CSSRule[]): Element {
   return copy;
 }
 
-/** A shorthand with a variable in it cannot be written out again once a part of it is overruled. */
+/** Finds properties that `cssText` loses: a shorthand that uses a variable, once part of it is overridden. */
 function unwrittenIn(rule: CSSRule): { selector: string; names: string[] }[] {
   if (!(rule instanceof CSSStyleRule))
     return rule instanceof CSSGroupingRule ? [...rule.cssRules].flatMap(unwrittenIn) : [];
@@ -67,7 +66,7 @@ function unwrittenIn(rule: CSSRule): { selector: string; names: string[] }[] {
   return names === null ? [] : [{ selector: rule.selectorText, names }];
 }
 
-/** What the markup does not say: pixels, choices, how far it is scrolled. */
+/** Copies the state that markup does not hold: canvas pixels, form values and scroll positions. */
 function carryState(shown: Element, twin: HTMLElement): void {
   if (shown instanceof HTMLCanvasElement) {
     const [width, height] = [`${shown.clientWidth}px`, `${shown.clientHeight}px`];

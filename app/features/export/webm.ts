@@ -1,4 +1,4 @@
-/** Frames to WebM by the browser's encoder. Each has its own timestamp, so a busy machine drops none. */
+/** Encodes frames as WebM with the browser's encoder. Each has its own timestamp, so a busy machine drops none. */
 import { BufferTarget, Output, VideoSample, VideoSampleSource, WebMOutputFormat } from "mediabunny";
 import { present } from "../../../engine/index.ts";
 

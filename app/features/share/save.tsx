@@ -9,11 +9,11 @@ import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
-import { stillOf } from "../export/canvas.ts";
+import { imageBlob } from "../export/canvas.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/scenery.ts";
 import { snapshotOf } from "../export/snapshot.ts";
-import { animationOf, type Stretch } from "./animation.ts";
+import { animationOf, type AnimationRequest } from "./animation.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
 import { type Make, useJob } from "./use-job.ts";
@@ -30,9 +30,9 @@ export function Save({ info, masked, onOpenFile }: Props) {
   const playback = usePlayback();
   const name = info.view.story ?? "run";
   const recording = () => sharedRecording(playback, { masked });
-  const looks = { lang: useLang(), theme: useResolvedTheme() };
-  const words = MESSAGES[looks.lang];
-  const { said, part, stop, save } = useJob(words);
+  const appearance = { lang: useLang(), theme: useResolvedTheme() };
+  const strings = MESSAGES[appearance.lang];
+  const { status, part, stop, save } = useJob(strings);
   const button = (label: string, ending: string, make: Make) => (
     <Button key={label} onClick={() => void save(name + ending, make)}>
       {label}
@@ -40,48 +40,48 @@ export function Save({ info, masked, onOpenFile }: Props) {
   );
   const runFile = async (): Promise<Blob> => {
     const file = encodeFile(await recording());
-    if (!file.ok) throw new Error(words.tooLong);
+    if (!file.ok) throw new Error(strings.tooLong);
     return file.value;
   };
   const trace = async (format: "jsonl" | "shiviz"): Promise<void> => {
-    stop(words.working);
+    stop(strings.working);
     try {
       await (await import("../why/trace-file.ts")).saveTrace(await recording(), format);
       stop();
     } catch (error) {
-      stop(words.failed(String(error)));
+      stop(strings.failed(String(error)));
     }
   };
-  const replay = (stretch: Stretch): void =>
-    void save(`${name}.${stretch.as}`, (onPart) => animationOf(playback, stretch, looks, onPart));
+  const replay = (request: AnimationRequest): void =>
+    void save(`${name}.${request.as}`, (onProgress) => animationOf(playback, request, appearance, onProgress));
   return (
     <section className={css["save"]}>
-      <h3>{words.export}</h3>
-      <Row label={words.moment}>
-        {STILLS.map((as) => button(as.toUpperCase(), `.${as}`, () => captureStill(playback, { ...looks, as })))}
+      <h3>{strings.export}</h3>
+      <Row label={strings.moment}>
+        {STILLS.map((as) => button(as.toUpperCase(), `.${as}`, () => captureStill(playback, { ...appearance, as })))}
       </Row>
-      <Row label={words.page}>
+      <Row label={strings.page}>
         {STILLS.map((as) =>
           button(as.toUpperCase(), `-page.${as}`, () =>
-            stillOf(snapshotOf(document.body.getBoundingClientRect(), looks.theme), as),
+            imageBlob(snapshotOf(document.body.getBoundingClientRect(), appearance.theme), as),
           ),
         )}
       </Row>
-      <StretchRow {...{ info, words }} onSave={replay} onWrong={stop} />
-      <Row label={words.run}>
-        {button(words.save, RUN_FILE_ENDING, runFile)}
-        <OpenButton label={words.open} onFile={onOpenFile} />
+      <AnimationRow {...{ info, strings }} onSave={replay} onWrong={stop} />
+      <Row label={strings.run}>
+        {button(strings.save, RUN_FILE_ENDING, runFile)}
+        <OpenButton label={strings.open} onFile={onOpenFile} />
       </Row>
-      <Row label={words.trace}>
+      <Row label={strings.trace}>
         <Button onClick={() => void trace("jsonl")}>JSON Lines</Button>
         <Button onClick={() => void trace("shiviz")}>ShiViz</Button>
       </Row>
       <div className={css["row"]}>
-        <span aria-live="polite">{said}</span>
+        <span aria-live="polite">{status}</span>
         {part === undefined ? null : (
           <>
-            <progress aria-label={words.working} value={part} />
-            <Button onClick={() => stop()}>{words.stop}</Button>
+            <progress aria-label={strings.working} value={part} />
+            <Button onClick={() => stop()}>{strings.stop}</Button>
           </>
         )}
       </div>
@@ -98,14 +98,14 @@ function Row({ label, children }: { readonly label: string; readonly children: R
   );
 }
 
-interface StretchProps {
+interface AnimationRowProps {
   readonly info: RunInfo;
-  readonly words: typeof MESSAGES.en;
-  readonly onSave: (stretch: Stretch) => void;
+  readonly strings: typeof MESSAGES.en;
+  readonly onSave: (request: AnimationRequest) => void;
   readonly onWrong: (sentence: string) => void;
 }
 
-function StretchRow({ info, words, onSave, onWrong }: StretchProps) {
+function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
   const [first, last] = [Math.ceil(info.span.from / MS) / 1_000, Math.floor(info.span.to / MS) / 1_000];
   const [typed, setTyped] = useState({ from: String(first), to: String(last), lasts: "" });
   const [from, to] = [Number(typed.from), Number(typed.to)];
@@ -113,10 +113,10 @@ function StretchRow({ info, words, onSave, onWrong }: StretchProps) {
   const usual = Math.max(1, Math.ceil(info.narration === undefined ? PLAIN_SECONDS : secondsOf(info.narration, span)));
   const seconds = Number(typed.lasts || usual);
   const fits = first <= from && span.from < span.to && to <= last && seconds > 0 && seconds <= SECONDS_MAX;
-  const save = (as: Stretch["as"]): void =>
-    fits ? onSave({ ...span, as, seconds }) : onWrong(words.badSpan(first, last, SECONDS_MAX));
+  const save = (as: AnimationRequest["as"]): void =>
+    fits ? onSave({ ...span, as, seconds }) : onWrong(strings.badSpan(first, last, SECONDS_MAX));
   return (
-    <Row label={words.animation}>
+    <Row label={strings.animation}>
       <Button onClick={() => save("gif")}>GIF</Button>
       <Button onClick={() => save("webm")}>WebM</Button>
       <div className={css["figures"]}>
@@ -125,7 +125,7 @@ function StretchRow({ info, words, onSave, onWrong }: StretchProps) {
             key={name}
             type="number"
             step="any"
-            label={words[name]}
+            label={strings[name]}
             value={typed[name]}
             placeholder={name === "lasts" ? String(usual) : undefined}
             onChange={(value) => setTyped({ ...typed, [name]: value })}

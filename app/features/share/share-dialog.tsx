@@ -7,13 +7,13 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment } from "../../playback/link.ts";
 import type { Playback, RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
-import type { Outcome } from "../../shared/link/link.ts";
+import type { LinkResult } from "../../shared/link/link.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
 import { isLocal } from "../../shared/ui/is-local.ts";
-import { useAnswer } from "../../shared/ui/use-answer.ts";
+import { useAsync } from "../../shared/ui/use-answer.ts";
 import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { CopyField } from "./copy-field.tsx";
 import { EmbedDialog, type EmbedSubject } from "./embed/dialog.tsx";
@@ -107,7 +107,7 @@ function describeProblem({ lang, text, number }: Language, problem: LinkProblem)
 }
 
 /** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
-function useLinkFragment(playback: Playback, masked: boolean): Outcome<string> | undefined {
-  const result = useAnswer(useCallback(() => linkFragment(playback, { masked }), [playback, masked]));
+function useLinkFragment(playback: Playback, masked: boolean): LinkResult<string> | undefined {
+  const result = useAsync(useCallback(() => linkFragment(playback, { masked }), [playback, masked]));
   return result instanceof Error ? { ok: false, problem: { why: "not-replayable", detail: result.message } } : result;
 }

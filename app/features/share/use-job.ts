@@ -2,31 +2,31 @@ import { useEffect, useRef, useState } from "react";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import type { MESSAGES } from "./messages.ts";
 
-export type Make = (onPart: (part: number) => void) => Promise<Blob>;
+export type Make = (onProgress: (part: number) => void) => Promise<Blob>;
 
-/** One file is made at a time. Another one, Stop, or closing the dialog ends it. */
-export function useJob(words: typeof MESSAGES.en) {
-  const [state, setState] = useState<{ readonly said: string; readonly part?: number }>({ said: "" });
+/** Runs one export at a time. A new export, Stop, or closing the dialog cancels it. */
+export function useJob(strings: typeof MESSAGES.en) {
+  const [state, setState] = useState<{ readonly status: string; readonly part?: number }>({ status: "" });
   const job = useRef<AbortController>(null);
   useEffect(() => () => job.current?.abort(), []);
-  const stop = (said = ""): void => {
+  const stop = (status = ""): void => {
     job.current?.abort();
-    setState({ said });
+    setState({ status });
   };
   const save = async (name: string, make: Make): Promise<void> => {
-    stop(words.working);
+    stop(strings.working);
     job.current = new AbortController();
     const { signal } = job.current;
     try {
       const content = await make((part) => {
         signal.throwIfAborted();
-        setState({ said: words.working, part });
+        setState({ status: strings.working, part });
       });
       signal.throwIfAborted();
       saveFile(content, name);
-      setState({ said: words.saved(name) });
+      setState({ status: strings.saved(name) });
     } catch (error) {
-      if (!signal.aborted) setState({ said: words.failed(error instanceof Error ? error.message : String(error)) });
+      if (!signal.aborted) setState({ status: strings.failed(error instanceof Error ? error.message : String(error)) });
     }
   };
   return { ...state, stop, save };

@@ -9,22 +9,22 @@ import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawDiagram } from "./draw/diagram.ts";
 import { svgOf } from "./draw/svg-pen.ts";
-import { Inquiry } from "./inquiry.ts";
-import { Voice } from "./words/voice.ts";
+import { DiagramModel } from "./inquiry.ts";
+import { Narrator } from "./words/voice.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
 /** Without the lengths of waits: they are the seed's. */
 function told(run: Wanted, question: Question): string[] {
   const reader = new Reader(chartOf(run));
-  const voice = new Voice(reader, languageOf("en"), 0);
+  const narrator = new Narrator(reader, languageOf("en"), 0);
   const { title, gist, steps } = present(explain(reader, question, run.until), "an answer");
   return [title, gist, ...steps.map(({ phrase }) => phrase)].map((phrase) =>
-    voice.say(phrase).replaceAll(/[\d.]+\u00a0m?s/gu, "…"),
+    narrator.phrase(phrase).replaceAll(/[\d.]+\u00a0m?s/gu, "…"),
   );
 }
 
-async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Inquiry> {
+async function inquiryInto(run: Wanted, charter = new Charter()): Promise<DiagramModel> {
   const position = { at: 0, end: run.until, origin: 0, playing: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
@@ -37,9 +37,9 @@ async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Inquir
     chart: async (wanted: Wanted) => chartOf(wanted, charter),
     without: async (wanted: Wanted, left: readonly number[]) => chartWithout(wanted, left),
   };
-  const inquiry = new Inquiry(source, charts, languageOf("en"));
-  await inquiry.start();
-  return inquiry;
+  const model = new DiagramModel(source, charts, languageOf("en"));
+  await model.start();
+  return model;
 }
 
 /** Each colour is its token's name. */
@@ -47,11 +47,11 @@ const INK = new Proxy({} as Palette, {
   get: (_, token) => (token === "series" ? (term: number) => `term-${term}` : token),
 });
 
-function drawn({ state }: Inquiry, title = ""): string {
+function drawn({ state }: DiagramModel, title = ""): string {
   const frame = { x: 0, y: 0, width: 1200, height: 600 };
   const scene = { ...present(state.charted, "a chart"), ...state };
-  return svgOf({ ...frame, title, family: "", measure: (text) => 7 * text.length }, (pen) =>
-    drawDiagram(scene, pen, INK, frame),
+  return svgOf({ ...frame, title, family: "", measure: (text) => 7 * text.length }, (renderer) =>
+    drawDiagram(scene, renderer, INK, frame),
   );
 }
 
@@ -150,7 +150,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
     it("answers for an event of every kind with the chain that the trace has, in few whole sentences of both languages", () => {
       const run = runOf(id);
       const [trace, reader] = [traceOf(run), new Reader(chartOf(run))];
-      const voices = (["en", "zh-CN"] as const).map((lang) => new Voice(reader, languageOf(lang), 0));
+      const voices = (["en", "zh-CN"] as const).map((lang) => new Narrator(reader, languageOf(lang), 0));
       const kinds = new Map(trace.map((traced) => [traced.event.type, traced]));
       expect(kinds.size).toBeGreaterThanOrEqual(20);
       for (const { id: event, at } of kinds.values()) {
@@ -160,8 +160,8 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
           expect(chain.slice(1)).toEqual(chain.slice(0, -1).map((link) => trace[link - 1]?.cause));
         expect(steps.length).toBeOneOf([1, 2, 3, 4, 5, 6]);
         expect(steps.filter((step) => !(step.at <= at))).toEqual([]);
-        const sentences = voices.flatMap((voice) =>
-          [gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => voice.say(phrase)),
+        const sentences = voices.flatMap((narrator) =>
+          [gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => narrator.phrase(phrase)),
         );
         expect(sentences.join()).not.toMatch(/undefined|NaN|Infinity/u);
       }
@@ -169,13 +169,13 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
 
     it("answers and draws each question that it offers, under that title", async () => {
       const run = runOf(id);
-      const inquiry = await inquiryInto(run);
-      for (const { title, question } of offersAt(present(inquiry.state.charted, "a chart").reader, run.until)) {
-        await inquiry.ask(question);
-        expect(inquiry.state.answer?.title).toEqual(title);
-        expect(inquiry.state.answer?.claim?.holdsIn(present(inquiry.state.charted, "a chart").reader)).toBe(true);
-        expect(inquiry.state).toMatchObject({ trouble: null, checked: expect.not.stringMatching("checking") });
-        expect(drawn(inquiry)).not.toMatch(/NaN|Infinity/u);
+      const model = await inquiryInto(run);
+      for (const { title, question } of offersAt(present(model.state.charted, "a chart").reader, run.until)) {
+        await model.ask(question);
+        expect(model.state.answer?.title).toEqual(title);
+        expect(model.state.answer?.claim?.holdsIn(present(model.state.charted, "a chart").reader)).toBe(true);
+        expect(model.state).toMatchObject({ error: null, checked: expect.not.stringMatching("checking") });
+        expect(drawn(model)).not.toMatch(/NaN|Infinity/u);
       }
     });
   },
@@ -183,10 +183,10 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
 
 describe("the diagram", () => {
   it("loses glyphs first, then slants, and never a band", async () => {
-    const inquiry = await inquiryInto(runOf("pause-open-write"));
+    const model = await inquiryInto(runOf("pause-open-write"));
     const seen = [200 * MS, SECOND, 20 * SECOND].map((span) => {
-      inquiry.store.setState({ window: { from: 10 * SECOND, to: 10 * SECOND + span } });
-      const svg = drawn(inquiry);
+      model.store.setState({ window: { from: 10 * SECOND, to: 10 * SECOND + span } });
+      const svg = drawn(model);
       return [/<path[^>]*"leading"/u, /<polyline[^>]*"mark" opacity/u, /n1 leads term 1/u].map((mark) =>
         mark.test(svg),
       );
@@ -200,22 +200,22 @@ describe("the diagram", () => {
 
   it("comes to every instant of a run by one key", async () => {
     const run = runOf("figure-8");
-    const [inquiry, trace] = [await inquiryInto(run), traceOf(run)];
+    const [model, trace] = [await inquiryInto(run), traceOf(run)];
     const reached = new Set([0]);
     for (let presses = 0; presses < trace.length; presses += 1) {
-      inquiry.step(1);
-      reached.add(inquiry.source.position().at);
+      model.step(1);
+      reached.add(model.source.position().at);
     }
     expect(reached).toEqual(new Set(trace.map(({ at }) => at)));
   });
 
   it("of a run that is too long fetches the detail that a question needs", async () => {
     const run = runOf("pause-open-write");
-    const inquiry = await inquiryInto(run, new Charter(2_000));
-    await inquiry.ask({ about: "lost-write", at: run.until });
-    expect(inquiry.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
-    expect(inquiry.state.answer?.steps).toHaveLength(4);
-    expect(drawn(inquiry)).not.toMatch(/NaN|Infinity/u);
+    const model = await inquiryInto(run, new Charter(2_000));
+    await model.ask({ about: "lost-write", at: run.until });
+    expect(model.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
+    expect(model.state.answer?.steps).toHaveLength(4);
+    expect(drawn(model)).not.toMatch(/NaN|Infinity/u);
   });
 
   it("of a run that has not begun is drawn, and no text becomes markup", async () => {
@@ -226,7 +226,7 @@ describe("the diagram", () => {
 
   it("says so when no chart can be made", async () => {
     const run = runOf("figure-8");
-    const inquiry = await inquiryInto({ ...run, commands: run.commands.toReversed() });
-    expect(inquiry.state).toMatchObject({ trouble: "failed", progress: null });
+    const model = await inquiryInto({ ...run, commands: run.commands.toReversed() });
+    expect(model.state).toMatchObject({ error: "failed", progress: null });
   });
 });

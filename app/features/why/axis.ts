@@ -1,6 +1,6 @@
 /**
- * From time to paper. A chain of causes is milliseconds of messages with seconds of waiting between: for an answer the
- * axis bends, so that both can be read at once. Zooming and dragging move a window over the paper.
+ * The diagram's time axis. A causal chain has milliseconds of messages separated by seconds of waiting, so the axis can
+ * compress the waits to show both. Zooming and dragging move a window along the axis.
  */
 import { median, pairs, sum } from "d3-array";
 import { scaleLinear } from "d3-scale";
@@ -8,19 +8,19 @@ import type { Answer, Reader, Stretch } from "../../../engine/explain.ts";
 import { type Micros, MS } from "../../../engine/index.ts";
 
 export interface Axis {
-  readonly paper: (at: Micros) => number;
-  readonly instant: (paper: number) => Micros;
-  /** The instants at which it bends, and the stretches that are shortened. */
+  readonly toAxis: (at: Micros) => number;
+  readonly toTime: (toAxis: number) => Micros;
+  /** The times at which the scale changes, and the intervals that are compressed. */
   readonly knots: readonly Micros[];
-  readonly rushed: readonly Stretch[];
+  readonly compressed: readonly Stretch[];
 }
 
-export const STRAIGHT: Axis = { paper: (at) => at, instant: (paper) => paper, knots: [], rushed: [] };
+export const LINEAR: Axis = { toAxis: (at) => at, toTime: (toAxis) => toAxis, knots: [], compressed: [] };
 
-/** In flights of a message: a wait that is longer is shortened. */
+/** A wait longer than this many message latencies is compressed. */
 const WAIT_FLIGHTS = 8;
 
-/** The axis on which an answer reads best, and the stretch that it takes. */
+/** Chooses the axis and the visible interval for an answer. */
 export function axisFor(reader: Reader, { steps, chains }: Answer, now: Micros): { axis: Axis; shown: Stretch } {
   const messages = chains.flat().flatMap((link) => reader.messageOf(link) ?? []);
   const flight = Math.max(MS / 10, median(messages, ({ leftAt, endsAt }) => endsAt - leftAt) ?? 10 * MS);
@@ -28,26 +28,29 @@ export function axisFor(reader: Reader, { steps, chains }: Answer, now: Micros):
   const instants = [...steps.map(({ at }) => at), ...links.map((link) => reader.at(link))].sort((a, b) => a - b);
   const shown = { from: (instants[0] ?? now) - flight, to: (instants.at(-1) ?? now) + 4 * flight };
   const waits = pairs(instants).filter(([from, to]) => to - from > WAIT_FLIGHTS * flight);
-  const rushed = waits.map(([from, to]) => ({ from: from + flight, to: to - flight }));
-  return { axis: rushed.length === 0 ? STRAIGHT : bent(shown, rushed), shown };
+  const compressed = waits.map(([from, to]) => ({ from: from + flight, to: to - flight }));
+  return { axis: compressed.length === 0 ? LINEAR : compressedAxis(shown, compressed), shown };
 }
 
 const length = ({ from, to }: Stretch): number => to - from;
 
-function bent(shown: Stretch, rushed: readonly Stretch[]): Axis {
-  const room = (length(shown) - sum(rushed, length)) * Math.min(0.8, 0.3 * rushed.length);
-  // By their roots: the longer wait stays the wider, and the shorter can still be seen.
-  const roots = sum(rushed, (wait) => Math.sqrt(length(wait)));
-  const slopes = rushed.map((wait) => Math.min(1, room / roots / Math.sqrt(length(wait))));
+function compressedAxis(shown: Stretch, compressed: readonly Stretch[]): Axis {
+  const room = (length(shown) - sum(compressed, length)) * Math.min(0.8, 0.3 * compressed.length);
+  // Widths follow the square root of each wait, so longer waits stay wider and short ones remain visible.
+  const roots = sum(compressed, (wait) => Math.sqrt(length(wait)));
+  const slopes = compressed.map((wait) => Math.min(1, room / roots / Math.sqrt(length(wait))));
   const outside = Math.min(...slopes);
-  const knots = [shown.from, ...rushed.flatMap(({ from, to }) => [from, to]), shown.to];
+  const knots = [shown.from, ...compressed.flatMap(({ from, to }) => [from, to]), shown.to];
   const times = [shown.from - length(shown), ...knots, shown.to + length(shown)];
   const all = [outside, 1, ...slopes.flatMap((slope) => [slope, 1]), outside];
-  let paper = 0;
-  const scale = scaleLinear(times, [0, ...pairs(times).map(([from, to], i) => (paper += (to - from) * (all[i] ?? 1)))]);
+  let toAxis = 0;
+  const scale = scaleLinear(times, [
+    0,
+    ...pairs(times).map(([from, to], i) => (toAxis += (to - from) * (all[i] ?? 1))),
+  ]);
   const [before, after] = [
     { from: -Infinity, to: shown.from },
     { from: shown.to, to: Infinity },
   ];
-  return { paper: scale, instant: (place) => scale.invert(place), knots, rushed: [before, ...rushed, after] };
+  return { toAxis: scale, toTime: (place) => scale.invert(place), knots, compressed: [before, ...compressed, after] };
 }

@@ -1,4 +1,4 @@
-/** A worker of the diagram's own: a long replay in it keeps no run waiting, and all its memory goes with it. */
+/** Builds charts in a separate worker, so a long replay never blocks the run and its memory is freed on close. */
 import type { Chart, Stretch, TraceFormat, Wanted } from "../../../engine/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
 import { withTimeout } from "../../playback/engine/engine.ts";

@@ -8,7 +8,7 @@ import { retell, type Told } from "../../../engine/scenario/retell.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
-import { Voice } from "./words/voice.ts";
+import { Narrator } from "./words/voice.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
@@ -39,9 +39,9 @@ async function ask(run: Wanted, question: Question) {
   const checked =
     claim && (await checkFaults({ without: async (...given) => chartWithout(...given) }, run, claim, () => true));
   const [en = [], zh = []] = (["en", "zh-CN"] as const).map((lang) => {
-    const voice = new Voice(reader, languageOf(lang), 0);
-    const sentences = [title, gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => voice.say(phrase));
-    return [...sentences, checked ? voice.faults(checked) : ""];
+    const narrator = new Narrator(reader, languageOf(lang), 0);
+    const sentences = [title, gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => narrator.phrase(phrase));
+    return [...sentences, checked ? narrator.faults(checked) : ""];
   });
   expect(zh.join()).not.toMatch(/undefined|NaN|[a-z]{4} [a-z]/u);
   expect(claim?.holdsIn(reader) ?? true).toBe(true);

@@ -4,7 +4,7 @@ import type { Recorded } from "../../../engine/index.ts";
 import type { Charts, RunRecord } from "./charts.ts";
 
 /** "outside": a real program took part, and a replay cannot tell what it would have done. */
-export type Checked = "checking" | "outside" | (Dependencies & { readonly commands: readonly Recorded[] });
+export type FaultCheck = "checking" | "outside" | (Dependencies & { readonly commands: readonly Recorded[] });
 
 /** @returns null if no fault was injected before the claim */
 export async function checkFaults(
@@ -12,7 +12,7 @@ export async function checkFaults(
   { spec, commands }: RunRecord,
   claim: Claim,
   isWanted: () => boolean,
-): Promise<Checked | null> {
+): Promise<FaultCheck | null> {
   const { before, after } = faultsOf({ spec, commands }, claim.at);
   if (before.length === 0) return null;
   if (commands.some(({ at, command }) => command.type === "outside" && at <= claim.at)) return "outside";

@@ -1,36 +1,36 @@
-/** The canvas: drawn when something has changed, and moved by wheel, pinch and drag. None of it passes through React. */
+/** The diagram's canvas. It redraws on changes and handles wheel, pinch and drag, all outside React. */
 import { select } from "d3-selection";
 import { type D3ZoomEvent, zoom, zoomIdentity } from "d3-zoom";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
 import { onPaletteChange, palette } from "../../shared/ui/palette.ts";
-import { canvasPen } from "./draw/canvas-pen.ts";
+import { canvasRenderer } from "./draw/canvas-pen.ts";
 import { drawDiagram } from "./draw/diagram.ts";
-import type { Point } from "./draw/pen.ts";
+import type { XY } from "./draw/pen.ts";
 import { overviewScale } from "./draw/rulers.ts";
-import { eventAt, heightFor, type Sheet } from "./draw/sheet.ts";
-import type { Inquiry } from "./inquiry.ts";
+import { eventAt, heightFor, type DrawContext } from "./draw/sheet.ts";
+import type { DiagramModel } from "./inquiry.ts";
 
-export class Easel {
+export class DiagramCanvas {
   readonly #canvas: HTMLCanvasElement;
-  readonly #inquiry: Inquiry;
-  readonly #onDrawn: (sheet: Sheet, scale: number) => void;
-  #sheet: Sheet | null = null;
-  /** On a large screen all grows. */
+  readonly #model: DiagramModel;
+  readonly #onDrawn: (drawing: DrawContext, scale: number) => void;
+  #sheet: DrawContext | null = null;
+  /** Greater than 1 on a large screen. */
   #scale = 1;
   #frame = 0;
 
-  constructor(canvas: HTMLCanvasElement, inquiry: Inquiry, onDrawn: (sheet: Sheet, scale: number) => void) {
-    canvas.getContext("2d", { alpha: false }); // an opaque one is copied to the screen, not blended
+  constructor(canvas: HTMLCanvasElement, model: DiagramModel, onDrawn: (drawing: DrawContext, scale: number) => void) {
+    canvas.getContext("2d", { alpha: false }); // an opaque canvas needs no blending
     this.#canvas = canvas;
-    this.#inquiry = inquiry;
+    this.#model = model;
     this.#onDrawn = onDrawn;
   }
 
-  /** @returns what takes it down */
+  /** @returns a function that removes the listeners */
   setUp(): () => void {
     const redraw = (): void => void (this.#frame ||= requestAnimationFrame(() => this.#draw()));
     const sizes = new ResizeObserver(redraw);
-    const offs = [this.#inquiry.store.subscribe(redraw), onPaletteChange(redraw)];
+    const offs = [this.#model.store.subscribe(redraw), onPaletteChange(redraw)];
     const canvas = select(this.#canvas)
       .call(this.#zoom())
       .on("dblclick.zoom", null)
@@ -49,7 +49,7 @@ export class Easel {
 
   #draw(): void {
     this.#frame = 0;
-    const { charted, ...look } = this.#inquiry.state;
+    const { charted, ...state } = this.#model.state;
     const { clientWidth, clientHeight } = this.#canvas;
     const context = prepareCanvas(this.#canvas, clientWidth, clientHeight);
     if (charted === null || context === null || clientWidth === 0) return;
@@ -57,19 +57,19 @@ export class Easel {
       1,
       Math.min(1.35, clientWidth / 1400, clientHeight / Math.max(560, heightFor(charted.reader.chart))),
     );
-    const [ink, frame] = [
+    const [colors, frame] = [
       palette(),
       { x: 0, y: 0, width: clientWidth / this.#scale, height: clientHeight / this.#scale },
     ];
     context.globalAlpha = 1;
-    context.fillStyle = ink.paper;
+    context.fillStyle = colors.paper;
     context.fillRect(0, 0, clientWidth + 1, clientHeight + 1);
     context.scale(this.#scale, this.#scale);
-    this.#sheet = drawDiagram({ ...charted, ...look }, canvasPen(context, ink.font), ink, frame);
+    this.#sheet = drawDiagram({ ...charted, ...state }, canvasRenderer(context, colors.font), colors, frame);
     this.#onDrawn(this.#sheet, this.#scale);
   }
 
-  /** The window is the inquiry's, since keys and questions move it too: of d3's transform only the changes count. */
+  /** The model owns the window, since keys and questions also move it. Only changes of d3's transform are used. */
   #zoom() {
     let last = zoomIdentity;
     return zoom<HTMLCanvasElement, unknown>()
@@ -81,11 +81,11 @@ export class Easel {
       })
       .on("zoom", ({ transform }: D3ZoomEvent<HTMLCanvasElement, unknown>) => {
         const [factor, shift] = [transform.k / last.k, transform.applyX(last.invertX(0))];
-        // The point that stays where it is; at the end of the zoom's range nothing may drift.
+        // The zoom's fixed point. The view must not drift once the zoom limit is reached.
         const still =
           Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
-        this.#inquiry.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
-        // With many lanes the page is taller than the screen: the lane that was grasped stays under the hand.
+        this.#model.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
+        // With many lanes the dialog is taller than the screen, so a drag also scrolls vertically.
         if (transform.k === 1) this.#canvas.closest("dialog")?.scrollBy(0, -transform.y);
         last = transform;
       })
@@ -95,33 +95,33 @@ export class Easel {
   #slide(event: WheelEvent): void {
     if (!isSideways(event)) return;
     event.preventDefault();
-    this.#inquiry.move(1, this.#partOf(event.deltaX || event.deltaY), this.#partOf(0));
+    this.#model.move(1, this.#partOf(event.deltaX || event.deltaY), this.#partOf(0));
   }
 
   #click(event: MouseEvent): void {
-    const [sheet, point] = [this.#sheet, this.#pointOf(event)];
-    if (sheet === null) return;
-    const [whole, picked] = [this.#overviewAt(point), eventAt(sheet, point)];
-    if (whole !== null) this.#inquiry.centre(whole);
-    const at = Math.max(sheet.shown.from + 1, Math.min(sheet.instant(point[0]), sheet.shown.to - 1));
-    this.#inquiry.go(whole ?? at, picked);
+    const [drawing, point] = [this.#sheet, this.#pointOf(event)];
+    if (drawing === null) return;
+    const [whole, picked] = [this.#overviewAt(point), eventAt(drawing, point)];
+    if (whole !== null) this.#model.centre(whole);
+    const at = Math.max(drawing.shown.from + 1, Math.min(drawing.instant(point[0]), drawing.shown.to - 1));
+    this.#model.go(whole ?? at, picked);
   }
 
   #hover(event: PointerEvent): void {
     const point = this.#pointOf(event);
     const whole = this.#overviewAt(point);
-    if (event.buttons === 1 && whole !== null) this.#inquiry.centre(whole);
+    if (event.buttons === 1 && whole !== null) this.#model.centre(whole);
     if (event.buttons !== 0 || this.#sheet === null) return;
-    const [{ reader, voice }, under] = [this.#sheet, eventAt(this.#sheet, point)];
-    this.#canvas.title = reader.has(under) ? voice.event(under) : "";
+    const [{ reader, narrator }, under] = [this.#sheet, eventAt(this.#sheet, point)];
+    this.#canvas.title = reader.has(under) ? narrator.event(under) : "";
     this.#canvas.style.cursor = under !== 0 || whole !== null ? "pointer" : "";
   }
 
-  #overviewAt([x, y]: Point): number | null {
+  #overviewAt([x, y]: XY): number | null {
     return this.#sheet !== null && y >= this.#sheet.overview.y ? overviewScale(this.#sheet).invert(x) : null;
   }
 
-  #pointOf({ clientX, clientY }: Pick<Touch, "clientX" | "clientY">): Point {
+  #pointOf({ clientX, clientY }: Pick<Touch, "clientX" | "clientY">): XY {
     const { left, top } = this.#canvas.getBoundingClientRect();
     return [(clientX - left) / this.#scale, (clientY - top) / this.#scale];
   }

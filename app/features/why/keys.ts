@@ -1,34 +1,35 @@
-import type { Inquiry } from "./inquiry.ts";
+/** The diagram's keyboard shortcuts. */
+import type { DiagramModel } from "./inquiry.ts";
 
-export function askOfPicked(inquiry: Inquiry): void {
-  const { charted, picked, now } = inquiry.state;
-  if (picked !== 0) void inquiry.ask({ about: "event", event: picked, at: charted?.reader.at(picked) || now });
+export function explainPicked(model: DiagramModel): void {
+  const { charted, picked, now } = model.state;
+  if (picked !== 0) void model.ask({ about: "event", event: picked, at: charted?.reader.at(picked) || now });
 }
 
-/** Up to the cause; down to what came of it: along the lit chain, or else the last thing. */
-function alongCauses(inquiry: Inquiry, way: "up" | "down"): void {
-  const { charted, picked, answer } = inquiry.state;
+/** Up selects the cause. Down selects the effect on the highlighted chain, or else the latest effect. */
+function alongCauses(model: DiagramModel, way: "up" | "down"): void {
+  const { charted, picked, answer } = model.state;
   if (charted === null) return;
-  const [{ reader }, lit = []] = [charted, answer?.chains.flat()];
-  if (picked === 0) return lit[0] === undefined ? inquiry.step(-1) : inquiry.pick(lit[0]);
-  if (way === "up") return inquiry.pick(reader.cause(picked));
+  const [{ reader }, highlighted = []] = [charted, answer?.chains.flat()];
+  if (picked === 0) return highlighted[0] === undefined ? model.step(-1) : model.pick(highlighted[0]);
+  if (way === "up") return model.pick(reader.cause(picked));
   const { first, events } = reader.chart;
-  inquiry.pick(lit.find((link) => reader.cause(link) === picked) ?? first + events.cause.lastIndexOf(picked));
+  model.pick(highlighted.find((link) => reader.cause(link) === picked) ?? first + events.cause.lastIndexOf(picked));
 }
 
-export const KEYS: Readonly<Record<string, (inquiry: Inquiry, shifted: boolean) => void>> = {
-  ArrowLeft: (inquiry, shifted) => (shifted ? inquiry.move(1, 0, 0.2) : inquiry.step(-1)),
-  ArrowRight: (inquiry, shifted) => (shifted ? inquiry.move(1, 0.2, 0) : inquiry.step(1)),
-  ArrowUp: (inquiry) => alongCauses(inquiry, "up"),
-  ArrowDown: (inquiry) => alongCauses(inquiry, "down"),
-  PageUp: (inquiry) => inquiry.step(-1, true),
-  PageDown: (inquiry) => inquiry.step(1, true),
-  Home: (inquiry) => inquiry.go(inquiry.source.position().origin),
-  End: (inquiry) => inquiry.go(Infinity),
-  Enter: askOfPicked,
-  " ": (inquiry) => inquiry.source.toggle(),
-  "+": (inquiry) => inquiry.zoom(2),
-  "=": (inquiry) => inquiry.zoom(2),
-  "-": (inquiry) => inquiry.zoom(0.5),
-  "0": (inquiry) => inquiry.showWhole(),
+export const KEYS: Readonly<Record<string, (model: DiagramModel, shifted: boolean) => void>> = {
+  ArrowLeft: (model, shifted) => (shifted ? model.move(1, 0, 0.2) : model.step(-1)),
+  ArrowRight: (model, shifted) => (shifted ? model.move(1, 0.2, 0) : model.step(1)),
+  ArrowUp: (model) => alongCauses(model, "up"),
+  ArrowDown: (model) => alongCauses(model, "down"),
+  PageUp: (model) => model.step(-1, true),
+  PageDown: (model) => model.step(1, true),
+  Home: (model) => model.go(model.source.position().origin),
+  End: (model) => model.go(Infinity),
+  Enter: explainPicked,
+  " ": (model) => model.source.toggle(),
+  "+": (model) => model.zoom(2),
+  "=": (model) => model.zoom(2),
+  "-": (model) => model.zoom(0.5),
+  "0": (model) => model.showWhole(),
 };

@@ -1,61 +1,61 @@
-/** All that the diagram shows, for whoever cannot see it: the answer, its chain, the bands and the events. */
+/** The diagram as accessible lists and tables: the answer, its causal chain, the bands and the events. */
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { meet } from "../../../engine/explain.ts";
 import type { Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import type { Charted, Inquiry } from "./inquiry.ts";
+import type { LoadedChart, DiagramModel } from "./inquiry.ts";
 import css from "./view.module.css";
 
 interface Props {
-  readonly inquiry: Inquiry;
-  readonly charted: Charted;
+  readonly model: DiagramModel;
+  readonly charted: LoadedChart;
 }
 
-export function Steps({ inquiry, charted: { voice }, unseen }: Props & { readonly unseen?: boolean }) {
-  const answer = useStore(inquiry.store, (look) => look.answer);
+export function Steps({ model, charted: { narrator }, unseen }: Props & { readonly unseen?: boolean }) {
+  const answer = useStore(model.store, (state) => state.answer);
   return answer === null ? null : (
     <ol className={unseen ? "heard" : css["steps"]}>
       {answer.steps.map(({ phrase }, place) => (
-        <li key={place}>{voice.say(phrase)}</li>
+        <li key={place}>{narrator.phrase(phrase)}</li>
       ))}
     </ol>
   );
 }
 
-export function Lists({ inquiry, charted }: Props) {
-  const { reader, voice, ribbons } = charted;
-  const { words } = voice;
-  const answer = useStore(inquiry.store, (look) => look.answer);
-  const from = useStore(inquiry.store, ({ axis, window }) => Math.max(0, axis.instant(window.from)));
-  const to = useStore(inquiry.store, ({ axis, window }) => axis.instant(window.to));
+export function Lists({ model, charted }: Props) {
+  const { reader, narrator, ribbons } = charted;
+  const { strings } = narrator;
+  const answer = useStore(model.store, (state) => state.answer);
+  const from = useStore(model.store, ({ axis, window }) => Math.max(0, axis.toTime(window.from)));
+  const to = useStore(model.store, ({ axis, window }) => axis.toTime(window.to));
   const events = useMemo(() => {
     const first = reader.eventFrom(from);
     return Array.from({ length: reader.eventFrom(to) - first }, (_, i) => first + i).filter((event) =>
-      voice.tells(event),
+      narrator.hasText(event),
     );
-  }, [reader, voice, from, to]);
-  const ofEvent = (event: number): Row => ({ event, at: reader.at(event), what: voice.event(event) });
-  const shared = { inquiry, charted };
+  }, [reader, narrator, from, to]);
+  const ofEvent = (event: number): Row => ({ event, at: reader.at(event), what: narrator.event(event) });
+  const shared = { inquiry: model, charted };
   return (
     <div className={css["lists"]}>
       <Steps {...shared} />
       {answer?.chains.map((chain) => (
-        <Table key={chain.join()} {...shared} title={words.causes} items={chain.toReversed()} rowOf={ofEvent} />
+        <Table key={chain.join()} {...shared} title={strings.causes} items={chain.toReversed()} rowOf={ofEvent} />
       ))}
       <Table
         {...shared}
-        title={words.states}
+        title={strings.states}
         items={ribbons.filter((ribbon) => meet(ribbon, { from, to }))}
         rowOf={({ began, from, to, label, lane, kind }) => ({
           event: began,
           at: from,
-          what: `${kind === "cut" ? voice.name(lane) : ""} ${label} (${voice.span(Math.min(to, reader.chart.endsAt) - from)})`,
+          what: `${kind === "cut" ? narrator.name(lane) : ""} ${label} (${narrator.span(Math.min(to, reader.chart.endsAt) - from)})`,
         })}
       />
       <Table
         {...shared}
-        title={`${words.happened}, ${voice.instant(from)} – ${voice.instant(to)}`}
+        title={`${strings.happened}, ${narrator.instant(from)} – ${narrator.instant(to)}`}
         items={events}
         rowOf={ofEvent}
       />
@@ -72,13 +72,13 @@ interface Row {
 const PAGE = 40;
 
 function Table<Item>({
-  inquiry,
-  charted: { voice },
+  model,
+  charted: { narrator },
   title,
   items,
   rowOf,
 }: Props & { readonly title: string; readonly items: readonly Item[]; readonly rowOf: (item: Item) => Row }) {
-  const { words } = voice;
+  const { strings } = narrator;
   const [wanted, setPage] = useState(0);
   const pages = Math.ceil(items.length / PAGE);
   const page = Math.max(0, Math.min(wanted, pages - 1));
@@ -88,8 +88,8 @@ function Table<Item>({
         <caption>{title}</caption>
         <thead>
           <tr>
-            <th>{words.time}</th>
-            <th colSpan={2}>{words.what}</th>
+            <th>{strings.time}</th>
+            <th colSpan={2}>{strings.what}</th>
           </tr>
         </thead>
         <tbody>
@@ -99,14 +99,14 @@ function Table<Item>({
             .map(({ event, at, what }, place) => (
               <tr key={place}>
                 <td>
-                  <Button look="quiet" onClick={() => inquiry.go(at, event)}>
-                    {voice.instant(at, 4)}
+                  <Button look="quiet" onClick={() => model.go(at, event)}>
+                    {narrator.instant(at, 4)}
                   </Button>
                 </td>
                 <th scope="row">{what}</th>
                 <td>
-                  <Button look="quiet" onClick={() => void inquiry.ask({ about: "event", event, at })}>
-                    {words.why}
+                  <Button look="quiet" onClick={() => void model.ask({ about: "event", event, at })}>
+                    {strings.why}
                   </Button>
                 </td>
               </tr>
@@ -116,11 +116,11 @@ function Table<Item>({
       {pages === 1 ? null : (
         <p>
           <Button aria-disabled={page === 0} onClick={() => setPage(page - 1)}>
-            {words.earlier}
+            {strings.earlier}
           </Button>{" "}
           {page + 1} / {pages}{" "}
           <Button aria-disabled={page === pages - 1} onClick={() => setPage(page + 1)}>
-            {words.later}
+            {strings.later}
           </Button>
         </p>
       )}

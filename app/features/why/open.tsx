@@ -5,11 +5,11 @@ import { currentLang } from "../../i18n/store.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { Charts } from "./charts.ts";
-import { Inquiry } from "./inquiry.ts";
+import { DiagramModel } from "./inquiry.ts";
 import { detachedPlayhead } from "./playhead.ts";
 import css from "./view.module.css";
-import { View } from "./view.tsx";
-import { WORDS } from "./words/voice.ts";
+import { DiagramView } from "./view.tsx";
+import { MESSAGES } from "./words/voice.ts";
 
 let isOpen = false;
 
@@ -18,14 +18,17 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
   await loadLang(lang);
   if (isOpen) return;
   isOpen = true;
-  const [words, charts, leaving] = [WORDS[lang], new Charts(), new AbortController()];
+  const [strings, charts, leaving] = [MESSAGES[lang], new Charts(), new AbortController()];
   const source = keepsRunning ? detachedPlayhead(playback) : playback;
-  const inquiry = new Inquiry(source, charts, languageOf(lang));
-  const dialog = Object.assign(document.createElement("dialog"), { className: css["view"], ariaLabel: words.diagram });
-  const unfollow = source.subscribe(() => inquiry.follow());
+  const model = new DiagramModel(source, charts, languageOf(lang));
+  const dialog = Object.assign(document.createElement("dialog"), {
+    className: css["view"],
+    ariaLabel: strings.diagram,
+  });
+  const unfollow = source.subscribe(() => model.follow());
   const close = (): void => dialog.close();
-  const root = renderRoot(dialog, <View inquiry={inquiry} words={words} onClose={close} />);
-  // Each of these may put another run behind it.
+  const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
+  // Each of these events may replace the run behind the dialog.
   for (const type of ["hashchange", "popstate", "drop"]) addEventListener(type, close, { signal: leaving.signal });
   dialog.addEventListener("close", () => {
     isOpen = false;
@@ -37,5 +40,5 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
   });
   document.body.append(dialog);
   dialog.showModal();
-  await inquiry.start(question);
+  await model.start(question);
 }

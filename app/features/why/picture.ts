@@ -1,36 +1,39 @@
-/** The diagram as a file: what is in the window, under its question, at one width whatever the screen's. */
+/** Exports the diagram's visible window and its question as an image of fixed width. */
 import { present } from "../../../engine/index.ts";
 import { type Palette, palette } from "../../shared/ui/palette.ts";
 import { wrapped } from "./draw/answer.ts";
-import { canvasPen } from "./draw/canvas-pen.ts";
+import { canvasRenderer } from "./draw/canvas-pen.ts";
 import { drawDiagram } from "./draw/diagram.ts";
-import type { Pen } from "./draw/pen.ts";
-import { heightFor, type Scene } from "./draw/sheet.ts";
+import type { Renderer } from "./draw/pen.ts";
+import { heightFor, type DiagramInput } from "./draw/sheet.ts";
 import { svgOf } from "./draw/svg-pen.ts";
 
 const [WIDTH, HEAD, RIM, SHARPNESS] = [1280, 104, 24, 2];
 
-export async function pictureOf(scene: Scene, format: "svg" | "png"): Promise<Blob> {
-  const { answer, voice, reader } = scene;
+export async function diagramImage(scene: DiagramInput, format: "svg" | "png"): Promise<Blob> {
+  const { answer, narrator, reader } = scene;
   const frame = { x: RIM, y: HEAD, width: WIDTH - 2 * RIM, height: Math.max(600, heightFor(reader.chart)) };
   const size = { width: WIDTH, height: HEAD + frame.height + RIM };
-  const [ink, title] = [inRgb(palette()), answer ? voice.say(answer.title) : voice.words.title];
-  const draw = (pen: Pen): void => {
-    const type = { fill: ink["ink-2"], size: 17 };
-    pen.box({ x: 0, y: 0, ...size }, { fill: ink.paper });
-    pen.text(title, [RIM, 38], { fill: ink.ink, size: 28, bold: true });
-    const gist = answer ? wrapped(pen, voice.say(answer.gist), frame.width, type) : [];
-    for (const [row, line] of gist.entries()) pen.text(line, [RIM, 72 + 21 * row], type);
-    drawDiagram({ ...scene, picked: 0 }, pen, ink, frame);
+  const [colors, title] = [inRgb(palette()), answer ? narrator.phrase(answer.title) : narrator.strings.title];
+  const draw = (renderer: Renderer): void => {
+    const type = { fill: colors["ink-2"], size: 17 };
+    renderer.box({ x: 0, y: 0, ...size }, { fill: colors.paper });
+    renderer.text(title, [RIM, 38], { fill: colors.ink, size: 28, bold: true });
+    const gist = answer ? wrapped(renderer, narrator.phrase(answer.gist), frame.width, type) : [];
+    for (const [row, line] of gist.entries()) renderer.text(line, [RIM, 72 + 21 * row], type);
+    drawDiagram({ ...scene, picked: 0 }, renderer, colors, frame);
   };
   const context = contextOf(SHARPNESS * size.width, SHARPNESS * size.height);
-  const pen = canvasPen(context, ink.font);
+  const renderer = canvasRenderer(context, colors.font);
   if (format === "svg") {
-    const svg = svgOf({ ...size, title, family: ink.font, measure: (text, type) => pen.measure(text, type) }, draw);
+    const svg = svgOf(
+      { ...size, title, family: colors.font, measure: (text, type) => renderer.measure(text, type) },
+      draw,
+    );
     return new Blob([svg], { type: "image/svg+xml" });
   }
   context.scale(SHARPNESS, SHARPNESS);
-  draw(pen);
+  draw(renderer);
   return present(await new Promise<Blob | null>((resolve) => context.canvas.toBlob(resolve)), "a picture");
 }
 

@@ -1,76 +1,77 @@
+/** The diagram's toolbar: playback, zoom, legend and export. */
 import { useStore } from "zustand";
 import { present } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
-import { STRAIGHT } from "./axis.ts";
-import type { Charted, Inquiry } from "./inquiry.ts";
-import { pictureOf } from "./picture.ts";
+import { LINEAR } from "./axis.ts";
+import type { LoadedChart, DiagramModel } from "./inquiry.ts";
+import { diagramImage } from "./picture.ts";
 import { saveTrace } from "./trace-file.ts";
 import css from "./view.module.css";
 
 interface Props {
-  readonly inquiry: Inquiry;
-  readonly charted: Charted;
+  readonly model: DiagramModel;
+  readonly charted: LoadedChart;
   readonly isList: boolean;
   readonly onList: () => void;
 }
 
 const FORMATS = ["svg", "png", "jsonl", "shiviz"] as const;
 
-export function Tools({ inquiry, charted, isList, onList }: Props) {
-  const [{ words }, { chart }, { source, store }] = [charted.voice, charted.reader, inquiry];
-  const playing = useStore(store, (look) => (look.playing ? "pause" : "play"));
-  const isBent = useStore(store, ({ axis }) => axis !== STRAIGHT);
-  const canBend = useStore(store, ({ answer, bends }) => answer !== null && bends);
+export function Tools({ model, charted, isList, onList }: Props) {
+  const [{ strings }, { chart }, { source, store }] = [charted.narrator, charted.reader, model];
+  const playing = useStore(store, (state) => (state.playing ? "pause" : "play"));
+  const isCompressed = useStore(store, ({ axis }) => axis !== LINEAR);
+  const canCompressWaits = useStore(store, ({ answer, canCompress }) => answer !== null && canCompress);
   const save = async (format: (typeof FORMATS)[number]): Promise<void> => {
     if (format === "svg" || format === "png")
-      saveFile(await pictureOf({ ...charted, ...inquiry.state }, format), `lockstep-space-time.${format}`);
+      saveFile(await diagramImage({ ...charted, ...model.state }, format), `lockstep-space-time.${format}`);
     else await saveTrace({ ...present(await source.recording(), "a run"), at: chart.endsAt }, format, chart);
   };
   return (
     <div className={css["tools"]}>
-      <Button square aria-label={words[playing]} onClick={() => source.toggle()}>
+      <Button square aria-label={strings[playing]} onClick={() => source.toggle()}>
         <Icon name={playing} />
       </Button>
-      <Button square aria-label={words.zoomOut} onClick={() => inquiry.zoom(0.5)}>
+      <Button square aria-label={strings.zoomOut} onClick={() => model.zoom(0.5)}>
         −
       </Button>
-      <Button square aria-label={words.zoomIn} onClick={() => inquiry.zoom(2)}>
+      <Button square aria-label={strings.zoomIn} onClick={() => model.zoom(2)}>
         +
       </Button>
-      <Button look="quiet" onClick={() => inquiry.showWhole()}>
-        {words.whole}
+      <Button look="quiet" onClick={() => model.showWhole()}>
+        {strings.whole}
       </Button>
-      {canBend ? (
-        <Button look="quiet" aria-pressed={isBent} onClick={() => inquiry.bend(!isBent)}>
-          {words.bend}
+      {canCompressWaits ? (
+        <Button look="quiet" aria-pressed={isCompressed} onClick={() => model.setCompressed(!isCompressed)}>
+          {strings.bend}
         </Button>
       ) : null}
       <Button look="quiet" aria-pressed={isList} onClick={onList}>
-        {words.list}
+        {strings.list}
       </Button>
       <details name="why-tools">
-        <summary>{words.legend}</summary>
+        <summary>{strings.legend}</summary>
         <div>
-          {words.marks.map((mark) => (
+          {strings.marks.map((mark) => (
             <small key={mark}>{mark}</small>
           ))}
         </div>
       </details>
       <details name="why-tools">
-        <summary>{words.save}</summary>
+        <summary>{strings.save}</summary>
         <div>
           {FORMATS.map((format) => (
             <Button
               key={format}
               look="quiet"
-              onClick={() => void save(format).catch(() => store.setState({ trouble: "unsaved" }))}
+              onClick={() => void save(format).catch(() => store.setState({ error: "unsaved" }))}
             >
-              {words.formats[format]}
+              {strings.formats[format]}
             </Button>
           ))}
-          <small>{words.unmasked}</small>
+          <small>{strings.unmasked}</small>
         </div>
       </details>
     </div>

@@ -3,7 +3,9 @@ import { type Micros, SECOND } from "../../../engine/index.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { Charts, type RunRecord } from "./charts.ts";
 
-/** The trace up to `at`. Of a run that is too long, the stretch that its chart has in detail: the file's name says which. */
+/**
+ * Saves the trace up to `at`. For a long run it saves the chart's detailed interval, and names that in the file name.
+ */
 export async function saveTrace(
   { spec, commands, at }: RunRecord & { readonly at: Micros },
   format: TraceFormat,

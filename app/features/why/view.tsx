@@ -1,29 +1,31 @@
-/** The diagram's page: the question and its answer above, the diagram or its lists, the tools. */
+/** The contents of the "Why?" dialog: the question and its answer, the diagram or its tables, and the toolbar. */
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
-import type { Charted, Inquiry } from "./inquiry.ts";
+import type { LoadedChart, DiagramModel } from "./inquiry.ts";
 import { Lists } from "./lists.tsx";
 import { Plot } from "./plot.tsx";
 import { Tools } from "./tools.tsx";
 import css from "./view.module.css";
-import type { Words } from "./words/voice.ts";
+import type { WhyStrings } from "./words/voice.ts";
 
 interface Props {
-  readonly inquiry: Inquiry;
-  readonly words: Words;
+  readonly model: DiagramModel;
+  readonly strings: WhyStrings;
 }
 
-export function View({ inquiry, words, onClose }: Props & { readonly onClose: () => void }) {
-  const charted = useStore(inquiry.store, (look) => look.charted);
-  const answer = useStore(inquiry.store, (look) => look.answer);
-  const checked = useStore(inquiry.store, (look) => look.checked);
+export function DiagramView({ model, strings, onClose }: Props & { readonly onClose: () => void }) {
+  const charted = useStore(model.store, (state) => state.charted);
+  const answer = useStore(model.store, (state) => state.answer);
+  const checked = useStore(model.store, (state) => state.checked);
   const [isList, setList] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   const [title, gist] =
-    answer && charted ? [charted.voice.say(answer.title), charted.voice.say(answer.gist)] : [words.title, words.hint];
-  // The button that asked is gone with the answer.
+    answer && charted
+      ? [charted.narrator.phrase(answer.title), charted.narrator.phrase(answer.gist)]
+      : [strings.title, strings.hint];
+  // The answer replaces the button that had the focus.
   useEffect(() => {
     if (answer !== null)
       (heading.current?.closest("dialog")?.querySelector("canvas") ?? heading.current)?.focus({ preventScroll: true });
@@ -32,9 +34,9 @@ export function View({ inquiry, words, onClose }: Props & { readonly onClose: ()
   return (
     <>
       <div className={css["head"]}>
-        <Brand /> <b>Lockstep</b> <span>{words.diagram}</span>
+        <Brand /> <b>Lockstep</b> <span>{strings.diagram}</span>
         <Button look="quiet" onClick={onClose}>
-          {words.back}
+          {strings.back}
         </Button>
       </div>
       <div className={css["question"]}>
@@ -43,48 +45,51 @@ export function View({ inquiry, words, onClose }: Props & { readonly onClose: ()
             {title}
           </h2>
           <p>{gist}</p>
-          {answer && charted && <p className={css["faults"]}>{checked && charted.voice.faults(checked)}</p>}
+          {answer && charted && <p className={css["faults"]}>{checked && charted.narrator.faults(checked)}</p>}
         </div>
-        {charted && <Offers inquiry={inquiry} charted={charted} but={title} />}
+        {charted && <Suggestions model={model} charted={charted} but={title} />}
       </div>
-      <Notice inquiry={inquiry} words={words} />
-      {charted &&
-        (isList ? <Lists inquiry={inquiry} charted={charted} /> : <Plot inquiry={inquiry} charted={charted} />)}
-      {charted && <Tools inquiry={inquiry} charted={charted} isList={isList} onList={() => setList(!isList)} />}
+      <Notice model={model} strings={strings} />
+      {charted && (isList ? <Lists model={model} charted={charted} /> : <Plot model={model} charted={charted} />)}
+      {charted && <Tools model={model} charted={charted} isList={isList} onList={() => setList(!isList)} />}
     </>
   );
 }
 
 const OFFERED = 3;
 
-function Offers({
-  inquiry,
-  charted: { voice },
+function Suggestions({
+  model,
+  charted: { narrator },
   but,
 }: {
-  readonly inquiry: Inquiry;
-  readonly charted: Charted;
+  readonly model: DiagramModel;
+  readonly charted: LoadedChart;
   readonly but: string;
 }) {
-  const offers = useStore(inquiry.store, (look) => look.offers).filter(({ title }) => voice.say(title) !== but);
+  const suggestions = useStore(model.store, (state) => state.suggestions).filter(
+    ({ title }) => narrator.phrase(title) !== but,
+  );
   return (
-    <div role="group" aria-label={voice.words.questions} className={css["offers"]}>
-      {offers.slice(0, OFFERED).map(({ title, question }) => (
-        <Button key={title.says} onClick={() => void inquiry.ask(question)}>
-          {voice.say(title)}
+    <div role="group" aria-label={narrator.strings.questions} className={css["offers"]}>
+      {suggestions.slice(0, OFFERED).map(({ title, question }) => (
+        <Button key={title.says} onClick={() => void model.ask(question)}>
+          {narrator.phrase(title)}
         </Button>
       ))}
     </div>
   );
 }
 
-function Notice({ inquiry, words }: Props) {
-  const notice = useStore(inquiry.store, ({ progress, trouble, charted }) => {
-    if (trouble !== null) return words[trouble];
-    if (progress !== null || charted === null) return words.working(Math.floor(100 * (progress ?? 0)));
-    const [{ detail, endsAt }, { voice }] = [charted.reader.chart, charted];
+function Notice({ model, strings }: Props) {
+  const notice = useStore(model.store, ({ progress, error, charted }) => {
+    if (error !== null) return strings[error];
+    if (progress !== null || charted === null) return strings.working(Math.floor(100 * (progress ?? 0)));
+    const [{ detail, endsAt }, { narrator }] = [charted.reader.chart, charted];
     const isWhole = detail.from === 0 && detail.to > endsAt;
-    return isWhole ? null : words.summary(voice.instant(detail.from, 0), voice.instant(Math.min(detail.to, endsAt), 0));
+    return isWhole
+      ? null
+      : strings.summary(narrator.instant(detail.from, 0), narrator.instant(Math.min(detail.to, endsAt), 0));
   });
   return (
     <p role="status" className={css["notice"]}>

@@ -1,8 +1,8 @@
-/** The time axis that the rows of a list share. The build lays it out, and the search does so again. */
+/** The time axis shared by the catalogue's rows. The build lays it out, and the search does so again in the browser. */
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { ticksApart } from "../../shared/ui/ticks.ts";
 
-/** A run that is so many times longer than most would leave nothing to see of them: it goes on past the edge. */
+/** A run this many times longer than most would dwarf the others, so it is clipped at the edge. */
 const OUTLIER = 2;
 
 export function axisFor(spans: readonly Micros[]): Micros {
@@ -21,7 +21,7 @@ export function percent(part: number): string {
   return `${Number((100 * part).toFixed(2))}%`;
 }
 
-/** Whole from ten on. */
+/** Rounds to one decimal below 10 s, and to whole seconds from there on. */
 export function seconds(span: Micros): number {
   return Number((span / SECOND).toFixed(span < 10 * SECOND ? 1 : 0));
 }

@@ -1,9 +1,9 @@
-/** The stories with scenes: the first by itself, the others by subject. */
+/** The catalogue's cards for stories with scenes: the first story on its own, and the others grouped by subject. */
 import type { StoryOutcome } from "../../../engine/outcomes.ts";
 import { headingOf, subtitleOf } from "./entry.ts";
-import { Legend, StoryPicture } from "./picture.tsx";
+import { Legend, StoryThumbnail } from "./picture.tsx";
 import { Length, pageOf } from "./rows.tsx";
-import { Both } from "./words.tsx";
+import { Bilingual } from "./words.tsx";
 
 const PARTS = ["lock", "raft", "etcd", "today"] as const;
 
@@ -11,33 +11,33 @@ export function FirstStory({ story }: { readonly story: StoryOutcome }) {
   return (
     <section className="first">
       <div>
-        <StoryPicture story={story} />
+        <StoryThumbnail story={story} />
         <Legend of={[story]} />
       </div>
       <div>
         <h2>
-          <Both say={(words) => headingOf(story, words)} />
+          <Bilingual render={(strings) => headingOf(story, strings)} />
         </h2>
         <p className="term">
-          <Both say={(words) => subtitleOf(story, words)} />· <Length story={story} />
+          <Bilingual render={(strings) => subtitleOf(story, strings)} />· <Length story={story} />
         </p>
         <a className="button play" href={pageOf(story)}>
-          <Both say={({ start }) => start} />
+          <Bilingual render={({ start }) => start} />
         </a>
       </div>
     </section>
   );
 }
 
-export function Course({ stories }: { readonly stories: readonly StoryOutcome[] }) {
+export function StoryGroups({ stories }: { readonly stories: readonly StoryOutcome[] }) {
   return (
     <div className="course">
       {PARTS.map((subject) => (
         <section key={subject} data-part={subject}>
           <h2>
-            <Both say={({ subjects }) => subjects[subject][0]} />
+            <Bilingual render={({ subjects }) => subjects[subject][0]} />
             <small>
-              <Both say={({ subjects }) => subjects[subject][1]} />
+              <Bilingual render={({ subjects }) => subjects[subject][1]} />
             </small>
           </h2>
           <ul>
@@ -56,13 +56,13 @@ export function Course({ stories }: { readonly stories: readonly StoryOutcome[] 
 function Card({ story }: { readonly story: StoryOutcome }) {
   return (
     <li className="card">
-      <StoryPicture story={story} />
+      <StoryThumbnail story={story} />
       <div>
         <a href={pageOf(story)}>
-          <Both say={(words) => headingOf(story, words)} />
+          <Bilingual render={(strings) => headingOf(story, strings)} />
         </a>
         <p>
-          <Both say={(words) => subtitleOf(story, words)} />
+          <Bilingual render={(strings) => subtitleOf(story, strings)} />
           <span className="term">
             <Length story={story} />
           </span>

@@ -1,14 +1,14 @@
-/** English of the list of stories and of the pages beside it. */
+/** English strings for the catalogue and the story pages. */
 import type { Ending } from "../../../engine/outcomes.ts";
 import { seconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";
 
-/** The verdict, and what there is to add. */
-export type EndingWords = {
+/** For each kind of ending, the verdict and any further detail. */
+export type EndingStrings = {
   readonly [Is in Ending["is"]]: (ending: Ending & { readonly is: Is }) => readonly [string, ...(string | false)[]];
 };
 
-const ENDINGS: EndingWords = {
+const ENDINGS: EndingStrings = {
   "two-leaders-of-a-term": () => ["two leaders in one term"],
   "no-leader": () => ["no leader"],
   "leader-deposed": () => ["a healthy leader is deposed"],

@@ -1,46 +1,46 @@
-/** What the pages say of one story or case. */
+/** The title, topic and description of a story (which has scenes) or a case (which has none). */
 import type { CaseOutcome, Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
 import { programName, variantName } from "../../views/panels/lab/names.ts";
-import type { Words } from "./words.tsx";
+import type { CatalogStrings } from "./words.tsx";
 
 export const isStory = (outcome: Outcome): outcome is StoryOutcome => "script" in outcome;
 export const isCase = (outcome: Outcome): outcome is CaseOutcome => !isStory(outcome);
 
 const keyOf = ({ id, program }: Outcome): string => `${program === null ? "story" : "labstory"}.${id}`;
 
-export function titleOf(outcome: Outcome, words: Words): string {
-  return isStory(outcome) ? words.of(outcome.script.title) : (words.sandbox.find(keyOf(outcome)) ?? outcome.id);
+export function titleOf(outcome: Outcome, strings: CatalogStrings): string {
+  return isStory(outcome) ? strings.of(outcome.script.title) : (strings.sandbox.find(keyOf(outcome)) ?? outcome.id);
 }
 
-export function textOf(outcome: Outcome, words: Words): string {
-  if (isCase(outcome)) return words.sandbox.find(`${keyOf(outcome)}.about`) ?? "";
+export function textOf(outcome: Outcome, strings: CatalogStrings): string {
+  if (isCase(outcome)) return strings.sandbox.find(`${keyOf(outcome)}.about`) ?? "";
   return scenesOf(outcome)
     .slice(0, 4)
-    .map(({ title }) => words.of(title))
+    .map(({ title }) => strings.of(title))
     .join(" ")
     .replaceAll(/(?<=[。？]) /g, "");
 }
 
 /** A story's topic, or the system or lock program of a case. */
-export function termOf(outcome: Outcome, words: Words): string {
+export function termOf(outcome: Outcome, strings: CatalogStrings): string {
   const { program } = outcome;
-  if (isStory(outcome)) return words.of(outcome.script.term);
+  if (isStory(outcome)) return strings.of(outcome.script.term);
   if (program === null) return "Raft";
   const { lock, variant } = program;
-  const isInTitle = titleOf(outcome, words).includes(variantName(words.sandbox, lock, variant));
-  return (isInTitle && words.sandbox.find(`lab.system.${lock}`)) || programName(words.sandbox, lock, variant);
+  const isInTitle = titleOf(outcome, strings).includes(variantName(strings.sandbox, lock, variant));
+  return (isInTitle && strings.sandbox.find(`lab.system.${lock}`)) || programName(strings.sandbox, lock, variant);
 }
 
 /** The catalogue lists a story under its topic, with its title as the subtitle. A case's title is its topic. */
-export const headingOf = (outcome: Outcome, words: Words): string =>
-  (isStory(outcome) ? termOf : titleOf)(outcome, words);
-export const subtitleOf = (outcome: Outcome, words: Words): string =>
-  (isStory(outcome) ? titleOf : termOf)(outcome, words);
+export const headingOf = (outcome: Outcome, strings: CatalogStrings): string =>
+  (isStory(outcome) ? termOf : titleOf)(outcome, strings);
+export const subtitleOf = (outcome: Outcome, strings: CatalogStrings): string =>
+  (isStory(outcome) ? titleOf : termOf)(outcome, strings);
 
-/** What a story is found by besides its row: its scenes, and its words in the sandbox. */
-export function moreOf(story: StoryOutcome, words: Words): string[] {
-  const { sandbox, of } = words;
+/** Extra text for the search index: the story's scenes, and its description in the sandbox. */
+export function moreOf(story: StoryOutcome, strings: CatalogStrings): string[] {
+  const { sandbox, of } = strings;
   return [
     ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.words)]),
     ...["", ".about"].flatMap((part) => sandbox.find(keyOf(story) + part) ?? []),
@@ -62,11 +62,11 @@ export function toneOf(ending: Ending): "well" | "wrong" {
   return good.includes(ending.is) ? "well" : "wrong";
 }
 
-export function endingWords(
+export function describeEnding(
   ending: Ending,
-  { endings }: Pick<Words, "endings">,
+  { endings }: Pick<CatalogStrings, "endings">,
 ): { readonly verdict: string; readonly more: string } {
-  const say = endings[ending.is] as (of: Ending) => ReturnType<(typeof endings)["no-harm"]>;
-  const [verdict, ...more] = say(ending);
+  const render = endings[ending.is] as (of: Ending) => ReturnType<(typeof endings)["no-harm"]>;
+  const [verdict, ...more] = render(ending);
   return { verdict, more: more.filter(Boolean).join(" · ") };
 }

@@ -1,7 +1,7 @@
 import { Brand } from "../../shared/ui/brand.tsx";
-import { Both, CHINESE, ENGLISH } from "./words.tsx";
+import { Bilingual, CHINESE, ENGLISH } from "./words.tsx";
 
-/** The story view's head, in plain links. Without a script the language is the fragment's. */
+/** The story page's header, as plain links. Without JavaScript, the URL fragment selects the language. */
 export function Head({ root, isList }: { readonly root: string; readonly isList: boolean }) {
   return (
     <header className="head" id="zh">
@@ -13,11 +13,11 @@ export function Head({ root, isList }: { readonly root: string; readonly isList:
         <a href={`${root}?sandbox=raft`}>Raft</a>
         <a href={`${root}?sandbox=etcd`}>etcd</a>
         <a href={`${root}?sandbox=locks`}>
-          <Both say={({ view }) => view.locks} />
+          <Bilingual render={({ view }) => view.locks} />
         </a>
       </nav>
       <a href={`${root}stories/`} aria-current={isList && "page"}>
-        <Both say={({ view }) => view.stories} />
+        <Bilingual render={({ view }) => view.stories} />
       </a>
       <a href="#zh" lang="zh-CN">
         {ENGLISH.view.other}
@@ -26,7 +26,7 @@ export function Head({ root, isList }: { readonly root: string; readonly isList:
         {CHINESE.view.other}
       </a>
       <p className="no-language" hidden>
-        <Both say={({ view }) => view.noLanguage("…")} />
+        <Bilingual render={({ view }) => view.noLanguage("…")} />
       </p>
     </header>
   );

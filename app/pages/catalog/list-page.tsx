@@ -1,12 +1,12 @@
-/** `stories/`. `browser/results.ts` fills its results with copies of its rows. */
+/** The catalogue at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
 import type { CaseOutcome, Outcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
-import { Course, FirstStory } from "./course.tsx";
+import { StoryGroups, FirstStory } from "./course.tsx";
 import { isCase, isStory, toneOf } from "./entry.ts";
 import { Axis, Legend } from "./picture.tsx";
 import { Row } from "./rows.tsx";
-import { Both } from "./words.tsx";
+import { Bilingual } from "./words.tsx";
 
 export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }) {
   const [stories, cases] = [outcomes.filter(isStory), outcomes.filter(isCase)];
@@ -14,23 +14,23 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
   return (
     <main className="list">
       <h1 className="heard">
-        <Both say={({ view }) => view.stories} />
+        <Bilingual render={({ view }) => view.stories} />
       </h1>
       {first !== undefined && <FirstStory story={first} />}
       <Search />
-      <Tally stories={stories.length} cases={cases.length} />
+      <ResultCount stories={stories.length} cases={cases.length} />
       <div className="results">
         <Legend of={outcomes} />
         <Axis axis={SECOND} />
         <ul className="rows" />
       </div>
-      <Course stories={others} />
+      <StoryGroups stories={others} />
       <section className="own" id="own-program">
         <h2>
-          <Both say={({ own }) => own} />
+          <Bilingual render={({ own }) => own} />
         </h2>
         <p>
-          <Both say={({ ownHow }) => ownHow} />
+          <Bilingual render={({ ownHow }) => ownHow} />
         </p>
         <code>npm start -- --gateway</code>
       </section>
@@ -41,9 +41,9 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
       </ul>
       <section className="cases">
         <h2>
-          <Both say={(words) => words.cases(cases.length)} />
+          <Bilingual render={(strings) => strings.cases(cases.length)} />
           <small>
-            <Both say={({ casesAbout }) => casesAbout} />
+            <Bilingual render={({ casesAbout }) => casesAbout} />
           </small>
         </h2>
         {[...new Set(cases.map(groupOf))].map((name) => (
@@ -52,7 +52,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
       </section>
       <p>
         <a href="../LICENSES.txt">
-          <Both say={({ view }) => view.licences} />
+          <Bilingual render={({ view }) => view.licences} />
         </a>
       </p>
     </main>
@@ -65,12 +65,12 @@ function Search() {
   return (
     <div className="search" role="search">
       <label htmlFor="q">
-        <Both say={({ search }) => search} />
+        <Bilingual render={({ search }) => search} />
       </label>
       <input id="q" type="search" autoComplete="off" autoCapitalize="none" spellCheck={false} aria-keyshortcuts="/" />
       <p>
-        <Both
-          say={({ examples }) =>
+        <Bilingual
+          render={({ examples }) =>
             examples.map((q) => (
               <a key={q} href={`?q=${encodeURIComponent(q)}`}>
                 {q}
@@ -81,36 +81,36 @@ function Search() {
       </p>
       <p>
         <a href="../compare/">
-          <Both say={({ sandbox }) => sandbox.text("lab.compare.all")} />
+          <Bilingual render={({ sandbox }) => sandbox.text("lab.compare.all")} />
         </a>
         <a href="#own-program">
-          <Both say={({ own }) => own} />
+          <Bilingual render={({ own }) => own} />
         </a>
       </p>
     </div>
   );
 }
 
-function Tally({ stories, cases }: { readonly stories: number; readonly cases: number }) {
+function ResultCount({ stories, cases }: { readonly stories: number; readonly cases: number }) {
   return (
     <div className="tally">
       <div role="status">
         <h2>
-          <Both say={({ found }) => found} />
+          <Bilingual render={({ found }) => found} />
           <span data-count="all" /> <small>/ {stories + cases}</small>
         </h2>
         <p>
-          <Both say={({ noHit }) => noHit(stories, cases)} />
+          <Bilingual render={({ noHit }) => noHit(stories, cases)} />
         </p>
       </div>
       <fieldset>
         <legend className="heard">
-          <Both say={({ byEnding }) => byEnding} />
+          <Bilingual render={({ byEnding }) => byEnding} />
         </legend>
         {(["all", "wrong", "well"] as const).map((tone) => (
           <label key={tone}>
             <input type="radio" name="ending" value={tone} defaultChecked={tone === "all"} />
-            <Both say={({ tones }) => tones[tone]} />
+            <Bilingual render={({ tones }) => tones[tone]} />
             <b data-count={tone} />
           </label>
         ))}
@@ -126,16 +126,18 @@ function Group({ name, cases }: { readonly name: string; readonly cases: readonl
     <details id={name}>
       <summary>
         <b>
-          <Both say={({ sandbox, rules }) => (name === "raft" ? rules : (sandbox.find(key) ?? name))} />
+          <Bilingual render={({ sandbox, rules }) => (name === "raft" ? rules : (sandbox.find(key) ?? name))} />
         </b>
         <span className="text">
-          <Both say={({ sandbox, rulesAbout }) => (name === "raft" ? rulesAbout : sandbox.find(`${key}.about`))} />
+          <Bilingual
+            render={({ sandbox, rulesAbout }) => (name === "raft" ? rulesAbout : sandbox.find(`${key}.about`))}
+          />
         </span>
         {(["wrong", "well"] as const).map((tone) => (
           <span key={tone} className="ending" data-tone={tone}>
             {cases.filter(({ ending }) => toneOf(ending) === tone).length}{" "}
             <small>
-              <Both say={({ tones }) => tones[tone]} />
+              <Bilingual render={({ tones }) => tones[tone]} />
             </small>
           </span>
         ))}

@@ -12,28 +12,28 @@ import { Shapes } from "./picture.tsx";
 import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { metas, pictureTags, tags, tagsOf } from "./tags.tsx";
-import { CHINESE, ENGLISH, type Words } from "./words.tsx";
+import { metas, imageTags, tags, tagsOf } from "./tags.tsx";
+import { CHINESE, ENGLISH, type CatalogStrings } from "./words.tsx";
 
-export interface Site {
-  /** The text of its index.html. */
+export interface SiteInput {
+  /** The contents of the built index.html. */
   readonly index: string;
   readonly script: string;
-  /** How a policy names an inline source. */
+  /** Returns the Content-Security-Policy hash of an inline script or style. */
   readonly hash: (source: string) => string;
-  /** Its address, where that is known. The files named `.png` then hold the SVG that they are to be made of. */
+  /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
 }
 
 const STYLE_FILE = "stories/plain.css";
 const SCRIPT_FILE = "stories/plain.js";
 
-export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<string, string> {
+export function pagesOf(outcomes: readonly Outcome[], site: SiteInput): ReadonlyMap<string, string> {
   const list = body(<ListPage outcomes={outcomes} />, "../", true);
   return new Map([
     [
       "/stories/index.html",
-      lightPage(
+      staticPage(
         site,
         tags(({ view }) => view.stories, ENGLISH.about),
         list,
@@ -41,7 +41,7 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
     ],
     [
       "/404.html",
-      lightPage(
+      staticPage(
         site,
         tags(({ noPage }) => noPage, ENGLISH.wayOn),
         body(<MissingPage root={site.url && new URL(site.url).pathname} />),
@@ -51,7 +51,7 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
     [`/${SCRIPT_FILE}`, site.script],
     ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
       `${path}index.html`,
-      lightPage(site, tags(title, description), body(main, root), root),
+      staticPage(site, tags(title, description), body(main, root), root),
     ]),
     ...outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
@@ -63,23 +63,23 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
   ]);
 }
 
-/** A chat runs no script and names no language, so each language has a page of its own. */
-function pageOf(site: Site, outcome: Outcome, words: Words): [string, string] {
-  const named = tagsOf(outcome, words, site.url);
+/** Link previews run no script and request no language, so each language has its own page. */
+function pageOf(site: SiteInput, outcome: Outcome, strings: CatalogStrings): [string, string] {
+  const named = tagsOf(outcome, strings, site.url);
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
-    : lightPage(site, named, body(<CasePage outcome={outcome} />), UP);
+    : staticPage(site, named, body(<CasePage outcome={outcome} />), UP);
   return [
-    `/${storyPath(outcome.id, words.sandbox.lang).replace(/\/$/, "/index.html")}`,
-    page.replace('lang="en"', `lang="${words.sandbox.lang}"`),
+    `/${storyPath(outcome.id, strings.sandbox.lang).replace(/\/$/, "/index.html")}`,
+    page.replace('lang="en"', `lang="${strings.sandbox.lang}"`),
   ];
 }
 
-/** The site's own address shows the first story. Links of runs lead there too, so it has no `og:url` to cut them short. */
-function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, string][] {
+/** The home page previews the first story. It has no `og:url`, which would strip the fragment from links to runs. */
+function homeOf({ index, url }: SiteInput, outcomes: readonly Outcome[]): [string, string][] {
   const first = outcomes.find(isStory);
   if (url === undefined || first === undefined) return [];
-  const preview = metas({ "og:title": "Lockstep", ...pictureTags(first, ENGLISH, url) });
+  const preview = metas({ "og:title": "Lockstep", ...imageTags(first, ENGLISH, url) });
   return [["/index.html", index.replace("</head>", () => `${preview}</head>`)]];
 }
 
@@ -87,7 +87,7 @@ function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, st
  * @param root the relative path to the shared style and script. Without it they are inlined: the list renders from a
  * single response, and the 404 page is served at any depth.
  */
-function lightPage({ index, script, hash }: Site, named: string, content: string, root?: string): string {
+function staticPage({ index, script, hash }: SiteInput, named: string, content: string, root?: string): string {
   const source = (inline: string): string => (root === undefined ? hash(inline) : "'self'");
   const assets =
     root === undefined
@@ -103,7 +103,7 @@ ${assets}
 `;
 }
 
-function storyPage({ index }: Site, story: StoryOutcome, named: string): string {
+function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): string {
   const changes: readonly (readonly [RegExp, string])[] = [
     [/<html/, `<html data-story="${story.id}"`],
     [/<title>[^<]*<\/title>/, named],

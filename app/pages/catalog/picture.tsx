@@ -3,7 +3,7 @@ import { type Micros, present } from "../../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { timeScaleOf } from "../../../engine/replay.ts";
 import {
-  type Band,
+  type LaneBand,
   layoutLane,
   linearAxis,
   type PlacedBand,
@@ -12,36 +12,36 @@ import {
 } from "../../shared/draw/lanes.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
-import { Both, ENGLISH, type Words } from "./words.tsx";
+import { Bilingual, ENGLISH, type CatalogStrings } from "./words.tsx";
 
-type Kind = keyof Words["legend"];
+type Kind = keyof CatalogStrings["legend"];
 
 interface Lane {
   readonly name: string;
-  readonly bands: readonly Band[];
-  /** It has a line even while it does nothing of note. */
+  readonly bands: readonly LaneBand[];
+  /** A server's lane has a line even while the server is idle. */
   readonly isServer?: boolean;
 }
 
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
-/** Every grant is preceded by a round trip of waiting and of not knowing yet. Below this part of the run it is left out. */
+/** A round trip of waiting precedes every grant. Waits shorter than this fraction of the run are not drawn. */
 const TOO_SHORT = 0.008;
 
 function lanesIn({ seen, endsAt }: Outcome): Lane[] {
   const lanes: readonly Lane[] =
     "replay" in seen ? lanesOf(seen.replay, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
-  const isDrawn = ({ kind, from, to }: Band): boolean =>
+  const isDrawn = ({ kind, from, to }: LaneBand): boolean =>
     kind === "waits" || kind === "unaware" ? to - from > TOO_SHORT * endsAt : kind in ENGLISH.legend;
   const isServer = "replay" in seen && seen.replay.programs.length === 0;
   return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn) }));
 }
 
 /** A run in simulated time. `axis` is the length of the axis that it shares with other runs. */
-export function RunPicture({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
+export function RunThumbnail({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
   const { endsAt } = outcome;
   return (
-    <Picture
+    <Thumbnail
       lanes={lanesIn(outcome)}
       axis={linearAxis({ from: 0, to: endsAt }, 0, 1)}
       width={endsAt / axis}
@@ -51,20 +51,20 @@ export function RunPicture({ outcome, axis }: { readonly outcome: Outcome; reado
 }
 
 /** A story's first chapter, on its playback axis. */
-export function StoryPicture({ story }: { readonly story: StoryOutcome }) {
+export function StoryThumbnail({ story }: { readonly story: StoryOutcome }) {
   const chapter = present(story.chapters[0], "a chapter");
   const timeScale = timeScaleOf(chapter, story.script.speed);
-  return <Picture lanes={lanesIn(story)} axis={playbackAxis(timeScale, 0, 1)} width={1} />;
+  return <Thumbnail lanes={lanesIn(story)} axis={playbackAxis(timeScale, 0, 1)} width={1} />;
 }
 
-interface PictureProps {
+interface ThumbnailProps {
   readonly lanes: readonly Lane[];
   readonly axis: TimeAxis;
   readonly width: number;
   readonly end?: string;
 }
 
-function Picture({ lanes, axis, width, end }: PictureProps) {
+function Thumbnail({ lanes, axis, width, end }: ThumbnailProps) {
   const isCrowd = lanes.length > NAMES_MAX;
   return (
     <div className="picture" aria-hidden data-crowd={isCrowd || undefined}>
@@ -86,11 +86,11 @@ function Picture({ lanes, axis, width, end }: PictureProps) {
 }
 
 /** @param axis maps times to parts of the width, from 0 to 1 */
-export function Marks({ bands, axis }: { readonly bands: readonly Band[]; readonly axis: TimeAxis }) {
+export function Marks({ bands, axis }: { readonly bands: readonly LaneBand[]; readonly axis: TimeAxis }) {
   return layoutLane(bands, axis, 0.001).map((placed, i) => <Mark key={i} {...placed} />);
 }
 
-function Mark({ band: { kind }, x, width, fill }: PlacedBand<Band>) {
+function Mark({ band: { kind }, x, width, fill }: PlacedBand<LaneBand>) {
   if (kind === "waits" || kind === "frozen" || kind === "down")
     return (
       <>
@@ -127,7 +127,7 @@ export function Axis({ axis }: { readonly axis: Micros }) {
   );
 }
 
-/** Of the marks that these pictures have. */
+/** A legend of only the marks that these runs use. */
 export function Legend({ of }: { readonly of: readonly Outcome[] }) {
   const used = new Set(of.flatMap(lanesIn).flatMap(({ bands }) => bands.map(({ kind }) => kind)));
   return (
@@ -137,14 +137,14 @@ export function Legend({ of }: { readonly of: readonly Outcome[] }) {
           <svg>
             <Mark band={{ kind, from: 0, to: 1 }} x={0} width={1} fill={null} />
           </svg>
-          <Both say={({ legend }) => legend[kind]} />
+          <Bilingual render={({ legend }) => legend[kind]} />
         </li>
       ))}
     </ul>
   );
 }
 
-/** What the pictures of a page refer to. */
+/** SVG definitions shared by all images on a page. */
 export function Shapes() {
   return (
     <svg className="heard" aria-hidden>

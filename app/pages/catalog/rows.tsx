@@ -1,16 +1,16 @@
-/** A story or a case as one row of a list: words, picture, ending. */
+/** One row of the catalogue: a story's or case's description, thumbnail and verdict. */
 import type { Micros } from "../../../engine/index.ts";
 import type { Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { endingWords, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
-import { RunPicture } from "./picture.tsx";
-import { Both, CHINESE, ENGLISH } from "./words.tsx";
+import { describeEnding, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
+import { RunThumbnail } from "./picture.tsx";
+import { Bilingual, CHINESE, ENGLISH } from "./words.tsx";
 
-/** From the list. */
+/** Relative to `stories/`. */
 export const pageOf = ({ id }: Outcome): string => `../story/${encodeURIComponent(id)}/`;
 
 export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
   const { id, endsAt, program, subject } = outcome;
-  const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((words) => moreOf(outcome, words));
+  const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((strings) => moreOf(outcome, strings));
   return (
     <li
       className="row"
@@ -19,20 +19,20 @@ export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axi
       data-more={[subject, ...Object.values(program ?? {}), ...more].join(" ")}
     >
       <a href={pageOf(outcome)}>
-        <Both say={(words) => headingOf(outcome, words)} />
+        <Bilingual render={(strings) => headingOf(outcome, strings)} />
       </a>
       <p className="term">
-        <Both say={(words) => subtitleOf(outcome, words)} />
+        <Bilingual render={(strings) => subtitleOf(outcome, strings)} />
       </p>
       <p className="text">
-        <Both say={(words) => textOf(outcome, words)} />
+        <Bilingual render={(strings) => textOf(outcome, strings)} />
       </p>
-      <RunPicture outcome={outcome} axis={axis} />
+      <RunThumbnail outcome={outcome} axis={axis} />
       {isCase(outcome) ? (
         <Verdict ending={outcome.ending} />
       ) : (
         <p className="ending">
-          <Both say={({ story }) => story} />
+          <Bilingual render={({ story }) => story} />
           <small>
             <Length story={outcome} />
           </small>
@@ -45,10 +45,10 @@ export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axi
 export function Verdict({ ending }: { readonly ending: Ending }) {
   return (
     <p className="ending" data-tone={toneOf(ending)}>
-      <Both say={(words) => endingWords(ending, words).verdict} />
-      {endingWords(ending, ENGLISH).more !== "" && (
+      <Bilingual render={(strings) => describeEnding(ending, strings).verdict} />
+      {describeEnding(ending, ENGLISH).more !== "" && (
         <small>
-          <Both say={(words) => endingWords(ending, words).more} />
+          <Bilingual render={(strings) => describeEnding(ending, strings).more} />
         </small>
       )}
     </p>
@@ -58,10 +58,10 @@ export function Verdict({ ending }: { readonly ending: Ending }) {
 export function Length({ story }: { readonly story: StoryOutcome }) {
   return (
     <>
-      <Both say={({ minutes }) => minutes(minutesOf(story))} />
+      <Bilingual render={({ minutes }) => minutes(minutesOf(story))} />
       {story.script.scenes.some(({ turn }) => turn !== undefined) && (
         <mark>
-          <Both say={({ view }) => view.yourTurn} />
+          <Bilingual render={({ view }) => view.yourTurn} />
         </mark>
       )}
     </>

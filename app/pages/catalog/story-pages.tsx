@@ -1,13 +1,13 @@
-/** What stands at `story/ID/`: a case, a story's words for who has no JavaScript, or that there is none. */
+/** The static pages at `story/ID/`: a case, a story's text for readers without JavaScript, and the 404 page. */
 import { COMPARISONS } from "../../../engine/lab-stories.ts";
 import type { CaseOutcome, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./list-page.tsx";
-import { Axis, Legend, RunPicture, StoryPicture } from "./picture.tsx";
+import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./picture.tsx";
 import { Verdict } from "./rows.tsx";
-import { Both } from "./words.tsx";
+import { Bilingual } from "./words.tsx";
 
-/** From there to the site's root. */
+/** The relative path from `story/ID/` to the site's root. */
 export const UP = "../../";
 
 export function CasePage({ outcome }: { readonly outcome: CaseOutcome }) {
@@ -15,24 +15,24 @@ export function CasePage({ outcome }: { readonly outcome: CaseOutcome }) {
     <main className="single">
       <Heading outcome={outcome} />
       <p>
-        <Both say={(words) => textOf(outcome, words)} />
+        <Bilingual render={(strings) => textOf(outcome, strings)} />
       </p>
       <figure>
         <Axis axis={outcome.endsAt} />
-        <RunPicture outcome={outcome} axis={outcome.endsAt} />
+        <RunThumbnail outcome={outcome} axis={outcome.endsAt} />
         <Legend of={[outcome]} />
         <Verdict ending={outcome.ending} />
       </figure>
       <p className="ways">
         <a className="button play" href={`${UP}?story=${encodeURIComponent(outcome.id)}`}>
-          <Both say={({ run }) => run} />
+          <Bilingual render={({ run }) => run} />
         </a>
         <a href={`${UP}stories/#${groupOf(outcome)}`}>
-          <Both say={({ alike }) => alike} />
+          <Bilingual render={({ alike }) => alike} />
         </a>
         {COMPARISONS.filter(({ stories }) => stories.includes(outcome.id)).map(({ id }) => (
           <a key={id} href={`${UP}compare/${id}/`}>
-            <Both say={({ compare, sandbox }) => compare.within + sandbox.find(`lab.compare.${id}`)} />
+            <Bilingual render={({ compare, sandbox }) => compare.within + sandbox.find(`lab.compare.${id}`)} />
           </a>
         ))}
       </p>
@@ -45,20 +45,20 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
     <main className="single">
       <Heading outcome={story} />
       <p>
-        <Both say={({ noScript }) => noScript} />
+        <Bilingual render={({ noScript }) => noScript} />
       </p>
       <figure>
-        <StoryPicture story={story} />
+        <StoryThumbnail story={story} />
         <Legend of={[story]} />
       </figure>
       <ol>
         {scenesOf(story).map(({ index, title, words }) => (
           <li key={index}>
             <b>
-              <Both say={({ of }) => of(title)} />
+              <Bilingual render={({ of }) => of(title)} />
             </b>
             <p>
-              <Both say={({ of }) => of(words)} />
+              <Bilingual render={({ of }) => of(words)} />
             </p>
           </li>
         ))}
@@ -67,25 +67,25 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
   );
 }
 
-/** `browser/missing.ts` fits it to the address at which it is served. */
+/** `browser/missing.ts` adapts it to the URL at which it is served. */
 export function MissingPage({ root }: { readonly root: string | undefined }) {
   return (
     <main className="single missing" data-root={root}>
       <h1 data-swap>
-        <Both say={({ noPage }) => noPage} />
+        <Bilingual render={({ noPage }) => noPage} />
       </h1>
       <h1 data-swap hidden>
-        <Both say={({ noStory }) => noStory} />
+        <Bilingual render={({ noStory }) => noStory} />
       </h1>
       <p>
-        <Both say={({ wayOn }) => wayOn} />
+        <Bilingual render={({ wayOn }) => wayOn} />
       </p>
       <p className="ways">
         <a className="button" href={`${UP}stories/`}>
-          <Both say={({ view }) => view.stories} />
+          <Bilingual render={({ view }) => view.stories} />
         </a>
         <a data-swap hidden href={`${UP}stories/`}>
-          <Both say={({ searchFor }) => searchFor} />
+          <Bilingual render={({ searchFor }) => searchFor} />
           <q />
         </a>
       </p>
@@ -97,10 +97,10 @@ function Heading({ outcome }: { readonly outcome: Outcome }) {
   return (
     <hgroup>
       <p className="term">
-        <Both say={(words) => termOf(outcome, words)} />
+        <Bilingual render={(strings) => termOf(outcome, strings)} />
       </p>
       <h1>
-        <Both say={(words) => titleOf(outcome, words)} />
+        <Bilingual render={(strings) => titleOf(outcome, strings)} />
       </h1>
     </hgroup>
   );

@@ -1,33 +1,38 @@
-/** What the head of a built page says of it, for search engines and chats. */
+/** The title and meta tags of a static page, for search engines and link previews. */
 import { renderToStaticMarkup } from "react-dom/server";
 import type { Outcome } from "../../../engine/outcomes.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { termOf, textOf, titleOf } from "./entry.ts";
 import { previewPath, verdictOf } from "./posters.ts";
-import { CHINESE, ENGLISH, type Said, type Words } from "./words.tsx";
+import { CHINESE, ENGLISH, type Translate, type CatalogStrings } from "./words.tsx";
 
-export function tagsOf(outcome: Outcome, own: Words, url: string | undefined): string {
+export function tagsOf(outcome: Outcome, own: CatalogStrings, url: string | undefined): string {
   const preview =
     url === undefined
       ? {}
-      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...pictureTags(outcome, own, url) };
-  return tags((words) => titleOf(outcome, words), `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
+      : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...imageTags(outcome, own, url) };
+  return tags(
+    (strings) => titleOf(outcome, strings),
+    `${textOf(outcome, own)} (${termOf(outcome, own)})`,
+    own,
+    preview,
+  );
 }
 
 type Tags = Readonly<Record<string, string>>;
 
-export function pictureTags(outcome: Outcome, words: Words, url: string): Tags {
+export function imageTags(outcome: Outcome, strings: CatalogStrings, url: string): Tags {
   return {
-    "og:image": url + previewPath(outcome, words),
+    "og:image": url + previewPath(outcome, strings),
     "og:image:width": "1200",
     "og:image:height": "630",
-    "og:image:alt": verdictOf(outcome, words),
+    "og:image:alt": verdictOf(outcome, strings),
     "twitter:card": "summary_large_image",
   };
 }
 
-export function tags(title: Said, description: string, own = ENGLISH, more: Tags = {}): string {
-  const [en, zh, shown] = [ENGLISH, CHINESE, own].map((words) => `${title(words)} · Lockstep`);
+export function tags(title: Translate, description: string, own = ENGLISH, more: Tags = {}): string {
+  const [en, zh, shown] = [ENGLISH, CHINESE, own].map((strings) => `${title(strings)} · Lockstep`);
   const heading = renderToStaticMarkup(
     <title data-en={en} data-zh-cn={zh}>
       {shown}

@@ -1,4 +1,4 @@
-/** Chinese of the list of stories and of the pages beside it. */
+/** Chinese strings for the catalogue and the story pages. */
 import { seconds } from "./axis.ts";
 import { COMPARE_ZH } from "./compare/zh.ts";
 import type { EN } from "./en.ts";

@@ -1,37 +1,38 @@
 /**
- * Three engines a page, whoever embeds. A frame that wants one says "I play" to every frame, itself too, and so all hear
- * the same order: the last three to have said it may have one. The word carries nothing, and can only end an engine.
+ * Limits a page to three running engines across all its embeds. A frame that needs an engine posts "I play" to every
+ * frame, including itself, so all see the same order. The last three senders own the slots. The message carries no
+ * data, and can only stop an engine.
  */
-const WORD = "lockstep:I play";
+const SLOT_MESSAGE = "lockstep:I play";
 const SLOTS = 3;
-/** For the frame that gives way to end its engine first. */
-const GIVE_WAY_MS = 60;
-/** An engine that nobody clicked for waits until none has begun for so long, and the longer the later its frame stands. */
+/** Time for the frame that loses its slot to stop its engine. */
+const RELEASE_MS = 60;
+/** An engine that the user did not request waits until no other has started for this long. Later frames wait longer. */
 const QUIET_MS = 400;
 const FRAMES_MAX = 200;
 
-let seated: readonly unknown[] = [];
+let slotOwners: readonly unknown[] = [];
 let heardAt = Number.NEGATIVE_INFINITY;
 
-export const hasSlot = (): boolean => seated.includes(window);
+export const hasSlot = (): boolean => slotOwners.includes(window);
 
 export function watchSlot(onLost: () => void): void {
   addEventListener("message", ({ data, source }) => {
-    if (data !== WORD) return;
+    if (data !== SLOT_MESSAGE) return;
     const was = hasSlot();
-    seated = [...seated.filter((other) => other !== source), source].slice(-SLOTS);
+    slotOwners = [...slotOwners.filter((other) => other !== source), source].slice(-SLOTS);
     heardAt = performance.now();
     if (was && !hasSlot()) onLost();
   });
 }
 
 export function keepSlot(): void {
-  for (const frame of new Set([...framesOfPage(), window])) frame.postMessage(WORD, "*");
+  for (const frame of new Set([...framesOfPage(), window])) frame.postMessage(SLOT_MESSAGE, "*");
 }
 
 export async function takeSlot(): Promise<void> {
   keepSlot();
-  await rest(GIVE_WAY_MS);
+  await rest(RELEASE_MS);
   if (hasSlot()) return;
   await quiet();
   await takeSlot();
@@ -39,11 +40,11 @@ export async function takeSlot(): Promise<void> {
 
 export async function quiet(): Promise<void> {
   const since = performance.now() - QUIET_MS;
-  await rest(GIVE_WAY_MS * Math.max(0, framesOfPage().indexOf(window)) + (heardAt > since ? QUIET_MS : 0));
+  await rest(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (heardAt > since ? QUIET_MS : 0));
   if (heardAt > performance.now() - QUIET_MS) await quiet();
 }
 
-/** A window of another origin still tells which frames it has. */
+/** Even a cross-origin window lets its child frames be listed. */
 function framesOfPage(): Window[] {
   const found = [window.top ?? window];
   for (const one of found)

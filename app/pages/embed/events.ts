@@ -2,13 +2,13 @@
 import { clientName, SECOND } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
 import { type Events, type News, type Position, VERSION } from "../../sdk/protocol.ts";
-import type { Show } from "./show.ts";
+import type { EmbedContent } from "./show.ts";
 import type { FrameState } from "./state.ts";
 
 const TICK_MS = 250;
 
 /** The position as the protocol reports it: in seconds from the story's start. */
-export function positionOf({ playback }: Show): Position {
+export function positionOf({ playback }: EmbedContent): Position {
   const { at, origin, event, playing } = playback.position();
   return { at: (at - origin) / SECOND, event, step: (playback.info().narration?.scene ?? -1) + 1, playing };
 }
@@ -17,7 +17,7 @@ export class Reporter {
   readonly #send: (event: News & Position) => void;
   /** The last contents of each event, as JSON. */
   readonly #last = new Map<keyof Events, string>();
-  #show: Show | null = null;
+  #show: EmbedContent | null = null;
   #before: Position | null = null;
   #tickedMs = 0;
 
@@ -25,18 +25,18 @@ export class Reporter {
     this.#send = send;
   }
 
-  update({ show, begun, held, wantedHeight, ticks, asked }: FrameState, nowMs: number): void {
+  update({ show, started, pausedBy, wantedHeight, ticks, options }: FrameState, nowMs: number): void {
     if (show === null) return;
     const [position, { step, stopped, verdict, violation, failed }] = [positionOf(show), show.status()];
     if (show !== this.#show) this.#sendReady(show, position);
     this.#sendIfChanged("title", { title: show.about().title }, position);
     this.#sendIfChanged(
       "height",
-      wantedHeight === null || asked.size === "talk" ? null : { px: wantedHeight },
+      wantedHeight === null || options.size === "talk" ? null : { px: wantedHeight },
       position,
     );
     this.#sendIfChanged("failed", failed === null ? null : { why: failed }, position);
-    if (!begun) return;
+    if (!started) return;
     const wasPlaying = this.#before?.playing ?? false;
     if (position.playing && !wasPlaying) this.#send({ type: "playing", ...position });
     // A state that began and ended between two frames is reported too, with its own time.
@@ -48,7 +48,8 @@ export class Reporter {
       this.#sendView(playback.view(at), violation, { ...position, at: (at - origin) / SECOND });
     this.#sendIfChanged("step", step, position);
     this.#sendIfChanged("verdict", verdict === null ? null : { says: verdict }, position);
-    if (wasPlaying && !position.playing) this.#send({ type: "paused", why: held ?? stopped ?? "asked", ...position });
+    if (wasPlaying && !position.playing)
+      this.#send({ type: "paused", why: pausedBy ?? stopped ?? "asked", ...position });
     if (ticks && position.playing && nowMs - this.#tickedMs >= TICK_MS) {
       this.#tickedMs = nowMs;
       this.#send({ type: "tick", ...position });
@@ -56,7 +57,7 @@ export class Reporter {
     this.#before = position;
   }
 
-  #sendReady(show: Show, position: Position): void {
+  #sendReady(show: EmbedContent, position: Position): void {
     this.#show = show;
     this.#before = null;
     this.#last.clear();

@@ -1,19 +1,19 @@
-/** What stands around any stage in a frame: its title, what is wrong, the play button, the way to the whole page. */
+/** The components around an embed's stage: title, error messages, play button and link to the full page. */
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { classes } from "../../shared/ui/css.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { pageUrl } from "./appearance.ts";
 import css from "./frame.module.css";
-import { useFrameWords } from "./messages.ts";
+import { useEmbedStrings } from "./messages.ts";
 import type { PauseReason } from "./show.ts";
 import { emit, play, useFrame, useShows } from "./state.ts";
 
 function useTitle(): string {
-  useWords();
+  useStoryStrings();
   const show = useFrame((frame) => frame.show);
   // A live run loses its story's title when the user changes it.
   const subscribe = useCallback(
@@ -24,8 +24,8 @@ function useTitle(): string {
 }
 
 export function Frame() {
-  const words = useFrameWords();
-  const { show, mistakes, workersBlocked } = useFrame();
+  const strings = useEmbedStrings();
+  const { show, invalidOptions, workersBlocked } = useFrame();
   const title = useTitle();
   useEffect(() => {
     document.title = `${title} · Lockstep`;
@@ -33,36 +33,36 @@ export function Frame() {
   return (
     <div className={css["frame"]}>
       <div role="alert">
-        {mistakes.map(({ given, allowed }) => (
-          <p key={given}>{words.mistake(given, allowed.join(", "))}</p>
+        {invalidOptions.map(({ given, allowed }) => (
+          <p key={given}>{strings.invalidOption(given, allowed.join(", "))}</p>
         ))}
-        {workersBlocked ? <p>{words.workers}</p> : null}
+        {workersBlocked ? <p>{strings.workers}</p> : null}
       </div>
       {show?.view}
     </div>
   );
 }
 
-export function Card({ told = false, children }: { readonly told?: boolean; readonly children: ReactNode }) {
-  const begun = useFrame((frame) => frame.begun);
-  const act = useFrame(({ asked }) => asked.act ?? "all");
+export function Card({ isStory = false, children }: { readonly isStory?: boolean; readonly children: ReactNode }) {
+  const started = useFrame((frame) => frame.started);
+  const act = useFrame(({ options }) => options.act ?? "all");
   return (
-    <main className={classes(told ? page["page"] : undefined, css["card"])} data-act={begun ? act : "poster"}>
+    <main className={classes(isStory ? page["page"] : undefined, css["card"])} data-act={started ? act : "poster"}>
       <h1 className={useShows("title") ? undefined : "heard"}>{useTitle()}</h1>
       {children}
     </main>
   );
 }
 
-/** The stage has the size that it needs, and is drawn smaller in a frame that has less. The host is told what would do. */
-export function Room({ grows = false, children }: { readonly grows?: boolean; readonly children: ReactNode }) {
+/** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
+export function StageViewport({ grows = false, children }: { readonly grows?: boolean; readonly children: ReactNode }) {
   const [measureRoom, room] = useSize();
   const [measureStage, stage] = useSize();
-  const { begun, asked } = useFrame();
+  const { started, options } = useFrame();
   const most = useRef({ width: 0, height: 0 });
   useLayoutEffect(() => {
     if (room === null || stage === null || room.width === 0) return;
-    // It never shrinks in mid-story: the text below it would jump.
+    // The height never shrinks during a story, because the text below it would jump.
     const height = Math.max(stage.height, most.current.width === room.width ? most.current.height : 0);
     most.current = { width: room.width, height };
     const wantedHeight = innerHeight - room.height + height;
@@ -70,10 +70,15 @@ export function Room({ grows = false, children }: { readonly grows?: boolean; re
   }, [room, stage]);
   const scale =
     room === null || stage === null ? 1 : Math.min(1, room.height / stage.height, room.width / stage.width) || 1;
-  const inert = !begun || (asked.act ?? "all") !== "all";
+  const inert = !started || (options.act ?? "all") !== "all";
   return (
-    // The play button does the same for the keyboard.
-    <div ref={measureRoom} className={css["room"]} role="presentation" onClick={begun ? undefined : () => void play()}>
+    // Keyboard users have the play button.
+    <div
+      ref={measureRoom}
+      className={css["room"]}
+      role="presentation"
+      onClick={started ? undefined : () => void play()}
+    >
       <div ref={measureStage} className={grows ? css["gauge"] : css["scaled"]} style={{ scale }} inert={inert}>
         {grows ? null : children}
       </div>
@@ -86,54 +91,54 @@ export function Room({ grows = false, children }: { readonly grows?: boolean; re
   );
 }
 
-/** @param invites what a poster says beside it */
-export function PlayButton({ playing, invites }: { readonly playing: boolean; readonly invites?: string }) {
-  const [words, said, title] = [useWords(), useFrameWords(), useTitle()];
-  const { begun, show, asked } = useFrame();
-  if ((!useShows("play") || asked.act === "none") && begun) return null;
-  const invitation = invites ?? words.play;
+/** @param label the text beside the icon on a poster */
+export function PlayButton({ playing, label }: { readonly playing: boolean; readonly label?: string }) {
+  const [strings, embedStrings, title] = [useStoryStrings(), useEmbedStrings(), useTitle()];
+  const { started, show, options } = useFrame();
+  if ((!useShows("play") || options.act === "none") && started) return null;
+  const invitation = label ?? strings.play;
   return (
     <button
       type="button"
       className={css["play"]}
-      aria-label={begun ? (playing ? words.pause : words.play) : said.play(title)}
+      aria-label={started ? (playing ? strings.pause : strings.play) : embedStrings.play(title)}
       onClick={() => (playing ? show?.playback.pause() : void play())}
     >
       <i>
         <Icon name={playing ? "pause" : "play"} size={20} />
       </i>
-      {begun ? null : invitation}
+      {started ? null : invitation}
     </button>
   );
 }
 
 export function Stopped({ why, children }: { readonly why: PauseReason | null; readonly children?: ReactNode }) {
-  const held = useFrame((frame) => frame.held);
+  const pausedBy = useFrame((frame) => frame.pausedBy);
   return (
     <p className={css["stopped"]} aria-live="polite">
-      {useFrameWords().stopped[held ?? why ?? ""]} {children}
+      {useEmbedStrings().stopped[pausedBy ?? why ?? ""]} {children}
     </p>
   );
 }
 
-/** A sandboxed frame can open nothing: it asks its host to, and shows the address. */
-export function WayOut({ path }: { readonly path: string }) {
-  const words = useFrameWords();
+/** A sandboxed frame cannot open a window, so it asks the host page to, and shows the URL. */
+export function FullPageLink({ path }: { readonly path: string }) {
+  const strings = useEmbedStrings();
   const [shown, setShown] = useState(false);
-  const address = pageUrl(path);
+  const url = pageUrl(path);
   if (!useShows("open")) return null;
   return (
     <>
       <a
         className={css["out"]}
-        href={address}
+        href={url}
         target="_blank"
         rel="noopener"
-        aria-label={words.open}
+        aria-label={strings.open}
         onClick={(event) => {
           if (window.origin !== "null" || window.parent === window) return;
           event.preventDefault();
-          if (!shown) emit({ type: "page", address });
+          if (!shown) emit({ type: "page", address: url });
           setShown(!shown);
         }}
       >
@@ -141,7 +146,7 @@ export function WayOut({ path }: { readonly path: string }) {
       </a>
       {shown ? (
         <label className={css["address"]}>
-          {words.address} <input readOnly value={address} onFocus={({ target }) => target.select()} />
+          {strings.address} <input readOnly value={url} onFocus={({ target }) => target.select()} />
         </label>
       ) : null}
     </>

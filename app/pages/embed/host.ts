@@ -6,16 +6,16 @@ import { resolvedTheme } from "../../shared/ui/theme.ts";
 import { applyAppearance, pageUrl } from "./appearance.ts";
 import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
-import { answering } from "./port.ts";
+import { requestQueue } from "./port.ts";
 import { readCommand, readRequest, type ValidRequest } from "./requests.ts";
-import { COMMANDS_MAX, Refused, type Show } from "./show.ts";
+import { COMMANDS_MAX, RequestError, type EmbedContent } from "./show.ts";
 import { begin, emit, hostCommands, useFrame } from "./state.ts";
 
-const PICTURE_WIDTH = 1_200;
+const IMAGE_WIDTH = 1_200;
 /** These requests work on the poster. Any other starts the run first. */
 const KEEPS_POSTER: readonly Request["type"][] = ["open", "set", "pause", "link", "picture"];
 
-const shown = (): Show => present(useFrame.getState().show, "something shown");
+const shown = (): EmbedContent => present(useFrame.getState().show, "something shown");
 
 export function serve(port: MessagePort): void {
   const send = (message: object): void => port.postMessage(message);
@@ -32,8 +32,8 @@ export function serve(port: MessagePort): void {
     unsubscribe = shown().playback.subscribe(updateSoon);
   });
   useFrame.setState({ emit: (event) => send({ ...event, ...positionOf(shown()) }) });
-  const receive = answering(async (message) => {
-    const value = await carryOut(readRequest(message), shown());
+  const receive = requestQueue(async (message) => {
+    const value = await execute(readRequest(message), shown());
     update();
     return { ...positionOf(shown()), ...((typeof value === "string" || value instanceof Blob) && { value }) };
   }, send);
@@ -41,9 +41,9 @@ export function serve(port: MessagePort): void {
   port.onmessage = ({ data }) => receive(data, performance.now());
 }
 
-async function carryOut(request: ValidRequest, show: Show): Promise<unknown> {
+async function execute(request: ValidRequest, show: EmbedContent): Promise<unknown> {
   const { playback } = show;
-  const wasPoster = !useFrame.getState().begun;
+  const wasPoster = !useFrame.getState().started;
   if (!KEEPS_POSTER.includes(request.type)) await begin(show);
   switch (request.type) {
     case "open":
@@ -51,11 +51,11 @@ async function carryOut(request: ValidRequest, show: Show): Promise<unknown> {
     case "set": {
       const { type: _, ticks = useFrame.getState().ticks, ...options } = request;
       if (options.speed !== undefined) playback.setSpeed(options.speed);
-      useFrame.setState(({ asked }) => ({ ticks, asked: { ...asked, ...options } }));
-      return applyAppearance(useFrame.getState().asked);
+      useFrame.setState(({ options: asked }) => ({ ticks, options: { ...asked, ...options } }));
+      return applyAppearance(useFrame.getState().options);
     }
     case "pause":
-      useFrame.setState({ held: null });
+      useFrame.setState({ pausedBy: null });
       return playback.pause();
     case "next": {
       const { step } = positionOf(show);
@@ -74,22 +74,22 @@ async function carryOut(request: ValidRequest, show: Show): Promise<unknown> {
     case "link": {
       const [{ linkFragment }] = await Promise.all([import("../../playback/link.ts"), show.load()]);
       const fragment = await linkFragment(playback);
-      if (!fragment.ok) throw new Refused({ rule: "bad-link", ...fragment.problem });
+      if (!fragment.ok) throw new RequestError({ rule: "bad-link", ...fragment.problem });
       return pageUrl(`#${fragment.value}`);
     }
     case "picture": {
       const [{ captureStill }] = await Promise.all([import("../../features/export/capture.ts"), show.load()]);
-      const { as, width = PICTURE_WIDTH } = request;
+      const { as, width = IMAGE_WIDTH } = request;
       return await captureStill(playback, { as, width, lang: currentLang(), theme: resolvedTheme() });
     }
   }
 }
 
-async function dispatch(show: Show, request: unknown): Promise<void> {
+async function dispatch(show: EmbedContent, request: unknown): Promise<void> {
   const command = readCommand(request, show.playback.view());
-  if (!show.acceptsCommands) throw new Refused({ rule: "too-many", deeds: COMMANDS_MAX });
+  if (!show.acceptsCommands) throw new RequestError({ rule: "too-many", deeds: COMMANDS_MAX });
   hostCommands.add(command);
   const refusal = await show.playback.dispatch(command);
-  if (refusal !== null) throw new Refused(refusal);
-  if (show.status().failed?.startsWith("engine-")) throw new Refused({ rule: "failed" });
+  if (refusal !== null) throw new RequestError(refusal);
+  if (show.status().failed?.startsWith("engine-")) throw new RequestError({ rule: "failed" });
 }

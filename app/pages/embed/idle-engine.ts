@@ -1,6 +1,6 @@
 /**
- * An engine that can be dropped between any two calls. The next call starts another, which replays each open run to its
- * event; whoever calls sees no difference. It is one worker, with the members in it.
+ * An engine that can be stopped between any two calls. The next call starts a new one and replays each open run to the
+ * same event, so callers notice no difference. All members run in one worker.
  */
 import type { Coordinator, Recording, WorldId } from "../../../engine/index.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
@@ -12,10 +12,10 @@ export class IdleEngine {
     get:
       (_, name: keyof Calls) =>
       (...given: unknown[]) =>
-        this.#inTurn(() => this.#call(name, given)),
+        this.#enqueue(() => this.#call(name, given)),
   });
   readonly #start: () => Promise<Engine>;
-  /** The open runs; while it sleeps, with what brings each back. */
+  /** The open runs. While the engine is stopped, each has the recording that restores it. */
   readonly #runs = new Map<WorldId, Recording | null>();
   #engine: Engine | null = null;
   #tail: Promise<unknown> = Promise.resolve();
@@ -32,7 +32,7 @@ export class IdleEngine {
   };
 
   async sleep(): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const engine = this.#engine;
       if (engine === null) return;
       const keep = async (key: WorldId) => this.#runs.set(key, await engine.coordinator.recording(key));
@@ -63,7 +63,7 @@ export class IdleEngine {
     return engine;
   }
 
-  #inTurn<T>(job: () => Promise<T>): Promise<T> {
+  #enqueue<T>(job: () => Promise<T>): Promise<T> {
     const turn = this.#tail.then(job);
     this.#tail = turn.catch(() => null);
     return turn;

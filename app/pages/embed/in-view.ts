@@ -1,9 +1,9 @@
-/** Out of view a run waits, and soon has no engine. Back in view, it goes on from the same event. */
+/** Pauses an embed that is scrolled out of view, and soon stops its engine. It resumes at the same event. */
 import { engine } from "./engine.ts";
 import { hold, play, useFrame } from "./state.ts";
 
-/** Who only scrolls past and back should not wait for a replay. */
-const KEPT_MS = 2_000;
+/** A user who briefly scrolls away should not have to wait for the run to be replayed. */
+const SLEEP_AFTER_MS = 2_000;
 
 function observe(listener: (seen: boolean) => void): IntersectionObserver {
   const observer = new IntersectionObserver((changes) => listener(changes.at(-1)?.isIntersecting ?? false));
@@ -17,16 +17,16 @@ export function inView(): Promise<void> {
   });
 }
 
-export function followView(): void {
+export function pauseWhenHidden(): void {
   let timer: ReturnType<typeof setInterval> | undefined;
   observe((seen) => {
     clearInterval(timer);
-    if (seen) return void (useFrame.getState().held === "hidden" && play());
+    if (seen) return void (useFrame.getState().pausedBy === "hidden" && play());
     hold("hidden");
-    // Again and again: a host may wake it meanwhile.
+    // This repeats, because the host page may restart the engine meanwhile.
     timer = setInterval(() => {
       hold("hidden");
       void engine.sleep();
-    }, KEPT_MS);
+    }, SLEEP_AFTER_MS);
   });
 }

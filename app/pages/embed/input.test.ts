@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import type { RunView } from "../../playback/playback.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { readOptions } from "./options.ts";
-import { answering } from "./port.ts";
+import { requestQueue } from "./port.ts";
 import { readCommand } from "./requests.ts";
-import { Refused } from "./show.ts";
+import { RequestError } from "./show.ts";
 
 const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;
 
@@ -15,15 +15,15 @@ describe("a frame's address", () => {
       readOptions({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
     ).toEqual({
       asked: { theme: "dark", seed: 2, at: "step:8+", until: 1.5, show: [] },
-      mistakes: [],
+      invalidOptions: [],
     });
   });
 
   it.each(["at=-1", "at=1.2.3", "until=99999", "members=10", "show=title,x", "lang=fr", "constructor=1"])(
     "leaves %s out, and names what is allowed",
     (given) => {
-      const { asked, mistakes } = readOptions({ search: "", hash: `#${given}` }, false);
-      expect([asked, mistakes.map((one) => [one.given, one.allowed.length > 0])]).toEqual([{}, [[given, true]]]);
+      const { asked, mistakes: invalidOptions } = readOptions({ search: "", hash: `#${given}` }, false);
+      expect([asked, invalidOptions.map((one) => [one.given, one.allowed.length > 0])]).toEqual([{}, [[given, true]]]);
     },
   );
 });
@@ -49,7 +49,7 @@ describe("a host's command", () => {
     const examples: [unknown][] = [[circle], [Object.assign([], { length: 2 ** 31 })]];
     fc.assert(
       fc.property(fc.anything(), (command) => {
-        expect(() => readCommand(command, VIEW)).toThrow(Refused);
+        expect(() => readCommand(command, VIEW)).toThrow(RequestError);
       }),
       { seed: 1, examples },
     );
@@ -58,7 +58,7 @@ describe("a host's command", () => {
 
 it("a flood costs a bounded number of answers, and the next second is heard again", () => {
   const answers: Answer[] = [];
-  const take = answering(
+  const take = requestQueue(
     () => new Promise(() => {}),
     (answer) => answers.push(answer),
   );

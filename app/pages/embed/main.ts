@@ -1,4 +1,4 @@
-/** The single file: as `embed.html` a frame, as `talk.html` a talk. */
+/** The entry point of the single-file build, which is published as both `embed.html` and `talk.html`. */
 import "../../shared/styles/base.css";
 import { present } from "../../../engine/index.ts";
 import { startEmbed } from "./start.tsx";

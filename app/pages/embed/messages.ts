@@ -7,7 +7,7 @@ const EN = {
   before: "Previous scene",
   open: "Open in Lockstep",
   address: "The full page is at this URL:",
-  mistake: (given: string, allowed: string) => `${given} is not valid here. Allowed: ${allowed}`,
+  invalidOption: (given: string, allowed: string) => `${given} is not valid here. Allowed: ${allowed}`,
   workers:
     "Web Workers are blocked here, so the simulation runs more slowly. To allow them, add worker-src blob: to the Content-Security-Policy of embed.html.",
   stopped: {
@@ -28,7 +28,7 @@ const ZH: typeof EN = {
   before: "上一步",
   open: "在 Lockstep 中打开",
   address: "完整页面的地址：",
-  mistake: (given, allowed) => `${given} 无效。可用的有：${allowed}`,
+  invalidOption: (given, allowed) => `${given} 无效。可用的有：${allowed}`,
   workers: "这里禁用了 Worker，运行会慢一些。在 embed.html 的安全策略中加上 worker-src blob: 即可。",
   stopped: {
     end: "播放结束。",
@@ -43,4 +43,4 @@ const ZH: typeof EN = {
 
 export const MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export const useFrameWords = (): typeof EN => useMessages(MESSAGES);
+export const useEmbedStrings = (): typeof EN => useMessages(MESSAGES);

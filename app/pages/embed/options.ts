@@ -1,4 +1,4 @@
-/** What a frame's address asks for. Every parameter may stand behind `?` or `#`; the fragment costs no download, and wins. */
+/** Parses an embed's URL parameters. Each may follow `?` or `#`. The fragment wins, and needs no new download. */
 import * as v from "valibot";
 import { MEMBERS_MAX } from "../../../engine/index.ts";
 import type { Mark } from "../../sdk/protocol.ts";
@@ -9,7 +9,7 @@ import { TimingSchema } from "../../shared/url/ranges.ts";
 import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
 
 export const PARTS = ["title", "caption", "play", "timeline", "transport", "steps", "open"] as const;
-export type Part = (typeof PARTS)[number];
+export type EmbedPart = (typeof PARTS)[number];
 
 const SECONDS_MAX = 3_600;
 export const MarkSchema = v.union([
@@ -59,39 +59,39 @@ const ALLOWED: Readonly<Record<string, readonly (string | number)[]>> = {
 };
 
 export type EmbedOptions = Parameters & { readonly [Name in keyof typeof OWN]?: v.InferOutput<(typeof OWN)[Name]> } & {
-  /** A text that holds the link of a run. */
+  /** Text that contains a run's link. */
   readonly link?: string;
 };
 
-export interface Mistake {
+export interface InvalidOption {
   readonly given: string;
   readonly allowed: readonly (string | number)[];
 }
 
-export const mistake = (name: string, value: string | number, allowed = ALLOWED[name] ?? []): Mistake => ({
+export const invalidOption = (name: string, value: string | number, allowed = ALLOWED[name] ?? []): InvalidOption => ({
   given: `${name}=${value}`.slice(0, 60),
   allowed,
 });
 
-/** @param isLink whether the fragment holds a link, beside which anything may have stuck to it */
+/** @param isLink whether the fragment holds a run's link, in which case unknown parameters are ignored */
 export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLink: boolean) {
   const given = parseParams(hash, search);
   const { values, problems } = readParameters(given);
-  // Which stories there are is for the one to say who looks for it.
-  const mistakes = problems.flatMap((one) =>
-    one.kind === "parameter" && one.name !== "story" ? mistake(one.name, one.value) : [],
+  // The code that loads the story checks that it exists.
+  const invalidOptions = problems.flatMap((one) =>
+    one.kind === "parameter" && one.name !== "story" ? invalidOption(one.name, one.value) : [],
   );
   const own = Object.entries({ ...OWN, story: v.string() }).flatMap(([name, schema]) => {
     const value = given.get(name);
     const read = v.safeParse(schema, value);
-    if (value !== null && !read.success) mistakes.push(mistake(name, value));
+    if (value !== null && !read.success) invalidOptions.push(invalidOption(name, value));
     return read.success ? [[name, read.output]] : [];
   });
-  // Others add to a query, such as `utm_source`; a fragment is the writer's.
-  const stranger = [...parseParams(hash).entries()].find(([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name));
-  if (stranger !== undefined && !isLink) mistakes.push(mistake(...stranger, Object.keys(ALLOWED)));
-  const asked: EmbedOptions = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
-  return { asked, mistakes };
+  // Third parties add query parameters such as `utm_source`, so only the fragment is checked for unknown names.
+  const unknown = [...parseParams(hash).entries()].find(([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name));
+  if (unknown !== undefined && !isLink) invalidOptions.push(invalidOption(...unknown, Object.keys(ALLOWED)));
+  const options: EmbedOptions = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
+  return { asked: options, mistakes: invalidOptions };
 }
 
 /** As on the site, these open a live run even for a story with scenes. */

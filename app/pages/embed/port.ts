@@ -1,18 +1,18 @@
 /**
- * The frame's end of the protocol. A sandboxed frame's origin is "null", so nobody is known by origin: the parent hands in
- * a port, once, and all else goes through that.
+ * The frame's end of the embed protocol. A sandboxed frame's origin is "null", so origins cannot identify a peer. The
+ * parent passes in one MessagePort instead, and all further messages use it.
  */
 import { type Answer, VERSION } from "../../sdk/protocol.ts";
-import { Refused } from "./show.ts";
+import { RequestError } from "./show.ts";
 
 const WAITING_MAX = 50;
-/** In one second: so many are carried out, and so many answered at all. */
+/** Rate limits per second: the requests that are executed, and those that are answered at all. */
 const TAKEN_MAX = 200;
 const ANSWERED_MAX = 2_000;
 
-export type Done = Omit<Extract<Answer, { type: "done" }>, "id" | "type">;
+export type RequestResult = Omit<Extract<Answer, { type: "done" }>, "id" | "type">;
 
-export function hello(): Promise<MessagePort> {
+export function waitForHandshake(): Promise<MessagePort> {
   return new Promise((resolve) => {
     addEventListener("message", function hear({ source, data, ports: [port] }) {
       if (source !== window.parent || port === undefined || data?.type !== "hello") return;
@@ -29,8 +29,8 @@ export function hello(): Promise<MessagePort> {
   });
 }
 
-/** Takes one message after the other, and answers each by its id. */
-export function answering(carryOut: (message: unknown) => Promise<Done>, send: (answer: Answer) => void) {
+/** Executes requests one at a time, and answers each with its id. */
+export function requestQueue(execute: (message: unknown) => Promise<RequestResult>, send: (answer: Answer) => void) {
   let tail = Promise.resolve();
   let [waiting, came, since] = [0, 0, 0];
   return (message: unknown, nowMs: number): void => {
@@ -43,9 +43,10 @@ export function answering(carryOut: (message: unknown) => Promise<Done>, send: (
     waiting += 1;
     tail = tail.then(async () => {
       try {
-        send({ type: "done", id, ...(await carryOut(message)) });
+        send({ type: "done", id, ...(await execute(message)) });
       } catch (error) {
-        const { refusal } = error instanceof Refused ? error : new Refused({ rule: "failed", why: String(error) });
+        const { refusal } =
+          error instanceof RequestError ? error : new RequestError({ rule: "failed", why: String(error) });
         send({ type: "refused", id, ...refusal });
       }
       waiting -= 1;

@@ -1,4 +1,4 @@
-/** What a host may ask. Every object is closed; a command is held to the schema that links are held to. */
+/** Validates the host page's requests. Unknown fields are rejected, and commands use the same schema as links. */
 import * as v from "valibot";
 import { clientName, type Command, CommandSchema, integer, type StepKind } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
@@ -6,11 +6,11 @@ import type { Request } from "../../sdk/protocol.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
 import { MarkSchema } from "./options.ts";
-import { Refused } from "./show.ts";
+import { RequestError } from "./show.ts";
 
 const maybe = v.exactOptional;
 const LINK_LETTERS_MAX = 131_072;
-/** Of values in a command: a structured clone may hold cycles, and arrays of any length. */
+/** Limits the values in a command, because a structured clone may contain cycles and arrays of any length. */
 const VALUES_MAX = 1_000;
 const NAMING = new Set(["process", "from", "to", "member", "client", "id"]);
 
@@ -46,23 +46,23 @@ export type ValidRequest = Request & { readonly speed?: Speed };
 export function readRequest(message: unknown): ValidRequest {
   const { type } = Object(message) as { readonly type?: unknown };
   if (typeof type !== "string" || !Object.hasOwn(FIELDS, type))
-    throw new Refused({ rule: "unknown-message", allowed: Object.keys(FIELDS) });
+    throw new RequestError({ rule: "unknown-message", allowed: Object.keys(FIELDS) });
   const schema = v.strictObject({ type: v.string(), id: maybe(v.unknown()), ...FIELDS[type as Request["type"]] });
   const { id: _, ...request } = checked(schema, message);
   return request as ValidRequest;
 }
 
-/** With ids in place of `leader`, `holder` and the programs' letters. */
+/** Replaces `leader`, `holder` and client letters with process ids, and validates the command. */
 export function readCommand(command: unknown, { leader, lock, clients }: RunView): Command {
   const idOf = (name: string): string => {
-    if (name === "leader" && leader.id === null) throw new Refused({ rule: "no-leader" });
+    if (name === "leader" && leader.id === null) throw new RequestError({ rule: "no-leader" });
     const program = clients.find((id) => clientName(id) === name);
     return (name === "leader" ? leader.id : name === "holder" ? lock?.holds : program) ?? name;
   };
   let values = 0;
   const named = (value: unknown, field: string): unknown => {
     values += Array.isArray(value) ? value.length : 1;
-    if (values > VALUES_MAX) throw new Refused({ rule: "invalid", field: "command", problem: "too large" });
+    if (values > VALUES_MAX) throw new RequestError({ rule: "invalid", field: "command", problem: "too large" });
     if (typeof value === "string" && NAMING.has(field)) return idOf(value);
     if (Array.isArray(value)) return value.map((item) => named(item, field));
     if (Object.prototype.toString.call(value) !== "[object Object]") return value;
@@ -75,7 +75,7 @@ function checked<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
   const read = v.safeParse(schema, value, { abortEarly: true });
   if (read.success) return read.output;
   const [issue] = read.issues;
-  throw new Refused({
+  throw new RequestError({
     rule: "invalid",
     field: v.getDotPath(issue)?.slice(0, 80) ?? "",
     problem: issue.message.slice(0, 600),

@@ -8,7 +8,7 @@ import type { Events, Mark, Refusal } from "../../sdk/protocol.ts";
 
 export type PauseReason = Events["paused"]["why"];
 
-export interface ShowStatus {
+export interface ContentStatus {
   readonly step: Events["step"] | null;
   /** Set if the run has a reason of its own to be paused. */
   readonly stopped: PauseReason | null;
@@ -19,15 +19,15 @@ export interface ShowStatus {
 }
 
 /** A request that cannot be carried out throws `Refused`. */
-export interface Show {
+export interface EmbedContent {
   readonly playback: Playback;
   readonly view: ReactNode;
   /** False once the host has sent as many commands as this run accepts. */
   readonly acceptsCommands: boolean;
   about(): Omit<Events["ready"], "version">;
-  status(): ShowStatus;
+  status(): ContentStatus;
   /** Shows the poster frame that the options ask for. */
-  pose(): Promise<void>;
+  showPoster(): Promise<void>;
   /** Makes the run available without leaving the poster. */
   load(): Promise<void>;
   /** Leaves the poster. */
@@ -42,7 +42,7 @@ export interface Show {
 /** Each command reruns a story's whole simulation. */
 export const COMMANDS_MAX = 100;
 
-export class Refused extends Error {
+export class RequestError extends Error {
   readonly refusal: Refusal;
 
   constructor({ rule, ...figures }: { readonly rule: Refusal["rule"]; readonly [detail: string]: unknown }) {

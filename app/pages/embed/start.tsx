@@ -1,40 +1,43 @@
-/** `embed.html`. It runs in a frame that may run scripts and nothing more, or from a disk; it remembers nothing and never takes the focus. */
+/**
+ * Starts `embed.html`. It must work in a frame that only allows scripts, and from a local file. It stores nothing and
+ * never takes the focus.
+ */
 import { isLink } from "../../shared/link/fragment.ts";
-import { goesToRelease } from "../../shared/link/releases.ts";
+import { redirectToRelease } from "../../shared/link/releases.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { watchSlot } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { Frame } from "./frame.tsx";
-import { followView } from "./in-view.ts";
-import { followKeys } from "./keys.ts";
-import { openAsked } from "./open.ts";
+import { pauseWhenHidden } from "./in-view.ts";
+import { listenForKeys } from "./keys.ts";
+import { openEmbed } from "./open.ts";
 import { readOptions } from "./options.ts";
-import { hello } from "./port.ts";
+import { waitForHandshake } from "./port.ts";
 import { hold, useFrame } from "./state.ts";
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
-  // Before anything is waited for: a host greets when the frame has loaded.
-  const greeted = hello();
-  watchSlot(giveWay);
-  followKeys();
-  if (!(await openAddress())) return;
+  // Listen before the first await, because the host sends its handshake as soon as the frame has loaded.
+  const handshake = waitForHandshake();
+  watchSlot(releaseEngine);
+  listenForKeys();
+  if (!(await openFromUrl())) return;
   renderRoot(root, <Frame />);
-  followView();
-  addEventListener("popstate", () => void openAddress());
-  const port = await greeted;
+  pauseWhenHidden();
+  addEventListener("popstate", () => void openFromUrl());
+  const port = await handshake;
   (await import("./host.ts")).serve(port);
 }
 
-/** False when it is for the page of an older engine. */
-async function openAddress(): Promise<boolean> {
-  if (await goesToRelease()) return false;
-  const { asked, mistakes } = readOptions(location, isLink(location.hash));
-  await openAsked(asked, mistakes);
+/** @returns false if the link was redirected to an older release */
+async function openFromUrl(): Promise<boolean> {
+  if (await redirectToRelease()) return false;
+  const { asked, mistakes: invalidOptions } = readOptions(location, isLink(location.hash));
+  await openEmbed(asked, invalidOptions);
   return true;
 }
 
-/** A film plays on without its engine. */
-function giveWay(): void {
+/** A replay needs no engine, so only a live run is paused. */
+function releaseEngine(): void {
   if (useFrame.getState().show?.playback.position().event !== null) hold("crowded");
   void engine.sleep();
 }

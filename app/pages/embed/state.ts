@@ -1,42 +1,42 @@
-/** What a frame knows besides its run. A document is one frame. */
+/** The embed's global state apart from its run. There is one embed per document. */
 import { create } from "zustand";
 import type { Command } from "../../../engine/index.ts";
 import type { News } from "../../sdk/protocol.ts";
-import type { EmbedOptions, Mistake, Part } from "./options.ts";
-import type { PauseReason, Show } from "./show.ts";
+import type { EmbedOptions, InvalidOption, EmbedPart } from "./options.ts";
+import type { PauseReason, EmbedContent } from "./show.ts";
 
 export interface FrameState {
-  readonly asked: EmbedOptions;
-  readonly mistakes: readonly Mistake[];
-  readonly show: Show | null;
-  /** False while it is a poster. */
-  readonly begun: boolean;
-  /** Why it was stopped from outside; null once it plays again. */
-  readonly held: PauseReason | null;
+  readonly options: EmbedOptions;
+  readonly invalidOptions: readonly InvalidOption[];
+  readonly show: EmbedContent | null;
+  /** False while the poster is shown. */
+  readonly started: boolean;
+  /** Why the embed paused the run. Null once it plays again. */
+  readonly pausedBy: PauseReason | null;
   readonly workersBlocked: boolean;
-  /** In pixels, at its present width. */
+  /** In pixels, at the current width. */
   readonly wantedHeight: number | null;
   readonly ticks: boolean;
-  /** Null until a host has said hello. */
-  readonly emit: ((news: News) => void) | null;
+  /** Null until a host page has connected. */
+  readonly emit: ((event: News) => void) | null;
 }
 
 export const useFrame = create<FrameState>(() => ({
-  asked: {},
-  mistakes: [],
+  options: {},
+  invalidOptions: [],
   show: null,
-  begun: false,
-  held: null,
+  started: false,
+  pausedBy: null,
   workersBlocked: false,
   wantedHeight: null,
   ticks: false,
   emit: null,
 }));
 
-export const useShows = (part: Part): boolean => useFrame(({ asked }) => asked.show?.includes(part) ?? true);
+export const useShows = (part: EmbedPart): boolean => useFrame(({ options }) => options.show?.includes(part) ?? true);
 
-export function emit(news: News): void {
-  useFrame.getState().emit?.(news);
+export function emit(event: News): void {
+  useFrame.getState().emit?.(event);
 }
 
 /** The commands that came from the host page. Any other command is the reader's. */
@@ -49,14 +49,14 @@ export function reportAction(command: Command): void {
 export function hold(why: PauseReason): void {
   const { show } = useFrame.getState();
   if (show?.playback.position().playing !== true) return;
-  useFrame.setState({ held: why });
+  useFrame.setState({ pausedBy: why });
   show.playback.pause();
 }
 
-export async function begin(show: Show): Promise<void> {
-  if (useFrame.getState().begun) return;
+export async function begin(show: EmbedContent): Promise<void> {
+  if (useFrame.getState().started) return;
   await show.begin();
-  if (useFrame.getState().show === show) useFrame.setState({ begun: true });
+  if (useFrame.getState().show === show) useFrame.setState({ started: true });
 }
 
 export async function play(): Promise<void> {

@@ -1,6 +1,7 @@
 /**
- * The only script of the single file that a browser reads at once. All others lie in it packed, and are unpacked when they
- * are required: ten posters in an article do not read ten engines. The policy names each by its hash.
+ * The single-file build's loader, and the only script that runs at once. The other chunks are stored compressed and
+ * unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists each
+ * chunk's hash.
  */
 import { inflate } from "../../shared/link/inflate.ts";
 

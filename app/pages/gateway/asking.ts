@@ -1,47 +1,47 @@
-/** What would harm the programs that are connected waits until the reader has been told how. */
+/** Asks for confirmation before an action that would disrupt connected external clients. */
 import { create } from "zustand";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import type { Speed } from "../../shared/speed.ts";
 import type { GatewayPlayer } from "./player.ts";
 
-/** The worst last: one click may ask for several. */
-const HARMS = ["pause", "slower", "faster", "back", "discard", "leave"] as const;
-export type Harm = (typeof HARMS)[number];
+/** In order of severity. If one click causes several, the dialog shows the worst. */
+const DISRUPTIONS = ["pause", "slower", "faster", "back", "discard", "leave"] as const;
+export type Disruption = (typeof DISRUPTIONS)[number];
 
-interface Question {
-  readonly harm: Harm;
+interface Confirmation {
+  readonly disruption: Disruption;
   readonly answers: readonly ((yes: boolean) => void)[];
 }
 
-export const useQuestion = create<{ readonly question: Question | null }>(() => ({ question: null }));
+export const useConfirmation = create<{ readonly question: Confirmation | null }>(() => ({ question: null }));
 
 export function answer(yes: boolean): void {
-  const { question } = useQuestion.getState();
-  useQuestion.setState({ question: null });
+  const { question } = useConfirmation.getState();
+  useConfirmation.setState({ question: null });
   for (const one of question?.answers ?? []) one(yes);
 }
 
-function ask(harm: Harm): Promise<boolean> {
+function ask(disruption: Disruption): Promise<boolean> {
   return new Promise((resolve) =>
-    useQuestion.setState(({ question }) => ({
+    useConfirmation.setState(({ question }) => ({
       question: {
-        harm: HARMS.findLast((one) => one === harm || one === question?.harm) ?? harm,
+        disruption: DISRUPTIONS.findLast((one) => one === disruption || one === question?.disruption) ?? disruption,
         answers: [...(question?.answers ?? []), resolve],
       },
     })),
   );
 }
 
-/** Around the player, not in it: where it stops by itself, at a broken rule, it asks nobody. */
-export function asking(player: GatewayPlayer): LivePlayback {
-  const stops = (): Harm | null => (readWorld(player.world).playing ? "pause" : null);
+/** This wraps the player, so that the player's own pause at an invariant violation needs no confirmation. */
+export function withConfirmation(player: GatewayPlayer): LivePlayback {
+  const stops = (): Disruption | null => (readWorld(player.world).playing ? "pause" : null);
   /** An unrecorded part is lost by going back, whether or not a program is connected. */
-  const goesBack = (to = 0): Harm => {
+  const goesBack = (to = 0): Disruption => {
     const { headAt, recordEndsAt = headAt } = readWorld(player.world);
     return recordEndsAt < headAt && to < headAt ? "discard" : "back";
   };
-  const harms: { readonly [Name in keyof LivePlayback]?: (first: never) => Harm | null } = {
+  const disruptions: { readonly [Name in keyof LivePlayback]?: (first: never) => Disruption | null } = {
     pause: stops,
     toggle: stops,
     step: stops,
@@ -59,9 +59,9 @@ export function asking(player: GatewayPlayer): LivePlayback {
       const member: unknown = Reflect.get(player, name);
       if (typeof member !== "function") return member;
       return (...args: never[]): unknown => {
-        const harm = harms[name]?.(args[0] as never) ?? null;
-        const asks = harm !== null && (player.hasPrograms || harm === "discard");
-        return asks ? ask(harm).then((yes) => yes && member.apply(player, args)) : member.apply(player, args);
+        const disruption = disruptions[name]?.(args[0] as never) ?? null;
+        const asks = disruption !== null && (player.hasPrograms || disruption === "discard");
+        return asks ? ask(disruption).then((yes) => yes && member.apply(player, args)) : member.apply(player, args);
       };
     },
   });

@@ -1,4 +1,4 @@
-/** The gateway's page: etcd's sandbox, with real programs in it. */
+/** The gateway page's entry point: the etcd sandbox, with real client programs connected to it. */
 import "../../shared/styles/base.css";
 import { present } from "../../../engine/index.ts";
 import { prepareLang } from "../../i18n/use-text.ts";
@@ -7,12 +7,12 @@ import { browser } from "../../playback/live/create.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { queryParam, replaceUrl, setQuery } from "../../shared/url/location.ts";
 import { startPage } from "../sandbox/start.tsx";
-import { asking } from "./asking.ts";
+import { withConfirmation } from "./asking.ts";
 import { connectGateway } from "./connect.ts";
 import { GatewayPlayer } from "./player.ts";
-import { QuestionDialog } from "./question-dialog.tsx";
+import { ConfirmDialog } from "./question-dialog.tsx";
 
-/** It leaves the address, where it would be copied and shown; this tab keeps it for a reload. */
+/** Removes the token from the URL, where it could be copied or seen, and keeps it in this tab for a reload. */
 function takeToken(): string | null {
   const [, given] = /^#token=(\w+)$/.exec(location.hash) ?? [];
   if (given !== undefined) sessionStorage.setItem("token", given);
@@ -25,18 +25,18 @@ async function start(): Promise<void> {
   const root = present(document.querySelector<HTMLElement>("#root"), "#root");
   const ports = (document.documentElement.dataset["ports"] ?? "").split(",").map(Number);
   const token = takeToken();
-  // Links lead to the site, which cannot open a socket.
-  const around = {
+  // Shared links open the ordinary site, which cannot open a socket.
+  const environment = {
     ...browser,
     connect: cacheEngines(connectGateway),
     linkBase: () => new URL("./", location.href).href,
   };
-  const player = new GatewayPlayer(MAIN_WORLD, around, ports, token && `ws://${location.host}/gateway/${token}`);
-  // Browsers freeze tabs that are not looked at, unless they hold a lock.
+  const player = new GatewayPlayer(MAIN_WORLD, environment, ports, token && `ws://${location.host}/gateway/${token}`);
+  // Browsers freeze background tabs unless they hold a Web Lock.
   void navigator.locks.request("gateway", { mode: "shared" }, () => new Promise(() => undefined));
   addEventListener("hashchange", () => location.hash.startsWith("#token=") && location.reload());
   await prepareLang();
-  startPage(root, asking(player), <QuestionDialog />);
+  startPage(root, withConfirmation(player), <ConfirmDialog />);
 }
 
 void start();

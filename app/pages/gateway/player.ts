@@ -1,4 +1,4 @@
-/** A player whose own runs of etcd are open to real programs. Those of links, files and stories never are. */
+/** A live player whose etcd runs accept external clients. Runs from links, files and stories never do. */
 import { proxy } from "comlink";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import { gatewaySpec } from "../../../engine/gateway/spec.ts";
@@ -12,11 +12,11 @@ import { gatewayStore } from "../../views/external/gateway-status.ts";
 export class GatewayPlayer extends LivePlayer {
   readonly #ports: readonly number[];
   readonly #url: string | null;
-  #paced = 0;
+  #appliedSpeed = 0;
 
-  /** @param url of the bridge; null without its token */
-  constructor(world: WorldId, around: Environment, ports: readonly number[], url: string | null) {
-    super(world, around);
+  /** @param url the gateway's WebSocket URL, or null if the token is missing */
+  constructor(world: WorldId, environment: Environment, ports: readonly number[], url: string | null) {
+    super(world, environment);
     this.#ports = ports;
     this.#url = url;
     worldsStore.subscribe(() => this.#pace());
@@ -30,24 +30,24 @@ export class GatewayPlayer extends LivePlayer {
     return { ...super.info(), ...(this.hasPrograms && { externalClients: "connected" }) };
   }
 
-  override async restart(asked: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
-    const { seed, config } = asked;
+  override async restart(requested: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
+    const { seed, config } = requested;
     if (config.system !== "etcd" || config.lab !== undefined || commands.length > 0)
-      return await super.restart(asked, commands);
+      return await super.restart(requested, commands);
     const [ports, url] = [this.#ports, this.#url];
     const spec =
       config.etcd?.outside === undefined
         ? gatewaySpec(seed, ports)
         : { seed, config: { ...config, etcd: { ...config.etcd, outside: { ports } } } };
     if (!(await super.restart(spec))) return false;
-    const tell = proxy((status: GatewayStatus) => this.#heard(spec, status));
+    const notify = proxy((status: GatewayStatus) => this.#onStatus(spec, status));
     const isShown = (): boolean => readWorld(this.world).spec === spec;
     gatewayStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0, inherited: [] });
     if (url !== null)
-      await this.line.call(
-        async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, tell)),
+      await this.connection.call(
+        async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, notify)),
       );
-    this.#paced = 0;
+    this.#appliedSpeed = 0;
     this.#pace();
     return true;
   }
@@ -58,22 +58,23 @@ export class GatewayPlayer extends LivePlayer {
 
   #pace(): void {
     const { playing, speed } = readWorld(this.world);
-    const paced = playing && typeof speed === "number" ? speed : 0;
-    if (!this.#isAttached || paced === this.#paced) return;
-    this.#paced = paced;
-    // Another run may have come meanwhile, in an engine that has no gateway.
-    void this.line.call(
-      async (coordinator, key) => this.#isAttached && (await (coordinator as GatewayCoordinator).pace(key, paced)),
+    const appliedSpeed = playing && typeof speed === "number" ? speed : 0;
+    if (!this.#isAttached || appliedSpeed === this.#appliedSpeed) return;
+    this.#appliedSpeed = appliedSpeed;
+    // Another run may have started meanwhile, on an engine without a gateway.
+    void this.connection.call(
+      async (coordinator, key) =>
+        this.#isAttached && (await (coordinator as GatewayCoordinator).pace(key, appliedSpeed)),
     );
   }
 
-  #heard(spec: RunSpec, status: GatewayStatus): void {
+  #onStatus(spec: RunSpec, status: GatewayStatus): void {
     const { spec: shown, playing, speed } = readWorld(this.world);
     if (spec !== shown) return;
     const hadPrograms = this.hasPrograms;
     gatewayStore.setState(status);
     if (this.hasPrograms && !hadPrograms && speed !== 1) this.setSpeed(1);
-    // Without frames nobody else fetches what has changed.
+    // No animation frames are running, so nothing else would fetch the new state.
     if (playing ? document.hidden : hadPrograms || this.hasPrograms) void this.placeInline();
   }
 }

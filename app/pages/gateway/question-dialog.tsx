@@ -1,22 +1,22 @@
 import css from "../../views/external/outside.module.css";
-import { useWords } from "../../views/external/words.ts";
+import { useExternalStrings } from "../../views/external/words.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
-import { answer, useQuestion } from "./asking.ts";
+import { answer, useConfirmation } from "./asking.ts";
 
-export function QuestionDialog() {
-  const words = useWords();
-  const harm = useQuestion(({ question }) => question?.harm);
-  if (harm === undefined) return null;
-  const [title, says, deed] = words.harms[harm];
+export function ConfirmDialog() {
+  const strings = useExternalStrings();
+  const disruption = useConfirmation(({ question }) => question?.disruption);
+  if (disruption === undefined) return null;
+  const [title, text, confirmLabel] = strings.harms[disruption];
   return (
-    <Dialog title={title} close={words.close} onClose={() => answer(false)}>
-      <p>{says}</p>
+    <Dialog title={title} close={strings.close} onClose={() => answer(false)}>
+      <p>{text}</p>
       <div className={css["answers"]}>
         <Button look="solid" onClick={() => answer(true)}>
-          {deed}
+          {confirmLabel}
         </Button>
-        <Button onClick={() => answer(false)}>{words.cancel}</Button>
+        <Button onClick={() => answer(false)}>{strings.cancel}</Button>
       </div>
     </Dialog>
   );

@@ -1,8 +1,8 @@
-/** Under the sandbox's stage: the way to the futures that were left, and at a story's end to those that it might have had. */
+/** The buttons under the sandbox's stage that open other branches, and offer "What if" branches when a story ends. */
 import { Suspense } from "react";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { isFault, kindOf } from "../../features/branches/names.ts";
-import { WORDS, type Words } from "../../features/branches/words.ts";
+import { MESSAGES, type BranchStrings } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -13,7 +13,7 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 const BranchesDialog = lazyPanel(() => import("./branches-dialog.tsx"));
 
 export default function SandboxBranches() {
-  const words = WORDS[useLanguage().lang];
+  const strings = MESSAGES[useLanguage().lang];
   const player = usePlayer();
   const count = useWorld(({ branches }) => branches);
   const compared = useWorld((world) => world.compared);
@@ -24,29 +24,29 @@ export default function SandboxBranches() {
   );
   return (
     <>
-      {isOver ? <WhatIfs words={words} /> : null}
-      {count > 0 ? <Button onClick={() => player.compare(count - 1)}>{words.others(count)}</Button> : null}
+      {isOver ? <WhatIfs strings={strings} /> : null}
+      {count > 0 ? <Button onClick={() => player.compare(count - 1)}>{strings.others(count)}</Button> : null}
       <Suspense fallback={null}>{compared === undefined ? null : <BranchesDialog compared={compared} />}</Suspense>
     </>
   );
 }
 
-function WhatIfs({ words }: { readonly words: Words }) {
+function WhatIfs({ strings }: { readonly strings: BranchStrings }) {
   const player = usePlayer();
   const futures = useWorld(({ loadedStory }) => loadedStory?.futures) ?? [];
   const isLost = useView(
     ({ lab }) => lab?.resource?.fenced === false && lab.resource.writes.some(({ lostUpdate }) => lostUpdate),
   );
-  const isLawless = useView(({ settings }) => settings.broken.length > 0);
+  const hasDisabledRules = useView(({ settings }) => settings.broken.length > 0);
   const fault = useRecording()?.commands.find(({ command }) => isFault(kindOf(command)));
   const offer = (label: string | undefined, change: Micros | string) => (
     <Button onClick={() => void player.whatIf(change)}>{label}</Button>
   );
   return (
     <>
-      {isLost && futures.includes("fence") ? offer(words.addFence, "fence") : null}
-      {isLawless && futures.includes("kept") ? offer(words.keepRule, "kept") : null}
-      {fault === undefined ? null : offer(words.deeds[kindOf(fault.command)][1], fault.at)}
+      {isLost && futures.includes("fence") ? offer(strings.addFence, "fence") : null}
+      {hasDisabledRules && futures.includes("kept") ? offer(strings.keepRule, "kept") : null}
+      {fault === undefined ? null : offer(strings.deeds[kindOf(fault.command)][1], fault.at)}
     </>
   );
 }

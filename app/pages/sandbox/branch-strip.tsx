@@ -1,9 +1,9 @@
-/** Under the sandbox's timeline, on its scale: the futures that were left stay in sight, each from where it parts. */
+/** A row under the sandbox's timeline that shows the other branches, each from the time at which it diverges. */
 import { useMemo } from "react";
 import { divergenceOf } from "../../../engine/index.ts";
 import css from "../../features/branches/branches.module.css";
 import { nameOf } from "../../features/branches/names.ts";
-import { WORDS } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -11,27 +11,27 @@ import { originOf } from "../../playback/store/origin.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import type { TimelineRowProps } from "../../views/panels/timeline.tsx";
 
-/** The latest; the dialog lists all. */
+/** Only the latest branches are shown. The dialog lists them all. */
 const SHOWN_MAX = 2;
 
 export default function Strip({ x, left, width }: TimelineRowProps) {
-  const words = WORDS[useLanguage().lang];
+  const strings = MESSAGES[useLanguage().lang];
   const player = usePlayer();
   const origin = useWorld(originOf);
   const run = useRecording();
   const lines = useMemo(
     () =>
-      [...(run?.futures ?? []).entries()].slice(-SHOWN_MAX).flatMap(([i, future]) =>
+      [...(run?.futures ?? []).entries()].slice(-SHOWN_MAX).flatMap(([i, branch]) =>
         run === null
           ? []
           : {
               i,
-              name: nameOf(future, run, origin, words),
-              from: divergenceOf(run.commands, future.commands)?.at ?? 0,
-              to: future.at,
+              name: nameOf(branch, run, origin, strings),
+              from: divergenceOf(run.commands, branch.commands)?.at ?? 0,
+              to: branch.at,
             },
       ),
-    [run, origin, words],
+    [run, origin, strings],
   );
   return (
     <div className={css["strip"]} style={{ left, width }}>
@@ -45,7 +45,7 @@ export default function Strip({ x, left, width }: TimelineRowProps) {
                 : { right: width - x(from) + 8, maxWidth: x(from) }
             }
           >
-            {name} · <u>{words.compare}</u>
+            {name} · <u>{strings.compare}</u>
           </span>
         </button>
       ))}

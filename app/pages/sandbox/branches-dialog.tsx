@@ -1,10 +1,10 @@
-/** The futures of a sandbox's run: the one on the stage beside another, and all in a list. */
+/** The dialog that compares the current branch with another, and lists, renames and deletes branches. */
 import { useCallback, useState } from "react";
 import { type Branch, BRANCH_NAME_MAX, type Branches, type Recording } from "../../../engine/index.ts";
 import css from "../../features/branches/branches.module.css";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
 import { nameOf } from "../../features/branches/names.ts";
-import { WORDS, type Words } from "../../features/branches/words.ts";
+import { MESSAGES, type BranchStrings } from "../../features/branches/words.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
@@ -13,17 +13,17 @@ import { readWorld } from "../../playback/store/worlds.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
-import { useAnswer } from "../../shared/ui/use-answer.ts";
+import { useAsync } from "../../shared/ui/use-answer.ts";
 import { horizonOf } from "./branch-horizon.ts";
 
 export default function BranchesDialog({ compared }: { readonly compared: number }) {
-  const words = WORDS[useLanguage().lang];
+  const strings = MESSAGES[useLanguage().lang];
   const player = usePlayer();
-  const run = useAnswer(useCallback(() => player.recording(), [player]));
+  const run = useAsync(useCallback(() => player.recording(), [player]));
   if (!run || run instanceof Error) return null;
   return (
-    <Dialog wide title={words.heading} close={words.stage.close} onClose={() => player.compare(undefined)}>
-      <Comparison {...{ run, compared, words }} />
+    <Dialog wide title={strings.heading} close={strings.stage.close} onClose={() => player.compare(undefined)}>
+      <Comparison {...{ run, compared, strings }} />
     </Dialog>
   );
 }
@@ -31,10 +31,10 @@ export default function BranchesDialog({ compared }: { readonly compared: number
 interface Props {
   readonly run: Recording;
   readonly compared: number;
-  readonly words: Words;
+  readonly strings: BranchStrings;
 }
 
-function Comparison({ run, compared, words }: Props) {
+function Comparison({ run, compared, strings }: Props) {
   const player = usePlayer();
   const origin = useWorld(originOf);
   const [{ name, futures = [] }, setEdited] = useState<Branches>(run);
@@ -53,39 +53,39 @@ function Comparison({ run, compared, words }: Props) {
     void player.switchBranch(compared);
     player.compare(undefined);
   };
-  const names = [nameOf(shown, other, origin, words), nameOf(other, shown, origin, words)] as const;
+  const names = [nameOf(shown, other, origin, strings), nameOf(other, shown, origin, strings)] as const;
   return (
     <>
-      <BranchComparison {...{ fork, names, words }}>
-        {/* One from a link is not known to fit its run before it was compared. */}
+      <BranchComparison {...{ fork, names, strings }}>
+        {/* A branch from a link is only known to be valid once it has been compared. */}
         {fork === undefined || fork instanceof Error ? null : (
           <Button look="solid" onClick={go}>
-            {words.go}: {names[1]}
+            {strings.go}: {names[1]}
           </Button>
         )}
       </BranchComparison>
       <ul className={css["list"]}>
         <li>
-          <NameField {...{ name, words }} usual={names[0]} onChange={(given) => change({ name: given })} />
-          {words.shown}
+          <NameField {...{ name, strings }} defaultName={names[0]} onChange={(given) => change({ name: given })} />
+          {strings.shown}
         </li>
-        {futures.map((future, i) => {
-          const called = nameOf(future, shown, origin, words);
+        {futures.map((branch, i) => {
+          const called = nameOf(branch, shown, origin, strings);
           const rename = (given: string | undefined): void =>
-            change({ futures: futures.with(i, { ...future, name: given }) });
+            change({ futures: futures.with(i, { ...branch, name: given }) });
           return (
             <li key={i}>
-              <NameField name={future.name} usual={called} words={words} onChange={rename} />
+              <NameField name={branch.name} defaultName={called} strings={strings} onChange={rename} />
               <Button
-                aria-label={`${words.compare}: ${called}`}
+                aria-label={`${strings.compare}: ${called}`}
                 aria-pressed={i === compared}
                 {...(i === compared && { look: "quiet" })}
                 onClick={() => player.compare(i)}
               >
-                {words.compare}
+                {strings.compare}
               </Button>
-              <Button aria-label={`${words.remove}: ${called}`} onClick={() => remove(i)}>
-                {words.remove}
+              <Button aria-label={`${strings.remove}: ${called}`} onClick={() => remove(i)}>
+                {strings.remove}
               </Button>
             </li>
           );
@@ -95,10 +95,10 @@ function Comparison({ run, compared, words }: Props) {
   );
 }
 
-/** A new name runs nothing again. */
+/** Renaming a branch does not rerun the comparison. */
 function useFork(run: Recording, { commands, n, at }: Branch) {
   const player = usePlayer();
-  return useAnswer(
+  return useAsync(
     useCallback(() => {
       const world = readWorld(player.world);
       const until = horizonOf(run, { commands, n, at }, world);
@@ -109,18 +109,18 @@ function useFork(run: Recording, { commands, n, at }: Branch) {
 
 interface NameProps {
   readonly name: string | undefined;
-  readonly usual: string;
-  readonly words: Words;
+  readonly defaultName: string;
+  readonly strings: BranchStrings;
   readonly onChange: (name: string | undefined) => void;
 }
 
-function NameField({ name = "", usual, words, onChange }: NameProps) {
+function NameField({ name = "", defaultName, strings, onChange }: NameProps) {
   return (
     <TextField
       bare
-      label={words.name}
+      label={strings.name}
       value={name}
-      placeholder={usual}
+      placeholder={defaultName}
       maxLength={BRANCH_NAME_MAX}
       onChange={(typed) => onChange(typed.trimStart() || undefined)}
     />

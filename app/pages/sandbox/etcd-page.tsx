@@ -1,10 +1,10 @@
-/** An etcd cluster: its keyspace, leases and watches, the way of each request, and a console. */
+/** The etcd sandbox, with panels for the console, keys, requests, leases, watches and storage. */
 import { useMemo } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { StageExtension } from "../../views/cluster/extension.ts";
 import { LocksLane } from "../../views/external/lane.tsx";
-import { AskedPanel } from "../../views/external/requests-panel.tsx";
+import { ExternalRequestsPanel } from "../../views/external/requests-panel.tsx";
 import { useExternalExtension } from "../../views/external/use-extension.ts";
 import { OwnLane } from "../../views/panels/own-lane.ts";
 import { Frame } from "./frame.tsx";
@@ -17,12 +17,12 @@ const WatchesPanel = lazyPanel(() => import("../../views/panels/etcd/watches-pan
 const StoragePanel = lazyPanel(() => import("../../views/panels/etcd/storage-panel.tsx"));
 const RequestsPanel = lazyPanel(() => import("../../views/panels/etcd/requests-panel.tsx"));
 
-const OUTSIDE = { Lane: LocksLane };
-const ASKED: Panel = { id: "asked", tab: "story", content: <AskedPanel /> };
+const EXTERNAL_LANE = { Lane: LocksLane };
+const EXTERNAL_REQUESTS: Panel = { id: "asked", tab: "story", content: <ExternalRequestsPanel /> };
 
 export default function EtcdPage() {
   const text = useText();
-  const wing = useExternalExtension();
+  const extension = useExternalExtension();
   const panels = useMemo(
     (): readonly Panel[] => [
       { id: "console", tab: "code", content: <ConsolePanel /> },
@@ -35,9 +35,13 @@ export default function EtcdPage() {
     [text],
   );
   return (
-    <StageExtension value={wing}>
-      <OwnLane value={wing && OUTSIDE}>
-        <Frame panels={wing ? [ASKED, ...panels] : panels} first={wing ? "scenes" : "console"} writesIn="console" />
+    <StageExtension value={extension}>
+      <OwnLane value={extension && EXTERNAL_LANE}>
+        <Frame
+          panels={extension ? [EXTERNAL_REQUESTS, ...panels] : panels}
+          first={extension ? "scenes" : "console"}
+          writesIn="console"
+        />
       </OwnLane>
     </StageExtension>
   );

@@ -1,7 +1,7 @@
-/** The frame of every page: one cluster, what surrounds it, and the transport under all of it. */
+/** The layout of every sandbox page: header, cluster stage, side panels and playback controls. */
 import { Suspense, useCallback, useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { mayBeTroubled, settings } from "../../playback/store/selectors.ts";
+import { mayNeedRecovery, settings } from "../../playback/store/selectors.ts";
 import { useStarted } from "../../playback/store/use-started.ts";
 import { useView } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -18,14 +18,14 @@ import { HintLine } from "./hint-line.tsx";
 import PageKeys from "./page-keys.ts";
 import css from "./pages.module.css";
 import type { Panel } from "./panel.ts";
-import { Side } from "./side.tsx";
+import { SidePanels } from "./side.tsx";
 import { useChoice } from "./use-choice.ts";
 import { usePanels } from "./use-panels.tsx";
 
-/** What is not seen at first is fetched when it is. */
-const Troubles = lazyPanel(() => import("../../views/cluster/panics.tsx"));
+/** Parts that are not visible at first load on demand. */
+const Problems = lazyPanel(() => import("../../views/cluster/panics.tsx"));
 const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
-/** Before the first leader there is nothing on it. */
+/** The timeline is empty until the first leader is elected. */
 const Timeline = lazyPanel(() => import("../../views/panels/timeline.tsx"));
 const StageTools = lazyPanel(() => import("../../views/cluster/stage-tools.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
@@ -34,15 +34,15 @@ const BranchStrip = lazyPanel(() => import("./branch-strip.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 
-/** As in the style sheets: below this, one column. */
+/** Must match the style sheets' breakpoint for the one-column layout. */
 const NARROW = "(max-width: 56rem)";
 
 interface Props {
-  /** The subject's own; those that every cluster has follow. */
+  /** This page's own panels. `usePanels` adds the common ones. */
   readonly panels: readonly Panel[];
   /** The panel that is open at first. */
   readonly first: string;
-  /** The panel in which the reader writes. */
+  /** The id of the panel in which the user writes values. */
   readonly writesIn?: string;
 }
 
@@ -55,8 +55,8 @@ export function Frame({ panels: own, first, writesIn }: Props) {
   const panels = usePanels(own);
   const [choice, choose] = useChoice();
   const started = useStarted();
-  const troubled = useView(mayBeTroubled);
-  const lawless = useView((view) => settings(view).broken.length > 0);
+  const needsRecovery = useView(mayNeedRecovery);
+  const hasDisabledRules = useView((view) => settings(view).broken.length > 0);
   const openHelp = useCallback(() => setHelp(true), []);
   const show = useCallback((id: string) => choose(id, "page"), [choose]);
   const toWriting = useCallback(() => choose(writesIn, "page"), [choose, writesIn]);
@@ -70,8 +70,8 @@ export function Frame({ panels: own, first, writesIn }: Props) {
           <Notices />
         </div>
         <Suspense fallback={null}>
-          {lawless ? <RulesOff /> : null}
-          {troubled ? <Troubles onTab={show} /> : null}
+          {hasDisabledRules ? <RulesOff /> : null}
+          {needsRecovery ? <Problems onTab={show} /> : null}
         </Suspense>
         <PageKeys on={keys} onHelp={openHelp} />
         <div className={css["hands"]}>
@@ -97,7 +97,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
           </span>
         ) : null}
         <ShowPanel value={show}>
-          <Side {...{ panels, first, choice, choose }} />
+          <SidePanels {...{ panels, first, choice, choose }} />
         </ShowPanel>
         <Suspense fallback={null}>{started ? <Announcer /> : null}</Suspense>
       </aside>

@@ -1,3 +1,4 @@
+/** The sandbox's header: navigation, sharing, theme, help and language. */
 import { Suspense, useState } from "react";
 import { create } from "zustand";
 import { otherLang } from "../../i18n/lang.ts";
@@ -21,7 +22,7 @@ import { Subjects } from "./subjects.tsx";
 const ShareDialog = lazyPanel(() => import("../../features/share/share-dialog.tsx"));
 
 type Dialog = "share" | "embed" | null;
-/** Not in the head's state: another subject's page brings a new head, and what the reader has opened stays. */
+/** This is outside the header's state, so an open dialog survives a switch to another sandbox page. */
 const useOpen = create<{ dialog: Dialog }>(() => ({ dialog: null }));
 const setDialog = (dialog: Dialog): void => useOpen.setState({ dialog });
 

@@ -29,7 +29,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** Gestures, keys, and what the marks mean. */
+/** Explains the gestures, keyboard shortcuts and symbols. */
 export default function HelpDialog({ keys, onKeys, onClose }: Props) {
   const text = useText();
   const shift = text("key.shift");

@@ -2,7 +2,7 @@ import { useText } from "../../i18n/use-text.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import css from "./pages.module.css";
 
-/** What the hand can do on the stage, said once and quietly. */
+/** A one-line hint about the stage's gestures. */
 export function HintLine() {
   const text = useText();
   const coarse = useMedia("(pointer: coarse)");

@@ -1,4 +1,4 @@
-/** A lock lab: who holds and who waits, the programs line by line, and the stories. */
+/** The lock sandbox, with panels for the lock's state, the clients' code, stories and setup. */
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";

@@ -1,7 +1,4 @@
-/**
- * Keys that act on the whole page. They stand back where the focused control uses them itself, inside dialogs, and when
- * they are turned off.
- */
+/** The sandbox's keyboard shortcuts. They do not apply inside dialogs, or to keys that the focused control uses. */
 import { useEffect } from "react";
 import type { StepKind } from "../../../engine/index.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -33,7 +30,6 @@ interface Props {
   readonly onHelp: () => void;
 }
 
-/** Shows nothing: it only listens. */
 export default function PageKeys({ on, onHelp }: Props) {
   const player = usePlayer();
   useEffect(() => {

@@ -1,15 +1,15 @@
-/** Four tabs, the same for every subject: what happens, what is so, why it does so, what if. Each holds panels. */
+/** Every sandbox page has these four tabs, and each tab holds panels. */
 import type { ReactNode } from "react";
 
 export const TABS = ["story", "state", "code", "setup"] as const;
 
 export interface Panel {
-  /** Links name the panel that was open by this, so it never changes. */
+  /** Links store the open panel's id, so it must never change. */
   readonly id: string;
   readonly tab: (typeof TABS)[number];
-  /** Without one it cannot be folded: it is what its tab is for. */
+  /** A panel without a title is its tab's main content, and cannot be collapsed. */
   readonly title?: ReactNode;
-  /** Unfolded until the reader folds it. */
+  /** Whether it starts expanded. */
   readonly open?: boolean;
   readonly content: ReactNode;
 }

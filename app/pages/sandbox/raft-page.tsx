@@ -1,4 +1,4 @@
-/** Raft with a register on it. */
+/** The Raft sandbox, whose state machine is a single register. */
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel.ts";

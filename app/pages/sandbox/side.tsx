@@ -1,21 +1,21 @@
-/** The four tabs. Only unfolded panels are in the page: the others cost nothing, and are fetched when they are opened. */
+/** The sandbox's tabs and collapsible panels. Only expanded panels are rendered, and each loads when first opened. */
 import { type RefObject, Suspense, useEffect, useRef } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Tabs } from "../../shared/ui/tabs.tsx";
 import { type Panel, TABS } from "./panel.ts";
 import css from "./side.module.css";
-import type { Choice, Choose } from "./use-choice.ts";
+import type { PanelChoice, Choose } from "./use-choice.ts";
 
 interface Props {
   readonly panels: readonly Panel[];
   /** The panel that is shown until another is chosen. */
   readonly first: string;
-  readonly choice: Choice;
+  readonly choice: PanelChoice;
   readonly choose: Choose;
 }
 
-export function Side({ panels, first, choice, choose }: Props) {
+export function SidePanels({ panels, first, choice, choose }: Props) {
   const text = useText();
   const player = usePlayer();
   const named = (name: string | undefined) => panels.find(({ id }) => id === name);
@@ -29,11 +29,11 @@ export function Side({ panels, first, choice, choose }: Props) {
       {panels
         .filter((panel) => panel.tab === tab)
         .map((panel) => (
-          <Fold
+          <PanelSection
             key={panel.id}
             panel={panel}
             open={panel.title === undefined || (choice.open[panel.id] ?? panel.open === true)}
-            asked={choice.id === panel.id && choice.by !== "hand" ? choice : null}
+            requested={choice.id === panel.id && choice.by !== "hand" ? choice : null}
             onToggle={(open) => choose(open ? panel.id : topOf(tab), "hand", { [panel.id]: open })}
           />
         ))}
@@ -54,18 +54,18 @@ export function Side({ panels, first, choice, choose }: Props) {
   );
 }
 
-interface FoldProps {
+interface PanelSectionProps {
   readonly panel: Panel;
   readonly open: boolean;
-  /** It was asked for from afar. */
-  readonly asked: Choice | null;
+  /** Set if a link or a button elsewhere opened this panel. */
+  readonly requested: PanelChoice | null;
   readonly onToggle: (open: boolean) => void;
 }
 
-function Fold({ panel: { id, title, content }, open, asked, onToggle }: FoldProps) {
+function PanelSection({ panel: { id, title, content }, open, requested, onToggle }: PanelSectionProps) {
   const text = useText();
   const fold = useRef<HTMLDivElement>(null);
-  useInSight(fold, asked);
+  useScrollIntoView(fold, requested);
   return (
     <div ref={fold} className={css["fold"]} data-panel={id} tabIndex={-1}>
       {title === undefined ? null : (
@@ -80,17 +80,17 @@ function Fold({ panel: { id, title, content }, open, asked, onToggle }: FoldProp
   );
 }
 
-/** It and the panels above it grow as they are fetched: it is kept in sight until the reader's hand takes over. */
-function useInSight(fold: RefObject<HTMLElement | null>, asked: Choice | null): void {
+/** Panels grow as they load, so this keeps the panel in view until the user scrolls, clicks or types. */
+function useScrollIntoView(fold: RefObject<HTMLElement | null>, requested: PanelChoice | null): void {
   useEffect(() => {
     const element = fold.current;
     const tab = element?.parentElement;
-    if (!element || !tab || asked === null) return undefined;
-    // The button that asked may be gone with its tab.
-    if (asked.by === "page" && document.activeElement === document.body) element.focus({ preventScroll: true });
+    if (!element || !tab || requested === null) return undefined;
+    // The button that opened the panel may have been removed with its tab.
+    if (requested.by === "page" && document.activeElement === document.body) element.focus({ preventScroll: true });
     const sizes = new ResizeObserver(() => {
-      // On a phone the whole page scrolls, and a link shall open on the stage.
-      if (asked.by === "link") tab.scrollTop = element.offsetTop;
+      // On a phone the whole page scrolls, and a link should open with the stage in view.
+      if (requested.by === "link") tab.scrollTop = element.offsetTop;
       else element.scrollIntoView({ block: "nearest" });
     });
     for (const child of tab.children) sizes.observe(child);
@@ -99,5 +99,5 @@ function useInSight(fold: RefObject<HTMLElement | null>, asked: Choice | null): 
     for (const type of ["pointerdown", "wheel", "keydown"])
       addEventListener(type, () => over.abort(), { signal: over.signal, capture: true, passive: true });
     return () => over.abort();
-  }, [fold, asked]);
+  }, [fold, requested]);
 }

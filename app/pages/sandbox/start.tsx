@@ -1,9 +1,9 @@
-/** Puts the page into the document and starts its world. */
+/** Renders the sandbox and starts its run. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
-import { followLinks, startWorld } from "../../playback/live/start.ts";
+import { followLinks, startRun } from "../../playback/live/start.ts";
 import { hasStarted } from "../../playback/store/selectors.ts";
 import { subjectOf } from "../../playback/store/subject.ts";
 import { useView, useWorld, WorldContext } from "../../playback/store/use.ts";
@@ -20,7 +20,7 @@ export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_WO
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
-  void startWorld(player, window.location);
+  void startRun(player, window.location);
   followLinks(player);
   onDroppedFile((file) => void player.loadLink(file));
   renderRoot(
@@ -50,11 +50,11 @@ function Page({ player }: { readonly player: LivePlayback }) {
   );
 }
 
-/** The page of what runs. The one before stays until the next is there. */
+/** Chooses the page for the current run. The previous page stays until the next one has loaded. */
 function SubjectPage() {
   const subject = useDeferredValue(useWorld(subjectOf));
   const started = useView(hasStarted);
-  // It is small, and would else come after its run, which the page before cannot show.
+  // Prefetch the small lock page. It would otherwise arrive after its run, which the previous page cannot show.
   useEffect(() => void (started && loadLabPage()), [started]);
   return (
     <Suspense fallback={null}>

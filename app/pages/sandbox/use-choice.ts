@@ -1,26 +1,30 @@
 import { useCallback, useLayoutEffect } from "react";
 import { create } from "zustand";
-import { type Subject, subjectOf } from "../../playback/store/subject.ts";
+import { type SandboxKind, subjectOf } from "../../playback/store/subject.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import type { WorldState } from "../../playback/store/worlds.ts";
+import type { RunState } from "../../playback/store/worlds.ts";
 
-/** The panel that was last asked for. Its tab is the open one. */
-export interface Choice {
+/** The most recently chosen panel. Its tab is the open one. */
+export interface PanelChoice {
   readonly id: string | undefined;
-  /** `hand`: at its own title, so it is in sight. `page`: by its tab, or a button elsewhere. */
+  /** `hand`: by its own title, so it is already in view. `page`: by its tab, or by a button elsewhere. */
   readonly by: "hand" | "page" | "link";
-  /** What was folded and unfolded, by id. */
+  /** The panels that were expanded or collapsed, by id. */
   readonly open: Readonly<Record<string, boolean>>;
 }
 
-export type Choose = (id: string | undefined, by: Choice["by"], open?: Choice["open"]) => void;
+export type Choose = (id: string | undefined, by: PanelChoice["by"], open?: PanelChoice["open"]) => void;
 
-const NONE: Choice = { id: undefined, by: "hand", open: {} };
+const NONE: PanelChoice = { id: undefined, by: "hand", open: {} };
 
-/** Not in a page's state: a subject's page comes a little after its run, and the reader may have chosen by then. */
-const useChoices = create<Partial<Record<Subject, Choice>> & { heeded?: WorldState["linkTab"] }>(() => ({}));
+/**
+ * This is global state, because a page loads shortly after its run starts and the user may choose a panel meanwhile.
+ */
+const useChoices = create<Partial<Record<SandboxKind, PanelChoice>> & { appliedLinkTab?: RunState["linkTab"] }>(
+  () => ({}),
+);
 
-export function useChoice(): readonly [Choice, Choose] {
+export function useChoice(): readonly [PanelChoice, Choose] {
   const subject = useWorld(subjectOf);
   const choose = useCallback<Choose>(
     (id, by, open = id === undefined ? {} : { [id]: true }) =>
@@ -29,8 +33,8 @@ export function useChoice(): readonly [Choice, Choose] {
   );
   const linked = useWorld((world) => world.linkTab);
   useLayoutEffect(() => {
-    if (useChoices.getState().heeded === linked) return;
-    useChoices.setState({ heeded: linked });
+    if (useChoices.getState().appliedLinkTab === linked) return;
+    useChoices.setState({ appliedLinkTab: linked });
     choose(linked?.id, "link");
   }, [linked, choose]);
   return [useChoices((choices) => choices[subject] ?? NONE), choose];

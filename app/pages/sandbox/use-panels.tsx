@@ -1,4 +1,4 @@
-/** The panels that every cluster has. In each tab they follow the subject's own. */
+/** Adds the panels that all sandbox pages share. In each tab they follow the page's own panels. */
 import { useText } from "../../i18n/use-text.ts";
 import { runsRaft } from "../../playback/store/leader.ts";
 import { subjectOf } from "../../playback/store/subject.ts";
@@ -18,7 +18,7 @@ const RuleCases = lazyPanel(() => import("../../views/panels/rule-cases.tsx"));
 const RulesPanel = lazyPanel(() => import("../../views/panels/rules-panel.tsx"));
 const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
 
-/** Servers that run no Raft have none of these. */
+/** These panels are hidden if the servers do not run Raft. */
 const OF_RAFT = new Set(["log", "rules", "raft"]);
 
 export function usePanels(own: readonly Panel[]): readonly Panel[] {

@@ -1,25 +1,25 @@
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type Alternative, alternativesOf } from "../../features/branches/alternatives.ts";
 import css from "../../features/branches/branches.module.css";
-import { WORDS } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/words.ts";
 
 interface Props {
   readonly isAtEnd: boolean;
   readonly onChoose: (alternative: Alternative) => void;
 }
 
-/** Under a story's scenes: its other futures, each one click away. */
-export function StoryOffers({ isAtEnd, onChoose }: Props) {
-  const { lang, of } = useWords();
+/** The buttons under a story's scenes that open its alternative branches. */
+export function BranchButtons({ isAtEnd, onChoose }: Props) {
+  const { lang, of } = useStoryStrings();
   const replay = useReplayState((state) => state.replay);
   const chapter = useReplayState((state) => state.chapter);
   const undone = useReplayState((state) => state.undone);
   const all = alternativesOf(useReplayPlayback().story, { replay, chapter, undone }, isAtEnd);
   if (all.length === 0) return null;
   return (
-    <div className={css["offers"]} role="group" aria-label={WORDS[lang].heading}>
+    <div className={css["offers"]} role="group" aria-label={MESSAGES[lang].heading}>
       {all.map((one) => (
         <Button key={one.label[0]} onClick={() => onChoose(one)}>
           <ForkSign />

@@ -1,19 +1,19 @@
-/** Two futures of a story, in the place of its stage and timeline. */
+/** Compares two branches of a story, in place of its stage and timeline. */
 import { useCallback, useEffect, useRef } from "react";
 import { both } from "../../../engine/index.ts";
 import type { Alternative } from "../../features/branches/alternatives.ts";
 import css from "../../features/branches/branches.module.css";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
 import { nameOf } from "../../features/branches/names.ts";
-import { WORDS } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/words.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { useAnswer } from "../../shared/ui/use-answer.ts";
+import { useAsync } from "../../shared/ui/use-answer.ts";
 import { siteUrl } from "../../shared/url/site.ts";
-import { useWords, type Words } from "../../views/story/strings.ts";
+import { useStoryStrings, type StoryStrings } from "../../views/story/strings.ts";
 
 interface Props {
   readonly alternative: Alternative;
@@ -22,9 +22,9 @@ interface Props {
 
 export function StoryBranches({ alternative, onClose }: Props) {
   const player = useReplayPlayback();
-  const language = useWords();
-  const words = WORDS[language.lang];
-  const answer = useAnswer(useCallback(() => compare(player, alternative, language), [player, alternative, language]));
+  const language = useStoryStrings();
+  const strings = MESSAGES[language.lang];
+  const answer = useAsync(useCallback(() => compare(player, alternative, language), [player, alternative, language]));
   const { fork, names = ["", ""] as const, link } = answer instanceof Error ? { fork: answer } : { ...answer };
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -40,17 +40,17 @@ export function StoryBranches({ alternative, onClose }: Props) {
   }, [onClose]);
   const { watch } = alternative;
   return (
-    <section ref={section} className={css["inStory"]} tabIndex={-1} aria-label={words.heading}>
-      <BranchComparison {...{ fork, names, words }}>
-        <Button onClick={onClose}>{words.back}</Button>
+    <section ref={section} className={css["inStory"]} tabIndex={-1} aria-label={strings.heading}>
+      <BranchComparison {...{ fork, names, strings }}>
+        <Button onClick={onClose}>{strings.back}</Button>
         {watch === undefined ? null : (
           <Button onClick={() => void (typeof watch === "number" ? player.open(watch) : player.redo(watch))}>
-            {words.watch}
+            {strings.watch}
           </Button>
         )}
         {link === undefined ? null : (
           <a href={link} target="_blank">
-            {words.inSandbox}
+            {strings.inSandbox}
           </a>
         )}
       </BranchComparison>
@@ -58,12 +58,12 @@ export function StoryBranches({ alternative, onClose }: Props) {
   );
 }
 
-async function compare(player: ReplayPlayback, { ways }: Alternative, { lang, of }: Words) {
+async function compare(player: ReplayPlayback, { plans }: Alternative, { lang, of }: StoryStrings) {
   const { story, state } = player;
-  const { startsAt } = ways[0].plot;
+  const { startsAt } = plans[0].plot;
   const { endsAt } = state.replay;
   const runs = await Promise.all(
-    both(ways, async ({ plot, own, name }) => ({
+    both(plans, async ({ plot, own, name }) => ({
       ...(await player.compute((engine) => engine.momentOf(plot, own, endsAt))),
       name: name && of(name),
     })),
@@ -74,6 +74,6 @@ async function compare(player: ReplayPlayback, { ways }: Alternative, { lang, of
     encodeLink({ ...one, futures: [other], view: { story: story.id, compared: 0 } }),
     loadLang(lang),
   ]);
-  const names = [nameOf(one, other, startsAt, WORDS[lang]), nameOf(other, one, startsAt, WORDS[lang])] as const;
+  const names = [nameOf(one, other, startsAt, MESSAGES[lang]), nameOf(other, one, startsAt, MESSAGES[lang])] as const;
   return { fork, names, link: link.ok ? siteUrl(`#${link.value}`) : undefined };
 }

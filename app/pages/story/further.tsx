@@ -1,11 +1,11 @@
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import css from "../../views/story/page.module.css";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 
-/** With a chapter's last scene: the cases that go deeper. */
-export function Further() {
-  const words = useWords();
+/** Links to related cases, shown with a chapter's last scene. */
+export function RelatedCases() {
+  const strings = useStoryStrings();
   const { cases, part } = useReplayPlayback().story.script;
   const isDue = useReplayState(
     ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
@@ -13,13 +13,13 @@ export function Further() {
   if (cases === undefined || !isDue) return null;
   return (
     <p className={css["further"]}>
-      {words.more}
+      {strings.more}
       {Object.entries(cases).map(([id, title]) => (
         <a key={id} href={siteUrl(`?story=${id}`)}>
-          {words.of(title)}
+          {strings.of(title)}
         </a>
       ))}
-      {part === "lock" || part === "today" ? <a href={siteUrl("compare/")}>{words.lab.which}</a> : null}
+      {part === "lock" || part === "today" ? <a href={siteUrl("compare/")}>{strings.lab.which}</a> : null}
     </p>
   );
 }

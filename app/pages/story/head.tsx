@@ -1,3 +1,4 @@
+/** The story page's header: navigation, sharing and language. */
 import { type ReactNode, useState } from "react";
 import { otherLang } from "../../i18n/lang.ts";
 import { chooseLang } from "../../i18n/store.ts";
@@ -6,13 +7,13 @@ import { Brand } from "../../shared/ui/brand.tsx";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import css from "../../views/story/page.module.css";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 
-export function Head() {
-  const words = useWords();
+export function Header() {
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const [dialog, setDialog] = useState<ReactNode>(null);
-  const other = otherLang(words.lang);
+  const other = otherLang(strings.lang);
   const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
     const [{ default: ShareDialog }, { openInSandbox }] = await Promise.all([
@@ -31,22 +32,22 @@ export function Head() {
         <Brand />
         <span>Lockstep</span>
       </a>
-      <nav aria-label={words.sandboxes}>
+      <nav aria-label={strings.sandboxes}>
         <a href={siteUrl("?sandbox=raft")}>Raft</a>
         <a href={siteUrl("?sandbox=etcd")}>etcd</a>
-        <a href={siteUrl("?sandbox=locks")}>{words.locks}</a>
+        <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
       </nav>
-      <a href={siteUrl("stories/")}>{words.stories}</a>
+      <a href={siteUrl("stories/")}>{strings.stories}</a>
       <button type="button" onClick={() => void open("share").catch(fail)}>
-        {words.share}
+        {strings.share}
       </button>
       {roomy ? (
         <button type="button" onClick={() => void open("embed").catch(fail)}>
-          {words.embed}
+          {strings.embed}
         </button>
       ) : null}
       <button type="button" lang={other} onClick={() => chooseLang(other)}>
-        {words.other}
+        {strings.other}
       </button>
       {dialog}
     </header>

@@ -1,10 +1,10 @@
-/** The keys of a story, a clicker's among them. */
+/** The story page's keyboard shortcuts, including those of presentation clickers. */
 import { crashLeader } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 
-export function followKeys(player: ReplayPlayback): void {
+export function listenForKeys(player: ReplayPlayback): void {
   addEventListener("keydown", (event) => {
     const { key, target, ctrlKey, metaKey, altKey } = event;
     const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;

@@ -9,7 +9,7 @@ import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { followKeys } from "./keys.ts";
+import { listenForKeys } from "./keys.ts";
 import { StoryPage } from "./story-page.tsx";
 
 const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
@@ -27,7 +27,7 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
       </PlaybackProvider>,
     ),
   );
-  followKeys(playback);
+  listenForKeys(playback);
   onDroppedFile((file) => void import("./open-file.ts").then(({ openInSandbox }) => openInSandbox(file)));
   addEventListener("hashchange", () => void followLink());
   // Prefetch the engine after the first paint. If that fails, its first real use tries again.

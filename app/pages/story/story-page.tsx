@@ -1,47 +1,47 @@
-/** A story: its words on one side, its stage on the other, its time below. */
+/** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE } from "virtual:course";
 import { useEffect } from "react";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import css from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
-import { Further } from "./further.tsx";
-import { Head } from "./head.tsx";
+import { RelatedCases } from "./further.tsx";
+import { Header } from "./head.tsx";
 import { Notices } from "./notices.tsx";
 import { Offers } from "./offers.tsx";
-import { Prose } from "./prose.tsx";
+import { SceneList } from "./prose.tsx";
 import { useBranches } from "./use-branches.tsx";
 
 export function StoryPage() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { id, script } = useReplayPlayback().story;
   const system = useReplayState(({ replay }) => replay.lab?.system);
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const futures = useBranches();
   useEffect(() => {
-    document.title = `${words.of(title)} · Lockstep`;
-  }, [words, title]);
+    document.title = `${strings.of(title)} · Lockstep`;
+  }, [strings, title]);
   return (
     <div className={css["page"]}>
-      <Head />
+      <Header />
       <main className={css["story"]}>
-        <h1>{words.of(heading)}</h1>
+        <h1>{strings.of(heading)}</h1>
         {futures.view ?? <Stage />}
         <div className={css["words"]}>
-          <Prose />
+          <SceneList />
           {futures.offers}
-          <Further />
+          <RelatedCases />
           <Notices />
         </div>
         <Offers />
         {futures.view === null ? <Timeline /> : null}
         <p className={css["real"]}>
           {id === COURSE[0]?.id
-            ? words.realLock
-            : `${words.of(script.term)} · ${system === undefined ? words.realRaft : words.lab.real(system)}`}{" "}
-          <a href={siteUrl("LICENSES.txt")}>{words.licences}</a>
+            ? strings.realLock
+            : `${strings.of(script.term)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
+          <a href={siteUrl("LICENSES.txt")}>{strings.licences}</a>
         </p>
       </main>
     </div>

@@ -3,15 +3,15 @@ import type { Alternative } from "../../features/branches/alternatives.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 
-/** Without a network there are none. */
+/** If they cannot be loaded, the buttons are left out. */
 const Offers = lazy(() =>
   import("./branch-buttons.tsx").then(
-    ({ StoryOffers }) => ({ default: StoryOffers }),
+    ({ BranchButtons }) => ({ default: BranchButtons }),
     () => ({ default: () => null }),
   ),
 );
 
-/** The offers of other futures, and the view of two, which stays until the story moves. Both are fetched when they are due. */
+/** The branch buttons, and the comparison view, which closes when playback moves. Both load on demand. */
 export function useBranches(): { readonly offers: ReactNode; readonly view: ReactNode } {
   const player = useReplayPlayback();
   const [view, setView] = useState<ReactNode>(null);

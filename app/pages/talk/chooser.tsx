@@ -1,30 +1,30 @@
-/** What a talk opens on when its address names no story. */
+/** The story picker, shown when a talk's URL names no valid story. */
 import { COURSE } from "virtual:course";
 import { useState } from "react";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { KeyList } from "./key-list.tsx";
-import { useTalkWords } from "./messages.ts";
+import { useTalkStrings } from "./messages.ts";
 import css from "./speaker.module.css";
 
 export function Chooser({ unknown }: { readonly unknown: readonly string[] }) {
-  const [words, said] = [useWords(), useTalkWords()];
+  const [strings, talkStrings] = [useStoryStrings(), useTalkStrings()];
   const [chosen, choose] = useState<readonly string[]>([]);
   const toggle = (id: string): void =>
     choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
   return (
     <main className={css["chooser"]}>
-      <h1>{said.choose}</h1>
-      {unknown.length === 0 ? null : <p role="alert">{said.unknown(unknown.join().slice(0, 60))}</p>}
-      <p>{said.chooseHow}</p>
+      <h1>{talkStrings.choose}</h1>
+      {unknown.length === 0 ? null : <p role="alert">{talkStrings.unknown(unknown.join().slice(0, 60))}</p>}
+      <p>{talkStrings.chooseHow}</p>
       <div>
         {COURSE.map(({ id, title }) => (
           <label key={id}>
             <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
             <b>{chosen.indexOf(id) + 1 || null}</b>
             <span>
-              {oneLine(words.of(title))} <small>{id}</small>
+              {oneLine(strings.of(title))} <small>{id}</small>
             </span>
           </label>
         ))}
@@ -33,9 +33,9 @@ export function Chooser({ unknown }: { readonly unknown: readonly string[] }) {
         <Button
           look="solid"
           disabled={chosen.length === 0}
-          onClick={() => location.assign(`#story=${chosen.join()}&lang=${words.lang}`)}
+          onClick={() => location.assign(`#story=${chosen.join()}&lang=${strings.lang}`)}
         >
-          {said.begin}
+          {talkStrings.begin}
         </Button>
         <KeyList />
       </footer>

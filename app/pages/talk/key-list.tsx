@@ -1,10 +1,10 @@
-import { useTalkWords } from "./messages.ts";
+import { useTalkStrings } from "./messages.ts";
 import css from "./speaker.module.css";
 
 export function KeyList() {
   return (
     <ul className={css["keys"]}>
-      {useTalkWords().keys.map(([key, does]) => (
+      {useTalkStrings().keys.map(([key, does]) => (
         <li key={key}>
           <b>{key}</b> {does}
         </li>

@@ -61,4 +61,4 @@ const ZH: typeof EN = {
 
 export const TALK_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export const useTalkWords = (): typeof EN => useMessages(TALK_MESSAGES);
+export const useTalkStrings = (): typeof EN => useMessages(TALK_MESSAGES);

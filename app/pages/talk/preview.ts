@@ -1,41 +1,41 @@
-/** What the next key sets off, for the speaker: read from the film that it will play. */
+/** Lists the events that the next key press will play, for the speaker's window. */
 import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
-import type { Words } from "../../views/story/strings.ts";
+import type { StoryStrings } from "../../views/story/strings.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 
 export type Preview = Awaited<ReturnType<typeof previewOf>>;
 
-/** Of the strip's length: nearer cues share a mark. */
+/** Cues closer than this fraction of the strip share a mark. */
 const APART = 0.22;
 
 type Band = ReturnType<typeof lanesOf>[number]["bands"][number];
 
-function happeningsOf(name: string, { from, to, kind, label }: Band, words: Words) {
-  const said = TALK_MESSAGES[words.lang];
-  const says = kind === "lost" ? said.lost : label.includes(name) ? label : `${name}: ${label}`;
+function eventsOf(name: string, { from, to, kind, label }: Band, strings: StoryStrings) {
+  const talkStrings = TALK_MESSAGES[strings.lang];
+  const text = kind === "lost" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
   return [
-    ...(label === "" ? [] : [{ at: from, says, harms: kind === "wrong" || kind === "lost" }]),
-    ...(kind === "frozen" || kind === "down" ? [{ at: to, says: said.goesOn(name), harms: false }] : []),
+    ...(label === "" ? [] : [{ at: from, says: text, isAnomaly: kind === "wrong" || kind === "lost" }]),
+    ...(kind === "frozen" || kind === "down" ? [{ at: to, text: talkStrings.goesOn(name), isAnomaly: false }] : []),
   ];
 }
 
-export async function previewOf(presentation: PresentationPlayback, place: number, words: Words) {
+export async function previewOf(presentation: PresentationPlayback, place: number, strings: StoryStrings) {
   const [stop, { script }] = [presentation.stops[place], presentation.story];
   if (stop === undefined) return null;
   const replay = await presentation.replayAt(place);
   const chapter = layOut(script, stop.index, replay);
   const timeScale = timeScaleOf(chapter, script.speed);
   const { from, to } = legTo(stop, { chapter, timeScale });
-  const happenings = lanesOf(replay, words)
-    .flatMap(({ name, bands }) => bands.flatMap((band) => happeningsOf(name, band, words)))
+  const events = lanesOf(replay, strings)
+    .flatMap(({ name, bands }) => bands.flatMap((band) => eventsOf(name, band, strings)))
     .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
     .filter(({ at, after }) => at >= chapter.from && at < chapter.to && after >= 0 && after < to - from)
     .toSorted((a, b) => a.after - b.after);
-  const cues: { after: number; lines: { says: string; harms: boolean }[] }[] = [];
-  for (const { after, ...line } of happenings) {
+  const cues: { after: number; lines: { text: string; isAnomaly: boolean }[] }[] = [];
+  for (const { after, ...line } of events) {
     const last = cues.at(-1);
     if (last !== undefined && after - last.after < APART * (to - from)) last.lines.push(line);
     else cues.push({ after, lines: [line] });

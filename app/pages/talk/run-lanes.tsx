@@ -3,15 +3,15 @@ import { lengthOf } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
 import { useReplayState } from "../../playback/replay/use.ts";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import "../../shared/ui/css.ts";
 import css from "./slide.module.css";
 
-/** The chapter's main lanes with the playhead, and no ruler. */
+/** A compact timeline: the chapter's main lanes and the playhead, without a time axis. */
 export function RunLanes({ children }: { readonly children?: ReactNode }) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const replay = useReplayState((state) => state.replay);
-  const lanes = useMemo(() => lanesOf(replay, words), [replay, words]);
+  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
   const main = lanes.filter((lane) => lane.main).length;
   return (
     <div className={css["lanes"]} data-all={main === 0 ? "" : undefined} style={{ "--lanes": main || lanes.length }}>

@@ -1,4 +1,4 @@
-/** One scene for a hall: title, stage, time, caption. */
+/** One slide of a talk: the scene's title, stage, timeline and caption. */
 import { useStore } from "zustand";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { captionOf, isAnsweredWrongly, sceneIndex } from "../../playback/replay/state.ts";
@@ -6,9 +6,9 @@ import { PlaybackContext } from "../../playback/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
-import { useTalkWords } from "./messages.ts";
+import { useTalkStrings } from "./messages.ts";
 import { RunLanes } from "./run-lanes.tsx";
 import css from "./slide.module.css";
 
@@ -19,14 +19,14 @@ interface Props {
 }
 
 export function Slide({ presentation, notice, inert = false }: Props) {
-  const [words, talk] = [useWords(), useTalkWords()];
+  const [strings, talk] = [useStoryStrings(), useTalkStrings()];
   const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(presentation.store, sceneIndex);
   const failed = useStore(presentation.store, (state) => state.failed);
   const caption = useStore(presentation.store, captionOf);
   const isWrong = useStore(presentation.store, isAnsweredWrongly);
   const { isOffScript: off, stop, limit } = useStore(presentation.progress);
-  const stands = useStore(
+  const isAtStop = useStore(
     presentation.store,
     ({ playbackTime, pending }) => playbackTime === limit && pending === null,
   );
@@ -34,14 +34,14 @@ export function Slide({ presentation, notice, inert = false }: Props) {
   if (scene === undefined) return null;
   return (
     <PlaybackContext value={presentation}>
-      <main className={classes(page["page"], css["slide"])} data-stands={stands ? stop + 1 : undefined}>
-        <h1 aria-live="polite">{words.of(scene.title)}</h1>
+      <main className={classes(page["page"], css["slide"])} data-stands={isAtStop ? stop + 1 : undefined}>
+        <h1 aria-live="polite">{strings.of(scene.title)}</h1>
         <div className={css["stage"]} inert={inert}>
           <Stage />
         </div>
         {scene.show === "lock" ? <RunLanes /> : null}
         <p className={css["caption"]} aria-live="polite">
-          {caption && words.of(caption)}
+          {caption && strings.of(caption)}
         </p>
         <p className={css["count"]}>
           <span aria-hidden>
@@ -52,7 +52,7 @@ export function Slide({ presentation, notice, inert = false }: Props) {
           {talk.count(index + 1, scenes.length)}
         </p>
         <p className={css["notice"]} role="status">
-          {failed ? words.failed : isWrong ? words.notTheAnswer : off ? talk.off : notice}
+          {failed ? strings.failed : isWrong ? strings.notTheAnswer : off ? talk.off : notice}
           {isWrong && !inert ? <TurnControls /> : null}
         </p>
       </main>

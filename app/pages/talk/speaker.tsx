@@ -1,13 +1,13 @@
-/** The speaker's window: clock, notes, what the hall sees, and what the next key will do. */
+/** The speaker's window: clock, notes, the audience's view, and what the next key press will play. */
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
-import { Disc } from "../../views/story/disc.tsx";
-import { useWords } from "../../views/story/strings.ts";
+import { SceneNumber } from "../../views/story/disc.tsx";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { KeyList } from "./key-list.tsx";
-import { useTalkWords } from "./messages.ts";
+import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
 import css from "./speaker.module.css";
@@ -20,32 +20,32 @@ interface Props {
 }
 
 export function SpeakerWindow({ talk, into, minutes }: Props) {
-  const [words, said] = [useWords(), useTalkWords()];
+  const [strings, talkStrings] = [useStoryStrings(), useTalkStrings()];
   const { presentation, black } = useStore(talk.store);
   const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(presentation.store, sceneIndex);
   const next = useNext(talk, presentation);
-  useEffect(() => void Object.assign(into.ownerDocument, { title: said.notes }), [into, said]);
+  useEffect(() => void Object.assign(into.ownerDocument, { title: talkStrings.notes }), [into, talkStrings]);
   if (scene === undefined) return null;
   return createPortal(
     <div className={css["speaker"]}>
       <Clocks minutes={minutes} />
       <main className={css["notes"]}>
         <h1>
-          <Disc n={index + 1} present /> {words.of(scene.title)}
+          <SceneNumber n={index + 1} present /> {strings.of(scene.title)}
         </h1>
-        <p>{words.of(scene.note ?? scene.words)}</p>
+        <p>{strings.of(scene.note ?? scene.words)}</p>
       </main>
       <aside>
-        <h2>{black ? said.isBlack : said.hall}</h2>
+        <h2>{black ? talkStrings.isBlack : talkStrings.hall}</h2>
         <div className={css["hall"]} inert aria-hidden>
           <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
         </div>
         <h2>
-          {said.next} <span>{next && said.count(next.n, next.of)}</span>
+          {talkStrings.next} <span>{next && talkStrings.count(next.n, next.of)}</span>
         </h2>
-        {next?.scene && <h3>{words.of(next.scene.title)}</h3>}
-        <p>{next === null ? said.last : next?.scene && words.of(next.scene.caption ?? next.scene.words)}</p>
+        {next?.scene && <h3>{strings.of(next.scene.title)}</h3>}
+        <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.words)}</p>
       </aside>
       <footer>
         {next ? <Strip next={next} /> : null}
@@ -56,27 +56,27 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
   );
 }
 
-/** Null at the end; undefined until it is known. */
-function useNext({ guides }: Talk, presentation: PresentationPlayback): Preview | undefined {
-  const words = useWords();
+/** Null at the end of the talk, and undefined while loading. */
+function useNext({ presentations }: Talk, presentation: PresentationPlayback): Preview | undefined {
+  const strings = useStoryStrings();
   const place = useStore(presentation.progress, ({ stop }) => stop + 1);
   const [next, setNext] = useState<Preview>();
   useEffect(() => {
     let current = true;
-    const other = place in presentation.stops ? undefined : guides[guides.indexOf(presentation) + 1];
-    void previewOf(other ?? presentation, other === undefined ? place : 0, words)
+    const other = place in presentation.stops ? undefined : presentations[presentations.indexOf(presentation) + 1];
+    void previewOf(other ?? presentation, other === undefined ? place : 0, strings)
       .catch(() => undefined)
       .then((preview) => current && setNext(preview));
     return () => {
       current = false;
     };
-  }, [guides, presentation, place, words]);
+  }, [presentations, presentation, place, strings]);
   return next;
 }
 
 function Strip({ next: { cues, lasts } }: { readonly next: NonNullable<Preview> }) {
-  const [words, said] = [useWords(), useTalkWords()];
-  const all = [...cues, { after: lasts, lines: [{ says: said.waits, harms: false }] }];
+  const [strings, talkStrings] = [useStoryStrings(), useTalkStrings()];
+  const all = [...cues, { after: lasts, lines: [{ text: talkStrings.waits, isAnomaly: false }] }];
   return (
     <ol className={css["strip"]}>
       <li style={{ flexGrow: all[0]?.after }}>
@@ -84,10 +84,10 @@ function Strip({ next: { cues, lasts } }: { readonly next: NonNullable<Preview> 
       </li>
       {all.map(({ after, lines }, i) => (
         <li key={after} style={{ flexGrow: (all[i + 1]?.after ?? after) - after }}>
-          <small>{words.seconds(after.toFixed(0))}</small>
-          {lines.slice(0, 2).map(({ says, harms }, line) => (
-            <b key={line} data-harms={harms ? "" : undefined}>
-              {says}
+          <small>{strings.seconds(after.toFixed(0))}</small>
+          {lines.slice(0, 2).map(({ text, isAnomaly }, line) => (
+            <b key={line} data-harms={isAnomaly ? "" : undefined}>
+              {text}
             </b>
           ))}
         </li>
@@ -97,7 +97,7 @@ function Strip({ next: { cues, lasts } }: { readonly next: NonNullable<Preview> 
 }
 
 function Clocks({ minutes }: Pick<Props, "minutes">) {
-  const said = useTalkWords();
+  const talkStrings = useTalkStrings();
   const [now, setNow] = useState(Date.now);
   const [began, setBegan] = useState(now);
   useEffect(() => {
@@ -107,12 +107,12 @@ function Clocks({ minutes }: Pick<Props, "minutes">) {
   const seconds = Math.round((now - began) / 1_000);
   return (
     <header>
-      <button type="button" title={said.reset} onClick={() => setBegan(now)}>
+      <button type="button" title={talkStrings.reset} onClick={() => setBegan(now)}>
         {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, "0")}
       </button>
-      {minutes > 0 ? said.of(minutes) : null}
+      {minutes > 0 ? talkStrings.of(minutes) : null}
       <time>{new Date(now).toTimeString().slice(0, 5)}</time>
-      {minutes > 0 ? <progress value={seconds} max={minutes * 60} aria-label={said.of(minutes)} /> : null}
+      {minutes > 0 ? <progress value={seconds} max={minutes * 60} aria-label={talkStrings.of(minutes)} /> : null}
     </header>
   );
 }

@@ -1,4 +1,4 @@
-/** `?present&story=a,b,c`, and `talk.html`: stories one after the other, by clicker. */
+/** Starts a talk (`?present&story=a,b,c` or `talk.html`), which plays several stories under a clicker's control. */
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { oneLine } from "../../i18n/messages.ts";
@@ -9,10 +9,10 @@ import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { useWords } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/strings.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { Chooser } from "./chooser.tsx";
-import { useTalkWords } from "./messages.ts";
+import { useTalkStrings } from "./messages.ts";
 import css from "./slide.module.css";
 import { Slide } from "./slide.tsx";
 import { SpeakerWindow } from "./speaker.tsx";
@@ -32,19 +32,19 @@ export async function startTalk(root: HTMLElement): Promise<void> {
   await talk.begin(Number(given.get("stop")) || 1);
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));
-  renderRoot(root, <Hall talk={talk} minutes={Number(given.get("minutes"))} />);
+  renderRoot(root, <AudienceView talk={talk} minutes={Number(given.get("minutes"))} />);
 }
 
-function Hall({ talk, minutes }: { readonly talk: Talk; readonly minutes: number }) {
-  const [words, { blocked }] = [useWords(), useTalkWords()];
+function AudienceView({ talk, minutes }: { readonly talk: Talk; readonly minutes: number }) {
+  const [strings, { blocked }] = [useStoryStrings(), useTalkStrings()];
   const { presentation, black, notes } = useStore(talk.store);
-  const stop = useStore(presentation.progress, (way) => way.stop);
+  const stop = useStore(presentation.progress, (direction) => direction.stop);
   const { title } = useStore(presentation.store, ({ chapter }) => chapter);
   useEffect(() => {
-    document.title = `${oneLine(words.of(title))} · Lockstep`;
-  }, [title, words]);
+    document.title = `${oneLine(strings.of(title))} · Lockstep`;
+  }, [title, strings]);
   useEffect(() => {
-    // A page that is loaded again in mid-talk is where it was.
+    // Store the position in the URL, so that a reload resumes the talk.
     setFragmentParam("stop", String(talk.stopsBefore(presentation) + stop + 1));
     presentation.prepare();
   }, [talk, presentation, stop]);

@@ -1,4 +1,4 @@
-/** Which story of a talk is on the screen, and what each key does. */
+/** A talk's state and keyboard handling. */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { present } from "../../../engine/index.ts";
 import { crashLeader, type Playback } from "../../playback/playback.ts";
@@ -14,37 +14,39 @@ interface Screens {
 
 export class Talk {
   readonly store: StoreApi<Screens>;
-  readonly guides: readonly PresentationPlayback[];
+  readonly presentations: readonly PresentationPlayback[];
   #window: Window | null = null;
 
-  constructor(guides: readonly PresentationPlayback[]) {
-    this.guides = guides;
+  constructor(presentations: readonly PresentationPlayback[]) {
+    this.presentations = presentations;
     this.store = createStore<Screens>(() => ({
-      presentation: present(guides[0], "a story"),
+      presentation: present(presentations[0], "a story"),
       black: false,
       notes: null,
     }));
   }
 
   stopsBefore(presentation: PresentationPlayback): number {
-    return this.guides.slice(0, this.guides.indexOf(presentation)).reduce((sum, { stops }) => sum + stops.length, 0);
+    return this.presentations
+      .slice(0, this.presentations.indexOf(presentation))
+      .reduce((sum, { stops }) => sum + stops.length, 0);
   }
 
   /** @param stop counted through all stories, from 1 */
   async begin(stop: number): Promise<void> {
     const presentation =
-      this.guides.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().presentation;
+      this.presentations.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().presentation;
     await this.#enter(presentation, Math.floor(stop) - 1 - this.stopsBefore(presentation), false);
   }
 
   press(event: KeyboardEvent): void {
     if (isBrowserShortcut(event)) return;
     const { presentation, black } = this.store.getState();
-    const [key, way] = [event.key.toLowerCase(), directionOf(event)];
+    const [key, direction] = [event.key.toLowerCase(), directionOf(event)];
     const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);
-    if (key === "b" || key === "." || (black && way !== undefined)) this.#blacken(!black);
-    else if (way !== undefined && event.shiftKey) stepToChange(presentation, way);
-    else if (way !== undefined) void this.#turn(way);
+    if (key === "b" || key === "." || (black && direction !== undefined)) this.#setBlank(!black);
+    else if (direction !== undefined && event.shiftKey) stepToChange(presentation, direction);
+    else if (direction !== undefined) void this.#turn(direction);
     else if (key === "l") crashLeader(presentation);
     else if (key === "n") void this.#openNotes();
     else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
@@ -56,16 +58,16 @@ export class Talk {
   }
 
   /** Playback is frozen while the screen is blank, so the audience misses nothing. */
-  #blacken(black: boolean): void {
-    for (const presentation of this.guides) presentation.isFrozen = black;
+  #setBlank(black: boolean): void {
+    for (const presentation of this.presentations) presentation.isFrozen = black;
     this.store.setState({ black });
   }
 
-  async #turn(way: "next" | "back"): Promise<void> {
+  async #turn(direction: "next" | "back"): Promise<void> {
     const { presentation } = this.store.getState();
-    const other = this.guides[this.guides.indexOf(presentation) + (way === "next" ? 1 : -1)];
-    if (!(await presentation[way]()) && other !== undefined)
-      await this.#enter(other, way === "next" ? 0 : other.stops.length - 1, way === "next");
+    const other = this.presentations[this.presentations.indexOf(presentation) + (direction === "next" ? 1 : -1)];
+    if (!(await presentation[direction]()) && other !== undefined)
+      await this.#enter(other, direction === "next" ? 0 : other.stops.length - 1, direction === "next");
   }
 
   async #enter(presentation: PresentationPlayback, stop: number, plays: boolean): Promise<void> {
@@ -74,7 +76,7 @@ export class Talk {
     await presentation.go(stop, plays);
   }
 
-  /** An empty window that this page draws into: it needs no address, so it opens from a disk too. */
+  /** Opens a blank window that this page renders into. It needs no URL, so it also works from a local file. */
   async #openNotes(): Promise<void> {
     if (this.#window?.closed === false) return this.#window.focus();
     const opened = window.open("", "", "popup,width=1280,height=800");
@@ -93,8 +95,8 @@ export class Talk {
 
 function copy(sheet: Element, into: Element): Promise<unknown> {
   return new Promise((settle) => {
-    const address = sheet instanceof HTMLLinkElement ? { href: sheet.href } : {};
-    into.append(Object.assign(sheet.cloneNode(true), address, { onload: settle, onerror: settle }));
+    const link = sheet instanceof HTMLLinkElement ? { href: sheet.href } : {};
+    into.append(Object.assign(sheet.cloneNode(true), link, { onload: settle, onerror: settle }));
   });
 }
 

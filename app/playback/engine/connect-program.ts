@@ -1,8 +1,6 @@
 /**
- * Starts the engine: a coordinator worker behind Comlink, or, where workers are not allowed, the same coordinator in
- * the page's own thread.
- *
- * Comlink speaks to our own worker and to nobody else, since it lets the other side call anything.
+ * Starts the engine's coordinator in a worker behind Comlink, or on the main thread if workers are blocked. Comlink
+ * lets its peer call anything, so it is only used with our own worker.
  */
 import { wrap } from "comlink";
 import type { Coordinator } from "../../../engine/index.ts";
@@ -28,7 +26,7 @@ async function connectWorker(name: ProgramName, program: string): Promise<Engine
       reject(new EngineFailure(lastError));
     });
   });
-  refused.catch(() => null); // after the start an error is only noted: the watch over the calls decides
+  refused.catch(() => null); // after startup, errors are only recorded for `withTimeout`
   const coordinator = wrap<Required<Coordinator>>(worker);
   try {
     await Promise.race([refused, withTimeout(firstAnswer(coordinator), () => lastError)]);
@@ -45,7 +43,7 @@ async function connectWorker(name: ProgramName, program: string): Promise<Engine
   };
 }
 
-/** Any answer will do, a refusal too: it shows that the worker's code runs. */
+/** Any reply, even an error, shows that the worker is running. */
 async function firstAnswer(coordinator: Pick<Coordinator, "close">): Promise<void> {
   try {
     await coordinator.close("nobody");

@@ -1,12 +1,7 @@
-/**
- * The engine as the player sees it, and the watch over its answers.
- *
- * A worker that cannot start answers nothing, and a Comlink promise on a dead worker never settles; so every call is
- * watched, and silence becomes a failure with a name.
- */
+/** The page's handle on an engine. Comlink promises never settle if the worker is dead, so calls have a timeout. */
 import type { Coordinator, RunSpec } from "../../../engine/index.ts";
 
-/** Which program the workers run: the first page's, or the one that knows every system. */
+/** The worker bundle: the small Raft-only one for the first page, or the one with every system. */
 export type ProgramName = "register" | "systems";
 
 export function programFor({ config }: RunSpec): ProgramName {
@@ -16,42 +11,42 @@ export function programFor({ config }: RunSpec): ProgramName {
 export interface Engine {
   readonly name: ProgramName;
   readonly coordinator: Coordinator;
-  /** Null in a worker; else why it had to be the page's own thread. */
+  /** Why the engine runs on the main thread. Null if it runs in a worker. */
   readonly inPageBecause: string | null;
-  /** The last error that the worker reported by itself; the likely cause when it falls silent. */
+  /** The worker's last error, which is the likely cause of a timeout. */
   readonly lastError: () => string | null;
   readonly dispose: () => void;
 }
 
 export type Connect = (name: ProgramName) => Promise<Engine>;
 
-/** For so long a link is replayed unseen, and then from one picture of its run to the next. */
-export const PICTURE_MS = 200;
+/** How long a link is replayed before its run is first shown, and then between progress updates. */
+export const PROGRESS_INTERVAL_MS = 200;
 /**
- * So long an engine may say nothing. Slow is not broken: a busy machine takes many seconds to start a worker, and a long
- * run is replayed in one answer. What is broken nearly always says so, by an error of its own.
+ * The timeout is long, because a busy machine takes many seconds to start a worker and a long run is replayed in one
+ * call. A broken worker nearly always reports an error.
  */
-const SILENCE_LIMIT_S = 120;
-/** The same, when such an error has come meanwhile. */
-const HURT_LIMIT_S = 10;
+const TIMEOUT_S = 120;
+/** The timeout if the worker has reported an error during the call. */
+const TIMEOUT_AFTER_ERROR_S = 10;
 
-/** The engine did not do what it must: its start failed, it threw, or it fell silent. */
+/** The engine failed to start, threw, or timed out. */
 export class EngineFailure extends Error {
   override readonly name = "EngineFailure";
 }
 
 /**
- * The answer, or an `EngineFailure` after so many seconds of silence. Seconds are counted by ticks of a timer, so that
- * a laptop that slept, or a tab in the background, is not taken for a dead engine.
+ * Rejects with an `EngineFailure` on timeout. It counts timer ticks instead of reading the clock, so that a sleeping
+ * laptop or a background tab does not look like a dead engine.
  */
 export async function withTimeout<T>(answer: Promise<T>, lastError: () => string | null): Promise<T> {
   let timer: ReturnType<typeof setInterval> | undefined;
-  const known = lastError(); // and outlived
+  const known = lastError(); // an earlier error, which the worker survived
   const silence = new Promise<never>((_resolve, reject) => {
     let ticks = 0;
     timer = setInterval(() => {
       ticks += 1;
-      if (ticks >= (lastError() === known ? SILENCE_LIMIT_S : HURT_LIMIT_S))
+      if (ticks >= (lastError() === known ? TIMEOUT_S : TIMEOUT_AFTER_ERROR_S))
         reject(new EngineFailure(lastError() ?? `no answer for ${ticks} s`));
     }, 1_000);
   });

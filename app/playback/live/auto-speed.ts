@@ -1,72 +1,72 @@
 /**
- * Time as it deserves. The engine tells beforehand what is decided next, so the way there can be laid out: slowly while the
- * last sentence is read, fast through the waiting, and slowly again for the last bit.
+ * The Auto speed. The engine looks ahead to the next notable event, and playback is planned up to it: slow while the
+ * last caption is read, fast through the wait, and slow again just before the event.
  */
 import { type Highlight, type Micros, SECOND, TIMINGS, type WorldId } from "../../../engine/index.ts";
-import { patchWorld, readWorld, type WorldState } from "../store/worlds.ts";
+import { patchWorld, readWorld, type RunState } from "../store/worlds.ts";
 import type { EngineConnection } from "./connection.ts";
 
 export interface SpeedSegment {
   readonly to: Micros;
   readonly speed: number;
-  readonly bend: "slowed" | "rushed";
+  readonly speedChange: "slowed" | "rushed";
 }
 
-/** What follows from a highlight is seen for so many trips of a message. */
+/** After a notable event, playback stays slow for this many message latencies. */
 const TRIPS_AFTER = 2;
 const TRIP_MIN: Micros = 1_000;
 const LEAD_IN_SECONDS = 0.6;
-/** Waiting goes at so many election timeouts a second, and is looked through for so many seconds at a time. */
+/** Waits play at this many election timeouts per second. The look-ahead covers this many seconds of playback. */
 const RUSH_TIMEOUTS = 6;
 const LOOK_SECONDS = 2;
 
 export class AutoSpeed {
   readonly #world: WorldId;
-  readonly #line: EngineConnection;
-  #way: readonly SpeedSegment[] = [];
-  /** What is at the end of the way. */
+  readonly #connection: EngineConnection;
+  #segments: readonly SpeedSegment[] = [];
+  /** The event at the end of the planned segments. */
   #next: Highlight | null = null;
 
-  constructor(world: WorldId, line: EngineConnection) {
+  constructor(world: WorldId, connection: EngineConnection) {
     this.#world = world;
-    this.#line = line;
+    this.#connection = connection;
   }
 
-  /** The run was moved or changed: what was foreseen does not hold. */
+  /** Discards the plan after a seek or a command. */
   forget(): void {
-    this.#way = [];
+    this.#segments = [];
     this.#next = null;
-    if (readWorld(this.#world).bend !== null) patchWorld(this.#world, { bend: null, highlight: null });
+    if (readWorld(this.#world).speedChange !== null) patchWorld(this.#world, { speedChange: null, highlight: null });
   }
 
-  /** The one that begins or goes on at this instant; null while the engine looks ahead. */
+  /** The segment that covers this time, or null while the engine is looking ahead. */
   segmentAt(at: Micros): SpeedSegment | null {
-    const stretch = this.#way.find(({ to }) => to > at) ?? null;
-    if (stretch === null && this.#line.pending === 0) void this.#lookAhead();
-    if (stretch !== null && stretch.bend !== readWorld(this.#world).bend)
-      patchWorld(this.#world, { bend: stretch.bend });
-    return stretch;
+    const segment = this.#segments.find(({ to }) => to > at) ?? null;
+    if (segment === null && this.#connection.pending === 0) void this.#lookAhead();
+    if (segment !== null && segment.speedChange !== readWorld(this.#world).speedChange)
+      patchWorld(this.#world, { speedChange: segment.speedChange });
+    return segment;
   }
 
   async #lookAhead(): Promise<void> {
-    const [reached, way] = [this.#next, this.#way];
+    const [reached, segments] = [this.#next, this.#segments];
     if (reached !== null) patchWorld(this.#world, { highlight: reached.note });
     const world = readWorld(this.#world);
-    const until = world.view.at + Math.round(rushOf(world) * LOOK_SECONDS * SECOND);
-    const next = await this.#line.call((coordinator, key) => coordinator.foresee(key, until, world.highlight));
-    if (this.#way !== way) return;
+    const until = world.view.at + Math.round(fastSpeedOf(world) * LOOK_SECONDS * SECOND);
+    const next = await this.#connection.call((coordinator, key) => coordinator.foresee(key, until, world.highlight));
+    if (this.#segments !== segments) return;
     this.#next = next;
-    this.#way = layOut(world, reached, next, next?.note.at ?? until);
+    this.#segments = layOut(world, reached, next, next?.note.at ?? until);
   }
 }
 
-function rushOf({ spec }: WorldState): number {
+function fastSpeedOf({ spec }: RunState): number {
   const { tick, electionTicks } = TIMINGS[spec.config.timing];
   return (RUSH_TIMEOUTS * electionTicks * tick) / SECOND;
 }
 
 function layOut(
-  world: WorldState,
+  world: RunState,
   reached: Highlight | null,
   next: Highlight | null,
   to: Micros,
@@ -75,8 +75,8 @@ function layOut(
   const trip = Math.max(TRIP_MIN, network.latencyMax);
   const read = reached === null ? at : Math.min(to, at + TRIPS_AFTER * trip);
   return [
-    { to: read, speed: (read - at) / SECOND / (reached?.seconds ?? 1), bend: "slowed" },
-    { to: next === null ? to : to - trip, speed: rushOf(world), bend: "rushed" },
-    { to, speed: trip / SECOND / LEAD_IN_SECONDS, bend: "slowed" },
+    { to: read, speed: (read - at) / SECOND / (reached?.seconds ?? 1), speedChange: "slowed" },
+    { to: next === null ? to : to - trip, speed: fastSpeedOf(world), speedChange: "rushed" },
+    { to, speed: trip / SECOND / LEAD_IN_SECONDS, speedChange: "slowed" },
   ];
 }

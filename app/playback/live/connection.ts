@@ -1,11 +1,9 @@
 /**
- * A player's line to its engine: which run it speaks to, and what becomes of a failure.
- *
- * Calls go one after another in the order in which they were asked for. A run is opened under a key of its own and
- * takes the place of the one before only once it stands: a link that cannot be replayed leaves the running one alone.
+ * A live player's connection to its engine. It sends calls in order and handles failures. Each run opens under a new
+ * key and replaces the previous run only on success, so a bad link leaves the current run untouched.
  */
 import type { Coordinator, WorldId } from "../../../engine/index.ts";
-import { patchWorld, readWorld, type WorldState } from "../store/worlds.ts";
+import { patchWorld, readWorld, type RunState } from "../store/worlds.ts";
 import type { LivePlayback } from "./controls.ts";
 import {
   type Connect,
@@ -16,20 +14,20 @@ import {
   withTimeout,
 } from "../engine/engine.ts";
 
-export type Call<T> = (coordinator: Coordinator, key: WorldId) => Promise<T>;
+export type EngineCall<T> = (coordinator: Coordinator, key: WorldId) => Promise<T>;
 
-/** What stands on the page, and where it runs. */
-export interface Shown {
+/** A run on screen, with the engine that simulates it. */
+export interface ActiveRun {
   readonly engine: Engine | null;
   readonly key: WorldId | null;
-  readonly world: Partial<WorldState>;
+  readonly world: Partial<RunState>;
 }
 
 export class EngineConnection {
   engine: Engine | null = null;
-  /** The coordinator's name of the run that is shown; null when there is none. */
+  /** The coordinator's key for the current run, or null if there is none. */
   key: WorldId | null = null;
-  /** Calls that are not answered yet. */
+  /** The number of unanswered calls. */
   pending = 0;
   readonly #player: Pick<LivePlayback, "world" | "report">;
   readonly #connect: Connect;
@@ -40,8 +38,8 @@ export class EngineConnection {
     this.#connect = connect;
   }
 
-  /** About the run that is shown. Null when there is none, or when the engine failed; the store then says so. */
-  async call<T>(call: Call<T>): Promise<T | null> {
+  /** Makes a call about the current run. Returns null if there is none, or if the engine fails, which is reported. */
+  async call<T>(call: EngineCall<T>): Promise<T | null> {
     return await this.#queue(async () => {
       const { engine, key } = this;
       if (engine === null || key === null) return null;
@@ -54,7 +52,7 @@ export class EngineConnection {
     });
   }
 
-  /** Of an engine that runs this program: the one at hand, or another. What goes wrong is given back. */
+  /** Calls an engine that runs this worker bundle, and starts one if needed. Errors are returned, not thrown. */
   async ask<T>(name: ProgramName, ask: (engine: Engine) => Promise<T>): Promise<T | Error> {
     return await this.#queue(async () => {
       try {
@@ -67,8 +65,8 @@ export class EngineConnection {
     });
   }
 
-  /** Puts one run in the place of another, and gives that one back. */
-  swap({ engine, key, world }: Shown): Shown {
+  /** Replaces the current run. @returns the previous one */
+  swap({ engine, key, world }: ActiveRun): ActiveRun {
     const before = { engine: this.engine, key: this.key, world: readWorld(this.#player.world) };
     this.engine = engine;
     this.key = key;
@@ -76,13 +74,13 @@ export class EngineConnection {
     return before;
   }
 
-  /** Closes a run that another one has taken the place of. */
-  retire({ engine, key }: Shown): void {
+  /** Closes a run that has been replaced. */
+  retire({ engine, key }: ActiveRun): void {
     if (engine === null || key === null) return;
     withTimeout(engine.coordinator.close(key), engine.lastError).catch((error: unknown) => this.fail(error));
   }
 
-  /** The run before goes on, unless its engine is what failed: what another needs may not have been fetched. */
+  /** Reports a failed start. The previous run continues unless its engine failed, since the cause may be a download. */
   notStarted(error: unknown): false {
     if (this.key === null || error instanceof EngineFailure) this.fail(error);
     else this.#player.report({ kind: "engine-start", detail: messageOf(error) });

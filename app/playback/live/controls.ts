@@ -11,7 +11,7 @@ export interface LivePlayback extends Playback {
   /** The key of this run's state in the store. */
   readonly world: WorldId;
   /** Counts the requests for a run, story or link, so that slow loading can tell that a later request has replaced it. */
-  readonly runsAsked: number;
+  readonly latestRequest: number;
   /** Starts a run. The previous one continues until the new one has opened. @returns whether it opened */
   restart(spec: RunSpec, commands?: readonly Recorded[]): Promise<boolean>;
   /** Starts and plays a story, or a named branch of it. Its faults stay scheduled whatever the user does. */

@@ -7,14 +7,14 @@ import { type Environment, LivePlayer } from "./live-player.ts";
 
 export const browser: Environment = {
   connect: cacheEngines(connectEngine),
-  requestFrame: (callback, restMs) => {
+  requestFrame: (callback, delayMs) => {
     let frame = 0;
     const request = (): void => {
       frame = requestAnimationFrame(callback);
     };
     // Each requested frame makes the browser run its rendering steps, even if nothing is drawn.
-    const timer = restMs > 0 ? window.setTimeout(request, restMs) : 0;
-    if (restMs <= 0) request();
+    const timer = delayMs > 0 ? window.setTimeout(request, delayMs) : 0;
+    if (delayMs <= 0) request();
     return () => {
       window.clearTimeout(timer);
       cancelAnimationFrame(frame);

@@ -1,50 +1,50 @@
 /**
- * The frame loop: asks for the instant that the wall clock calls for, one call at a time, and has its listeners draw.
- * Paused and with nothing changed, or hidden, it does nothing at all.
+ * The live player's animation loop. Each frame advances the engine to match the wall clock, one call at a time, and
+ * notifies the listeners. It is idle while the tab is hidden, or while paused with nothing to redraw.
  */
 import type { Micros, WorldId } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { readWorld } from "../store/worlds.ts";
 import type { AutoSpeed } from "./auto-speed.ts";
 import type { FrameListener } from "./controls.ts";
-import { restBetween } from "./pace.ts";
+import { frameDelay } from "./pace.ts";
 
-export interface Screen {
-  /** The next animation frame, once `restMs` have passed. Gives back what calls it off. */
-  readonly requestFrame: (callback: (nowMs: number) => void, restMs: number) => () => void;
+export interface FrameSource {
+  /** Requests an animation frame after a delay. @returns a function that cancels it */
+  readonly requestFrame: (callback: (nowMs: number) => void, delayMs: number) => () => void;
   readonly isHidden: () => boolean;
   readonly onVisibility: (listener: () => void) => () => void;
 }
 
-interface Paced {
+interface FrameTarget {
   readonly world: WorldId;
-  readonly bends: AutoSpeed;
-  /** Whether its engine has answered every call. */
+  readonly autoSpeed: AutoSpeed;
+  /** Whether the engine has answered every call. */
   readonly isIdle: () => boolean;
   readonly advance: (to: Micros) => Promise<void>;
 }
 
-/** A frame that comes late counts for no more than this: a tab that was away does not leap ahead. */
+/** Caps the wall time of one frame, so that a tab that was suspended does not jump ahead. */
 const FRAME_MS_MAX = 100;
-/** As far as "as fast as it goes" may run in one call; the budget ends it long before. */
+/** The target of one call at maximum speed. The call's time budget ends it much earlier. */
 const HORIZON_US: Micros = 3_600_000_000;
 
-export class Frames {
-  readonly #screen: Screen;
-  readonly #paced: Paced;
+export class FrameLoop {
+  readonly #screen: FrameSource;
+  readonly #paced: FrameTarget;
   readonly #listeners = new Set<FrameListener>();
   readonly #offVisibility: () => void;
-  /** Calls off the frame that was asked for. */
+  /** Cancels the requested frame. */
   #frame: (() => void) | null = null;
-  /** How long that frame was to wait. */
-  #restMs = 0;
+  /** The delay of the requested frame. */
+  #delayMs = 0;
   #lastFrameMs: number | null = null;
-  /** Where virtual time should be by the wall clock; runs ahead of the view by less than a frame, in fractions. */
+  /** The simulated time that the wall clock calls for. It is fractional, and less than a frame ahead of the view. */
   #clockUs = 0;
   #dirty = false;
   #closed = false;
 
-  constructor(screen: Screen, paced: Paced) {
+  constructor(screen: FrameSource, paced: FrameTarget) {
     this.#screen = screen;
     this.#paced = paced;
     this.#offVisibility = screen.onVisibility(() => this.#onVisibility());
@@ -56,7 +56,7 @@ export class Frames {
     return () => this.#listeners.delete(listener);
   }
 
-  /** @param atOnce else it is drawn when the loop comes by itself */
+  /** @param atOnce if false, the redraw waits for the next scheduled frame */
   invalidate(atOnce = true): void {
     this.#dirty = true;
     if (atOnce) this.#wake();
@@ -68,7 +68,7 @@ export class Frames {
     this.#wake();
   }
 
-  /** The wall clock counts from where the world is. */
+  /** Resets the target time to the run's current time. */
   setClock(): void {
     this.#clockUs = readWorld(this.#paced.world).view.at;
   }
@@ -85,17 +85,17 @@ export class Frames {
     if (!this.#screen.isHidden()) this.#wake();
   }
 
-  #wake(restMs = 0): void {
+  #wake(delayMs = 0): void {
     if (this.#closed || this.#screen.isHidden()) return;
     if (this.#frame !== null) {
-      if (restMs >= this.#restMs) return;
+      if (delayMs >= this.#delayMs) return;
       this.#frame();
     }
-    this.#restMs = restMs;
-    this.#frame = this.#screen.requestFrame((nowMs) => this.#onFrameTime(nowMs), restMs);
+    this.#delayMs = delayMs;
+    this.#frame = this.#screen.requestFrame((nowMs) => this.#onFrameTime(nowMs), delayMs);
   }
 
-  /** Asks for the next moment first, so that the engine works while the page draws this one. */
+  /** Requests the next state first, so that the engine works while the page draws. */
   #onFrameTime(nowMs: number): void {
     this.#frame = null;
     if (this.#screen.isHidden()) return;
@@ -105,7 +105,7 @@ export class Frames {
       const dtMs = this.#lastFrameMs === null ? 0 : Math.min(nowMs - this.#lastFrameMs, FRAME_MS_MAX);
       this.#lastFrameMs = nowMs;
       this.#pace(world.view.at, dtMs, world.speed);
-      this.#wake(restBetween(world.view, world.speed));
+      this.#wake(frameDelay(world.view, world.speed));
     }
     if (!this.#dirty) return;
     this.#dirty = false;
@@ -117,11 +117,11 @@ export class Frames {
       if (this.#paced.isIdle()) void this.#advance(at + HORIZON_US);
       return;
     }
-    const stretch = speed === "auto" ? this.#paced.bends.segmentAt(at) : { speed, to: Number.POSITIVE_INFINITY };
-    if (stretch === null) return;
-    const pace = 1_000 * stretch.speed;
-    const most = Math.min(stretch.to, at + Math.max(1, FRAME_MS_MAX * pace));
-    // An advance asked for at a higher speed may have come further than the clock.
+    const segment = speed === "auto" ? this.#paced.autoSpeed.segmentAt(at) : { speed, to: Number.POSITIVE_INFINITY };
+    if (segment === null) return;
+    const pace = 1_000 * segment.speed;
+    const most = Math.min(segment.to, at + Math.max(1, FRAME_MS_MAX * pace));
+    // An advance requested at a higher speed may have overtaken the clock.
     this.#clockUs = Math.min(Math.max(this.#clockUs, at) + dtMs * pace, most);
     const target = Math.floor(this.#clockUs);
     if (this.#paced.isIdle() && target > at) void this.#advance(target);
@@ -130,7 +130,7 @@ export class Frames {
   async #advance(target: Micros): Promise<void> {
     await this.#paced.advance(target);
     const { at } = readWorld(this.#paced.world).view;
-    // The budget ran out: virtual time waits for the engine.
+    // The engine ran out of its time budget, so the clock waits for it.
     if (at < target) this.#clockUs = at;
   }
 }

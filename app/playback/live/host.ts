@@ -1,33 +1,32 @@
-/** What links and stories, which are fetched when they are needed, may do with a player besides what the page may. */
+/** The parts of the live player that the lazily loaded code for links and stories may use. */
 import type { Goal, Moment, Recorded, RunSpec } from "../../../engine/index.ts";
 import type { LoadedStory } from "../store/worlds.ts";
 import type { LivePlayback } from "./controls.ts";
-import type { Call, EngineConnection, Shown } from "./connection.ts";
+import type { EngineCall, EngineConnection, ActiveRun } from "./connection.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
 
-/** A run that was opened, and the one that it took the place of. */
-export interface Opened {
+/** The first state of a newly opened run, and the run that it replaced. */
+export interface OpenedRun {
   readonly moment: Moment;
-  readonly before: Shown;
+  readonly before: ActiveRun;
 }
 
-/** What a link or a story says of the page. */
-export interface Setting extends SharedView {
+/** The page state that a link or story specifies. */
+export interface RunMetadata extends SharedView {
   readonly loadedStory?: LoadedStory | undefined;
   readonly isEdited?: boolean | undefined;
 }
 
-export interface Host extends LivePlayback {
-  readonly line: EngineConnection;
+export interface PlayerInternals extends LivePlayback {
+  readonly connection: EngineConnection;
   /**
-   * Opens a run under a new key, and on success lets it take the place of the one before, which is kept.
-   *
-   * @param goal the moment of a link, whose run does not play of itself; it may be still on its way there
+   * Opens a run under a new key. On success it replaces the current run, which stays open.
+   * @param goal a link's position. The run then stays paused, and may not have reached it yet.
    */
-  open(spec: RunSpec, commands: readonly Recorded[], goal: Goal, setting: Setting): Promise<Opened | Error>;
-  /** As `restart`, for a run that was asked for earlier. */
-  start(spec: RunSpec, commands: readonly Recorded[], setting: Setting): Promise<boolean>;
-  /** A move after which the wall clock counts from where the world then is. */
-  jump(call: Call<Moment>): Promise<void>;
+  open(spec: RunSpec, commands: readonly Recorded[], goal: Goal, setting: RunMetadata): Promise<OpenedRun | Error>;
+  /** Like `restart`, but does not count as a new request. */
+  start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata): Promise<boolean>;
+  /** Moves the run, and resets the playback clock to its new time. */
+  jump(call: EngineCall<Moment>): Promise<void>;
   show(moment: Moment): void;
 }

@@ -18,7 +18,7 @@ import { EngineFailure } from "../engine/engine.ts";
 import { linkFragment } from "../link.ts";
 import { readWorld, worldsStore } from "../store/worlds.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
-import { startWorld } from "./start.ts";
+import { startRun } from "./start.ts";
 
 const SPEC: RunSpec = { seed: 3, config: DEFAULT_CONFIG };
 const HASH = "00000000000000ff";
@@ -631,7 +631,7 @@ describe("a link of a long run", () => {
 describe("from an address", () => {
   it("a run with the parameters' figures plays; what is not possible is told", async () => {
     const { player } = setup("address");
-    await startWorld(player, { search: "?members=3&speed=1&seed=x", hash: "#top" });
+    await startRun(player, { search: "?members=3&speed=1&seed=x", hash: "#top" });
     const world = readWorld("address");
     expect(world).toMatchObject({ playing: true, speed: 1, spec: { seed: 7, config: { members: 3 } } });
     expect(world.problems).toStrictEqual([{ kind: "parameter", name: "seed", value: "x" }]);
@@ -639,11 +639,11 @@ describe("from an address", () => {
 
   it("a story is told by its id; one that there is not is told, and the page's own run plays", async () => {
     const { player } = setup("story-address");
-    await startWorld(player, { search: "?story=leader-dies&speed=10", hash: "" }, false);
+    await startRun(player, { search: "?story=leader-dies&speed=10", hash: "" }, false);
     expect(readWorld("story-address")).toMatchObject({ story: "leader-dies", playing: false, speed: 10 });
 
     const lost = setup("no-story");
-    await startWorld(lost.player, { search: "?story=none", hash: "" });
+    await startRun(lost.player, { search: "?story=none", hash: "" });
     const { playing, spec, problems } = readWorld("no-story");
     expect({ playing, seed: spec?.seed }).toStrictEqual({ playing: true, seed: 7 });
     expect(problems).toStrictEqual([{ kind: "parameter", name: "story", value: "none" }]);
@@ -651,12 +651,12 @@ describe("from an address", () => {
 
   it("a story of Raft's is told with its rule broken; who asks for a run meanwhile has that one", async () => {
     const { player, coordinator } = setup("raft-story");
-    await startWorld(player, { search: "?story=figure-8", hash: "" });
+    await startRun(player, { search: "?story=figure-8", hash: "" });
     expect(coordinator.asked).toStrictEqual(["perform", "open raft-story.1"]);
     expect(readWorld("raft-story")).toMatchObject({ story: "figure-8", playing: true });
 
     const quicker = setup("quicker-than-story");
-    const starting = startWorld(quicker.player, { search: "?story=figure-8", hash: "" });
+    const starting = startRun(quicker.player, { search: "?story=figure-8", hash: "" });
     await quicker.player.restart({ ...SPEC, seed: 5 });
     await starting;
     expect(readWorld("quicker-than-story")).toMatchObject({ spec: { seed: 5 }, problems: [], story: undefined });
@@ -664,7 +664,7 @@ describe("from an address", () => {
 
   it("who asks for a run before the address has been read has that run", async () => {
     const { player } = setup("quicker");
-    const starting = startWorld(player, { search: "?seed=9", hash: "" });
+    const starting = startRun(player, { search: "?seed=9", hash: "" });
     await player.restart({ ...SPEC, seed: 5 });
     await starting;
     expect(readWorld("quicker").spec?.seed).toBe(5);
@@ -674,24 +674,24 @@ describe("from an address", () => {
     const { player } = setup("restless");
     await player.restart(SPEC);
     const telling = player.openStory("figure-8");
-    const stands = player.restart({ ...SPEC, seed: 5 });
-    expect(await Promise.all([telling, stands])).toStrictEqual([false, true]);
+    const opened = player.restart({ ...SPEC, seed: 5 });
+    expect(await Promise.all([telling, opened])).toStrictEqual([false, true]);
     expect(readWorld("restless").spec?.seed).toBe(5);
   });
 
   it("a run that should not play of itself waits, unless autoplay=1", async () => {
-    await startWorld(setup("waits").player, { search: "", hash: "" }, false);
-    await startWorld(setup("plays").player, { search: "?autoplay=1", hash: "" }, false);
-    await startWorld(setup("asked").player, { search: "?autoplay=0", hash: "" });
+    await startRun(setup("waits").player, { search: "", hash: "" }, false);
+    await startRun(setup("plays").player, { search: "?autoplay=1", hash: "" }, false);
+    await startRun(setup("asked").player, { search: "?autoplay=0", hash: "" });
     expect(["waits", "plays", "asked"].map((id) => readWorld(id).playing)).toStrictEqual([false, true, false]);
   });
 
   it("a link wins over the parameters; one that cannot be opened gives way to them", async () => {
     const link = await encodeLink({ spec: SPEC, commands: [], at: 5, n: 5, hash: HASH });
     if (!link.ok) throw new Error(link.problem.why);
-    await startWorld(setup("linked").player, { search: "?seed=9", hash: `#${link.value}` });
+    await startRun(setup("linked").player, { search: "?seed=9", hash: `#${link.value}` });
     expect(readWorld("linked")).toMatchObject({ playing: false, spec: { seed: 3 }, view: { at: 5 } });
-    await startWorld(setup("unlinked").player, { search: "?seed=9", hash: "#s=1.AAAAAAAA" });
+    await startRun(setup("unlinked").player, { search: "?seed=9", hash: "#s=1.AAAAAAAA" });
     const world = readWorld("unlinked");
     expect(world).toMatchObject({ playing: true, spec: { seed: 9 }, problems: [{ kind: "link", kept: false }] });
   });

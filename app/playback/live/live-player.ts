@@ -1,6 +1,6 @@
 /**
- * Plays a live run: it turns the page's requests into engine calls, and puts the results in the store. `Frames` paces
- * it. The code for links and stories is loaded on first use.
+ * Plays a live run: it turns the page's requests into engine calls, and puts the results in the store. `FrameLoop`
+ * paces it. The code for links and stories is loaded on first use.
  */
 import {
   type Branches,
@@ -22,21 +22,21 @@ import {
 } from "../../../engine/index.ts";
 import type { Replay, Span } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
-import { isQuick, type Speed } from "../../shared/speed.ts";
-import { type Connect, messageOf, PICTURE_MS, programFor } from "../engine/engine.ts";
-import type { Position, RunInfo, RunView, Topic } from "../playback.ts";
+import { isFastSpeed, type Speed } from "../../shared/speed.ts";
+import { type Connect, messageOf, PROGRESS_INTERVAL_MS, programFor } from "../engine/engine.ts";
+import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
 import { originOf } from "../store/origin.ts";
 import { forgetWorld, patchWorld, readWorld, worldsStore } from "../store/worlds.ts";
 import { AutoSpeed } from "./auto-speed.ts";
-import { type Call, EngineConnection } from "./connection.ts";
+import { type EngineCall, EngineConnection } from "./connection.ts";
 import type { FrameListener } from "./controls.ts";
-import { Frames, type Screen } from "./frames.ts";
-import type { Host, Opened, Setting } from "./host.ts";
+import { FrameLoop, type FrameSource } from "./frames.ts";
+import type { PlayerInternals, OpenedRun, RunMetadata } from "./host.ts";
 import { changeTimesOf, topicOf, viewOf } from "./view.ts";
 
-/** What the player needs of the browser; tests bring their own. */
-export interface Environment extends Screen {
+/** The browser APIs that the player uses. Tests replace them. */
+export interface Environment extends FrameSource {
   readonly connect: Connect;
   /** The URL of the page that opens links, without a fragment. */
   readonly linkBase: () => string;
@@ -46,47 +46,47 @@ export interface Environment extends Screen {
   readonly switchStory?: (id: string) => Promise<void>;
 }
 
-/** Wall time that one advance may take before it gives back. */
+/** The wall time that one advance may take. */
 const BUDGET_MS = 12;
-/** A fast run is stopped a little behind the event that broke a rule; further than this, it goes back to it. */
+/** A fast run stops slightly after an invariant violation. If it overshoots by more than this, it seeks back. */
 const OVERSHOT_MAX: Micros = 20_000;
 /** The longest wall time that `runTo` may occupy the engine. */
 const RUN_TO_MS_MAX = 10_000;
-/** Far more deeds than the page tells scenes of. */
-const ACTED_KEPT = 1_000;
+/** Far more actions than the page keeps scenes for. */
+const ACTION_TIMES_MAX = 1_000;
 
-export class LivePlayer implements Host {
+export class LivePlayer implements PlayerInternals {
   readonly world: WorldId;
-  readonly #around: Environment;
-  readonly line: EngineConnection;
-  readonly #frames: Frames;
-  readonly #bends: AutoSpeed;
-  #runsAsked = 0;
+  readonly #environment: Environment;
+  readonly connection: EngineConnection;
+  readonly #frames: FrameLoop;
+  readonly #autoSpeed: AutoSpeed;
+  #latestRequest = 0;
   #opened = 0;
   #refusals = 0;
   #leftOut: readonly SkippedFault[] = [];
   #tab: string | undefined;
   #seekTo: Micros | null = null;
 
-  constructor(world: WorldId, around: Environment) {
+  constructor(world: WorldId, environment: Environment) {
     this.world = world;
-    this.#around = around;
-    this.line = new EngineConnection(this, around.connect);
-    this.#bends = new AutoSpeed(world, this.line);
-    this.#frames = new Frames(around, {
-      bends: this.#bends,
+    this.#environment = environment;
+    this.connection = new EngineConnection(this, environment.connect);
+    this.#autoSpeed = new AutoSpeed(world, this.connection);
+    this.#frames = new FrameLoop(environment, {
+      autoSpeed: this.#autoSpeed,
       world,
-      isIdle: () => this.line.pending === 0,
+      isIdle: () => this.connection.pending === 0,
       advance: (to) => this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS)),
     });
     patchWorld(world, { status: "opening" });
   }
 
-  get runsAsked(): number {
-    return this.#runsAsked;
+  get latestRequest(): number {
+    return this.#latestRequest;
   }
 
-  position(): Position {
+  position(): PlaybackPosition {
     const state = readWorld(this.world);
     return {
       at: state.view.at,
@@ -119,7 +119,7 @@ export class LivePlayer implements Host {
       span: { from: 0, to: (recordEndsAt ?? end) - origin },
       recordEndsAt,
       externalClients: spec.config.etcd?.outside && "recorded",
-      linkBase: this.#around.linkBase(),
+      linkBase: this.#environment.linkBase(),
     };
   }
 
@@ -128,25 +128,25 @@ export class LivePlayer implements Host {
   }
 
   async restart(spec: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
-    this.#runsAsked += 1;
+    this.#latestRequest += 1;
     return await this.start(spec, commands);
   }
 
-  async start(spec: RunSpec, commands: readonly Recorded[], setting: Setting = {}): Promise<boolean> {
+  async start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata = {}): Promise<boolean> {
     const opened = await this.open(spec, commands, null, setting);
-    if (opened instanceof Error) return this.line.notStarted(opened);
-    this.line.retire(opened.before);
+    if (opened instanceof Error) return this.connection.notStarted(opened);
+    this.connection.retire(opened.before);
     return true;
   }
 
-  async openStory(id: string, future?: string): Promise<boolean> {
-    const { switchStory } = this.#around;
-    if (switchStory !== undefined && this.line.key !== null) return await switchStory(id).then(() => true);
-    this.#runsAsked += 1;
-    const asked = { ticket: this.#runsAsked, speed: readWorld(this.world).speed };
+  async openStory(id: string, branch?: string): Promise<boolean> {
+    const { switchStory } = this.#environment;
+    if (switchStory !== undefined && this.connection.key !== null) return await switchStory(id).then(() => true);
+    this.#latestRequest += 1;
+    const request = { requestId: this.#latestRequest, speed: readWorld(this.world).speed };
     return await import("./open-story.ts").then(
-      ({ openStory }) => openStory(this, asked, id, future),
-      (error: unknown) => this.line.notStarted(error),
+      ({ openStory }) => openStory(this, request, id, branch),
+      (error: unknown) => this.connection.notStarted(error),
     );
   }
 
@@ -174,8 +174,8 @@ export class LivePlayer implements Host {
   setSpeed(speed: Speed): void {
     const before = readWorld(this.world).speed;
     patchWorld(this.world, { speed });
-    this.#bends.forget();
-    if (this.line.key !== null && isQuick(before) !== isQuick(speed)) void this.#placeForSpeed();
+    this.#autoSpeed.forget();
+    if (this.connection.key !== null && isFastSpeed(before) !== isFastSpeed(speed)) void this.#placeForSpeed();
   }
 
   async step(kind: StepKind): Promise<void> {
@@ -188,7 +188,7 @@ export class LivePlayer implements Host {
   }
 
   async setBreakpoints(labels: readonly string[]): Promise<void> {
-    await this.line.call((coordinator, key) => coordinator.setBreakpoints(key, labels));
+    await this.connection.call((coordinator, key) => coordinator.setBreakpoints(key, labels));
   }
 
   async stepBack(kind: StepKind): Promise<void> {
@@ -214,28 +214,28 @@ export class LivePlayer implements Host {
   }
 
   async dispatch(command: Command): Promise<Refusal | null> {
-    const answer = await this.line.call((coordinator, key) =>
+    const answer = await this.connection.call((coordinator, key) =>
       coordinator.dispatch(key, command, readWorld(this.world).loadedStory?.plot),
     );
     if (answer === null) return null;
     const { acted } = readWorld(this.world);
     if (answer.refused === null)
-      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTED_KEPT), answer.moment.delta.at] });
+      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.moment.delta.at] });
     this.show(answer.moment);
-    if (answer.refused === null) this.#bends.forget();
-    if (answer.leftOut !== undefined) this.#sayLeftOut(answer.leftOut);
+    if (answer.refused === null) this.#autoSpeed.forget();
+    if (answer.leftOut !== undefined) this.#reportSkipped(answer.leftOut);
     if (answer.refused !== null) {
       this.#refusals += 1;
       patchWorld(this.world, { refused: { serial: this.#refusals, command, why: answer.refused } });
     } else if (readWorld(this.world).refused !== null) {
       patchWorld(this.world, { refused: null });
     }
-    if (answer.refused === null) this.#around.onDispatch?.(command);
+    if (answer.refused === null) this.#environment.onDispatch?.(command);
     return answer.refused;
   }
 
-  /** In place of what was said of another future. What is still the same is not said again. */
-  #sayLeftOut(faults: readonly SkippedFault[]): void {
+  /** Replaces the notice about skipped faults, unless the list is unchanged. */
+  #reportSkipped(faults: readonly SkippedFault[]): void {
     if (share(this.#leftOut, faults) === this.#leftOut) return;
     this.#leftOut = faults;
     patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });
@@ -257,7 +257,7 @@ export class LivePlayer implements Host {
   }
 
   async recording(): Promise<Recording | null> {
-    return await this.line.call((coordinator, key) => coordinator.recording(key));
+    return await this.connection.call((coordinator, key) => coordinator.recording(key));
   }
 
   async replay(span: Span): Promise<Replay> {
@@ -285,20 +285,22 @@ export class LivePlayer implements Host {
   }
 
   async compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result> {
-    const result = await this.line.ask("systems", ({ coordinator }) => task(coordinator as Required<Coordinator>));
+    const result = await this.connection.ask("systems", ({ coordinator }) =>
+      task(coordinator as Required<Coordinator>),
+    );
     if (result instanceof Error) throw result;
     return result;
   }
 
   async disks(): Promise<readonly DiskView[]> {
-    return (await this.line.call((coordinator, key) => coordinator.disks(key))) ?? [];
+    return (await this.connection.call((coordinator, key) => coordinator.disks(key))) ?? [];
   }
 
   async switchBranch(branch: number): Promise<void> {
     this.pause();
     patchWorld(this.world, { isEdited: true });
     await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
-    this.#sayLeftOut([]);
+    this.#reportSkipped([]);
   }
 
   tabOpened(tab: string): void {
@@ -306,9 +308,9 @@ export class LivePlayer implements Host {
   }
 
   async loadLink(link: string | Blob, plays = false): Promise<LinkProblem | null> {
-    this.#runsAsked += 1;
-    const ticket = this.#runsAsked;
-    return await (await import("./open-link.ts")).openLink(this, ticket, link, plays);
+    this.#latestRequest += 1;
+    const requestId = this.#latestRequest;
+    return await (await import("./open-link.ts")).openLink(this, requestId, link, plays);
   }
 
   onFrame(listener: FrameListener): () => void {
@@ -320,11 +322,11 @@ export class LivePlayer implements Host {
   }
 
   async close(): Promise<void> {
-    this.#runsAsked += 1;
+    this.#latestRequest += 1;
     this.#frames.close();
-    await this.line.call((coordinator, key) => {
-      // At once: the engine is shared, and a call for a run that is gone would end it for all.
-      this.line.key = null;
+    await this.connection.call((coordinator, key) => {
+      // Clear the key at once. The engine is shared, and a call for a closed run would fail it for every player.
+      this.connection.key = null;
       return coordinator.close(key);
     });
     forgetWorld(this.world);
@@ -334,14 +336,14 @@ export class LivePlayer implements Host {
     spec: RunSpec,
     commands: readonly Recorded[],
     goal: Goal | null = null,
-    setting: Setting = {},
-  ): Promise<Opened | Error> {
+    setting: RunMetadata = {},
+  ): Promise<OpenedRun | Error> {
     this.#opened += 1;
     const key = `${this.world}.${this.#opened}`;
-    return await this.line.ask(programFor(spec), async (engine) => {
-      const moment = await engine.coordinator.open(key, spec, commands, goal, PICTURE_MS);
+    return await this.connection.ask(programFor(spec), async (engine) => {
+      const moment = await engine.coordinator.open(key, spec, commands, goal, PROGRESS_INTERVAL_MS);
       const { speed, playing, problems } = readWorld(this.world);
-      const before = this.line.swap({
+      const before = this.connection.swap({
         engine,
         key,
         world: {
@@ -356,53 +358,53 @@ export class LivePlayer implements Host {
           acted: [],
           view: EMPTY_MIRROR,
           refused: null,
-          // What was said of the run before goes with it.
+          // Notices about the previous run no longer apply.
           problems: problems.filter(({ kind }) => kind !== "retold" && kind !== "diverged"),
         },
       });
-      this.#sayLeftOut([]);
+      this.#reportSkipped([]);
       this.show(moment);
-      this.#bends.forget();
+      this.#autoSpeed.forget();
       this.#frames.setClock();
-      if (isQuick(readWorld(this.world).speed)) void this.#placeForSpeed();
+      if (isFastSpeed(readWorld(this.world).speed)) void this.#placeForSpeed();
       return { moment, before };
     });
   }
 
   async #placeForSpeed(): Promise<void> {
     await this.#move((coordinator, key) => {
-      const placement = isQuick(readWorld(this.world).speed) ? "inline" : "workers";
+      const placement = isFastSpeed(readWorld(this.world).speed) ? "inline" : "workers";
       return coordinator.place(key, placement);
     });
   }
 
-  async #move(call: Call<Moment>): Promise<void> {
-    const moment = await this.line.call(call);
+  async #move(call: EngineCall<Moment>): Promise<void> {
+    const moment = await this.connection.call(call);
     if (moment !== null) this.show(moment);
   }
 
-  async jump(call: Call<Moment>): Promise<void> {
+  async jump(call: EngineCall<Moment>): Promise<void> {
     await this.#move(call);
-    this.#bends.forget();
+    this.#autoSpeed.forget();
     this.#frames.setClock();
   }
 
   show(moment: Moment): void {
     const { delta, furthest: ahead, ...facts } = moment;
-    // It may come out only after a while: the first moments do not wait for the members' threads.
-    if (!facts.workers && readWorld(this.world).workers) this.#tellInline();
+    // This may only become known later, because the first updates do not wait for the members' workers.
+    if (!facts.workers && readWorld(this.world).workers) this.#reportNoWorkers();
     const { view, playing, furthest: known } = readWorld(this.world);
     const after = applyDelta(view, delta);
     const isAtHead = after.n >= facts.headN && after.at >= facts.headAt;
     const furthest = ahead === undefined ? (isAtHead ? after : known) : applyDelta(known, ahead);
     patchWorld(this.world, { ...facts, view: after, furthest });
     if (facts.brokeAt !== null && playing) this.pause();
-    // While it plays, the loop comes by itself, as often as there is something to see.
+    // During playback the frame loop schedules its own redraws.
     this.#frames.invalidate(!playing);
     if (playing && after.violation !== null && after.violation.event !== view.violation?.event) this.#stopAt(after);
   }
 
-  /** Something must not have happened: it is looked at where it did. */
+  /** Pauses at an invariant violation. */
   #stopAt({ at, violation }: Mirror): void {
     this.pause();
     this.invalidate();
@@ -411,7 +413,10 @@ export class LivePlayer implements Host {
     if (violation !== null && at - violation.at > OVERSHOT_MAX) void this.seek(violation.at);
   }
 
-  #tellInline(): void {
-    this.report({ kind: "no-workers", detail: this.line.engine?.inPageBecause ?? this.line.engine?.lastError() ?? "" });
+  #reportNoWorkers(): void {
+    this.report({
+      kind: "no-workers",
+      detail: this.connection.engine?.inPageBecause ?? this.connection.engine?.lastError() ?? "",
+    });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Opens what a link or a run file describes. A link holds no picture: its run is replayed from the start, which may take many seconds.
- * The run is shown on its way, and whoever moves it meanwhile has it there. Fetched with the first link.
+ * Opens a link or run file. Its run is replayed from the start, which may take many seconds. Progress is shown
+ * meanwhile, and a seek ends the replay early. Loaded on first use.
  */
 import {
   type Coordinator,
@@ -15,42 +15,42 @@ import {
 } from "../../../engine/index.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { patchWorld, readWorld, type LoadedStory } from "../store/worlds.ts";
-import { EngineFailure, messageOf, PICTURE_MS } from "../engine/engine.ts";
-import type { Host } from "./host.ts";
-import { decodeLink, type Outcome, type SharedRun } from "../../shared/link/link.ts";
+import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
+import type { PlayerInternals } from "./host.ts";
+import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
 
-/** With a record that this engine can replay. */
+/** A shared run whose commands this engine version can replay. */
 interface Playable extends SharedRun {
-  readonly told?: LoadedStory | undefined;
+  readonly loadedStory?: LoadedStory | undefined;
   readonly isEdited?: boolean;
-  /** Its story as it goes today. */
-  readonly today?: LoadedStory["plot"];
-  /** Only of another engine's. */
+  /** The current version of the run's story. */
+  readonly currentPlot?: LoadedStory["plot"];
+  /** The commands that were skipped. Only set for a run from another engine version. */
   readonly leftOut?: readonly LeftOut[];
 }
 
-/** @param ticket `runsAsked` when it was asked for */
+/** @param requestId the player's `latestRequest` when this link was requested */
 export async function openLink(
-  player: Host,
-  ticket: number,
+  player: PlayerInternals,
+  requestId: number,
   source: string | Blob,
   plays: boolean,
 ): Promise<LinkProblem | null> {
   const file = typeof source !== "string";
   const decoded = await withStory(file ? await decodeFile(source) : decodeLink(source));
-  const run = decoded.ok && !replaysExactly(decoded.value.version) ? await toldAnew(player, decoded.value) : decoded;
-  if (ticket !== player.runsAsked) return null;
-  // What was wrong with an earlier link is not said of this one.
+  const run = decoded.ok && !replaysExactly(decoded.value.version) ? await reinterpret(player, decoded.value) : decoded;
+  if (requestId !== player.latestRequest) return null;
+  // Clear the errors of earlier links.
   patchWorld(player.world, { problems: readWorld(player.world).problems.filter(({ kind }) => kind !== "link") });
   const problem = run.ok ? await show(player, run.value, plays) : run.problem;
   if (problem !== null)
-    player.report({ kind: "link", link: problem, kept: player.line.key !== null, ...(file && { file }) });
+    player.report({ kind: "link", link: problem, kept: player.connection.key !== null, ...(file && { file }) });
   return problem;
 }
 
-/** A story that is not known, or cannot be fetched, leaves a run like any other. */
-async function withStory(decoded: Outcome<SharedRun>): Promise<Outcome<Playable>> {
+/** If the story is unknown or cannot be loaded, the run opens without it. */
+async function withStory(decoded: LinkResult<SharedRun>): Promise<LinkResult<Playable>> {
   if (!decoded.ok || decoded.value.view.story === undefined) return decoded;
   const { spec, commands, view } = decoded.value;
   const stories = await import("./stories.ts").catch(() => null);
@@ -61,16 +61,16 @@ async function withStory(decoded: Outcome<SharedRun>): Promise<Outcome<Playable>
     value: {
       ...decoded.value,
       isEdited: !stories.isAsWritten(story, spec, commands),
-      told: stories.toldInLink(story, spec, commands),
-      today: stories.loadStory(story).plot,
+      loadedStory: stories.storyForLink(story, spec, commands),
+      currentPlot: stories.loadStory(story).plot,
     },
   };
 }
 
-async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>> {
-  const { spec, commands, at, today } = run;
-  const retold = await player.line.ask("systems", async ({ coordinator }) => {
-    const story = today && { spec: today.spec, commands: await coordinator.perform(today) };
+async function reinterpret(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
+  const { spec, commands, at, currentPlot } = run;
+  const retold = await player.connection.ask("systems", async ({ coordinator }) => {
+    const story = currentPlot && { spec: currentPlot.spec, commands: await coordinator.perform(currentPlot) };
     return await present(
       coordinator.retell?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
       "a program that tells anew",
@@ -81,17 +81,17 @@ async function toldAnew(player: Host, run: Playable): Promise<Outcome<Playable>>
   return { ok: true, value: { ...run, ...retold } };
 }
 
-async function show(player: Host, run: Playable, plays: boolean): Promise<LinkProblem | null> {
-  const { line } = player;
+async function show(player: PlayerInternals, run: Playable, plays: boolean): Promise<LinkProblem | null> {
+  const { connection } = player;
   const { spec, commands, n, at, hash, version, recipe, view, leftOut } = run;
   const opened = await player.open(
     spec,
     commands,
     { n, at },
-    { ...view, loadedStory: run.told, isEdited: run.isEdited },
+    { ...view, loadedStory: run.loadedStory, isEdited: run.isEdited },
   );
   if (opened instanceof Error) return notReplayable(player, opened);
-  // Records of another engine fit no run of this one.
+  // Branches recorded by another engine version cannot be replayed.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
     await player.setBranches({ name: run.name, futures: run.futures });
   patchWorld(player.world, { linkTab: { id: view.tab } });
@@ -99,13 +99,13 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
   const there = await replay(player, { ...opened.moment, branches: readWorld(player.world).branches });
   if (there instanceof Error) {
-    // The run before was kept for this, and goes on where it was.
-    line.retire(line.swap(opened.before));
+    // Restore the previous run, which was kept open for this case.
+    connection.retire(connection.swap(opened.before));
     player.invalidate();
     return notReplayable(player, there);
   }
-  // An engine that failed has taken both with it.
-  if (line.key !== null) line.retire(opened.before);
+  // If the engine failed, both runs are already gone.
+  if (connection.key !== null) connection.retire(opened.before);
   if (there?.delta.n !== n) return null;
   const comparable = replaysExactly(version) && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
@@ -114,15 +114,15 @@ async function show(player: Host, run: Playable, plays: boolean): Promise<LinkPr
   return null;
 }
 
-/** Picture after picture, until the run is at its moment or was moved elsewhere. Null when another one is shown. */
-async function replay(player: Host, opened: Moment): Promise<Moment | Error | null> {
-  const { key } = player.line;
-  const goOn = async (coordinator: Coordinator, shown: WorldId): Promise<Moment | Error | null> =>
-    shown === key ? await coordinator.replay(key, PICTURE_MS).catch((error: Error) => error) : null;
+/** Replays in steps until the run reaches its goal or is moved. Returns null if another run replaces it. */
+async function replay(player: PlayerInternals, opened: Moment): Promise<Moment | Error | null> {
+  const { key } = player.connection;
+  const advanceReplay = async (coordinator: Coordinator, shown: WorldId): Promise<Moment | Error | null> =>
+    shown === key ? await coordinator.replay(key, PROGRESS_INTERVAL_MS).catch((error: Error) => error) : null;
   let moment = opened;
   while (moment.goal !== null) {
-    const asking = player.line.call(goOn);
-    // The engine goes on while the page draws where it was. Other calls have their turn in between.
+    const asking = player.connection.call(advanceReplay);
+    // The engine continues while the page draws its progress. Other calls can run between the steps.
     player.show(moment);
     // oxlint-disable-next-line no-await-in-loop
     const next = await asking;
@@ -134,7 +134,7 @@ async function replay(player: Host, opened: Moment): Promise<Moment | Error | nu
   return moment;
 }
 
-function notReplayable({ line }: Host, error: Error): LinkProblem {
-  if (error instanceof EngineFailure) line.fail(error);
+function notReplayable({ connection }: PlayerInternals, error: Error): LinkProblem {
+  if (error instanceof EngineFailure) connection.fail(error);
   return { why: "not-replayable", detail: messageOf(error) };
 }

@@ -1,36 +1,44 @@
-/** Has a story performed, opens it at its start and plays it. */
+/** Opens a story in the sandbox: it computes the story's commands, starts the run and plays it. */
 import type { Speed } from "../../shared/speed.ts";
 import { programFor } from "../engine/engine.ts";
 import { readWorld } from "../store/worlds.ts";
-import type { Host } from "./host.ts";
+import type { PlayerInternals } from "./host.ts";
 import { loadStory, storyNamed } from "./stories.ts";
 
-/** What comes before a lock story is not worth a longer wait: from there on it is seen. */
+/** The longest wall time spent skipping a lock story's warm-up. The rest plays on screen. */
 const LEAD_BUDGET_MS = 60_000;
 
-/** The player's `runsAsked` and speed when the story was asked for. */
-interface Asked {
-  readonly ticket: number;
+/** The player's `latestRequest` and speed when the story was requested. */
+interface StoryRequest {
+  readonly requestId: number;
   readonly speed: Speed;
 }
 
-/** False when there is no such story, when it does not stand, and when something else was asked for meanwhile. */
-export async function openStory(player: Host, { ticket, speed }: Asked, id: string, future?: string): Promise<boolean> {
-  const { line } = player;
+/** @returns false if the story is unknown, fails to start, or was replaced by a later request */
+export async function openStory(
+  player: PlayerInternals,
+  { requestId, speed }: StoryRequest,
+  id: string,
+  branch?: string,
+): Promise<boolean> {
+  const { connection } = player;
   const story = storyNamed(id);
   if (story === undefined) {
     player.report({ kind: "parameter", name: "story", value: id });
     return false;
   }
   const { spec, startsAt } = story;
-  const told = loadStory(story, future);
-  const isEdited = told.plot.steps !== story.steps;
-  const commands = await line.ask(programFor(spec), ({ coordinator }) => coordinator.perform(told.plot));
-  if (commands instanceof Error) return line.notStarted(commands);
-  if (ticket !== player.runsAsked) return false;
-  if (!(await player.start(spec, commands, { story: id, loadedStory: told, isEdited })) || ticket !== player.runsAsked)
+  const loaded = loadStory(story, branch);
+  const isEdited = loaded.plot.steps !== story.steps;
+  const commands = await connection.ask(programFor(spec), ({ coordinator }) => coordinator.perform(loaded.plot));
+  if (commands instanceof Error) return connection.notStarted(commands);
+  if (requestId !== player.latestRequest) return false;
+  if (
+    !(await player.start(spec, commands, { story: id, loadedStory: loaded, isEdited })) ||
+    requestId !== player.latestRequest
+  )
     return false;
-  // The cluster finds its leader before a lock story begins: nobody need wait for that.
+  // Skip the warm-up, in which the cluster elects its leader.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
   const isChosen = speed === "auto" || readWorld(player.world).speed !== speed;
   if (spec.config.lab !== undefined && !isChosen) player.setSpeed(1);

@@ -1,4 +1,4 @@
-/** What an address asks for: the fragment's link if it opens, else the story or the run that the parameters name. */
+/** Opens the run that a URL names: the link in its fragment, or else the story or run in its parameters. */
 import type { RunSpec } from "../../../engine/index.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
@@ -7,19 +7,16 @@ import type { LivePlayback } from "./controls.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
 
-export interface Address {
-  /** With its question mark, or empty. */
+export interface UrlParts {
   readonly search: string;
-  /** With its hash sign, or empty. */
   readonly hash: string;
 }
 
 /**
- * Opens the world, and plays it when `autoplay` says so; without that parameter a new run plays if `plays`, and a
- * link's run waits at its moment. What does not validate is reported to the store and left out of account. A reader who
- * was quicker, and asked for another run meanwhile, has that one.
+ * Without `autoplay`, a new run plays if `plays` is true, and a link's run stays paused. Invalid parameters are
+ * reported and ignored. Nothing is opened if the user has already requested another run.
  */
-export async function startFrom(player: LivePlayback, { search, hash }: Address, plays: boolean): Promise<void> {
+export async function startFrom(player: LivePlayback, { search, hash }: UrlParts, plays: boolean): Promise<void> {
   const { values, problems } = readParameters(parseParams(search));
   for (const problem of problems) player.report(problem);
   await openParameters(player, values, hash, plays);
@@ -32,34 +29,34 @@ export async function openParameters(
   hash: string,
   plays: boolean,
 ): Promise<void> {
-  const file = hash === "#file" ? await (await import("../../shared/link/file-handoff.ts")).takeOver() : null;
+  const file = hash === "#file" ? await (await import("../../shared/link/file-handoff.ts")).takeFile() : null;
   const linked = file !== null || (hash !== "" && (await import("../../shared/link/releases.ts")).isLink(hash));
-  if (player.runsAsked > 0) return;
+  if (player.latestRequest > 0) return;
   if (values.speed !== undefined) player.setSpeed(values.speed);
   const done = linked
     ? (await player.loadLink(file ?? hash, values.autoplay)) === null
-    : await tellNamed(player, values, plays);
-  if (done || player.runsAsked > 1) return;
+    : await openNamedStory(player, values, plays);
+  if (done || player.latestRequest > 1) return;
   if (values.sandbox === "etcd") player.setSpeed(values.speed ?? SUBJECT_SPEEDS.etcd);
-  const stands = await player.restart(specOf(values, FIRST_SPEC.seed));
-  if (stands && (values.autoplay ?? plays)) player.play();
+  const opened = await player.restart(specOf(values, FIRST_SPEC.seed));
+  if (opened && (values.autoplay ?? plays)) player.play();
 }
 
-/** The run that the parameters ask for; `seed` where they name none. */
+/** @param seed used if the parameters have none */
 export function specOf(values: Parameters, seed: number): RunSpec {
   const { config } = SUBJECT_SPECS[values.sandbox === "etcd" ? "etcd" : "raft"];
   const { members = config.members, timing = config.timing } = values;
   return { seed: values.seed ?? seed, config: { ...config, members, timing } };
 }
 
-/** False when no story is named, or one that does not exist. */
-async function tellNamed(player: LivePlayback, values: Parameters, plays: boolean): Promise<boolean> {
+/** @returns false if no story is named, or if it does not exist */
+async function openNamedStory(player: LivePlayback, values: Parameters, plays: boolean): Promise<boolean> {
   const { sandbox, story: id = sandbox === "locks" ? FIRST_LOCK_STORY : undefined, speed, autoplay } = values;
   if (id === undefined) return false;
-  const stands = await player.openStory(id);
-  if (player.runsAsked > 1) return true;
-  if (!stands) return false;
-  // There it is told what the rule is for that the story begins by switching off.
+  const opened = await player.openStory(id);
+  if (player.latestRequest > 1) return true;
+  if (!opened) return false;
+  // A story that starts by disabling a Raft rule opens the panel that explains the rule.
   const first = readWorld(player.world).loadedStory?.plot.steps[0]?.deed;
   if (first?.do === "command" && first.command.type === "settings")
     patchWorld(player.world, { linkTab: { id: "cases" } });

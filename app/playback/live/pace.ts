@@ -1,23 +1,23 @@
 /**
- * How often a picture is worth its cost. A frame costs the browser about the same whether much or little moved in it; so
- * where nothing but timers and heartbeats goes on, in slow motion, fewer frames show all that there is to see.
+ * Lowers the frame rate in slow motion while only timers and heartbeats move. A frame costs the browser about the same
+ * however little has changed.
  */
 import type { FlightKind, Micros, View } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 
-/** The fastest at which timers and heartbeats move slowly enough. */
+/** The highest speed at which the frame rate is lowered. */
 const SLOW = 0.1;
-/** Thirty frames a second: every second one of a screen that shows sixty. */
+/** 30 frames per second on a 60 Hz screen. */
 const ROUTINE_REST_MS = 28;
-/** Some fifteen: nothing travels, arcs drain by a few degrees. */
+/** About 15 frames per second, when no message is in flight and only timers move. */
 const STILL_REST_MS = 60;
 
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 
-/** How long to wait, in wall time, before the next frame is asked for. */
-export function restBetween(view: Pick<View, "flights" | "members" | "at">, speed: Speed): number {
+/** The wall time to wait before requesting the next frame. */
+export function frameDelay(view: Pick<View, "flights" | "members" | "at">, speed: Speed): number {
   const { flights, at } = view;
-  // Who comes to the page is shown at once that time passes.
+  // There is no delay at time 0, so a new visitor sees movement at once.
   if (typeof speed !== "number" || speed > SLOW || at === 0) return 0;
   let still = true;
   for (const { kind, lost, arrivesAt, heldAt } of flights.values()) {
@@ -26,7 +26,7 @@ export function restBetween(view: Pick<View, "flights" | "members" | "at">, spee
     still = false;
   }
   if (!still) return ROUTINE_REST_MS;
-  // A timer that runs out starts something: that is seen from its beginning.
+  // Wake when the next timer fires, so that its effects are seen from the start.
   return Math.min(STILL_REST_MS, Math.max(0, (nextTimer(view) - at) / 1_000 / speed));
 }
 

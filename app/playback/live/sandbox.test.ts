@@ -13,7 +13,7 @@ import { originOf } from "../store/origin.ts";
 import { subjectOf } from "../store/subject.ts";
 import { readWorld } from "../store/worlds.ts";
 import { LivePlayer } from "./live-player.ts";
-import { startWorld } from "./start.ts";
+import { startRun } from "./start.ts";
 
 const A = "c1" as ProcessId;
 const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
@@ -36,7 +36,7 @@ async function open(search: string, hash = "") {
     onVisibility: () => () => {},
     linkBase: () => "",
   });
-  await startWorld(player, { search, hash });
+  await startRun(player, { search, hash });
   const world = () => readWorld(player.world);
   const instant = (second: number) => originOf(world()) + second * SECOND;
   return {
@@ -89,17 +89,17 @@ it("a speed chosen while a lock story loads is kept, one from before gives way t
 describe("a story in which the reader acts", () => {
   it("still wakes A: at once, after going back, and from a link", async () => {
     const first = await open("?story=pause-open-write");
-    const goOn = async ({ player, runTo, world, instant }: typeof first, from: number, command: Command) => {
+    const advanceReplay = async ({ player, runTo, world, instant }: typeof first, from: number, command: Command) => {
       await runTo(from);
       await player.seek(instant(from));
       await player.dispatch(command);
       await runTo(21);
       return world().view.faults.map(({ what }) => what);
     };
-    expect(await goOn(first, 10, crash("n2"))).toEqual(["paused", "crashed", "resumed"]);
-    expect(await goOn(first, 1, crash("n3"))).toEqual(["crashed", "paused", "resumed"]);
+    expect(await advanceReplay(first, 10, crash("n2"))).toEqual(["paused", "crashed", "resumed"]);
+    expect(await advanceReplay(first, 1, crash("n3"))).toEqual(["crashed", "paused", "resumed"]);
     const linked = await open("", await first.link());
-    expect(await goOn(linked, 9, crash("c2"))).toEqual(["crashed", "paused", "crashed", "resumed"]);
+    expect(await advanceReplay(linked, 9, crash("c2"))).toEqual(["crashed", "paused", "crashed", "resumed"]);
     expect(linked.problems()).toEqual([]);
   });
 
@@ -120,9 +120,9 @@ describe("a story in which the reader acts", () => {
     ["figure-8", "kept"],
     ["figure-8", undefined],
     ["pause-open-write", "fence"],
-  ])("a link of %s has the deeds of its future %s", async (id, future) => {
+  ])("a link of %s has the deeds of its future %s", async (id, branch) => {
     const { player, world, link } = await open("");
-    await player.openStory(id, future);
+    await player.openStory(id, branch);
     expect((await open("", await link())).world().loadedStory?.plot.steps).toEqual(world().loadedStory?.plot.steps);
   });
 });
@@ -136,7 +136,7 @@ describe("time as it deserves", () => {
       expect(seconds).toBeGreaterThan(
         0.3 *
           languageOf("en")
-            .sayText("note", what, { ...figures, process })
+            .translateText("note", what, { ...figures, process })
             .split(" ").length,
       );
     const linked = await open("", await link());
@@ -189,7 +189,7 @@ describe("the whole run", () => {
     const { lab, at } = world().furthest;
     assert(lab !== null);
     expect(beliefsOf(lab, at)[0]).toMatchObject({ client: A, isTrue: true });
-    expect(rowsOf(lab).find(({ client }) => client?.id === A)?.standing).toBe("holds");
+    expect(rowsOf(lab).find(({ client }) => client?.id === A)?.lockStatus).toBe("holds");
   });
 
   // A program that takes no lock has no hold.

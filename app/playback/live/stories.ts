@@ -1,4 +1,4 @@
-/** Finds the story that an address or a link names. Fetched with the first story, and all stories with it. */
+/** Finds the story that a URL or link names. This module loads on demand, because it imports every story. */
 import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
 import { ALL_STORIES, declared } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
@@ -8,13 +8,15 @@ export function storyNamed(id: string | undefined): Story | undefined {
   return ALL_STORIES.find((story) => story.id === id);
 }
 
-export function loadStory(story: Story, future?: string): LoadedStory {
-  return { plot: plotOf(story, future), futures: Object.keys(story.futures), title: story.script?.title };
+export function loadStory(story: Story, branch?: string): LoadedStory {
+  return { plot: plotOf(story, branch), futures: Object.keys(story.futures), title: story.script?.title };
 }
 
-/** Today's deeds of the story, for the run of a link: that may be from a release in which it had another seed. */
-export function toldInLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): LoadedStory {
-  return loadStory({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, futureIn(story, commands));
+/**
+ * The story's current steps with the link's spec, which may come from a release in which the story had another seed.
+ */
+export function storyForLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): LoadedStory {
+  return loadStory({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, branchIn(story, commands));
 }
 
 /**
@@ -42,8 +44,8 @@ export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, com
   return isComplete && rest.length === 0;
 }
 
-/** A future is known by the deeds that it alone has: the record has them all, at their instants. */
-function futureIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
+/** Finds the branch whose steps all appear in the recorded commands, at their scheduled times. */
+function branchIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
   const done = commands.map(({ at, command }) => ({
     when: { at: (at - startsAt) / SECOND },
     deed: { do: "command", command },

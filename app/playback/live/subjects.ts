@@ -1,7 +1,7 @@
-/** The run that each subject begins with. */
+/** The initial run and speed of each sandbox. */
 import { DEFAULT_CONFIG, type RunSpec } from "../../../engine/index.ts";
 import { DEFAULT_SPEED } from "../../shared/speed.ts";
-import type { Subject } from "../store/subject.ts";
+import type { SandboxKind } from "../store/subject.ts";
 import { FIRST_SPEC } from "./first-spec.ts";
 
 const ETCD: RunSpec = {
@@ -17,8 +17,8 @@ const ETCD: RunSpec = {
   },
 };
 
-/** The labs begin with a story, not with a run of their own. */
-export const SUBJECT_SPECS: Readonly<Record<Exclude<Subject, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };
-/** etcd's timing is in seconds, the paper's in milliseconds. */
+/** The lock sandbox starts with a story instead. */
+export const SUBJECT_SPECS: Readonly<Record<Exclude<SandboxKind, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };
+/** etcd's timeouts are in seconds, and the Raft paper's are in milliseconds. */
 export const SUBJECT_SPEEDS = { raft: DEFAULT_SPEED, etcd: 1 } as const;
 export const FIRST_LOCK_STORY = "three-clients-mended";

@@ -3,10 +3,12 @@ import type { QueuePlace } from "../../../engine/index.ts";
 import { levelAt } from "../store/lock-facts.ts";
 import { usePlayer } from "./use.ts";
 
-/** Keeps `--level` on an element, outside React: how much is left of the lease of the place that holds the lock. */
-export function useLevel<Shown extends ElementCSSInlineStyle>(place: QueuePlace | null): RefObject<Shown | null> {
+/** Sets the CSS property `--level` to the remaining fraction of the holder's lease on each frame, outside React. */
+export function useLevel<ActiveRun extends ElementCSSInlineStyle>(
+  place: QueuePlace | null,
+): RefObject<ActiveRun | null> {
   const player = usePlayer();
-  const element = useRef<Shown>(null);
+  const element = useRef<ActiveRun>(null);
   useEffect(() => {
     const style = element.current?.style;
     if (place === null) return void style?.removeProperty("--level");

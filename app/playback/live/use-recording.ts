@@ -3,7 +3,7 @@ import type { Recording } from "../../../engine/index.ts";
 import { worldIn, worldsStore } from "../store/worlds.ts";
 import { usePlayer } from "./use.ts";
 
-/** The run with its futures. They change with their number, or while two are compared: then it is read again. */
+/** The run's recording with its branches. It is read again when the run, branch count or compared branch changes. */
 export function useRecording(): Recording | null {
   const player = usePlayer();
   const [run, setRun] = useState<Recording | null>(null);

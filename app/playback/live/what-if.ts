@@ -1,12 +1,12 @@
-/** Makes another future of the run that is shown, and has the two compared. Fetched with the first such question. */
+/** Creates a "What if" branch of the current run, and opens the comparison. Loaded on first use. */
 import { type Coordinator, divergenceOf, FILE_LIMITS, type Micros, type Recording } from "../../../engine/index.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
-import type { Host } from "./host.ts";
+import type { PlayerInternals } from "./host.ts";
 
-type Studio = Required<Coordinator>;
+type FullCoordinator = Required<Coordinator>;
 
-export async function whatIf(player: Host, change: Micros | string): Promise<void> {
-  const { key } = player.line;
+export async function whatIf(player: PlayerInternals, change: Micros | string): Promise<void> {
+  const { key } = player.connection;
   const run = await player.recording();
   if (run === null) return;
   const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
@@ -20,21 +20,23 @@ export async function whatIf(player: Host, change: Micros | string): Promise<voi
     .catch((error: unknown) => player.reportError(error));
   if (made === undefined) return;
   const { name, futures = [] } = (await player.recording()) ?? {};
-  if (made === null || key !== player.line.key) return;
+  if (made === null || key !== player.connection.key) return;
   const known = futures.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);
   if (known < 0) await player.setBranches({ name, futures: [...futures, { commands: made.commands, n: made.n, at }] });
   patchWorld(player.world, { compared: known < 0 ? futures.length : known });
 }
 
-async function without(engine: Studio, { spec, commands }: Recording, at: Micros) {
+async function without(engine: FullCoordinator, { spec, commands }: Recording, at: Micros) {
   const marked = await engine.markMessages(spec, commands);
-  return marked.map((told) =>
-    told.at === at && told.command.type !== "outside" ? { at, command: told.command, skipped: true } : told,
+  return marked.map((recorded) =>
+    recorded.at === at && recorded.command.type !== "outside"
+      ? { at, command: recorded.command, skipped: true }
+      : recorded,
   );
 }
 
-async function ofStory(engine: Studio, { spec, commands }: Recording, id: string | undefined, future: string) {
+async function ofStory(engine: FullCoordinator, { spec, commands }: Recording, id: string | undefined, branch: string) {
   const { storyNamed, loadStory } = await import("./stories.ts");
   const story = storyNamed(id);
-  return story === undefined ? commands : await engine.perform({ ...loadStory(story, future).plot, spec });
+  return story === undefined ? commands : await engine.perform({ ...loadStory(story, branch).plot, spec });
 }

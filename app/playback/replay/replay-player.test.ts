@@ -6,7 +6,7 @@ import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
 import { EN } from "../../views/story/en.ts";
-import { cardWords } from "../../views/story/stage/card-words.ts";
+import { cardText } from "../../views/story/stage/card-words.ts";
 import { computeInPage } from "../testing.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { isOver } from "./state.ts";
@@ -83,7 +83,7 @@ it.each([
   [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
 ])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
   const at = seconds * SECOND;
-  expect(programsAt(replay, at).map((program) => cardWords(EN, program, replay, at).join(" "))).toEqual(cards);
+  expect(programsAt(replay, at).map((program) => cardText(EN, program, replay, at).join(" "))).toEqual(cards);
 });
 
 it("a card names the number of seconds that its scene does", () => {
@@ -95,7 +95,7 @@ it("a card names the number of seconds that its scene does", () => {
   told.enterScene(told.state.replay, 3);
   const { replay: shown, at, chapter, scene } = told.state;
   expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
-  expect(programsAt(shown, at).flatMap((program) => cardWords(EN, program, shown, at))).toContain(
+  expect(programsAt(shown, at).flatMap((program) => cardText(EN, program, shown, at))).toContain(
     "Lease expires in 5 s.",
   );
 });

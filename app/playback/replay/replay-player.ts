@@ -32,7 +32,7 @@ import {
   timeScaleOf,
 } from "../../../engine/replay.ts";
 import type { Speed } from "../../shared/speed.ts";
-import type { Compute, Position, RunInfo, RunView, Topic } from "../playback.ts";
+import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import type { StoryBundle } from "./bundle.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex } from "./state.ts";
@@ -77,7 +77,7 @@ export class ReplayPlayer implements ReplayPlayback {
     return plotOf(this.story, this.story.script.scenes[this.state.chapter.first]?.future);
   }
 
-  position(): Position {
+  position(): PlaybackPosition {
     const [{ at, replay, playing }, origin] = [this.state, this.story.startsAt];
     return { at: origin + at, end: origin + replay.endsAt, origin, playing, event: null };
   }

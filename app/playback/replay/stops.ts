@@ -1,4 +1,4 @@
-/** A story as a clicker goes through it: its stops, and for each the one film and place that it always has. */
+/** The stops at which a presentation waits for the clicker. Each always has the same replay and playback time. */
 import {
   chapterOf,
   layOut,
@@ -19,14 +19,14 @@ import type { ReplayState } from "./state.ts";
 export type RecordReplay = (plot: Plot, actions: readonly RecordedAction[]) => Promise<Replay>;
 
 export interface Stop {
-  /** Its scene's place in the script. */
+  /** The scene's index in the script. */
   readonly index: number;
-  /** What comes of a turn that ends its chapter: no scene of the script tells that. */
+  /** An extra stop for the outcome of a turn that ends its chapter, which has no scene of its own. */
   readonly outcome: boolean;
 }
 
-/** So far before its end a scene is still the one shown, in seconds of watching. */
-const BRINK = 1e-7;
+/** Stopping this many seconds before a scene's end keeps that scene on screen. */
+const EPSILON = 1e-7;
 const REPLAYS_CACHED = 12;
 
 export function stopsOf(script: Script): Stop[] {
@@ -36,7 +36,7 @@ export function stopsOf(script: Script): Stop[] {
   ]);
 }
 
-/** With the turns before the stop done as "Show me" does them. */
+/** The replay in which all turns before the stop are answered as "Show me" would answer them. */
 export async function replayAtStop(
   story: ScriptedStory,
   recordReplay: RecordReplay,
@@ -53,32 +53,35 @@ export async function replayAtStop(
   return await replayAtStop(story, recordReplay, stop, [...own, { at: open.from + 1, command }]);
 }
 
-/** What is watched on the way to a stop. A scene plays to its `still` frame or its end; a turn stands at its question. */
+/**
+ * The playback interval that leads to a stop. A scene plays to its `still` frame or its end. A turn stops at its
+ * question.
+ */
 export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<ReplayState, "chapter" | "timeScale">) {
   const scene = chapter.scenes.findLastIndex((one) => one.index !== null && one.index <= index);
   const startOf = (place: number) => timeScale.find((stretch) => stretch.scene === place)?.starts;
-  const deed = chapter.scenes[outcome ? scene : scene - 1]?.turn?.doneBy ?? null;
+  const action = chapter.scenes[outcome ? scene : scene - 1]?.turn?.doneBy ?? null;
   const starts = startOf(scene) ?? 0;
-  const from = deed === null ? starts : playbackTimeAt(timeScale, deed.at);
+  const from = action === null ? starts : playbackTimeAt(timeScale, action.at);
   const shown = chapter.scenes[scene];
   if (shown?.turn?.doneBy === null) return { from, to: starts };
   if (shown?.hasStill === true && !outcome) return { from, to: stillOf(timeScale, shown) };
   const next = outcome ? undefined : startOf(scene + 1);
-  return { from, to: next === undefined ? lengthOf(timeScale) : next - BRINK };
+  return { from, to: next === undefined ? lengthOf(timeScale) : next - EPSILON };
 }
 
-/** The way back needs no engine, and neither does the film that was shipped. */
+/** Caches recent replays, so that going back needs no engine. The bundled replay never needs one. */
 export function cacheReplays({ story, replay }: StoryBundle, recordReplay: RecordReplay): RecordReplay {
   const shipped = JSON.stringify([plotOf(story), []]);
-  const kept = new Map<string, Promise<Replay>>();
+  const cache = new Map<string, Promise<Replay>>();
   return async (plot, own) => {
     const key = JSON.stringify([plot, own]);
     if (key === shipped) return replay;
-    const coming = kept.get(key) ?? recordReplay(plot, own);
-    kept.delete(key);
-    kept.set(key, coming);
-    coming.catch(() => kept.delete(key));
-    for (const old of [...kept.keys()].slice(0, -REPLAYS_CACHED)) kept.delete(old);
-    return await coming;
+    const request = cache.get(key) ?? recordReplay(plot, own);
+    cache.delete(key);
+    cache.set(key, request);
+    request.catch(() => cache.delete(key));
+    for (const old of [...cache.keys()].slice(0, -REPLAYS_CACHED)) cache.delete(old);
+    return await request;
   };
 }

@@ -1,44 +1,41 @@
-/**
- * What the person's attention is on, by world: the message that is pointed at or opened, the member whose menu is open,
- * where a write is to go. It passes between stage and panels and is no part of a run.
- */
+/** UI state shared by the stage and the panels: the hovered or opened message, the open menu and the write target. */
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { MessageId, ProcessId, WorldId } from "../../../engine/index.ts";
 import { useWorldId } from "./use.ts";
 
-/** A point of the window, in CSS pixels. */
+/** A position in the window, in CSS pixels. */
 interface At {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Attention {
+export interface StageInteraction {
   readonly pointedAt: MessageId | null;
   readonly opened: (At & { readonly message: MessageId }) | null;
   readonly menu: (At & { readonly member: ProcessId; readonly byKey: boolean }) | null;
-  /** Through whom the write field writes; null: whoever leads. */
+  /** The member that the write field sends to. Null means the leader. */
   readonly writeThrough: ProcessId | null;
-  /** Counts the times that the write field was asked for, so that it takes the focus each time. */
-  readonly writeAsked: number;
+  /** Incremented to make the write field take the focus. */
+  readonly writeFocusCount: number;
 }
 
-const stores = new Map<WorldId, StoreApi<Attention>>();
+const stores = new Map<WorldId, StoreApi<StageInteraction>>();
 
-export function attentionOf(world: WorldId): StoreApi<Attention> {
+export function interactionOf(world: WorldId): StoreApi<StageInteraction> {
   const known = stores.get(world);
   if (known !== undefined) return known;
-  const made = createStore<Attention>(() => ({
+  const made = createStore<StageInteraction>(() => ({
     pointedAt: null,
     opened: null,
     menu: null,
     writeThrough: null,
-    writeAsked: 0,
+    writeFocusCount: 0,
   }));
   stores.set(world, made);
   return made;
 }
 
-export function useAttention<T>(selector: (attention: Attention) => T): T {
-  return useStore(attentionOf(useWorldId()), selector);
+export function useInteraction<T>(selector: (interaction: StageInteraction) => T): T {
+  return useStore(interactionOf(useWorldId()), selector);
 }

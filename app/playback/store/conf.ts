@@ -1,16 +1,18 @@
-/** Which of the members' configurations counts now, and what a majority of it is. Pure. */
+/** Finds the cluster's current membership configuration, and its quorums. */
 import { type ConfView, isDown, type MemberView, type ProcessId } from "../../../engine/index.ts";
 
 export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
 }
 
-/** One set of voters, or while it is joint both, the new one first: each needs a majority of its own (thesis §4.3). */
+/**
+ * The voter sets: one, or two in a joint configuration, the new one first. Each needs its own majority (thesis §4.3).
+ */
 export function halvesOf({ voters, votersOutgoing }: ConfView): readonly (readonly ProcessId[])[] {
   return votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
 }
 
-/** Whether those that `counts` holds for are a majority of every half. */
+/** Whether the members that satisfy `counts` are a majority of every voter set. */
 export function isQuorum(conf: ConfView, counts: (id: ProcessId) => boolean): boolean {
   return halvesOf(conf).every((half) => half.filter(counts).length >= majority(half.length));
 }
@@ -19,7 +21,7 @@ type Members = ReadonlyMap<ProcessId, MemberView>;
 
 let last: { readonly members: Members; readonly conf: ConfView | null } | null = null;
 
-/** The leader's; without one, that of the member whose log is committed furthest in the highest term. */
+/** The configuration of the leader, or else of the most up-to-date member. */
 export function currentConf(members: Members): ConfView | null {
   if (last?.members === members) return last.conf;
   let best: MemberView | null = null;
@@ -30,10 +32,10 @@ export function currentConf(members: Members): ConfView | null {
   return last.conf;
 }
 
-/** Leading before running before standing still, then by term, then by how much is applied. */
+/** Ranks a running leader first, then running members, then by term and by applied index. */
 function isAhead(a: MemberView, b: MemberView): boolean {
   const [x, y] = [rank(a), rank(b)];
-  for (const [i, figure] of x.entries()) if (figure !== y[i]) return figure > (y[i] ?? 0);
+  for (const [i, value] of x.entries()) if (value !== y[i]) return value > (y[i] ?? 0);
   return false;
 }
 

@@ -1,11 +1,11 @@
-/** What the entries of logs say, and whether they count. */
+/** Reads log entries for display, and finds out whether they are committed. */
 import type { LogCell, LogView, ProcessId, View } from "../../../engine/index.ts";
 
 export function cellAt(log: LogView | undefined, index: number): LogCell | undefined {
   return log?.cells[index - log.firstIndex];
 }
 
-/** Whether anybody knows this member's entry to be committed. The member itself may hear of it later. */
+/** Whether any member knows that this member's entry is committed. The member itself may learn it later. */
 export function counts({ members, logs }: Pick<View, "members" | "logs">, id: ProcessId, index: number): boolean {
   const term = cellAt(logs.get(id), index)?.term;
   for (const other of members.values())
@@ -14,6 +14,6 @@ export function counts({ members, logs }: Pick<View, "members" | "logs">, id: Pr
 }
 
 /** @param noOp the label for the empty entry that a new leader appends */
-export function entryWords({ kind, label }: LogCell, noOp: string): string {
+export function entryLabel({ kind, label }: LogCell, noOp: string): string {
   return kind === "no-op" ? noOp : label;
 }

@@ -1,6 +1,6 @@
 import type { ProcessId } from "../../../engine/index.ts";
 
-/** A client, and not what stands beside them: a resource (r1), a sentinel (s1). */
+/** False for other processes outside the cluster, such as a resource (r1) or a sentinel (s1). */
 export function isClientId(id: ProcessId): boolean {
   return id.startsWith("c");
 }

@@ -1,9 +1,9 @@
-/** Whom all the others depend on: the leader, or the primary where servers stand in no election. */
+/** Finds the Raft leader, or the primary of a system that holds no elections. */
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "./mirror.ts";
 import { leaderId } from "./selectors.ts";
 
-/** `none`: servers that each stand alone, as Redlock's do. */
+/** `none` is for independent servers, such as Redlock's. */
 export type LeaderKind = "leader" | "primary" | "none";
 
 export const leaderKind = ({ lab }: Mirror): LeaderKind => {
@@ -11,7 +11,7 @@ export const leaderKind = ({ lab }: Mirror): LeaderKind => {
   return lab.independent ? "none" : "primary";
 };
 
-/** Whether the servers run Raft, and its rules are judged: Redis' do not. */
+/** Whether the servers run Raft, so that its invariants are checked. */
 export const runsRaft = (view: Mirror): boolean => leaderKind(view) === "leader";
 
 export const leaderOrPrimary = (view: Mirror): ProcessId | null => {

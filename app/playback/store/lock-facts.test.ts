@@ -26,19 +26,19 @@ describe("who stands how", () => {
     const rows = rowsOf(
       lab([labClientView("c1", { believes: true }), labClientView("c2", { believes: true })], [place("b", "c2")]),
     );
-    expect(rows.map(({ standing }) => standing)).toEqual(["deceived", "holds"]);
+    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["deceived", "holds"]);
     expect(rows.map((row) => row.client?.id)).toEqual(["c1", "c2"]);
   });
 
   it("the first of the queue who waits on is unaware, and the next one's arrow leads to it", () => {
     const rows = rowsOf(lab([labClientView("c1"), labClientView("c2")], [place("a", "c1"), place("b", "c2", "a")]));
-    expect(rows.map(({ standing }) => standing)).toEqual(["unaware", "waits"]);
+    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["unaware", "waits"]);
     expect(rows[1]?.watches).toEqual({ row: 0, client: "c1" });
   });
 
   it("who has left a place behind has a row for it, and one of its own", () => {
     const rows = rowsOf(lab([labClientView("c1", { believes: true, identity: "b" })], [place("a", "c1")]));
-    expect(rows.map(({ standing }) => standing)).toEqual(["deceived", "left"]);
+    expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["deceived", "left"]);
   });
 
   it("a row that says what it said before is the same object, wherever it stands now", () => {

@@ -1,4 +1,4 @@
-/** What the lock view says of a client, worked out of the view's facts: one state, told the same way everywhere. */
+/** Derives each client's lock status and the overall verdict, so that the stage and the panels agree. */
 import {
   type Hold,
   isDown,
@@ -12,11 +12,11 @@ import {
 export { clientName as letterOf } from "../../../engine/index.ts";
 
 /**
- * `holds`: believes, and really does. `deceived`: believes, and does not. `unaware`: really holds and does not know it.
- * `left`: a place that its client knows of no more. `by-hand`: made by somebody at a terminal.
- * `second`: the place of a client's second mutex.
+ * `holds`: the client holds the lock and knows it. `deceived`: it wrongly thinks it does. `unaware`: it holds the lock
+ * without knowing. `left`: a queue entry that its client has abandoned. `by-hand`: an entry created at a terminal.
+ * `second`: the entry of a client's second mutex.
  */
-export type Standing =
+export type LockStatus =
   | "holds"
   | "deceived"
   | "unaware"
@@ -30,22 +30,21 @@ export type Standing =
   | "failed"
   | "down";
 
-export interface Row {
+export interface LockRow {
   readonly client: LabClientView | null;
   readonly place: QueuePlace | null;
-  readonly standing: Standing;
-  /** Its place has the lock, whatever its client believes. */
+  readonly lockStatus: LockStatus;
+  /** This queue entry owns the lock, whatever its client believes. */
   readonly holds?: boolean;
-  /** The row that it watches, and whose that is; null when it watches none of them. */
+  /** The row that this entry watches, and that row's client. Null if it watches none. */
   readonly watches: { readonly row: number; readonly client: ProcessId | null } | null;
 }
 
 /**
- * First those who believe and are not in the queue: that is the news. Then the queue, in its order; then the rest.
- *
- * Rows that say what they said before are the same objects: with fifty clients, few of them change at a time.
+ * Lists the clients that wrongly think they hold the lock, then the queue in order, then the rest. Unchanged rows keep
+ * their identity, because few of fifty clients change at a time.
  */
-export function rowsOf(lab: LabView): readonly Row[] {
+export function rowsOf(lab: LabView): readonly LockRow[] {
   const known = rowsByLab.get(lab);
   if (known !== undefined) return known;
   const before = latest;
@@ -57,74 +56,74 @@ export function rowsOf(lab: LabView): readonly Row[] {
   return latest;
 }
 
-/** The stage and the panel ask about the same view; and several worlds may be asked about in turn. */
-const rowsByLab = new WeakMap<LabView, readonly Row[]>();
-let latest: readonly Row[] = [];
+/** Cached by view, because the stage and the panel share one, and several runs may be rendered in turn. */
+const rowsByLab = new WeakMap<LabView, readonly LockRow[]>();
+let latest: readonly LockRow[] = [];
 
-/** A client may have further places in the queue; one row is about the client itself. */
-export function standsForClient({ client, place }: Row): boolean {
-  return place === null || remainsOf(client, place.identity) === null;
+/** A client may have several queue entries. Only one row represents the client itself. */
+export function standsForClient({ client, place }: LockRow): boolean {
+  return place === null || orphanKind(client, place.identity) === null;
 }
 
-export function keyOf({ place, client }: Row): string {
+export function keyOf({ place, client }: LockRow): string {
   return place?.identity ?? client?.id ?? "";
 }
 
-function makeRows(lab: LabView): readonly Row[] {
+function makeRows(lab: LabView): readonly LockRow[] {
   const { queue, clients } = lab;
   const holder = holderOf(lab);
   const byId = new Map(clients.map((client) => [client.id, client]));
   const placed = (place: QueuePlace): LabClientView | null =>
     place.client === null ? null : (byId.get(place.client) ?? null);
-  // Who has left something behind stands besides for itself.
+  // A client that has abandoned its entry gets a separate row.
   const queued = new Set(
-    queue.filter((place) => remainsOf(placed(place), place.identity) === null).map(({ client }) => client),
+    queue.filter((place) => orphanKind(placed(place), place.identity) === null).map(({ client }) => client),
   );
   const others = clients
     .filter(({ id }) => !queued.has(id))
     .map(
-      (client): Row => ({
+      (client): LockRow => ({
         client,
         place: null,
-        standing: standingOf(client, hasOtherLock(lab, client.id)),
+        lockStatus: lockStatusOf(client, hasOtherLock(lab, client.id)),
         watches: null,
       }),
     );
-  const deceived = others.filter(({ standing }) => standing === "deceived");
+  const deceived = others.filter(({ lockStatus }) => lockStatus === "deceived");
   const rowOf = new Map(queue.map(({ identity, client }, i) => [identity, { row: deceived.length + i, client }]));
-  const rows = queue.map((place, i): Row => {
+  const rows = queue.map((place, i): LockRow => {
     const client = placed(place);
     const watches = place.watches === null ? null : (rowOf.get(place.watches) ?? null);
     const isSecond =
       i > 0 && client?.knows.some(({ name, value }) => name === "second" && value === place.identity) === true;
-    const standing =
+    const lockStatus =
       isSecond && !isDown(client.liveness)
         ? "second"
-        : (remainsOf(client, place.identity) ?? standingOf(client, i === 0 && holder !== null));
-    return { client, place, standing, watches, holds: i === 0 && holder !== null };
+        : (orphanKind(client, place.identity) ?? lockStatusOf(client, i === 0 && holder !== null));
+    return { client, place, lockStatus, watches, holds: i === 0 && holder !== null };
   });
-  return [...deceived, ...rows, ...others.filter(({ standing }) => standing !== "deceived")];
+  return [...deceived, ...rows, ...others.filter(({ lockStatus }) => lockStatus !== "deceived")];
 }
 
 function hasOtherLock({ believed }: LabView, id: ProcessId): boolean {
   return believed.some(({ client, to, otherLock }) => otherLock === true && client === id && to === null);
 }
 
-/** Who really holds the lock now. */
+/** The actual holder, according to the servers. */
 export function holderOf({ held }: LabView): Hold | null {
   const last = held.at(-1);
   return last === undefined || last.to !== null ? null : last;
 }
 
-/** What a place in the queue is that no program stands behind; null: one does. */
-function remainsOf(client: LabClientView | null, identity: string | null): "left" | "by-hand" | null {
+/** Classifies a queue entry that no running program owns. Null for an ordinary entry. */
+function orphanKind(client: LabClientView | null, identity: string | null): "left" | "by-hand" | null {
   if (client === null) return null;
   if (client.program.endsWith("-by-hand")) return "by-hand";
   if (client.identity === identity || (client.identity === null && isDown(client.liveness))) return null;
   return client.identity !== null || hasEnded(client) ? "left" : null;
 }
 
-function standingOf(client: LabClientView | null, reallyHolds: boolean): Standing {
+function lockStatusOf(client: LabClientView | null, reallyHolds: boolean): LockStatus {
   if (client === null) return reallyHolds ? "unaware" : "waits";
   if (client.believes) return reallyHolds ? "holds" : "deceived";
   if (isDown(client.liveness)) return "down";
@@ -146,21 +145,20 @@ function standingOf(client: LabClientView | null, reallyHolds: boolean): Standin
   }
 }
 
-/** The first thing to be said of a lock: who holds it, and whether that is true. */
-export type Verdict =
+/** Who holds the lock, and whether the clients' beliefs agree. */
+export type LockVerdictKind =
   | { readonly is: "overlap"; readonly first: ProcessId; readonly second: ProcessId; readonly why: string }
-  /** `paused`: it holds, and cannot know. `dead`: the servers keep the lock for one that has crashed; `left`:
-   * and it knows no more of it. */
+  /** `paused`: the holder is paused. `dead`: it has crashed. `left`: it has abandoned the lock. */
   | {
       readonly is: "holds" | "paused" | "dead" | "left" | "by-hand" | "unaware";
       readonly id: ProcessId;
     }
-  /** `taken`: the servers have given it to another. */
+  /** `taken`: the servers have granted the lock to another client. */
   | { readonly is: "deceived"; readonly id: ProcessId; readonly taken: boolean }
-  /** `over`: nobody will ask for it any more. */
+  /** `over`: no client will request the lock again. */
   | { readonly is: "foreign" | "free" | "over" };
 
-export function verdictOf(lab: LabView): Verdict {
+export function verdictOf(lab: LabView): LockVerdictKind {
   const overlap = lab.overlaps.findLast(({ to }) => to === null);
   if (overlap !== undefined) return { is: "overlap", first: overlap.first, second: overlap.second, why: overlap.why };
   const holder = holderOf(lab);
@@ -174,10 +172,10 @@ export function verdictOf(lab: LabView): Verdict {
     return { is: lab.queue.length === 0 && lab.clients.every(hasEnded) && !awaitsAnswer(lab) ? "over" : "free" };
   const owner = lab.clients.find(({ id }) => id === holder.client);
   if (owner === undefined) return { is: "foreign" };
-  return { is: isDown(owner.liveness) ? "dead" : (remainsOf(owner, holder.identity) ?? "unaware"), id: owner.id };
+  return { is: isDown(owner.liveness) ? "dead" : (orphanKind(owner, holder.identity) ?? "unaware"), id: owner.id };
 }
 
-/** A run that is over stands still, and a terminal would wait for ever. */
+/** A finished run pauses, which would leave a terminal waiting forever. */
 function awaitsAnswer({ terminals = {} }: LabView): boolean {
   return Object.values(terminals).some(({ prompt }) => prompt === null);
 }
@@ -194,12 +192,12 @@ const WANTS: ReadonlySet<LabClientView["state"]> = new Set(["acquiring", "waitin
 export function waitingCount(lab: LabView): number {
   const holder = holderOf(lab);
   const isHolder = (client: LabClientView): boolean =>
-    client.id === holder?.client && remainsOf(client, holder.identity) === null;
+    client.id === holder?.client && orphanKind(client, holder.identity) === null;
   return lab.clients.filter((client) => !isHolder(client) && WANTS.has(client.state) && !isDown(client.liveness))
     .length;
 }
 
-/** How much of a lease is left, from 1 down to 0. What nothing ends is full. */
+/** The remaining fraction of a lease, from 1 to 0. It is 1 if there is no expiry. */
 export function levelAt({ expiresAt, span }: Pick<QueuePlace, "expiresAt" | "span">, at: number): number {
   return expiresAt === null || span === null ? 1 : Math.max(0, Math.min(1, (expiresAt - at) / Math.max(1, span)));
 }

@@ -1,9 +1,6 @@
 /**
- * The page's copy of the engine's fold. `applyDelta` carries it from one moment to the next; the fold itself stays in
- * the engine.
- *
- * What did not change keeps its identity, member by member and field by field, also across a keyframe, so that a
- * selector sees a change only where there is one.
+ * The page's copy of the engine's view of a run, which `applyDelta` updates. Unchanged objects keep their identity at
+ * every level, even across a keyframe, so that selectors only see real changes.
  */
 import {
   applyById,
@@ -32,7 +29,7 @@ import {
 } from "../../../engine/index.ts";
 import { isClientId } from "./ids.ts";
 
-/** A view, and the lists of ids that the screen goes over; they change only when someone comes or goes. */
+/** The engine's view, plus sorted id lists that change only when a process is added or removed. */
 export interface Mirror extends View {
   readonly memberIds: readonly ProcessId[];
   readonly clientIds: readonly ProcessId[];
@@ -101,9 +98,9 @@ function applyParts(before: Mirror, { parts, whole }: Delta): PartsShown {
   return after as PartsShown;
 }
 
-function applyViolation({ violation }: Mirror, { whole, violation: told }: Delta): Mirror["violation"] {
-  if (told === undefined) return whole ? null : violation;
-  return share(violation, told);
+function applyViolation({ violation }: Mirror, { whole, violation: changed }: Delta): Mirror["violation"] {
+  if (changed === undefined) return whole ? null : violation;
+  return share(violation, changed);
 }
 
 function sortedIds(items: ReadonlyMap<ProcessId, unknown>): readonly ProcessId[] {
@@ -130,8 +127,8 @@ function spliced(old: LogView | undefined, change: LogChange): LogView {
     return { firstIndex: change.firstIndex, cells: change.cells };
   assert(change.firstIndex >= old.firstIndex, "a log's window moves forwards only, except at its very start");
   assert(change.from <= old.firstIndex + old.cells.length, "a change of a log leaves no gap before it");
-  const kept = old.cells.slice(change.firstIndex - old.firstIndex, change.from - old.firstIndex);
-  return { firstIndex: change.firstIndex, cells: kept.concat(change.cells) };
+  const retained = old.cells.slice(change.firstIndex - old.firstIndex, change.from - old.firstIndex);
+  return { firstIndex: change.firstIndex, cells: retained.concat(change.cells) };
 }
 
 function applyCuts(
@@ -157,9 +154,9 @@ function applyNotes<Kind extends Note>(
   before: readonly Kind[],
   notes: readonly Kind[] | undefined,
   whole: boolean,
-  kept: number,
+  retained: number,
 ): readonly Kind[] {
   if (whole) return share(before, notes ?? []);
   if (notes === undefined || notes.length === 0) return before;
-  return [...before, ...notes].slice(-kept);
+  return [...before, ...notes].slice(-retained);
 }

@@ -1,5 +1,7 @@
 import type { Micros } from "../../../engine/index.ts";
-import type { WorldState } from "./worlds.ts";
+import type { RunState } from "./worlds.ts";
 
-/** The run's own time at which the page's clocks show 0: the start of its story. Commands and links know nothing of it. */
-export const originOf = ({ loadedStory }: WorldState): Micros => loadedStory?.plot.startsAt ?? 0;
+/**
+ * The simulated time that the page's clocks show as 0, which is the story's start. Commands and links do not use it.
+ */
+export const originOf = ({ loadedStory }: RunState): Micros => loadedStory?.plot.startsAt ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Named questions to a view (`useView`) and to a world's state (`useWorld`). Each returns what the store holds or a
- * primitive, never something made on the spot, so that what did not change does not render.
+ * Selectors for `useView` and `useWorld`. Each returns a stored object or a primitive, never a new object, so that
+ * components render only on real changes.
  */
 import {
   type ClientView,
@@ -22,7 +22,7 @@ import {
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
-import type { WorldState } from "./worlds.ts";
+import type { RunState } from "./worlds.ts";
 
 export const memberIds = (view: Mirror): readonly ProcessId[] => view.memberIds;
 export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
@@ -71,17 +71,17 @@ export const flightOf =
 export const cuts = (view: Mirror): ReadonlySet<string> => view.cuts;
 export const network = (view: Mirror): LinkQuality => view.network;
 export const leaderships = (view: Mirror): readonly LeadershipInterval[] => view.leaderships;
-/** The role of a server that stands in no election; null for a member. */
+/** The role of a server that holds no elections. Null for a Raft member. */
 export const serverOf =
   (id: ProcessId) =>
   (view: Mirror): ServerView["role"] | null =>
     view.lab?.servers.find((server) => server.id === id)?.role ?? null;
-/** Whether anybody has ever led: what is of use only then is fetched then. */
+/** Whether a leader has ever been elected. Some views load only then. */
 export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
-/** Whether there is somebody to serve: a leader was elected, or none is needed. */
+/** Whether clients can be served: a leader has been elected, or the system needs none. */
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
-/** Whether there may be something to offer a way out of. */
-export const mayBeTroubled = (view: Mirror): boolean => {
+/** A cheap test of whether the recovery actions may be needed. */
+export const mayNeedRecovery = (view: Mirror): boolean => {
   if (view.upkeep.lost.length > 0 || (view.etcd !== null && view.lab === null)) return true;
   for (const { liveness } of view.members.values()) if (liveness === "panicked") return true;
   return false;
@@ -91,10 +91,10 @@ export const violation = (view: Mirror): ViolationView | null => view.violation;
 export const faults = (view: Mirror): readonly Note[] => view.faults;
 export const notes = (view: Mirror): readonly Note[] => view.notes;
 
-/** The membership that counts: the leader's, or else that of the one who has come furthest; null before any is known. */
+/** The leader's configuration, or else that of the most up-to-date member. Null until one is known. */
 export const confOf = (view: Mirror): ConfView | null => currentConf(view.members);
 
-/** What a member is to the configuration that counts. `old`, `new`: a voter of one half of a joint one only. */
+/** A member's place in the configuration. `old` and `new` are voters in only one half of a joint configuration. */
 export type ConfPlace = "voter" | "old" | "new" | "learner" | "outside";
 
 export const placeIn = (conf: ConfView | null, id: ProcessId): ConfPlace => {
@@ -111,7 +111,7 @@ export const confPlaceOf =
 
 export const votersCount = (view: Mirror): number => confOf(view)?.voters.length ?? view.memberIds.length;
 
-/** The running member that leads in the highest term, as a person looking at all of them would say. */
+/** The running leader with the highest term. */
 export const leaderId = (view: Mirror): ProcessId | null => {
   let leader: MemberView | null = null;
   for (const member of view.members.values()) {
@@ -121,15 +121,14 @@ export const leaderId = (view: Mirror): ProcessId | null => {
   return leader?.id ?? null;
 };
 
-export const statusOf = (world: WorldState): WorldState["status"] => world.status;
-export const specOf = (world: WorldState): WorldState["spec"] => world.spec;
-/** Whether time passes: at the run's speed, or towards the moment of its link. */
-export const playingOf = (world: WorldState): boolean => world.playing || world.goal !== null;
-export const speedOf = (world: WorldState): WorldState["speed"] => world.speed;
-export const placementOf = (world: WorldState): WorldState["placement"] => world.placement;
-/** A command that was refused, or the moment of a link that is being replayed to: a command ends that, refused or not. */
-export const loadedStoryOf = (world: WorldState): WorldState["refused"] | WorldState["goal"] =>
-  world.refused ?? world.goal;
-export const problemsOf = (world: WorldState): WorldState["problems"] => world.problems;
-/** Whether the past is shown. */
-export const inPast = (world: WorldState): boolean => world.view.n < world.headN || world.view.at < world.headAt;
+export const statusOf = (world: RunState): RunState["status"] => world.status;
+export const specOf = (world: RunState): RunState["spec"] => world.spec;
+/** Whether the run is playing, or replaying to a link's position. */
+export const playingOf = (world: RunState): boolean => world.playing || world.goal !== null;
+export const speedOf = (world: RunState): RunState["speed"] => world.speed;
+export const placementOf = (world: RunState): RunState["placement"] => world.placement;
+/** The last refused command, or else the position that a link is replaying to. Any command ends such a replay. */
+export const refusalOrGoalOf = (world: RunState): RunState["refused"] | RunState["goal"] => world.refused ?? world.goal;
+export const problemsOf = (world: RunState): RunState["problems"] => world.problems;
+/** Whether the playhead is before the furthest point simulated. */
+export const inPast = (world: RunState): boolean => world.view.n < world.headN || world.view.at < world.headAt;

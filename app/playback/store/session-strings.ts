@@ -26,12 +26,12 @@ const ZH: typeof EN = {
   waits: "在等锁",
 };
 
-export const SESSION_WORDS = defineMessages({ en: EN, zh: ZH });
+export const SESSION_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export function sessionSaid(words: typeof EN, { client, isPooled, takenBy, waits }: SessionView) {
-  const nameOf = (id: string | null): string => (id?.startsWith("c") ? clientName(id) : words.terminal);
+export function describeSession(strings: typeof EN, { client, isPooled, takenBy, waits }: SessionView) {
+  const nameOf = (id: string | null): string => (id?.startsWith("c") ? clientName(id) : strings.terminal);
   const whose =
-    client === null ? words[isPooled ? "free" : "orphaned"] : words[isPooled ? "lent" : "own"](nameOf(client));
-  if (takenBy.length > 0) return { whose, lock: words.holds([...new Set(takenBy.map(nameOf))]) };
-  return { whose, lock: waits ? words.waits : "" };
+    client === null ? strings[isPooled ? "free" : "orphaned"] : strings[isPooled ? "lent" : "own"](nameOf(client));
+  if (takenBy.length > 0) return { whose, lock: strings.holds([...new Set(takenBy.map(nameOf))]) };
+  return { whose, lock: waits ? strings.waits : "" };
 }

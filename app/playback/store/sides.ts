@@ -6,7 +6,7 @@ export type Sides = readonly (readonly ProcessId[])[];
 const WHOLE: Sides = [];
 const known = new WeakMap<Mirror["cuts"], { readonly memberIds: Mirror["memberIds"]; readonly sides: Sides }>();
 
-/** The sides of a split, the smallest first: nothing at all passes between them. None while the cluster hangs together. */
+/** The sides of a network partition, the smallest first. Empty if the cluster is connected. */
 export function sidesOf({ memberIds, cuts }: Pick<Mirror, "memberIds" | "cuts">): Sides {
   if (cuts.size === 0) return WHOLE;
   const last = known.get(cuts);
@@ -18,7 +18,7 @@ export function sidesOf({ memberIds, cuts }: Pick<Mirror, "memberIds" | "cuts">)
   return sides;
 }
 
-/** Those that are linked, directly or through others. Each group keeps the order of `ids`. */
+/** The connected components. Each keeps the order of `ids`. */
 export function groupsOf(ids: readonly ProcessId[], linked: (a: ProcessId, b: ProcessId) => boolean): Sides {
   const groups: ProcessId[][] = [];
   for (const id of ids) {

@@ -1,4 +1,4 @@
-/** Commands that make one disk or one link slow, or as it was. */
+/** Builds the commands that slow down one disk or link, or restore it. */
 import {
   type Command,
   type DiskQuality,
@@ -9,17 +9,17 @@ import {
   SECOND,
 } from "../../../engine/index.ts";
 
-/** What a click makes of a disk: longer than any election timeout. */
+/** The default slow fsync is longer than any election timeout. */
 export const SLOW_FSYNC: Micros = 4 * SECOND;
 export const SLOW_LATENCY: Micros = SECOND / 2;
 
-/** @param takes null: as usual */
-export function diskTaking(takes: Micros | null, process: ProcessId, usual: DiskQuality): Command {
+/** @param takes the fsync duration, or null to restore `usual` */
+export function slowDiskCommand(takes: Micros | null, process: ProcessId, usual: DiskQuality): Command {
   return { type: "disk", process, quality: takes === null ? usual : { ...usual, fsyncMin: takes, fsyncMax: takes } };
 }
 
-/** Both ways. */
-export function linkTaking(takes: Micros | null, { from, to }: LinkEnds, usual: LinkQuality): Command[] {
+/** Applies to both directions. */
+export function slowLinkCommands(takes: Micros | null, { from, to }: LinkEnds, usual: LinkQuality): Command[] {
   const quality = takes === null ? usual : { ...usual, latencyMin: takes, latencyMax: takes };
   return [
     { from, to },

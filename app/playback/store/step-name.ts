@@ -1,4 +1,4 @@
-/** The key of a step's name: a client's own step is told as any client's. */
+/** The dictionary key of a step kind. All `step:LABEL` kinds share one. */
 import type { StepKind } from "../../../engine/index.ts";
 
 export function stepKey(kind: StepKind): "event" | "message" | "role" | "lock" | "client" {

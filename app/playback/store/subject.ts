@@ -1,9 +1,9 @@
-/** What a run is about, which decides the page that shows it. */
-import type { WorldState } from "./worlds.ts";
+/** Which sandbox page shows a run. */
+import type { RunState } from "./worlds.ts";
 
-export type Subject = "raft" | "etcd" | "labs";
+export type SandboxKind = "raft" | "etcd" | "labs";
 
-export function subjectOf({ spec: { config } }: WorldState): Subject {
+export function subjectOf({ spec: { config } }: RunState): SandboxKind {
   if (config.lab !== undefined) return "labs";
   return (config.system ?? "register") === "register" ? "raft" : "etcd";
 }

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { hasStarted } from "./selectors.ts";
 import { useView } from "./use.ts";
 
-/** Whether there has been somebody to serve since this was first shown: also when one has gone back to before that. */
+/** Like `hasStarted`, but it stays true after the user seeks back to before the first leader. */
 export function useStarted(): boolean {
   const now = useView(hasStarted);
   const [ever, setEver] = useState(now);

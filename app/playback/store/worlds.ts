@@ -1,6 +1,6 @@
 /**
- * What the screen knows of each world. The player is the only one that writes here; components read through selectors
- * (`selectors.ts`, `use.ts`).
+ * The store of live runs ("worlds"), by id. Only the player writes to it. Components read it with the hooks in `use.ts`
+ * and the selectors in `selectors.ts`.
  */
 import { createStore } from "zustand/vanilla";
 import {
@@ -20,76 +20,74 @@ import type { Problem } from "../../shared/problem.ts";
 import { DEFAULT_SPEED, type Speed } from "../../shared/speed.ts";
 import { EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 
-/** A command that was answered with a reason instead of being carried out. */
-export interface Refused {
-  /** Counts the refusals of this world, so that the same one twice is told twice. */
+export interface RefusedCommand {
+  /** Increments with each refusal, so that a repeated one is shown again. */
   readonly serial: number;
   readonly command: Command;
   readonly why: Refusal;
 }
 
-/** What the sandbox needs of a story. */
 export interface LoadedStory {
   readonly plot: Plot;
-  /** The names of its other futures. */
+  /** The names of the story's other branches. */
   readonly futures?: readonly string[];
-  /** Of one with scenes; those of cases are in the dictionaries. */
+  /** Only a story with scenes has one here. The titles of cases are in the dictionaries. */
   readonly title: Localized | undefined;
 }
 
-export interface WorldState {
+export interface RunState {
   readonly id: WorldId;
-  /** `opening` until the first keyframe; `failed` when the engine stands still. */
+  /** `opening` until the first keyframe, and `failed` once the engine has stopped. */
   readonly status: "opening" | "open" | "failed";
   readonly spec: RunSpec;
-  /** The story that is told, by its id. */
+  /** The story's id. */
   readonly story?: string | undefined;
   readonly loadedStory?: LoadedStory | undefined;
   /** The run differs from the story as written, so the story's title and description may be false of it. */
   readonly isEdited?: boolean | undefined;
-  /** The tab that the last link, or the story that the address names, wants open: a new object for each. */
+  /** The panel that the last link or story asked to open. Each request is a new object. */
   readonly linkTab?: { readonly id: string | undefined };
-  /** The instants at which the reader acted. A story's deeds and a link's are not among them. */
+  /** The times of the user's own actions, excluding those of a story or link. */
   readonly acted: readonly Micros[];
   readonly view: Mirror;
-  /** The view at the furthest moment reached: it has the whole run. */
+  /** The view at the furthest point simulated, which covers the whole run. */
   readonly furthest: Mirror;
-  /** The furthest moment reached; the view is in the past when its `n` is smaller. */
+  /** The time and event count of the furthest point simulated. */
   readonly headAt: Micros;
   readonly headN: number;
   /** Set while the run continues beyond the end of a full record. Nothing after it can be replayed. */
   readonly recordEndsAt?: Micros | undefined;
   readonly hash: string;
   readonly placement: Placement;
-  /** Whether workers can be had here at all. */
+  /** Whether Web Workers are available. */
   readonly workers: boolean;
-  /** How many futures were left for others. */
+  /** The number of other branches. */
   readonly branches: number;
-  /** The one of them that is shown beside this one. */
+  /** The index of the branch that is being compared with this one. */
   readonly compared?: number | undefined;
-  /** The breakpoint at which time stopped; null when it goes on, or stopped for another reason. */
+  /** The breakpoint at which the run paused, if any. */
   readonly brokeAt: BreakpointHit | null;
-  /** The moment of a link that is being replayed to; null once it is there, or something else was asked for. */
+  /** The position that a link is replaying to. Null once it is reached or cancelled. */
   readonly goal: Goal | null;
   readonly playing: boolean;
   readonly speed: Speed;
-  /** At the speed that it deserves: how time goes, and what it was last slowed for. */
-  readonly bend: "slowed" | "rushed" | null;
+  /** At Auto speed: the current pace, and the event that playback last slowed down for. */
+  readonly speedChange: "slowed" | "rushed" | null;
   readonly highlight: Note | null;
-  /** The last refusal that was not yet dismissed or overtaken by a command that went through. */
-  readonly refused: Refused | null;
-  /** Oldest first, none twice. */
+  /** The last refusal, until it is dismissed or a command succeeds. */
+  readonly refused: RefusedCommand | null;
+  /** Oldest first, without duplicates. */
   readonly problems: readonly Problem[];
 }
 
 export interface Worlds {
-  readonly worlds: Readonly<Record<WorldId, WorldState>>;
+  readonly worlds: Readonly<Record<WorldId, RunState>>;
 }
 
-/** The world of a page that shows only one. */
+/** The id used by a page that shows only one run. */
 export const MAIN_WORLD: WorldId = "main";
 
-export function emptyWorld(id: WorldId): WorldState {
+export function emptyWorld(id: WorldId): RunState {
   return {
     id,
     status: "opening",
@@ -107,7 +105,7 @@ export function emptyWorld(id: WorldId): WorldState {
     goal: null,
     playing: false,
     speed: DEFAULT_SPEED,
-    bend: null,
+    speedChange: null,
     highlight: null,
     refused: null,
     problems: [],
@@ -116,11 +114,11 @@ export function emptyWorld(id: WorldId): WorldState {
 
 export const worldsStore = createStore<Worlds>(() => ({ worlds: {} }));
 
-/** Worlds that nobody opened yet, kept so that a selector over them gives the same answer twice. */
-const unopened = new Map<WorldId, WorldState>();
+/** Placeholders for unopened runs are cached, so that selectors return stable results. */
+const unopened = new Map<WorldId, RunState>();
 
-/** The world's state, or an empty one of status `opening` before it is opened. */
-export function worldIn(state: Worlds, id: WorldId): WorldState {
+/** A run that has not been opened has an empty state with status `opening`. */
+export function worldIn(state: Worlds, id: WorldId): RunState {
   const known = state.worlds[id] ?? unopened.get(id);
   if (known !== undefined) return known;
   const empty = emptyWorld(id);
@@ -128,11 +126,11 @@ export function worldIn(state: Worlds, id: WorldId): WorldState {
   return empty;
 }
 
-export function readWorld(id: WorldId): WorldState {
+export function readWorld(id: WorldId): RunState {
   return worldIn(worldsStore.getState(), id);
 }
 
-export function patchWorld(id: WorldId, part: Partial<Omit<WorldState, "id">>): void {
+export function patchWorld(id: WorldId, part: Partial<Omit<RunState, "id">>): void {
   worldsStore.setState((state) => ({ worlds: { ...state.worlds, [id]: { ...worldIn(state, id), ...part } } }));
 }
 

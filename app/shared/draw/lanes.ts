@@ -12,7 +12,7 @@ export interface Fill {
   readonly breaks: readonly Micros[];
 }
 
-export interface Band<Kind extends string = string> extends Span {
+export interface LaneBand<Kind extends string = string> extends Span {
   readonly kind: Kind;
   readonly fill?: Fill;
 }
@@ -48,7 +48,7 @@ export function playbackAxis(timeScale: TimeScale, left: number, width: number):
 }
 
 /** Drops the bands that are outside the axis, and clips the others to it. */
-export function layoutLane<Item extends Span & Pick<Band, "fill">>(
+export function layoutLane<Item extends Span & Pick<LaneBand, "fill">>(
   bands: readonly Item[],
   axis: TimeAxis,
   minWidth = 0,

@@ -1,6 +1,6 @@
 /** Writes SVG as text, using only shapes and attributes that browsers, slide programs and resvg all render alike. */
 
-export interface Box {
+export interface Rect {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -12,8 +12,8 @@ export type Attributes = Readonly<Record<string, string | number | false | undef
 export type Shapes = string | false | undefined | null | readonly Shapes[];
 
 /** Labels can contain user input, and XML cannot represent control characters or lone surrogates. */
-export function escaped(words: string): string {
-  return words
+export function escaped(text: string): string {
+  return text
     .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " ")
     .replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
@@ -37,7 +37,7 @@ export function stroke(color: string, width = 1.5, dashes?: string | false): Att
   return { stroke: color, "stroke-width": width, "stroke-dasharray": dashes };
 }
 
-export function rect({ x, y, width, height }: Box, rx: number, fill: string, more: Attributes = {}): string {
+export function rect({ x, y, width, height }: Rect, rx: number, fill: string, more: Attributes = {}): string {
   return tag("rect", { x, y, width: Math.max(0, width), height: Math.max(0, height), rx, fill, ...more });
 }
 
@@ -58,7 +58,7 @@ export function cross(x: number, y: number, r: number, color: string): string {
 }
 
 /** Cell `i` of a grid that fills the box. */
-export function cellOf(box: Box, i: number, columns: number, rows: number, gap: number): Box {
+export function cellOf(box: Rect, i: number, columns: number, rows: number, gap: number): Rect {
   const [across, down] = [(box.width + gap) / columns, (box.height + gap) / rows];
   return {
     x: box.x + (i % columns) * across,

@@ -1,7 +1,7 @@
-/** Has the compiler hold that whatever the engine takes can be shared. */
+/** A compile-time check that the link schema covers every field of the engine's types. */
 import type { GenericSchema, InferOutput } from "valibot";
 
-/** Every field of `T`, however deep, and every word that it may be: `.etcd.quotaBytes`, `.timing=paper`. */
+/** Every nested field and string literal of `T`, such as `.etcd.quotaBytes` and `.timing=paper`. */
 type Paths<T> = T extends string
   ? `=${T}`
   : T extends readonly (infer Item)[]
@@ -12,9 +12,11 @@ type Paths<T> = T extends string
         ? "=null"
         : never;
 
-type Forgotten<T, Schema extends GenericSchema> = Exclude<Paths<T>, Paths<InferOutput<Schema>>>;
+type Missing<T, Schema extends GenericSchema> = Exclude<Paths<T>, Paths<InferOutput<Schema>>>;
 
-/** A schema of `T`, if `Schema` knows all of it, optional fields too. Else the compiler's error names what is missing. */
-export type Complete<T, Schema extends GenericSchema> = [Forgotten<T, Schema>] extends [never]
+/**
+ * A schema of `T` if `Schema` covers all its fields, even optional ones. Otherwise the error names the missing ones.
+ */
+export type Complete<T, Schema extends GenericSchema> = [Missing<T, Schema>] extends [never]
   ? GenericSchema<unknown, T>
-  : { readonly forgotten: Forgotten<T, Schema> };
+  : { readonly forgotten: Missing<T, Schema> };

@@ -1,4 +1,4 @@
-/** A run file on its way from a story's page to the sandbox. It is too large for an address, so it waits in IndexedDB. */
+/** Passes a run file from the story page to the sandbox through IndexedDB, because it is too large for a URL. */
 
 const STORE = "handed";
 
@@ -17,12 +17,12 @@ async function inStore<Result>(work: (store: IDBObjectStore) => IDBRequest<Resul
   });
 }
 
-export async function handOver(file: Blob): Promise<void> {
+export async function storeFile(file: Blob): Promise<void> {
   await inStore((store) => store.put(file, 0));
 }
 
-/** Once: nothing stays behind. */
-export async function takeOver(): Promise<Blob | null> {
+/** Reads the file and deletes it. */
+export async function takeFile(): Promise<Blob | null> {
   const file: unknown = await inStore((store) => {
     const request = store.get(0);
     store.clear();

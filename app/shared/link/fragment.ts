@@ -1,47 +1,45 @@
 /**
- * What an address holds behind its `#`: the link of a run, found in whatever a chat, a mail, a terminal or a sentence has
- * made of it, and unpacked, but not yet looked at.
- *
- * It does without a schema and without waiting: who only asks which engine made a run gets the answer before anything is
- * started. `link-body.ts` says what a body may hold.
+ * Finds a run's link in a URL fragment and decompresses it, even if a chat, mail client or terminal has mangled it. It
+ * is synchronous and needs no schema, so the engine version is known before anything starts. `link-body.ts` validates
+ * the contents.
  */
 import { inflate } from "./inflate.ts";
 
 export const PACKED_BYTES_MAX = 65_536;
 export const UNPACKED_BYTES_MAX = 1_048_576;
-/** Four characters carry three bytes; an address in front of them, and what stuck to them, is short beside that. */
+/** Base64 needs four characters per three bytes. The rest allows for the URL and any surrounding text. */
 const TEXT_MAX = 2 * PACKED_BYTES_MAX;
-/** A text may name several links; so many are tried until one is whole. */
+/** A text may contain several links. This many are tried, until one is complete. */
 const TRIES_MAX = 10;
-/** Of the link itself: `s=1.` and then JSON, deflated, in base64url. It is read for ever. */
+/** The link format: `s=1.` and then deflated JSON in base64url. Every future release must read it. */
 export const FORM = "1";
-/** Of the hash, in a link that does not say it: those of engine 7. */
+/** The hash recipe of links that name none, which are those of engine 7. */
 export const FIRST_RECIPE = 1;
 
-/** What is known of a link before its body is looked at. */
+/** What is known about a link before its body is validated. */
 export interface Fragment {
-  /** Of the link itself; it may be one that only a later release can read. */
+  /** The link format, which may belong to a later release. */
   readonly form: string;
-  /** The version of the engine that made the run; null when that cannot be known. */
+  /** The version of the engine that made the run, or null if unknown. */
   readonly engine: number | null;
-  /** Of the hash: two hashes are compared only when both are of the same one. */
+  /** The hash recipe. Hashes are only comparable within one recipe. */
   readonly recipe: number | null;
-  /** Whether a whole run is in it, which the page of that engine can read. */
+  /** Whether it contains a complete run that its own engine's page can read. */
   readonly run: boolean;
-  /** As it was given out, `s=1.…`, without what stuck to it: the page of engine 7 wants it so. */
+  /** The link as issued (`s=1.…`) without surrounding text, which is what engine 7's page requires. */
   readonly link: string;
 }
 
 export type Unpacked =
   /** `body`: JSON. */
   | { readonly is: "whole"; readonly body: string; readonly link: string }
-  /** `body`: what could be read of it. */
+  /** `body` is the part that could be read. */
   | { readonly is: "cut" | "damaged"; readonly body: string; readonly link: string }
   | { readonly is: "newer"; readonly form: string; readonly link: string }
   | { readonly is: "too-large"; readonly limit: number }
   | { readonly is: "not-a-link" };
 
-/** Whether a fragment means to be a link, whole or not. Other fragments belong to the page. */
+/** Whether a fragment is meant as a run's link, even a damaged one. */
 export function isLink(hash: string): boolean {
   return /[#&]s=/.test(hash) || unpackFragment(hash).is !== "not-a-link";
 }
@@ -52,14 +50,14 @@ export function readFragment(text: string): Fragment | null {
   if (found.is === "not-a-link" || found.is === "too-large") return null;
   const { link } = found;
   if (found.is === "newer") return { form: found.form, engine: null, recipe: null, run: false, link };
-  // They stand first, so that they are known of a link that was cut, too.
+  // The versions come first in the body, so they can be read even from a truncated link.
   const [, v, r] = /^\{"v":(\d{1,7})(?:,"recipe":(\d{1,7}))?[,}]/.exec(found.body) ?? [];
   const engine = v === undefined ? null : Number(v);
   const recipe = engine === null ? null : Number(r ?? FIRST_RECIPE);
   return { form: FORM, engine, recipe, run: found.is === "whole" && (engine !== 7 || isReadBy7(found.body)), link };
 }
 
-/** Engine 7 refuses a link with any other field, and cannot say that a newer release has made it. */
+/** Engine 7 rejects links with any other field, and cannot report that they come from a newer release. */
 const FIELDS_OF_7 = {
   body: "v seed config commands at n hash view",
   config: "members timing preVote checkQuorum network disk clients system lab etcd",
@@ -80,15 +78,15 @@ function isReadBy7(text: string): boolean {
   );
 }
 
-/** @param text an address, its fragment with or without `#`, or text that one of them stands in */
+/** @param text a URL, a fragment with or without `#`, or text that contains one */
 export function unpackFragment(text: string): Unpacked {
   if (text.length > TEXT_MAX) return { is: "too-large", limit: PACKED_BYTES_MAX };
-  const plain = tidy(text);
+  const plain = normalize(text);
   let first: Unpacked = { is: "not-a-link" };
-  // `3D`: a mail's source has that for the equals sign, and an input method may have put the full stop.
+  // Quoted-printable mail writes "=" as "=3D", and a Chinese input method may replace the full stop.
   const marks = [...plain.matchAll(/(?:^|[^0-9a-z])s\s*=(?:3D)?\s*(\w{0,8})(?:\s*[.。]|(?!\w))/gi)];
   for (const { 0: mark, 1: form = "", index } of marks.slice(0, TRIES_MAX)) {
-    // Without a full stop it was cut before that, or is something else.
+    // Without a full stop, it is either truncated or not a link.
     if (!/[.。]$/.test(mark) && !/^\d*$/.test(form)) continue;
     const found = unpackFrom(form, plain.slice(index + mark.length));
     if (found.is === "whole") return found;
@@ -97,12 +95,12 @@ export function unpackFragment(text: string): Unpacked {
   return first;
 }
 
-/** Undoes what programs do to characters that they show, quote or send. */
-function tidy(text: string): string {
+/** Undoes HTML entities, percent-encoding and typographic substitutions. */
+function normalize(text: string): string {
   let plain = text;
   for (let i = 0; i < 3; i += 1)
     plain = plain.replace(/&(#x?[0-9a-f]{1,6}|[a-z]{2,6});/gi, entity).replace(/(?:%[0-9a-f]{2})+/gi, percent);
-  // Letters of full width and ligatures become plain ones; what has no width goes; a dash may stand for two hyphens.
+  // Normalise full-width letters and ligatures, drop zero-width characters, and turn dashes back into hyphens.
   return plain
     .normalize("NFKC")
     .replace(/[\p{Cf}\p{Mn}]/gu, "")
@@ -114,7 +112,7 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">",
 
 function entity(whole: string, name: string): string {
   const [, hex, code] = /^#(x?)([0-9a-f]+)$/i.exec(name) ?? [];
-  // Of the others that are met, none is visible: spaces, and hints where a word may be broken.
+  // The other entities seen in practice are invisible: spaces and word-break hints.
   if (code === undefined) return ENTITIES[name.toLowerCase()] ?? (name.length < 3 ? whole : " ");
   const point = Number.parseInt(code, hex === "" ? 10 : 16);
   return point > 0x10ffff ? " " : String.fromCodePoint(point);
@@ -128,14 +126,14 @@ function percent(codes: string): string {
   }
 }
 
-/** @param rest all that stands behind the link's full stop */
+/** @param rest the text after the link's full stop */
 function unpackFrom(form: string, rest: string): Unpacked {
   const letters = /^[\w-]*/.exec(rest)?.[0] ?? "";
   if (/\D/.test(form)) return { is: "not-a-link" };
   if (form !== "" && form !== FORM) return { is: "newer", form, link: `s=${form}.${letters}` };
   const found = unpackLetters(letters);
   if (found.is !== "cut") return found;
-  // A mail or a terminal has broken it, and may have put a mark before each line. Where it really ends, the data tell.
+  // Mail clients and terminals wrap links and may prefix each line. Join the lines, and let deflate find the end.
   const [whole = ""] = rest.split(/[&#]/, 1);
   const joined = unpackLetters(whole.replace(/[^\w-]+/g, ""));
   return joined.is === "whole" ? joined : found;
@@ -160,15 +158,13 @@ function isJson(text: string): boolean {
   }
 }
 
-// ── letters ──
-
 export function toBase64Url(bytes: Uint8Array): string {
   let binary = "";
   for (const byte of bytes) binary += String.fromCharCode(byte);
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** A last letter that is too few for a byte is left out. */
+/** Drops a final character that is too short to encode a byte. */
 function fromBase64Url(letters: string): Uint8Array<ArrayBuffer> {
   const whole = letters.length % 4 === 1 ? letters.slice(0, -1) : letters;
   return Uint8Array.from(atob(whole.replaceAll("-", "+").replaceAll("_", "/")), (character) => character.charCodeAt(0));

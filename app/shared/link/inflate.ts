@@ -1,15 +1,15 @@
 /**
- * Unpacks raw deflate with zlib's own calls. They tell what the browser's stream does not: whether the data ends too early
- * or is wrong, what came out until then, and where it ends. A link may have letters behind it that belong to the sentence.
+ * Inflates raw deflate with zlib's low-level API. Unlike DecompressionStream, it distinguishes truncated from corrupt
+ * data, returns partial output, and reports where the data ends. A link may be followed by other text.
  */
 import { Z_BUF_ERROR, Z_FINISH, Z_STREAM_END, zlibInflate, zlibInflateInit2, ZStream } from "pako";
 
 export interface Inflated {
-  /** `cut`: more was to come. `too-large`: more than the limit comes out. */
+  /** `cut`: the input is truncated. `too-large`: the output exceeds the limit. */
   readonly end: "whole" | "cut" | "damaged" | "too-large";
-  /** All of it, or what came out before the end. */
+  /** The output, which is partial after an error. */
   readonly bytes: Uint8Array;
-  /** How many bytes of the packed data it took. */
+  /** The number of input bytes consumed. */
   readonly read: number;
 }
 

@@ -1,4 +1,4 @@
-/** The body of a link or a run file: a run, the moment of it that is shown, and how the page looked. */
+/** The schema of a link's or run file's body: the run, the position in it, and the page's state. */
 import * as v from "valibot";
 import {
   CommandSchema,
@@ -16,29 +16,29 @@ import { FIRST_RECIPE } from "./fragment.ts";
 import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
 import { ConfigSchema } from "./schema.ts";
 
-/** A virtual day: far more than anyone watches. */
+/** One simulated day. */
 export const AT_MAX_US = 86_400_000_000;
 
 const Id = processId();
 const Version = integer(1, 1_000_000);
 const Name = v.optional(v.pipe(v.string(), v.maxLength(BRANCH_NAME_MAX)));
 
-/** How the page looked when it was shared. */
+/** The page's state when the run was shared. */
 export interface SharedView {
   readonly speed?: Speed | undefined;
   readonly selected?: ProcessId | undefined;
-  /** The tab that was open. */
+  /** The id of the open panel. */
   readonly tab?: string | undefined;
-  /** The story that was told, by its id. */
+  /** The story's id. */
   readonly story?: string | undefined;
-  /** The future that stood beside this one. */
+  /** The index of the branch that was being compared. */
   readonly compared?: number | undefined;
 }
 
 export interface LinkBody {
-  /** The engine's version that made the run. */
+  /** The version of the engine that made the run. */
   readonly v: number;
-  /** Of the hash. */
+  /** The hash recipe. */
   readonly recipe: number;
   readonly seed: number;
   readonly config: RunConfig;
@@ -47,9 +47,9 @@ export interface LinkBody {
   readonly n: number;
   readonly hash: string;
   readonly view?: SharedView | undefined;
-  /** Of the future that is shown. */
+  /** The name of the current branch. */
   readonly name?: string | undefined;
-  /** The others: each begins with the first `after` commands of this one. */
+  /** The other branches. Each starts with the first `after` commands of this one. */
   readonly futures?: readonly (Branch & { readonly after: number })[];
 }
 
@@ -86,7 +86,7 @@ export function bodySchema(limits: RunLimits): v.GenericSchema<unknown, LinkBody
   });
 }
 
-/** Commands stand in the order in which they were given. */
+/** Whether the commands are ordered by event number and time. */
 export function inSequence(commands: readonly Marked[]): boolean {
   return commands.every((command, i) => {
     const before = commands[i - 1];

@@ -1,8 +1,7 @@
 /**
- * The link that replays a run: `#s=1.` and then JSON, deflated (raw), in base64url.
- *
- * The fragment never leaves the browser. What comes in is hostile until it validates: sizes are limited before and
- * while it unpacks, then `link-body.ts` looks at every figure.
+ * Encodes and decodes the link that replays a run: `#s=1.` and then raw-deflated JSON in base64url. The fragment never
+ * leaves the browser. Links are untrusted, so sizes are limited before and during decompression, and `link-body.ts`
+ * then validates every field.
  */
 import * as v from "valibot";
 import {
@@ -22,7 +21,7 @@ import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment
 import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
 import { problemOf } from "./link-problem.ts";
 
-export type Outcome<T> =
+export type LinkResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: LinkProblem };
 
@@ -32,16 +31,16 @@ export interface SharedRun extends Branches {
   readonly at: Micros;
   readonly n: number;
   readonly hash: string;
-  /** The engine's version that made it. */
+  /** The version of the engine that made the run. */
   readonly version: number;
-  /** Of its hash. */
+  /** The hash recipe. */
   readonly recipe: number;
   readonly view: SharedView;
 }
 
-export async function encodeLink(run: Recording & { readonly view?: SharedView }): Promise<Outcome<string>> {
+export async function encodeLink(run: Recording & { readonly view?: SharedView }): Promise<LinkResult<string>> {
   const body = bodyOf(run);
-  // What we could not open again we do not hand out.
+  // Never issue a link that could not be opened again.
   const checked = runIn(body, LINK_LIMITS);
   if (!checked.ok) return checked;
   const json = new Blob([JSON.stringify(body)]);
@@ -51,15 +50,15 @@ export async function encodeLink(run: Recording & { readonly view?: SharedView }
   return { ok: true, value: `s=${FORM}.${toBase64Url(new Uint8Array(packed))}` };
 }
 
-/** @param text an address, its fragment with or without `#`, or text that one of them stands in */
-export function decodeLink(text: string): Outcome<SharedRun> {
+/** @param text a URL, a fragment with or without `#`, or text that contains one */
+export function decodeLink(text: string): LinkResult<SharedRun> {
   const found = unpackFragment(text);
   if (found.is === "too-large") return tooLarge(found.limit);
   if (found.is !== "whole") return refuse({ why: found.is });
   return runIn(JSON.parse(found.body), LINK_LIMITS);
 }
 
-export function runIn(body: unknown, limits: RunLimits): Outcome<SharedRun> {
+export function runIn(body: unknown, limits: RunLimits): LinkResult<SharedRun> {
   const checked = v.safeParse(bodySchema(limits), body, { abortEarly: true });
   if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
   const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;
@@ -74,10 +73,10 @@ export function runIn(body: unknown, limits: RunLimits): Outcome<SharedRun> {
   return { ok: true, value: { ...run, futures } };
 }
 
-export function tooLarge(limit: number): Outcome<never> {
+export function tooLarge(limit: number): LinkResult<never> {
   return refuse({ why: "too-large", of: "bytes", limit });
 }
 
-export function refuse(problem: LinkProblem): Outcome<never> {
+export function refuse(problem: LinkProblem): LinkResult<never> {
   return { ok: false, problem };
 }

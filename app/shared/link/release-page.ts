@@ -1,21 +1,20 @@
 /**
- * What a build adds to the page of an older engine: a line that says whose page it is, and the way to today's.
- *
- * It runs before that page's own scripts, as a classic script with nothing beside it, and knows nothing of them but the
- * names of a few colours. What is not a run of that engine is today's page's business.
+ * The script that the build adds to an older release's page. It shows a banner with a link to the current release, and
+ * redirects any URL that is not a run of this engine. It is a standalone classic script that runs before the page's
+ * own, and depends only on a few of the page's CSS variables.
  */
 import { isLink, readFragment } from "./fragment.ts";
 
-const WORDS = {
+const MESSAGES = {
   en: { label: "Release", made: "Shown by the release that made it.", anew: "Tell it with today's" },
   "zh-CN": { label: "版本", made: "由当初生成它的版本展示。", anew: "用当前版本重新演示" },
 } as const;
 
 const engine = Number(document.currentScript?.dataset["engine"]);
-/** The same page of today's release: `index.html` or `embed.html`, however the server calls it. */
-const today = new URL(`../../${/[^/]*$/.exec(window.location.pathname)?.[0] ?? ""}`, window.location.href);
+/** The same page in the current release, under whatever name the server uses for it. */
+const currentPage = new URL(`../../${/[^/]*$/.exec(window.location.pathname)?.[0] ?? ""}`, window.location.href);
 
-/** Whether the address asks for a run of this engine. If so, its link stands there as it was given out: this page wants it so. */
+/** Whether the URL holds a run of this engine. If so, the fragment is cleaned up, as the old page requires. */
 function isOurs(): boolean {
   const { hash } = window.location;
   const found = readFragment(hash);
@@ -25,20 +24,20 @@ function isOurs(): boolean {
 }
 
 function leave(): void {
-  window.location.replace(addressOfToday(""));
+  window.location.replace(currentReleaseUrl(""));
 }
 
-function addressOfToday(mark: string): string {
+function currentReleaseUrl(mark: string): string {
   const { search, hash } = window.location;
-  return `${today.href}${search}#${mark}${hash.slice(1)}`;
+  return `${currentPage.href}${search}#${mark}${hash.slice(1)}`;
 }
 
-function addLine(): void {
-  const line = document.createElement("aside");
+function addBanner(): void {
+  const banner = document.createElement("aside");
   const made = document.createElement("span");
   const anew = document.createElement("a");
-  // Styles are set one by one: the policy allows no others. It takes one line of the page, however narrow that is.
-  Object.assign(line.style, {
+  // The Content-Security-Policy only allows styles set through the DOM. The banner is one line at any width.
+  Object.assign(banner.style, {
     display: "flex",
     gap: "0.6em",
     padding: "min(0.25rem, 1vh) 0.75rem",
@@ -51,25 +50,25 @@ function addLine(): void {
   Object.assign(made.style, { overflow: "hidden", textOverflow: "ellipsis" });
   anew.style.color = "inherit";
   Object.assign(document.body.style, { display: "grid", gridTemplate: "auto minmax(0, 1fr) / minmax(0, 1fr)" });
-  line.append(made, anew);
-  document.body.prepend(line);
+  banner.append(made, anew);
+  document.body.prepend(banner);
 
-  const word = (): void => {
-    const words = document.documentElement.lang.startsWith("zh") ? WORDS["zh-CN"] : WORDS.en;
-    line.ariaLabel = words.label;
+  const translate = (): void => {
+    const words = document.documentElement.lang.startsWith("zh") ? MESSAGES["zh-CN"] : MESSAGES.en;
+    banner.ariaLabel = words.label;
     made.textContent = words.made;
     anew.textContent = words.anew;
   };
-  const point = (): void => {
-    anew.href = addressOfToday("anew&");
+  const updateHref = (): void => {
+    anew.href = currentReleaseUrl("anew&");
   };
-  word();
-  point();
-  new MutationObserver(word).observe(document.documentElement, { attributeFilter: ["lang"] });
-  window.addEventListener("hashchange", point);
+  translate();
+  updateHref();
+  new MutationObserver(translate).observe(document.documentElement, { attributeFilter: ["lang"] });
+  window.addEventListener("hashchange", updateHref);
 }
 
-/** Engine 7 opens a link when the fragment changes, which it does not when the same link is clicked again. */
+/** Engine 7 opens links on `hashchange`, which does not fire when the same link is clicked again. */
 function followLinks(): void {
   let shown = window.location.hash;
   window.addEventListener("popstate", () => {
@@ -81,6 +80,6 @@ function followLinks(): void {
 }
 
 if (isOurs()) {
-  document.addEventListener("DOMContentLoaded", addLine);
+  document.addEventListener("DOMContentLoaded", addBanner);
   followLinks();
 } else leave();

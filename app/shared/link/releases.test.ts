@@ -1,9 +1,9 @@
 import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { type Build, releaseUrl } from "./releases.ts";
+import { type BuildInfo, releaseUrl } from "./releases.ts";
 
-const SITE: Build = { releases: [7, 8], single: false };
-const SINGLE: Build = { releases: [7, 8], single: true };
+const SITE: BuildInfo = { releases: [7, 8], single: false };
+const SINGLE: BuildInfo = { releases: [7, 8], single: true };
 
 function linkOf(engine: number): string {
   const body = { v: engine, seed: 1, config: { members: 3 }, commands: [], at: 0, n: 0, hash: "0" };
@@ -25,8 +25,8 @@ describe("a link of an older engine whose page is in this build", () => {
       "https://a.example/embed.html?autoplay=1",
       "https://a.example/v7/embed.html?autoplay=1",
     ],
-  ])("goes to that page: %s", (_name, build, address, there) => {
-    expect(releaseUrl(`${address}#${OLD}`, build)?.href).toBe(`${there}#${OLD}`);
+  ])("goes to that page: %s", (_name, build, url, there) => {
+    expect(releaseUrl(`${url}#${OLD}`, build)?.href).toBe(`${there}#${OLD}`);
   });
 
   it("goes there without what a chat or a sentence has put around it", () => {
@@ -41,7 +41,7 @@ describe("is opened here", () => {
     ["a link that was cut short: that is for today's page to say", `https://a.example/#${OLD.slice(0, -20)}`],
     ["an address without a link", "https://a.example/?story=figure-8"],
     ["a single file on somebody's disk", `file:///home/a/embed.html#${OLD}`],
-  ])("%s", (_name, address) => {
-    expect(releaseUrl(address, SINGLE)).toBeNull();
+  ])("%s", (_name, url) => {
+    expect(releaseUrl(url, SINGLE)).toBeNull();
   });
 });

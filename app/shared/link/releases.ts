@@ -1,52 +1,46 @@
 /**
- * The way to the page of an older engine. A link names the engine that made its run; where this build holds that engine's
- * page (`v7/`), it shows the run, and here nothing is started or drawn.
- *
- * `#anew&s=…` stays: it is for today's engine, whoever made it. That stands in the fragment, since the rest of the address
- * gets into the links that are shared from it.
+ * Redirects a link from an older engine to that engine's page (`v7/`), if this build includes it. A fragment that
+ * starts with `#anew&` always opens in the current engine. That flag is in the fragment, because the rest of the URL is
+ * copied into shared links.
  */
 import { isLink, readFragment } from "./fragment.ts";
 
 export { isLink };
 
-/** What this build holds, and which of its two pages this is. */
-export interface Build {
+/** The older engines that this build includes, and whether it is the single-file build. */
+export interface BuildInfo {
   readonly releases: readonly number[];
   readonly single: boolean;
 }
 
-const THIS_BUILD: Build = {
+const THIS_BUILD: BuildInfo = {
   releases: import.meta.env["LOCKSTEP_RELEASES"] ?? [],
   single: import.meta.env.MODE === "single",
 };
 
-/**
- * Where a link is shown that another engine made; null when it is shown here.
- *
- * @param href the page's whole address
- */
-export function releaseUrl(href: string, { releases, single }: Build): URL | null {
-  const address = new URL(href);
-  // From a disk, or from another page's text, the single file stands alone.
-  if (!/^https?:$/.test(address.protocol) || address.hash.startsWith("#anew&")) return null;
-  const found = readFragment(address.hash);
+/** The URL of the older page that opens this link, or null if this page opens it. */
+export function releaseUrl(href: string, { releases, single }: BuildInfo): URL | null {
+  const url = new URL(href);
+  // The single file has no neighbouring pages when it is opened from disk or inlined in another page.
+  if (!/^https?:$/.test(url.protocol) || url.hash.startsWith("#anew&")) return null;
+  const found = readFragment(url.hash);
   if (found === null || !found.run || found.engine === null || !releases.includes(found.engine)) return null;
-  const page = single ? "embed.html" : address.pathname.endsWith("/index.html") ? "index.html" : "";
-  const there = new URL(`v${found.engine}/${page}`, address);
-  there.search = address.search;
+  const page = single ? "embed.html" : url.pathname.endsWith("/index.html") ? "index.html" : "";
+  const there = new URL(`v${found.engine}/${page}`, url);
+  there.search = url.search;
   there.hash = found.link;
   return there;
 }
 
-/** Goes there, in place of this page: the way back leads past it. False when the link is to be opened here. */
-export async function goesToRelease(): Promise<boolean> {
+/** Replaces the history entry, so that Back skips this page. @returns false if this page opens the link */
+export async function redirectToRelease(): Promise<boolean> {
   const there = releaseUrl(window.location.href, THIS_BUILD);
   if (there === null || (THIS_BUILD.single && !(await isServed(there)))) return false;
   window.location.replace(there);
   return true;
 }
 
-/** The single file may have been copied without what stood beside it. Of all that could be asked, the policy allows a picture. */
+/** The single file may have been copied alone. The probe is an image, because the policy allows no other request. */
 function isServed(there: URL): Promise<boolean> {
   return new Promise((resolve) => {
     const sign = new Image();

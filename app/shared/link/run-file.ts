@@ -1,20 +1,20 @@
-/** A run as a file: the body of a link as plain JSON, with wider limits. It is as hostile as a link until it validates. */
+/** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
 import { bodyOf, FILE_LIMITS, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
-import { type Outcome, refuse, runIn, type SharedRun, tooLarge } from "./link.ts";
+import { type LinkResult, refuse, runIn, type SharedRun, tooLarge } from "./link.ts";
 
-export function encodeFile(run: RunToShare): Outcome<Blob> {
+export function encodeFile(run: RunToShare): LinkResult<Blob> {
   const checked = runIn(bodyOf(run), FILE_LIMITS);
   if (!checked.ok) return checked;
   const file = new Blob([runFileOf(run)], { type: "application/json" });
   return file.size > FILE_LIMITS.bytes ? tooLarge(FILE_LIMITS.bytes) : { ok: true, value: file };
 }
 
-/** No run has more objects, lists and fields; a text of nothing else would unfold into gigabytes. */
+/** The most objects, arrays and fields in a valid run. A file of nothing else would parse into gigabytes. */
 const PARTS_MAX = 16 * FILE_LIMITS.commands;
 
-export async function decodeFile(file: Blob): Promise<Outcome<SharedRun>> {
+export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
-  // A folder, or a file that is gone, cannot be read.
+  // Reading fails for a folder or a deleted file.
   const text = await file.text().catch(() => "");
   if (!/^\s*\{/.test(text) || !/"lockstep"\s*:\s*\d/.test(text)) return refuse({ why: "not-a-link" });
   const { parts, open } = outlineOf(text);
@@ -34,7 +34,7 @@ function parsed(text: string): Readonly<Record<string, unknown>> | null {
   }
 }
 
-/** How many parts the JSON has, and how many brackets are still open at its end. */
+/** Counts the JSON's elements, and the brackets that are still open at its end. */
 function outlineOf(text: string): { readonly parts: number; readonly open: number } {
   let [parts, open, quoted] = [0, 0, false];
   for (let i = 0; i < text.length && parts <= PARTS_MAX; i += 1) {

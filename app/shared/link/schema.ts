@@ -1,6 +1,5 @@
 /**
- * The configs that a link may hold. Every object is closed, every figure has a range, every text and
- * list a greatest length. Fetched with the first link that is made or opened.
+ * The schema of a link's run configuration. Unknown fields are rejected, and numbers, strings and arrays are bounded.
  */
 import * as v from "valibot";
 import {
@@ -23,7 +22,7 @@ export const CLIENTS_MAX = 3;
 
 const Positive = integer(1);
 
-/** Which etcd. Links of engine 7 call it `compat`, whose "3.5" is what is usual. */
+/** The etcd release. Engine 7's links call it `compat`, where "3.5" means the default. */
 const ReleaseEntries = {
   release: v.exactOptional(v.picklist(RELEASES)),
   compat: v.exactOptional(v.picklist(["3.4", "3.5"])),
@@ -36,13 +35,13 @@ function withRelease<T extends { readonly release?: string; readonly compat?: "3
   return compat === "3.4" ? { release: "3.4.23", ...rest } : rest;
 }
 
-/** Printable ASCII: a key of etcd has one character a byte. */
+/** Printable ASCII, because etcd keys are stored with one byte per character. */
 const LockName = v.pipe(v.string(), v.minLength(1), v.maxLength(100), v.regex(/^[ -~]+$/));
-/** How long anything of a lab may last, in microseconds. */
+/** A duration in a lock run, in microseconds. */
 const Span = integer(0, 3_600_000_000);
 const MaybeSpan = v.nullable(Span);
 
-/** What somebody at a terminal asks: the system's own client says whether it can be. */
+/** A scheduled request from a terminal. The system's own client validates its contents. */
 const OrderSchema = v.strictObject({
   at: Span,
   request: v.record(v.string(), v.unknown()),
@@ -50,7 +49,7 @@ const OrderSchema = v.strictObject({
 });
 
 const Word = v.pipe(v.string(), v.maxLength(40));
-/** Which there are, and their ranges, is for `checkLab` to say. */
+/** `checkLab` validates the names and ranges. */
 const OptionValues = v.exactOptional(v.record(Word, v.union([v.boolean(), v.number(), Word])));
 
 const ParamEntries = {
@@ -97,7 +96,7 @@ const ClientSchema = v.strictObject({
   server: v.exactOptional(integer(0, 8)),
 });
 
-/** Its figures have ranges of their own, which the lab names when one is outside (`checkLab`). */
+/** `checkLab` applies narrower ranges, and names the field that is out of range. */
 const LabSchema = v.pipe(
   v.strictObject({
     system: v.picklist(LAB_SYSTEMS),

@@ -1,4 +1,4 @@
-/** A ring that waits for its last step: the timer, and the lock. */
+/** The logo: a padlock inside a timer ring. */
 export function Brand() {
   return (
     <svg width="1.25rem" height="1.25rem" viewBox="0 0 20 20" aria-hidden>

@@ -2,9 +2,9 @@ import type { ComponentProps } from "react";
 import css from "./controls.module.css";
 
 type Props = Omit<ComponentProps<"button">, "className" | "type"> & {
-  /** `solid` for the one thing to do, `quiet` for what stands back. */
+  /** `solid` is the primary action, and `quiet` a secondary one. */
   readonly look?: "solid" | "quiet";
-  /** For an icon alone; then `aria-label` names it. */
+  /** For an icon-only button, which needs an `aria-label`. */
   readonly square?: boolean;
   readonly type?: "button" | "submit";
 };

@@ -1,4 +1,4 @@
-/** A canvas that is as sharp as the screen: sized in CSS pixels, drawn in CSS pixels. */
+/** Sizes a canvas for the device's pixel ratio, so that callers draw in CSS pixels. */
 const RATIO_MAX = 2;
 
 export function prepareCanvas(

@@ -12,7 +12,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The browser's own modal dialog: it keeps the focus, closes on Escape, and needs no style sheet of its own making. */
+/** A native modal dialog, which traps the focus and closes on Escape without injecting styles. */
 export function Dialog({ title, close, wide = false, onClose, children }: Props) {
   const heading = useId();
   const dialog = useRef<HTMLDialogElement>(null);

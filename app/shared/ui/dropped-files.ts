@@ -1,4 +1,4 @@
-/** Takes a file that is dropped anywhere on the page, which the browser would else leave for it. */
+/** Handles a file dropped anywhere on the page. The browser would otherwise navigate to it. */
 export function onDroppedFile(take: (file: File) => void): void {
   addEventListener("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();

@@ -14,7 +14,7 @@ type InputProps = Omit<ComponentProps<"input">, "onChange" | "className" | "ref"
 export function TextField({ label, onChange, problem = null, what, bare = false, ref, ...rest }: InputProps) {
   const id = useId();
   const note = useId();
-  const said = problem ?? what;
+  const description = problem ?? what;
   return (
     <div className={css["field"]}>
       <label htmlFor={id} className={bare ? "heard" : css["label"]}>
@@ -28,16 +28,16 @@ export function TextField({ label, onChange, problem = null, what, bare = false,
         autoComplete="off"
         spellCheck={false}
         aria-invalid={problem !== null}
-        aria-describedby={said === undefined ? undefined : note}
+        aria-describedby={description === undefined ? undefined : note}
         onChange={(event: ChangeEvent<HTMLInputElement>) => onChange(event.target.value)}
       />
-      {said === undefined ? null : (
+      {description === undefined ? null : (
         <span
           id={note}
           className={problem === null ? css["what"] : css["problem"]}
           role={problem === null ? undefined : "alert"}
         >
-          {said}
+          {description}
         </span>
       )}
     </div>
@@ -50,18 +50,18 @@ interface RangeProps {
   readonly min: number;
   readonly max: number;
   readonly step: number;
-  /** The value in words, seen beside the label and heard in place of the number. */
-  readonly figure: string;
+  /** The formatted value, shown beside the label and read by screen readers. */
+  readonly valueText: string;
   readonly onChange: (value: number) => void;
 }
 
-export function Range({ label, value, min, max, step, figure, onChange }: RangeProps) {
+export function Range({ label, value, min, max, step, valueText, onChange }: RangeProps) {
   const id = useId();
   const part = `${((Math.min(max, Math.max(min, value)) - min) / (max - min)) * 100}%`;
   return (
     <div className={css["field"]}>
       <label htmlFor={id} className={css["label"]}>
-        {label} <span className={css["figure"]}>{figure}</span>
+        {label} <span className={css["figure"]}>{valueText}</span>
       </label>
       <input
         id={id}
@@ -69,7 +69,7 @@ export function Range({ label, value, min, max, step, figure, onChange }: RangeP
         className={css["range"]}
         style={{ "--part": part }}
         {...{ min, max, step, value }}
-        aria-valuetext={figure}
+        aria-valuetext={valueText}
         onChange={(event) => onChange(event.target.valueAsNumber)}
       />
     </div>

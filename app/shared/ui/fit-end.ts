@@ -1,9 +1,9 @@
 /**
- * Shortened to `room` pixels: the end tells names apart, so the beginning is what goes. Ten measurements do for a text of
- * any length, none of them longer than the room has letters.
+ * Truncates text to `room` pixels from the start, because names differ at the end. A binary search needs about ten
+ * measurements, none of more characters than can fit.
  */
 export function fitEnd(context: Pick<CanvasRenderingContext2D, "measureText">, text: string, room: number): string {
-  // no letter of the page's fonts is narrower than a pixel
+  // no character is narrower than a pixel
   const most = Math.max(1, Math.ceil(room));
   if (text.length <= most && context.measureText(text).width <= room) return text;
   let [fits, tooMany] = [0, Math.min(text.length, most) + 1];
@@ -15,7 +15,7 @@ export function fitEnd(context: Pick<CanvasRenderingContext2D, "measureText">, t
   return lastLetters(text, Math.max(1, fits));
 }
 
-/** An ellipsis and the last letters; half a character (a lone surrogate) goes as well. */
+/** An ellipsis and the last characters, without a leading lone surrogate. */
 function lastLetters(text: string, letters: number): string {
   return `…${text.slice(text.length - letters).replace(/^[\udc00-\udfff]/, "")}`;
 }

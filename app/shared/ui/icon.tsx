@@ -1,4 +1,4 @@
-/** Marks of the controls, drawn on a 16 px grid in the ink of the text around them. */
+/** Icons on a 16 px grid, in the current text colour. */
 const PATHS = {
   play: "M4 2.5v11l9.5-5.5z",
   pause: "M3.5 2.5h3.2v11H3.5zM9.3 2.5h3.2v11H9.3z",

@@ -1,4 +1,4 @@
-/** Where what floats belongs, so that it lies within a landmark of the page. */
-export function landmark(): HTMLElement {
+/** The container for menus and popovers, which keeps them inside an ARIA landmark. */
+export function portalContainer(): HTMLElement {
   return document.querySelector("main") ?? document.body;
 }

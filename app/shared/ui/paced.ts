@@ -1,8 +1,8 @@
 /**
- * Calls `run` at most once every `ms`, within a call that comes when it has rested: who is called once a frame then does
- * all its work within frames, and causes none of its own. The last call is made up for once no more have come.
+ * Calls `run` at most once every `ms`. It runs inside a call where possible, so a caller driven by animation frames
+ * causes no extra frames. A trailing call runs from a timer once the calls stop.
  */
-export function paced<Args extends readonly unknown[]>(
+export function throttle<Args extends readonly unknown[]>(
   ms: number,
   run: (...args: Args) => void,
 ): { readonly call: (...args: Args) => void; readonly cancel: () => void } {
@@ -37,5 +37,5 @@ export function paced<Args extends readonly unknown[]>(
   };
 }
 
-/** How long after its time a call is waited for before the last one is made up for. */
+/** How long to wait for another call before running the trailing one. */
 const LATE_MS = 120;

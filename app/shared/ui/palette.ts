@@ -1,6 +1,5 @@
 /**
- * The style sheets' colours for canvas layers: each token is resolved by the browser, once, and again after the theme,
- * the contrast or the size of type changed.
+ * Resolves the CSS colour tokens for canvas drawing. They are cached until the theme, contrast or font size changes.
  */
 const TOKENS = [
   "paper",
@@ -25,18 +24,18 @@ const TOKENS = [
   "focus",
 ] as const;
 
-export type Token = (typeof TOKENS)[number];
+export type ColorToken = (typeof TOKENS)[number];
 
-export interface Palette extends Readonly<Record<Token, string>> {
-  /** The fill of the nth of a series: neighbours stand apart. */
+export interface Palette extends Readonly<Record<ColorToken, string>> {
+  /** The colour of the nth item in a series, such as a term. Neighbours contrast with each other. */
   readonly series: (n: number) => string;
   readonly font: string;
   readonly mono: string;
-  /** Root type in units of 16 px. */
+  /** The root font size, in units of 16 px. */
   readonly scale: number;
 }
 
-/** As in the sandbox's style sheet: from here on its type is larger. */
+/** Must match the breakpoint at which the sandbox's font size grows. */
 const LARGE = "(min-width: 106rem) and (min-height: 56rem)";
 
 let cached: Palette | null = null;
@@ -53,7 +52,7 @@ function resolve(): Palette {
     probe.style.setProperty("color", `var(${property})`);
     return getComputedStyle(probe).color;
   };
-  const tokens = Object.fromEntries(TOKENS.map((token) => [token, colour(`--${token}`)])) as Record<Token, string>;
+  const tokens = Object.fromEntries(TOKENS.map((token) => [token, colour(`--${token}`)])) as Record<ColorToken, string>;
   const root = getComputedStyle(document.documentElement);
   const font = root.getPropertyValue("--font").trim();
   const mono = root.getPropertyValue("--mono").trim();

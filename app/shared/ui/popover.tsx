@@ -1,7 +1,7 @@
 import { Popover as Radix } from "radix-ui";
 import type { ReactNode } from "react";
 import css from "./controls.module.css";
-import { landmark } from "./landmark.ts";
+import { portalContainer } from "./landmark.ts";
 
 interface Props {
   readonly label: string;
@@ -11,14 +11,14 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** A small window at a point, in CSS pixels of the browser's window. */
+/** A popover at a position in the window, in CSS pixels. */
 export function PopoverAt({ label, x, y, onClose, children }: Props) {
   return (
     <Radix.Root open onOpenChange={(open) => (open ? undefined : onClose())}>
       <Radix.Anchor asChild>
         <span aria-hidden style={{ position: "fixed", left: x, top: y, width: 1, height: 1 }} />
       </Radix.Anchor>
-      <Radix.Portal container={landmark()}>
+      <Radix.Portal container={portalContainer()}>
         <Radix.Content className={css["popover"]} aria-label={label} sideOffset={14} collisionPadding={8}>
           {children}
         </Radix.Content>

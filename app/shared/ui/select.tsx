@@ -1,4 +1,4 @@
-/** The only field that the page needs from the start; the others are in `field.tsx`. */
+/** A labelled select. It is separate from `field.tsx`, because it is the only field in the first bundle. */
 import { useId } from "react";
 import "./css.ts";
 import css from "./controls.module.css";
@@ -8,7 +8,7 @@ interface SelectProps {
   readonly value: string;
   readonly options: readonly { readonly value: string; readonly text: string }[];
   readonly onChange: (value: string) => void;
-  /** The label is heard, not seen. */
+  /** Hides the label visually. */
   readonly bare?: boolean;
   readonly what?: string;
 }

@@ -1,4 +1,4 @@
 import { createContext } from "react";
 
-/** Opens the tab of the sandbox's panel with this id, unfolds the panel and brings it into sight. */
+/** Opens the sandbox panel with this id, and scrolls it into view. */
 export const ShowPanel = createContext<(id: string) => void>(() => {});

@@ -15,9 +15,8 @@ interface Props {
 }
 
 /**
- * Tabs by the ARIA authoring practices: one stop for the Tab key, arrows, Home and End go and open.
- *
- * Only the open one is in the page: what nobody sees costs nothing, and may be fetched when it is opened.
+ * Tabs that follow the ARIA authoring practices: one tab stop, with arrows, Home and End to switch. Only the open tab
+ * is rendered, so its content can load on demand.
  */
 export function Tabs({ label, tabs, value, onChange }: Props) {
   const base = useId();
@@ -70,7 +69,7 @@ export function Tabs({ label, tabs, value, onChange }: Props) {
   );
 }
 
-/** Which tab a key goes to; -1 for a key that is not ours. */
+/** The index of the tab that a key selects, or -1 for any other key. */
 function placeFor(key: string, from: number, count: number): number {
   if (key === "ArrowRight") return (from + 1) % count;
   if (key === "ArrowLeft") return (from + count - 1) % count;

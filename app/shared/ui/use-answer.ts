@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 
-/** What `ask` gives or throws; undefined until then, and again whenever `ask` is another function. */
-export function useAnswer<Answer>(ask: () => Promise<Answer>): Answer | Error | undefined {
+/** The result or error of an async function. Undefined while it is pending, including after `ask` changes. */
+export function useAsync<Answer>(ask: () => Promise<Answer>): Answer | Error | undefined {
   const [got, setGot] = useState<{ readonly ask: unknown; readonly answer: Answer | Error }>();
   useEffect(() => {
     let isWanted = true;

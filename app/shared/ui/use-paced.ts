@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from "react";
-import { paced } from "./paced.ts";
+import { throttle } from "./paced.ts";
 
-/** The value, but changed at most once every `ms`. */
-export function usePaced<T>(value: T, ms: number): T {
+/** Follows `value`, but changes at most once every `ms`. */
+export function useThrottled<T>(value: T, ms: number): T {
   const [shown, setShown] = useState(value);
-  const write = useMemo(() => paced(ms, (latest: T) => setShown(() => latest)), [ms]);
+  const write = useMemo(() => throttle(ms, (latest: T) => setShown(() => latest)), [ms]);
   useEffect(() => write.call(value), [write, value]);
   useEffect(() => write.cancel, [write]);
   return shown;

@@ -1,6 +1,6 @@
-/** Puts other words into an element whose only child is a text: the text stays, so that nothing around it is laid out. */
-export function writeText(element: Element, words: string): void {
+/** Updates an element's text node in place, which avoids a layout of its surroundings. */
+export function writeText(element: Element, text: string): void {
   const { firstChild } = element;
-  if (firstChild instanceof Text) firstChild.data = words;
-  else element.textContent = words;
+  if (firstChild instanceof Text) firstChild.data = text;
+  else element.textContent = text;
 }

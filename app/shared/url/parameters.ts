@@ -1,8 +1,4 @@
-/**
- * The parameters of the page's address: `?sandbox=&story=&members=&timing=&seed=&speed=&lang=&theme=&autoplay=`.
- *
- * Unknown ones are ignored; one whose value does not validate is reported and left out of account.
- */
+/** Validates the page's URL parameters. Unknown ones are ignored, and invalid ones are reported and ignored. */
 import * as v from "valibot";
 import type { TimingProfile } from "../../../engine/index.ts";
 import type { Problem } from "../problem.ts";
@@ -12,9 +8,8 @@ import { MembersSchema, SeedSchema, SpeedSchema, StorySchema, TimingSchema } fro
 import { LANG_PARAMETER } from "./site.ts";
 
 export interface Parameters {
-  /** The subject; empty for the first. */
+  /** An empty value means the Raft sandbox. */
   readonly sandbox?: "" | "raft" | "etcd" | "locks";
-  /** A story, by its id. */
   readonly story?: string;
   readonly members?: number;
   readonly timing?: TimingProfile;
@@ -25,8 +20,8 @@ export interface Parameters {
   readonly autoplay?: boolean;
 }
 
-/** Digits only: "0x10", "1e3", " 7" and "" are no numbers that somebody meant. */
-const Figure = v.pipe(
+/** Decimal digits only, because `Number` would also accept "0x10", "1e3", " 7" and "". */
+const DecimalText = v.pipe(
   v.string(),
   v.maxLength(20),
   v.regex(/^\d+(?:\.\d+)?$/),
@@ -36,10 +31,10 @@ const Figure = v.pipe(
 const SCHEMAS = {
   sandbox: v.picklist(["", "raft", "etcd", "locks"]),
   story: StorySchema,
-  members: v.pipe(Figure, MembersSchema),
+  members: v.pipe(DecimalText, MembersSchema),
   timing: TimingSchema,
-  seed: v.pipe(Figure, SeedSchema),
-  speed: v.pipe(v.union([Figure, v.string()]), SpeedSchema),
+  seed: v.pipe(DecimalText, SeedSchema),
+  speed: v.pipe(v.union([DecimalText, v.string()]), SpeedSchema),
   lang: v.pipe(v.string(), v.regex(LANG_PARAMETER)),
   theme: v.picklist(["auto", "light", "dark"]),
   autoplay: v.pipe(
@@ -48,7 +43,7 @@ const SCHEMAS = {
   ),
 } as const satisfies { readonly [Name in keyof Parameters]-?: v.GenericSchema<string, Parameters[Name]> };
 
-/** As much of a bad value as a message shows. */
+/** The most characters of an invalid value that an error message shows. */
 const SHOWN_MAX = 40;
 
 export function readParameters(given: Params): {

@@ -2,7 +2,7 @@ import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { attentionOf, useAttention } from "../../playback/store/attention.ts";
+import { interactionOf, useInteraction } from "../../playback/store/attention.ts";
 import { everLed, memberIds } from "../../playback/store/selectors.ts";
 import { useView, useWorldId } from "../../playback/store/use.ts";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
@@ -11,16 +11,16 @@ import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import type { StageLayout } from "./geometry.ts";
 import { clientFlights, drawClientMotion, drawMotion, type Drawn, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
-import { carriedWords, cellWords, flightLabel } from "./words.ts";
+import { carriedLabel, cellLabel, flightLabel } from "./words.ts";
 
-/** Before the first leader no log has an entry. */
+/** Loaded on demand, because logs are empty until the first election. */
 const loadTails = () => import("./tails.ts");
 const FlightTip = lazyPanel(() => import("./flight-tip.tsx"));
 
-/** How long the layer of clients' messages stays when there are none. */
+/** How long the canvas for client messages stays visible after the last one. */
 const LINGER_MS = 500;
 
-/** The canvas layers, and the words beside the message that is pointed at. */
+/** The stage's canvas layers, and the tooltip of the hovered message. */
 export function Canvases({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
   const world = useWorldId();
@@ -32,7 +32,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
   const traffic = useRef<HTMLCanvasElement>(null);
   const motion = useRef<HTMLCanvasElement>(null);
   const tails = useRef<HTMLCanvasElement>(null);
-  const pointedAt = useAttention((attention) => (attention.opened === null ? attention.pointedAt : null));
+  const pointedAt = useInteraction((interaction) => (interaction.opened === null ? interaction.pointedAt : null));
 
   useEffect(() => {
     if (motion.current === null || traffic.current === null) return undefined;
@@ -40,12 +40,12 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
     const wide = prepareCanvas(traffic.current, layout.width, layout.height);
     if (context === null || wide === null) return undefined;
     context.translate(-box.x, -box.y);
-    const attention = attentionOf(world);
+    const interaction = interactionOf(world);
     let drawn: Drawn | null = null;
     let wasIdle = true;
     let seen = 0;
     const off = player.onFrame((view, now) => {
-      const { pointedAt } = attention.getState();
+      const { pointedAt } = interaction.getState();
       if (looksTheSame(drawn, view, now, pointedAt, layout)) return;
       drawn = { flights: view.flights, members: view.members, now, pointedAt };
       const label = (flight: Flight, broken: boolean): string | null => flightLabel(language, flight, broken);
@@ -56,19 +56,19 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         palette,
         pointedAt,
         label,
-        carried: (flight: Flight) => carriedWords(language, view, flight),
+        carried: (flight: Flight) => carriedLabel(language, view, flight),
       };
       drawMotion(context, box, input);
       const idle = clientFlights(view).length === 0;
       if (!idle || !wasIdle) drawClientMotion(wide, input);
-      // To show or hide it costs a layout: between two messages it stays.
+      // Showing or hiding the canvas costs a layout, so it stays visible between messages.
       if (!idle || performance.now() - seen > LINGER_MS) {
         if (!idle) seen = performance.now();
         if (traffic.current !== null && traffic.current.hidden !== idle) traffic.current.hidden = idle;
       }
       wasIdle = idle;
     });
-    const offAttention = attention.subscribe(() => player.invalidate());
+    const offAttention = interaction.subscribe(() => player.invalidate());
     return () => {
       off();
       offAttention();
@@ -88,7 +88,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
         const facts = tailFacts(view);
         if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
         drawn = facts;
-        drawTails(context, { view, layout, palette, words: (cell) => cellWords(language, cell) });
+        drawTails(context, { view, layout, palette, words: (cell) => cellLabel(language, cell) });
       });
     });
     return () => {

@@ -1,33 +1,33 @@
-/** An entry with its words, on a canvas: under a member, and as the message that carries it. */
+/** Draws a log entry as a labelled chip on a canvas, both under a member and as a message in flight. */
 import type { Palette } from "../../shared/ui/palette.ts";
 import { shorten } from "./words.ts";
 
 export interface Chip {
-  readonly words: string;
+  readonly label: string;
   readonly width: number;
   readonly height: number;
 }
 
 const LETTERS_MAX = 16;
 
-/** Sets the context's type, and shortens the words to the room. Of a put, key and value say enough; of an id, its end. */
+/** Sets the context's font and shortens the label to fit. A put keeps its key and value, and an id keeps its end. */
 export function fitChip(
   context: CanvasRenderingContext2D,
-  said: string,
+  summary: string,
   height: number,
   room: number,
   palette: Palette,
 ): Chip {
   context.font = `600 ${height * 0.58}px ${palette.font}`;
-  const gist = said.replace(/^put (?=.*=)/, "").replaceAll(/[\da-f]{12}(?=[\da-f]{4})/g, "…");
+  const gist = summary.replace(/^put (?=.*=)/, "").replaceAll(/[\da-f]{12}(?=[\da-f]{4})/g, "…");
   for (let letters = LETTERS_MAX; ; letters -= 1) {
-    const words = shorten(gist, letters);
-    const width = Math.max(height, context.measureText(words).width + height / 2);
-    if (width <= room || letters === 2) return { words, width, height };
+    const label = shorten(gist, letters);
+    const width = Math.max(height, context.measureText(label).width + height / 2);
+    if (width <= room || letters === 2) return { label, width, height };
   }
 }
 
-export interface ChipLook {
+export interface ChipStyle {
   readonly fill: string;
   readonly ink: string;
   readonly line: string;
@@ -36,10 +36,10 @@ export interface ChipLook {
 
 export function drawChip(
   context: CanvasRenderingContext2D,
-  { words, width, height }: Chip,
+  { label, width, height }: Chip,
   x: number,
   y: number,
-  look: ChipLook,
+  look: ChipStyle,
 ): void {
   context.beginPath();
   context.roundRect(x, y, width, height, height / 5);
@@ -53,5 +53,5 @@ export function drawChip(
   context.textAlign = "center";
   context.textBaseline = "middle";
   context.fillStyle = look.ink;
-  context.fillText(words, x + width / 2, y + height / 2 + 0.5);
+  context.fillText(label, x + width / 2, y + height / 2 + 0.5);
 }

@@ -16,7 +16,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** What can be done to one client of a lab now. What teaches most stands first. */
+/** The context menu of a lock client, with the most instructive faults first. */
 export function ClientMenu({ id, ...at }: Props) {
   const text = useText();
   const player = usePlayer();
@@ -41,10 +41,10 @@ export function ClientMenu({ id, ...at }: Props) {
         liveness === "paused"
           ? entry(text("command.resume"), { type: "resume", process: id })
           : entry(text("command.pause"), { type: "pause", process: id }),
-        entry(text("command.crash"), { type: "crash", process: id }, { harm: true }),
+        entry(text("command.crash"), { type: "crash", process: id }, { danger: true }),
         cut.length > 0
-          ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { parted: true })
-          : entry(text("member.menu.cut-off"), { type: "cut", links }, { parted: true }),
+          ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { separated: true })
+          : entry(text("member.menu.cut-off"), { type: "cut", links }, { separated: true }),
         entry(text(held ? "lab.let-go" : "lab.hold"), { type: "hold-back", client: id, on: !held }),
       ];
   return (

@@ -8,26 +8,26 @@ import css from "./stage.module.css";
 import { shorten } from "./words.ts";
 
 /** `else`: a transaction whose failure branch ran. */
-type Asked = Omit<WriteView, "outcome"> & { readonly outcome: WriteView["outcome"] | "else" };
+type ClientRequest = Omit<WriteView, "outcome"> & { readonly outcome: WriteView["outcome"] | "else" };
 
 interface Props {
   readonly id: ProcessId;
   readonly layout: StageLayout;
-  /** Goes to the write field; absent where there is none. */
+  /** Focuses the write field, if the page has one. */
   readonly onWrite: (() => void) | undefined;
 }
 
-/** A client beside the ring: where its program stands, at whom, and its last writes. */
+/** A client beside the ring, with its current step, the member that it talks to, and its last writes. */
 export const Client = memo(function Client({ id, layout, onWrite }: Props) {
   const { text } = useLanguage();
   const client = useView(clientOf(id));
   const requests = useView((view) => view.etcd?.requests ?? null);
-  const isReaders = useView((view) => view.etcd?.console?.id === id);
+  const isConsole = useView((view) => view.etcd?.console?.id === id);
   const place = layout.places.get(id);
   if (client === null || place === undefined) return null;
   const { scale, clientsBelow } = layout;
   const { width, height } = layout.clientBox;
-  const writes: readonly Asked[] = requests === null ? client.writes : callsOf(requests, id);
+  const writes: readonly ClientRequest[] = requests === null ? client.writes : callsOf(requests, id);
   const waits = requests !== null && writes.at(-1)?.outcome === "pending";
   const step = text(`client.step.${waits ? "await" : client.step}`);
   const label =
@@ -36,7 +36,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
       : text("client.label.member", { id, step, member: client.member });
   const latest = writes.slice(clientsBelow ? -1 : -3).reverse();
   const heard = latest.map((write) => `${write.value}: ${text(`write.outcome.${write.outcome}`)}`).join(", ");
-  const acts =
+  const actions =
     onWrite === undefined
       ? { role: "img" }
       : {
@@ -58,7 +58,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
       data-step={waits ? "await" : client.step}
       transform={`translate(${place.x - width / 2} ${place.y - height / 2})`}
       aria-label={heard === "" ? label : `${label}; ${heard}`}
-      {...acts}
+      {...actions}
     >
       <rect className={css["box"]} width={width} height={height} rx={9 * scale} />
       <rect className={css["tag"]} x={pad} y={9 * scale} width={tag} height={tag} rx={7 * scale} />
@@ -82,7 +82,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
           </text>
           <text className={css["quiet"]} x={left} y={35 * scale} fontSize={11 * scale}>
             {client.member === null
-              ? isReaders
+              ? isConsole
                 ? text("client.yours")
                 : ""
               : text("client.at", { member: client.member })}
@@ -103,8 +103,8 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
   );
 });
 
-/** What a client of etcd asked for, as writes of the register are shown. */
-function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): readonly Asked[] {
+/** Converts an etcd client's requests to the form used for register writes. */
+function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): readonly ClientRequest[] {
   const own = [...requests.values()].filter(({ client }) => client === id).slice(-3);
   return own.map(({ label, member, sentAt, outcome, error, entry, otherwise, id: call }) => ({
     request: Number(call.split("#")[1]),
@@ -117,7 +117,7 @@ function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): rea
   }));
 }
 
-const MARKS: Readonly<Record<Asked["outcome"], string>> = {
+const MARKS: Readonly<Record<ClientRequest["outcome"], string>> = {
   pending: "M0-3.6a3.6 3.6 0 1 0 .01 0",
   done: "M-4 .2-1.2 3 4.2-3",
   else: "M-3-4v5h7M1.5-1.5 4 1 1.5 3.5",
@@ -130,7 +130,7 @@ function Outcome({
   scale,
   letters,
 }: {
-  readonly write: Asked;
+  readonly write: ClientRequest;
   readonly scale: number;
   readonly letters: number;
 }) {
@@ -138,7 +138,7 @@ function Outcome({
   return (
     <g className={css["outcome"]} data-outcome={write.outcome}>
       <path transform={`translate(${5 * scale} 0) scale(${scale})`} d={MARKS[write.outcome]} />
-      {/* Moved down, not given another baseline: in WebKit a part of a text keeps its own. */}
+      {/* Uses `dy`, because in WebKit a tspan does not inherit the baseline. */}
       <text x={15 * scale} dy="0.35em" fontSize={11 * scale}>
         {shorten(write.value, letters)}
         {letters > 8 ? <tspan className={css["quiet"]}> {text(`write.outcome.${write.outcome}`)}</tspan> : null}

@@ -5,13 +5,13 @@ interface Props {
   readonly a: Point;
   readonly b: Point;
   readonly scale: number;
-  /** The one way that still carries: from `a` to `b`, or back. */
+  /** The direction that still works: `forth` is from `a` to `b`. */
   readonly open: "forth" | "back" | null;
-  /** A cross in the gap; with many gaps, they speak for themselves. */
+  /** Draws a cross in the gap. It is left out when many links are cut. */
   readonly crossed: boolean;
 }
 
-/** What is left of a link that is cut, one way or both. */
+/** Draws a link that is cut in one or both directions. */
 export default function CutLink({ a, b, scale, open, crossed }: Props) {
   const at = (t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
   const mid = at(0.5);
@@ -20,7 +20,7 @@ export default function CutLink({ a, b, scale, open, crossed }: Props) {
   const r = 4 * scale;
   const cross = `M${-r} ${-r} ${r} ${r}M${r} ${-r} ${-r} ${r}`;
   if (open !== null) {
-    // An arrow that way, and a cross where the other side cannot send.
+    // An arrow shows the working direction, and a cross marks the side that cannot send.
     const near = Math.min(0.3, (18 * scale) / length);
     const mute = at(open === "forth" ? 1 - near : near);
     return (
@@ -35,7 +35,7 @@ export default function CutLink({ a, b, scale, open, crossed }: Props) {
       </>
     );
   }
-  // Cut both ways, only the ends are left.
+  // A link that is cut both ways is drawn as two stubs.
   const stub = Math.min(0.36, (20 * scale) / length);
   const [p, q] = [at(stub), at(1 - stub)];
   return (

@@ -5,8 +5,8 @@ import { Button } from "../../shared/ui/button.tsx";
 import css from "./stage.module.css";
 import { flightTitle } from "./flight-words.ts";
 
-/** Hold or release, drop, duplicate. */
-export function FlightActs({ flight }: { readonly flight: Flight }) {
+/** The buttons that hold, release, drop or duplicate a message. */
+export function FlightActions({ flight }: { readonly flight: Flight }) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();

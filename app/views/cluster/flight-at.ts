@@ -5,7 +5,7 @@ import { laneAside } from "./motion.ts";
 
 const HIT_RADIUS = 14;
 
-/** The message nearest to a point, within reach of a finger. */
+/** Finds the message nearest to a point, within `reach` pixels. */
 export function flightAt(
   point: Point,
   view: Pick<View, "flights">,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { flightPoint, flightProgress } from "./flight-point.ts";
-import type { Place } from "./geometry.ts";
+import type { NodePosition } from "./geometry.ts";
 
-const from: Place = { x: 0, y: 0, rim: 10 };
-const to: Place = { x: 100, y: 0, rim: 20 };
+const from: NodePosition = { x: 0, y: 0, rim: 10 };
+const to: NodePosition = { x: 100, y: 0, rim: 20 };
 const flight = { sentAt: 1_000, arrivesAt: 3_000, heldAt: null, lost: null };
 
 describe("where a message is", () => {

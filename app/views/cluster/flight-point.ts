@@ -1,15 +1,17 @@
-/** Where a message is: a function of facts and time, so that any instant can be drawn, forwards or back. */
+/**
+ * Computes a message's position from the time alone, so that any moment can be drawn in either direction of playback.
+ */
 import type { Flight } from "../../../engine/index.ts";
-import { lane, type Place, type Point } from "./geometry.ts";
+import { lane, type NodePosition, type Point } from "./geometry.ts";
 
-/** How far aside of the straight line a message keeps, so that the two directions of a link do not run into each other. */
+/** The offset from a link's centre line, which keeps its two directions apart. */
 export const LANE_ASIDE = 5;
 
-/** A lost message is drawn until half way. */
+/** A lost message is drawn up to this fraction of its link. */
 export const LOST_AT = 0.5;
 
-/** The part of its way that a message has behind it, 0 to 1. One that is held stands where it was stopped. */
-export function flightProgress({ sentAt, arrivesAt, heldAt }: Way, now: number): number {
+/** The fraction of the link that a message has covered. A held message stays where it was stopped. */
+export function flightProgress({ sentAt, arrivesAt, heldAt }: FlightTiming, now: number): number {
   if (arrivesAt === null) return 0;
   const span = arrivesAt - sentAt;
   const gone = (heldAt === null ? now : Math.min(now, heldAt)) - sentAt;
@@ -17,18 +19,18 @@ export function flightProgress({ sentAt, arrivesAt, heldAt }: Way, now: number):
   return Math.min(1, Math.max(0, gone / span));
 }
 
-export type Way = Pick<Flight, "sentAt" | "arrivesAt" | "heldAt">;
+export type FlightTiming = Pick<Flight, "sentAt" | "arrivesAt" | "heldAt">;
 
 export interface FlightMark extends Point {
-  /** It will never arrive, and the picture says so from here on. */
+  /** The message has reached the point at which it is drawn as lost. */
   readonly broken: boolean;
 }
 
 export function flightPoint(
-  flight: Way & Pick<Flight, "lost">,
+  flight: FlightTiming & Pick<Flight, "lost">,
   now: number,
-  from: Place,
-  to: Place,
+  from: NodePosition,
+  to: NodePosition,
   aside: number = LANE_ASIDE,
 ): FlightMark {
   const { a, b } = lane(from, to, aside);

@@ -6,8 +6,8 @@ import { flightOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { PopoverAt } from "../../shared/ui/popover.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
-import { arrivalWords } from "./arrival.ts";
-import { FlightActs } from "./flight-acts.tsx";
+import { arrivalText } from "./arrival.ts";
+import { FlightActions } from "./flight-acts.tsx";
 import { flightTitle } from "./flight-words.ts";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
@@ -19,7 +19,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** One message in flight: its figures, and what can be done to it. */
+/** A popover with the fields of a message in flight, and the faults that can be applied to it. */
 export default function FlightPopover({ message, x, y, onClose }: Props) {
   const language = useLanguage();
   const { text } = language;
@@ -33,34 +33,34 @@ export default function FlightPopover({ message, x, y, onClose }: Props) {
       <h3 className={css["popoverTitle"]}>
         <GlyphIcon kind={shown.lost === null ? shown.kind : "lost"} /> {flightTitle(language, shown)}
       </h3>
-      <FlightFigures flight={shown} />
-      {flight === null ? <p className={css["quiet"]}>{text("flight.gone")}</p> : <FlightActs flight={flight} />}
+      <FlightFields flight={shown} />
+      {flight === null ? <p className={css["quiet"]}>{text("flight.gone")}</p> : <FlightActions flight={flight} />}
       <WhyButton question={{ about: "message", id: message }} />
     </PopoverAt>
   );
 }
 
-/** Figures that stand in rows of their own already. */
-const TOLD: ReadonlySet<string> = new Set(["term", "count"]);
+/** Fields that already have rows of their own. */
+const SHOWN_FIELDS: ReadonlySet<string> = new Set(["term", "count"]);
 
-function FlightFigures({ flight }: { readonly flight: Flight }) {
+function FlightFields({ flight }: { readonly flight: Flight }) {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const { text, seconds } = language;
   const rows: (readonly [string, string])[] = [];
   if (flight.term > 0) rows.push([text("flight.term"), String(flight.term)]);
   rows.push([text("flight.sent"), seconds(flight.sentAt - origin)]);
-  rows.push([text("flight.arrives"), arrivalWords(language, flight, origin)]);
+  rows.push([text("flight.arrives"), arrivalText(language, flight, origin)]);
   if (flight.lost !== null) rows.push([text("flight.lost"), text(`flight.lost.${flight.lost}`)]);
   if (flight.entryCount > 0) rows.push([text("flight.entries.label"), String(flight.entryCount)]);
   if (flight.copyOf !== null) rows.push([text("flight.copy-of"), `#${flight.copyOf}`]);
   for (const [name, value] of Object.entries(flight.figures)) {
-    if (TOLD.has(name)) continue;
+    if (SHOWN_FIELDS.has(name)) continue;
     const place = /^(\d+)\/(\d+)$/u.exec(String(value));
     rows.push([
       language.find(`figure.${name}`) ?? name,
       name === "rule"
-        ? language.sayText("rule", String(value), flight.figures)
+        ? language.translateText("rule", String(value), flight.figures)
         : place === null
           ? String(value)
           : text("entry.place", { term: place[1] ?? "", index: place[2] ?? "" }),

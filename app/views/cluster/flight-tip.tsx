@@ -9,7 +9,7 @@ import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 import { flightTitle } from "./flight-words.ts";
 
-/** The words beside the message that is pointed at; they travel with it. */
+/** The tooltip that follows the hovered message. */
 export default function FlightTip({ id, layout }: { readonly id: MessageId; readonly layout: StageLayout }) {
   const language = useLanguage();
   const player = usePlayer();
@@ -34,7 +34,7 @@ export default function FlightTip({ id, layout }: { readonly id: MessageId; read
   );
 }
 
-/** Beside the message, on the side where there is room. */
+/** Places the tooltip on the side of the message that has room. */
 function placeTip(tip: HTMLElement, flight: Flight, now: number, layout: StageLayout): void {
   const from = layout.places.get(flight.from);
   const to = layout.places.get(flight.to);

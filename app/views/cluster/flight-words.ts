@@ -1,4 +1,4 @@
-/** What a message is called in lists and tips. */
+/** A message's name in lists and tooltips. */
 import type { Flight } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 

@@ -66,7 +66,7 @@ describe("the stage's layout", () => {
         560,
         1,
         "r1",
-      ).clientLook;
+      ).clientLayout;
     expect([look(3), look(6), look(20)]).toEqual(["card", "line", "square"]);
   });
 

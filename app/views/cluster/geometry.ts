@@ -1,66 +1,64 @@
-/**
- * Where things stand on the stage, in CSS pixels: pure functions of the stage's size and of who is there.
- */
+/** Lays out the sandbox's stage in CSS pixels, from its size and its processes. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Place extends Point {
-  /** From the centre to where links and messages begin. */
+export interface NodePosition extends Point {
+  /** The distance from the centre at which links and messages start. */
   readonly rim: number;
 }
 
-export interface Box extends Point {
+export interface StageBox extends Point {
   readonly width: number;
   readonly height: number;
 }
 
-/** One side of a split, and who stands on it. */
-export interface Ground extends Box {
+/** The area of one side of a partition, and its members. */
+export interface PartitionArea extends StageBox {
   readonly ids: readonly string[];
 }
 
 export interface StageLayout {
   readonly width: number;
   readonly height: number;
-  /** How much larger than at 16 px root type everything is drawn. */
+  /** The root font size, in units of 16 px. */
   readonly scale: number;
   readonly center: Point;
   readonly ring: number;
-  /** What the headline and the clients leave to the members. */
-  readonly area: Box;
-  /** None while the cluster is whole. */
-  readonly grounds: readonly Ground[];
-  /** Members are on their way to other places. */
+  /** The area left for the members by the headline and the clients. */
+  readonly area: StageBox;
+  /** Empty unless the cluster is partitioned. */
+  readonly grounds: readonly PartitionArea[];
+  /** Set while members are animating to new positions. */
   readonly moving?: true;
-  /** Radius of a member's disc; its timer runs just outside. */
+  /** The radius of a member's circle. Its timer is drawn just outside. */
   readonly disc: number;
-  /** Height of an entry in a log's tail. */
+  /** The height of a log entry under a member. */
   readonly cell: number;
-  /** How wide a tail may be; 0 where there is no room for one. */
+  /** The maximum width of a log's tail, or 0 if there is no room for one. */
   readonly tail: number;
   readonly clientBox: { readonly width: number; readonly height: number };
-  /** As `scale`, of a client and what it fights for: before an audience they are what the stage is about. */
+  /** The scale of clients and the resource, which are larger in presentation mode. */
   readonly clientScale: number;
-  /** How much of each client there is room for: all of it, a line or two, its letter. */
-  readonly clientLook: ClientLook;
-  /** Clients stand left of the ring, or below it. */
+  /** How much of each client fits: a full card, a line or two, or only its letter. */
+  readonly clientLayout: ClientLayout;
+  /** If false, the clients are left of the ring. */
   readonly clientsBelow: boolean;
-  /** What the clients fight for, under them; null where there is none, or no room. */
+  /** The size of the protected resource, below the clients. Null if there is none, or no room for it. */
   readonly resourceBox: { readonly width: number; readonly height: number };
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, NodePosition>;
 }
 
-export type ClientLook = "card" | "line" | "square";
+export type ClientLayout = "card" | "line" | "square";
 
 const TAU = Math.PI * 2;
 
-/** From the disc's edge to the middle of the timer's track, and the track's width. */
+/** The distance from a member's edge to the middle of its timer ring, and that ring's width. */
 export const TRACK_GAP = 6;
 export const TRACK_WIDTH = 3;
 
-/** Room round a disc, in units of its radius: ballots above, the log's tail below. */
+/** The space around a member, in radii: votes above, and the log's tail below. */
 const ROOM_ABOVE = 0.62;
 const ROOM_BELOW = 1.02;
 
@@ -73,9 +71,8 @@ export function ringDirections(count: number): readonly Point[] {
 }
 
 /**
- * Members on a ring (a single one in its centre), clients beside it.
- *
- * The disc is as large as the stage and the neighbours allow, within limits that keep its words readable.
+ * Puts the members on a ring, or a single member in the centre, with the clients beside it. Members are as large as the
+ * stage allows, within limits that keep their labels readable.
  */
 export function layoutStage(
   members: readonly string[],
@@ -93,7 +90,7 @@ export function layoutStage(
   const margin = (narrow ? 8 : 18) * scale;
   const lock = resource !== null && !narrow;
   const presented = scale >= 1.5;
-  /** Below the headline, which is higher where there is a lock to speak of. */
+  /** Clients start below the headline, which is taller in a lock run. */
   const clientsTop = lock ? (presented ? 78 : LOCK_HEAD) * scale : head;
   const under = lock && height > LOW * scale ? RESOURCE_HEIGHT + RESOURCE_GAP : 0;
   const room = (height - clientsTop - margin) / scale;
@@ -126,7 +123,7 @@ export function layoutStage(
     const tall = usableHeight - disc * (2 + ROOM_ABOVE + ROOM_BELOW) - (TRACK_GAP + TRACK_WIDTH) * 2 * scale;
     const wide = usableWidth - sideways * 2;
     const fits = count <= 1 ? Math.min(tall, wide) : Math.min(tall / (bottom - top), spanX === 0 ? wide : wide / spanX);
-    // Neighbours keep room for the tail between them and for messages to be seen travelling.
+    // Leave room between neighbours for their logs and for messages in flight.
     const apart = count <= 1 ? 0 : (disc * 4) / (2 * Math.sin(Math.PI / count));
     ring = Math.min(fits, (count === 2 ? 190 : 264) * scale);
     if (fits >= apart) break;
@@ -144,9 +141,9 @@ export function layoutStage(
   };
 
   const rim = rimOf(disc, scale);
-  // A stage is wider than high, and so is the ring where it can be: the tails need the room.
+  // Stretch the ring horizontally where possible, because the logs need the width.
   const across = Math.max(ring, Math.min(ring * (tiny ? 2 : 1.4), (usableWidth - tailOf(disc)) / Math.max(1, spanX)));
-  const places = new Map<string, Place>();
+  const places = new Map<string, NodePosition>();
   members.forEach((id, i) => {
     const d = directions[i] ?? { x: 0, y: 0 };
     places.set(id, { x: center.x + d.x * across, y: center.y + d.y * ring, rim });
@@ -194,23 +191,23 @@ export function layoutStage(
     tail: tailFor(members, places, disc, cell, scale, tailOf(disc)),
     clientBox,
     clientScale,
-    clientLook: crowd.look,
+    clientLayout: crowd.look,
     clientsBelow,
     resourceBox,
     places,
   };
 }
 
-/** Room for "believes, wrongly" in a wide typeface, beside the ring of its lease. */
+/** Fits the longest status label in a wide font, beside the lease's countdown ring. */
 const CROWD_WIDTH = 208;
 const RESOURCE_HEIGHT = 46;
 const RESOURCE_GAP = 22;
 const LOCK_HEAD = 102;
-/** A stage lower than this has room for the clients alone. */
+/** A stage shorter than this has no room for the resource. */
 const LOW = 400;
 
 interface Crowd {
-  readonly look: ClientLook;
+  readonly look: ClientLayout;
   readonly width: number;
   readonly height: number;
   readonly gap: number;
@@ -218,7 +215,7 @@ interface Crowd {
   readonly rows: number;
 }
 
-/** How `count` clients stand, at 16 px root type: as large as there is room for. Those of a lock say less, in two lines. */
+/** The largest layout that fits `count` clients, at a 16 px root font. Lock clients need only two lines. */
 function crowdOf(count: number, width: number, height: number, narrow: boolean, lock: boolean): Crowd {
   if (narrow) {
     const columns = Math.max(1, Math.floor((width - 8) / 112));
@@ -243,10 +240,10 @@ export function rimOf(disc: number, scale: number): number {
   return disc + (TRACK_GAP + TRACK_WIDTH + 3) * scale;
 }
 
-/** As wide as leaves neighbours' tails and discs apart. */
+/** The widest log tail that overlaps neither another member nor its tail. */
 export function tailFor(
   members: readonly string[],
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, NodePosition>,
   disc: number,
   cell: number,
   scale: number,
@@ -258,7 +255,7 @@ export function tailFor(
     const [p, q] = [places.get(a), places.get(b)];
     if (p === undefined || q === undefined) continue;
     const [dx, dy] = [Math.abs(p.x - q.x), Math.abs(p.y - q.y)];
-    // Side by side, two tails share the way between them; a little lower, a tail shares it with a disc.
+    // Members at the same height share the gap between their tails. Otherwise a tail must clear the lower member.
     if (dy < cell * 2) room = Math.min(room, dx);
     else if (dy < band + disc) room = Math.min(room, Math.max(0, (dx - disc) * 2));
   }
@@ -270,8 +267,8 @@ function cellSize(disc: number, scale: number): number {
   return Math.max(16 * scale, Math.min(20 * scale, Math.round(disc / 2)));
 }
 
-/** The stretch of the straight way between two places that lies outside both, moved a little to its right-hand side. */
-export function lane(from: Place, to: Place, aside: number): { readonly a: Point; readonly b: Point } {
+/** The line between the edges of two nodes, shifted to the right by `aside`. */
+export function lane(from: NodePosition, to: NodePosition, aside: number): { readonly a: Point; readonly b: Point } {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;

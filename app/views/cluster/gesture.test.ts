@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
 import { layoutStage, type Point } from "./geometry.ts";
-import { commandOf, linksOf, meaningOf } from "./gesture.ts";
+import { commandOf, linksOf, gestureOf } from "./gesture.ts";
 
 const members = ["n1", "n2", "n3"] as ProcessId[];
 const { places } = layoutStage(members, [], 900, 560);
@@ -19,7 +19,7 @@ function across(a: string, b: string): Point[] {
 
 describe("a gesture", () => {
   it("across an open link cuts it both ways", () => {
-    const meaning = meaningOf(across("n1", "n2"), members, places, new Set());
+    const meaning = gestureOf(across("n1", "n2"), members, places, new Set());
     expect(commandOf(meaning)).toEqual({
       type: "cut",
       links: [
@@ -29,13 +29,13 @@ describe("a gesture", () => {
     });
   });
   it("across a link that is cut mends it, and across one cut one way cuts the rest", () => {
-    expect(meaningOf(across("n1", "n2"), members, places, new Set(["n1>n2", "n2>n1"])).is).toBe("mend");
-    expect(meaningOf(across("n1", "n2"), members, places, new Set(["n1>n2"])).is).toBe("cut");
+    expect(gestureOf(across("n1", "n2"), members, places, new Set(["n1>n2", "n2>n1"])).is).toBe("mend");
+    expect(gestureOf(across("n1", "n2"), members, places, new Set(["n1>n2"])).is).toBe("cut");
   });
   it("over nothing does nothing", () => {
     expect(
       commandOf(
-        meaningOf(
+        gestureOf(
           [
             { x: 0, y: 0 },
             { x: 9, y: 0 },
@@ -53,7 +53,7 @@ describe("a gesture", () => {
       x: x + 70 * Math.cos((i / 29) * 2 * Math.PI),
       y: y + 70 * Math.sin((i / 29) * 2 * Math.PI),
     }));
-    expect(commandOf(meaningOf(loop, members, places, new Set()))).toEqual({
+    expect(commandOf(gestureOf(loop, members, places, new Set()))).toEqual({
       type: "partition",
       groups: [["n2"], ["n1", "n3"]],
     });

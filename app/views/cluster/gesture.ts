@@ -1,11 +1,9 @@
-/**
- * What a path drawn on the stage means. Pure: the stage draws the path and carries the meaning out.
- */
+/** Interprets a path drawn on the stage as a partition, or as cutting or healing links. */
 import { type Command, type LinkEnds, linkKey, type ProcessId } from "../../../engine/index.ts";
-import { type Pair, type Place, type Point, pairsOf } from "./geometry.ts";
+import { type Pair, type NodePosition, type Point, pairsOf } from "./geometry.ts";
 import { closedLoop, crossedLinks, lassoGroups } from "./paths.ts";
 
-export type Meaning =
+export type Gesture =
   | { readonly is: "nothing" }
   | { readonly is: "split"; readonly inside: readonly ProcessId[]; readonly outside: readonly ProcessId[] }
   | { readonly is: "cut" | "mend"; readonly pairs: readonly Pair[] };
@@ -18,12 +16,12 @@ const bothWays = (pairs: readonly Pair[]): readonly LinkEnds[] =>
     { from: b as ProcessId, to: a as ProcessId },
   ]);
 
-export function meaningOf(
+export function gestureOf(
   path: readonly Point[],
   members: readonly ProcessId[],
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, NodePosition>,
   cuts: ReadonlySet<string>,
-): Meaning {
+): Gesture {
   const loop = closedLoop(path, CLOSE_REACH);
   const groups = loop === null ? null : lassoGroups(loop, members, places);
   if (groups !== null)
@@ -34,7 +32,7 @@ export function meaningOf(
   return { is: allCut ? "mend" : "cut", pairs };
 }
 
-export function commandOf(meaning: Meaning): Command | null {
+export function commandOf(meaning: Gesture): Command | null {
   switch (meaning.is) {
     case "nothing":
       return null;
@@ -45,7 +43,7 @@ export function commandOf(meaning: Meaning): Command | null {
   }
 }
 
-/** Every link of one member, both ways, to those of `others`. */
+/** The links between one member and `others`, in both directions. */
 export function linksOf(id: ProcessId, others: readonly ProcessId[]): readonly LinkEnds[] {
   return bothWays(others.filter((other) => other !== id).map((other) => ({ a: id, b: other })));
 }

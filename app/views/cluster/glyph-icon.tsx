@@ -1,15 +1,15 @@
 import { useId } from "react";
-import { GLYPHS, LOST, RESPONSE_REFUSED, type Stroke } from "./glyphs.ts";
+import { GLYPHS, LOST, RESPONSE_REFUSED, type GlyphStroke } from "./glyphs.ts";
 import css from "./stage.module.css";
 
 const SHAPES = { ...GLYPHS, lost: LOST, "response-refused": RESPONSE_REFUSED };
 
-/** A message's mark among words. */
+/** A message's icon, for use in text. */
 export function GlyphIcon({ kind }: { readonly kind: keyof typeof SHAPES }) {
   const id = useId();
   return (
     <svg className={css["glyph"]} width="20" height="20" viewBox="-10.5 -10.5 21 21" aria-hidden>
-      {SHAPES[kind].map(({ d, paint, ink }: Stroke, i) => (
+      {SHAPES[kind].map(({ d, paint, ink }: GlyphStroke, i) => (
         <path
           key={`${id}-${i}`}
           d={d}

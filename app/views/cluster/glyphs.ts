@@ -1,15 +1,15 @@
 /**
- * The mark of each kind of message: told apart by shape, and by colour besides. One list of strokes serves the canvas,
- * the help and the list of messages. Drawn in a box of 20 by 20 round the origin.
+ * The icon of each message kind, distinguished by shape as well as colour. The canvas, the help dialog and the message
+ * list share these paths, which fit a 20 × 20 box centred on the origin.
  */
 import type { FlightKind } from "../../../engine/index.ts";
-import type { Palette, Token } from "../../shared/ui/palette.ts";
+import type { Palette, ColorToken } from "../../shared/ui/palette.ts";
 
-export interface Stroke {
+export interface GlyphStroke {
   readonly d: string;
-  /** `solid` is filled, `hollow` filled with paper and outlined, `line` only a line. */
+  /** `solid` is filled, `hollow` is outlined and filled with the background, and `line` is only stroked. */
   readonly paint: "solid" | "hollow" | "line" | "dashed";
-  readonly ink: Token;
+  readonly ink: ColorToken;
 }
 
 const TRIANGLE = "M0-8.5 8.5 6.5-8.5 6.5Z";
@@ -22,7 +22,7 @@ const DIAMOND = "M0-8.5 8 0 0 8.5-8 0Z";
 const LETTER = "M-8-5.5h16v11h-16z";
 const dot = (r: number): string => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 
-export const GLYPHS: Readonly<Record<FlightKind, readonly Stroke[]>> = {
+export const GLYPHS: Readonly<Record<FlightKind, readonly GlyphStroke[]>> = {
   "vote-request": [{ d: TRIANGLE, paint: "solid", ink: "asking" }],
   "pre-vote-request": [{ d: TRIANGLE, paint: "dashed", ink: "asking" }],
   "vote-granted": [
@@ -74,13 +74,13 @@ export const GLYPHS: Readonly<Record<FlightKind, readonly Stroke[]>> = {
 };
 
 /** A response that carries an error. */
-export const RESPONSE_REFUSED: readonly Stroke[] = [
+export const RESPONSE_REFUSED: readonly GlyphStroke[] = [
   { d: LETTER, paint: "hollow", ink: "accent" },
   { d: "M-3-3 3 3M3-3-3 3", paint: "line", ink: "harm" },
 ];
 
-/** What will never arrive. */
-export const LOST: readonly Stroke[] = [
+/** A lost message. */
+export const LOST: readonly GlyphStroke[] = [
   { d: BOX, paint: "dashed", ink: "ink-3" },
   { d: CROSS, paint: "line", ink: "harm" },
 ];
@@ -98,8 +98,8 @@ function pathOf(d: string): Path2D {
   return made;
 }
 
-/** At the context's origin. */
-export function drawGlyph(context: CanvasRenderingContext2D, strokes: readonly Stroke[], palette: Palette): void {
+/** Draws at the context's origin. */
+export function drawGlyph(context: CanvasRenderingContext2D, strokes: readonly GlyphStroke[], palette: Palette): void {
   for (const { d, paint, ink } of strokes) {
     const path = pathOf(d);
     if (paint === "solid") {
@@ -118,7 +118,7 @@ export function drawGlyph(context: CanvasRenderingContext2D, strokes: readonly S
   }
 }
 
-/** Squares side by side, one for each entry, in the colours of their terms; at the context's origin. */
+/** Draws one square per entry in its term's colour, centred on the context's origin. */
 export function drawEntries(
   context: CanvasRenderingContext2D,
   terms: readonly number[],

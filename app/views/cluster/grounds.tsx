@@ -1,4 +1,4 @@
-/** The sides of a split. Each says what it can do, and what joins them again sits in the gap. */
+/** Draws the sides of a partition. Each says whether it has a quorum, and the Heal button sits between them. */
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -7,10 +7,10 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { confOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import type { Ground, StageLayout } from "./geometry.ts";
+import type { PartitionArea, StageLayout } from "./geometry.ts";
 import css from "./grounds.module.css";
 
-export default function Grounds({ layout: { grounds, clientsBelow, scale } }: { readonly layout: StageLayout }) {
+export default function PartitionAreas({ layout: { grounds, clientsBelow, scale } }: { readonly layout: StageLayout }) {
   const text = useText();
   const player = usePlayer();
   const [first, second] = grounds;
@@ -31,10 +31,10 @@ export default function Grounds({ layout: { grounds, clientsBelow, scale } }: { 
   );
 }
 
-function Side({ ground: { ids, x, y, width, height } }: { readonly ground: Ground }) {
+function Side({ ground: { ids, x, y, width, height } }: { readonly ground: PartitionArea }) {
   const text = useText();
-  const can = useView((view) => powerOf(view, ids).can);
-  const words = useView((view) => text(`side.${can}`, powerOf(view, ids)));
+  const can = useView((view) => quorumOf(view, ids).can);
+  const label = useView((view) => text(`side.${can}`, quorumOf(view, ids)));
   return (
     <div
       className={css["ground"]}
@@ -43,13 +43,13 @@ function Side({ ground: { ids, x, y, width, height } }: { readonly ground: Groun
       role="group"
       aria-label={ids.join(" ")}
     >
-      {words}
+      {label}
     </div>
   );
 }
 
-/** Only voters that run count. Servers that do not vote are merely apart. */
-export function powerOf(view: Mirror, ids: readonly string[]) {
+/** Whether a side has a quorum. Only running voters count, and systems without elections have none. */
+export function quorumOf(view: Mirror, ids: readonly string[]) {
   const conf = confOf(view);
   if (conf === null) return { can: "apart", count: ids.length, all: view.memberIds.length } as const;
   const isHere = (id: ProcessId): boolean => ids.includes(id) && view.members.get(id)?.liveness === "running";

@@ -17,13 +17,13 @@ describe("the headline", () => {
       memberView("n2", { role: "leader", term: 3 }),
       memberView("n3"),
     );
-    expect(headline({ members, cuts: new Set() }).standing).toEqual({ is: "leads", leader: "n2", term: 3 });
+    expect(headline({ members, cuts: new Set() }).status).toEqual({ is: "leads", leader: "n2", term: 3 });
   });
   it("says when a leader reaches no majority", () => {
     const members = cluster(memberView("n1", { role: "leader" }), memberView("n2"), memberView("n3"));
     const cuts = apart(["n1", "n2"], ["n1", "n3"]);
-    const { standing, groups } = headline({ members, cuts });
-    expect(standing).toEqual({ is: "alone", leader: "n1", term: 1 });
+    const { status, groups } = headline({ members, cuts });
+    expect(status).toEqual({ is: "alone", leader: "n1", term: 1 });
     expect(groups).toEqual([["n2", "n3"], ["n1"]]);
   });
   it("says why nobody can be elected", () => {
@@ -32,7 +32,7 @@ describe("the headline", () => {
       memberView("n2", { liveness: "crashed" }),
       memberView("n3", { liveness: "crashed" }),
     );
-    expect(headline({ members: down, cuts: new Set() }).standing).toEqual({
+    expect(headline({ members: down, cuts: new Set() }).status).toEqual({
       is: "majority-down",
       up: 1,
       members: 3,
@@ -40,7 +40,7 @@ describe("the headline", () => {
     });
     const alone = cluster(memberView("n1"), memberView("n2"), memberView("n3"));
     const cuts = apart(["n1", "n2"], ["n1", "n3"], ["n2", "n3"]);
-    expect(headline({ members: alone, cuts }).standing).toEqual({ is: "majority-apart", members: 3, needed: 2 });
+    expect(headline({ members: alone, cuts }).status).toEqual({ is: "majority-apart", members: 3, needed: 2 });
   });
   it("counts by the leader's configuration: neither learners nor strangers", () => {
     const conf = { voters: [id("n1"), id("n2")], votersOutgoing: [], learners: [id("n3")], learnersNext: [] };
@@ -51,7 +51,7 @@ describe("the headline", () => {
       memberView("n4"),
     );
     expect(headline({ members, cuts: new Set() })).toMatchObject({
-      standing: { is: "alone", leader: "n1" },
+      status: { is: "alone", leader: "n1" },
       up: 1,
       members: 2,
       learners: 1,
@@ -68,22 +68,22 @@ describe("the headline", () => {
     const up = [memberView("n1", { role: "leader", conf }), memberView("n4", { conf }), memberView("n5", { conf })];
     const old = [memberView("n2", { liveness: "crashed" }), memberView("n3", { liveness: "crashed" })];
     const all = headline({ members: cluster(...up, ...old), cuts: new Set() });
-    expect(all.standing.is).toBe("alone");
+    expect(all.status.is).toBe("alone");
     expect(all.joint).toEqual({ voters: "n1 n4 n5", outgoing: "n1 n2 n3" });
     const down = [memberView("n1", { conf, liveness: "crashed" }), ...up.slice(1), ...old];
-    expect(headline({ members: cluster(...down), cuts: new Set() }).standing.is).toBe("majority-joint");
+    expect(headline({ members: cluster(...down), cuts: new Set() }).status.is).toBe("majority-joint");
     const some = headline({ members: cluster(...up, memberView("n2"), ...old.slice(1)), cuts: new Set() });
-    expect(some.standing.is).toBe("leads");
+    expect(some.status.is).toBe("leads");
   });
   it("tells one candidate from several", () => {
     const one = cluster(memberView("n1", { role: "candidate", term: 4 }), memberView("n2"), memberView("n3"));
-    expect(headline({ members: one, cuts: new Set() }).standing).toEqual({ is: "campaign", candidate: "n1", term: 4 });
+    expect(headline({ members: one, cuts: new Set() }).status).toEqual({ is: "campaign", candidate: "n1", term: 4 });
     const two = cluster(
       memberView("n1", { role: "candidate" }),
       memberView("n2", { role: "candidate" }),
       memberView("n3"),
     );
-    expect(headline({ members: two, cuts: new Set() }).standing).toEqual({ is: "campaigns", count: 2 });
+    expect(headline({ members: two, cuts: new Set() }).status).toEqual({ is: "campaigns", count: 2 });
   });
   it("what was committed stays so when the only member that knew has crashed", () => {
     const members = cluster(
@@ -107,8 +107,8 @@ describe("the headline", () => {
       { id: id("n2"), role: "primary" },
       { id: id("n3"), role: "replica" },
     ] as const;
-    const { standing } = headline({ members, cuts: new Set(), servers });
-    expect(standing).toEqual({ is: "primaries", primaries: ["n2"], replicas: 1 });
+    const { status } = headline({ members, cuts: new Set(), servers });
+    expect(status).toEqual({ is: "primaries", primaries: ["n2"], replicas: 1 });
   });
 });
 

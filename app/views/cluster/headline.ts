@@ -1,4 +1,4 @@
-/** One glance, one answer: who leads, or why nobody does. Pure facts; the words are i18n's. */
+/** Derives the cluster's status for the headline: which member leads, or why none does. */
 import {
   type ConfView,
   isDown,
@@ -14,31 +14,31 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { groupsOf } from "../../playback/store/sides.ts";
 import { memoLast } from "./memo-last.ts";
 
-export type Standing =
+export type ClusterStatus =
   | { readonly is: "leads" | "alone"; readonly leader: ProcessId; readonly term: number }
   | { readonly is: "campaign" | "pre-campaign"; readonly candidate: ProcessId; readonly term: number }
   | { readonly is: "campaigns"; readonly count: number }
   | { readonly is: "majority-down"; readonly up: number; readonly members: number; readonly needed: number }
   | { readonly is: "majority-apart"; readonly members: number; readonly needed: number }
-  /** Of a joint configuration: each half needs a majority of its own. */
+  /** A joint configuration needs a majority in each half. */
   | { readonly is: "majority-joint"; readonly voters: string; readonly outgoing: string }
-  /** Servers without an election: which ones take writes, and how many follow. */
+  /** For systems without elections: the servers that accept writes, and the number of replicas. */
   | { readonly is: "primaries"; readonly primaries: readonly ProcessId[]; readonly replicas: number }
   | { readonly is: "waiting" | "starting" };
 
 export interface Headline {
-  readonly standing: Standing;
-  /** Of the voters of the configuration that counts. */
+  readonly status: ClusterStatus;
+  /** These counts refer to the current configuration. */
   readonly up: number;
   readonly members: number;
   readonly learners: number;
-  /** Whether any of them has no machine on the stage. */
+  /** Whether any configured member is not on the stage. */
   readonly absent: boolean;
-  /** Both halves of a joint configuration, as words; null while it is not joint. */
+  /** The member lists of a joint configuration, or null if it is not joint. */
   readonly joint: { readonly voters: string; readonly outgoing: string } | null;
-  /** The highest index that anyone knew to be committed: it stays so when the one who knew has crashed. */
+  /** The highest index that any member knew to be committed, even if that member has since crashed. */
   readonly commit: number;
-  /** Sets of members that reach each other, when there is more than one: largest first. */
+  /** The sides of a partition, the largest first. Empty if there is only one. */
   readonly groups: readonly (readonly ProcessId[])[];
 }
 
@@ -50,18 +50,18 @@ function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean 
   return !cuts.has(linkKey({ from: a, to: b })) && !cuts.has(linkKey({ from: b, to: a }));
 }
 
-/** Members in sets that reach each other, directly or through others, both ways. */
+/** The connected components of the links that work in both directions. */
 export function reachGroups(ids: readonly ProcessId[], cuts: ReadonlySet<string>): readonly (readonly ProcessId[])[] {
   return groupsOf(ids, (a, b) => linked(cuts, a, b)).toSorted((a, b) => b.length - a.length);
 }
 
-function standingOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): Standing {
+function clusterStatusOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): ClusterStatus {
   if (all.length === 0) return { is: "starting" };
   const members = conf.voters.length;
   const needed = majority(members);
   const running = all.filter((member) => member.liveness === "running");
   const runs = (id: ProcessId): boolean => running.some((member) => member.id === id);
-  /** Whether it and those that it reaches directly, both ways, are a majority. */
+  /** Whether this member and its directly connected peers form a quorum. */
   const reachesMajority = ({ id }: MemberView): boolean =>
     isQuorum(conf, (other) => runs(other) && (other === id || linked(cuts, id, other)));
   const latest = (a: MemberView, b: MemberView): number => b.term - a.term;
@@ -95,7 +95,7 @@ const halves = ({ voters, votersOutgoing }: ConfView): { readonly voters: string
   outgoing: votersOutgoing.join(" "),
 });
 
-/** Before anybody knows a configuration, all that are there. */
+/** Until a configuration is known, every member counts as a voter. */
 const everybody = (members: Facts["members"]): ConfView => ({
   voters: [...members.keys()],
   votersOutgoing: [],
@@ -103,7 +103,7 @@ const everybody = (members: Facts["members"]): ConfView => ({
   learnersNext: [],
 });
 
-function primariesOf(members: Facts["members"], servers: readonly ServerView[]): Standing {
+function primariesOf(members: Facts["members"], servers: readonly ServerView[]): ClusterStatus {
   const up = servers.filter(({ id }) => {
     const member = members.get(id);
     return member !== undefined && isUp(member);
@@ -121,7 +121,7 @@ export function headline({ members, cuts, servers = [] }: Facts): Headline {
     cuts,
   );
   return {
-    standing: servers.length > 0 ? primariesOf(members, servers) : standingOf(all, conf, cuts),
+    status: servers.length > 0 ? primariesOf(members, servers) : clusterStatusOf(all, conf, cuts),
     up: voters.filter(isUp).length,
     members: conf.voters.length,
     learners: new Set([...conf.learners, ...conf.learnersNext]).size,
@@ -134,7 +134,7 @@ export function headline({ members, cuts, servers = [] }: Facts): Headline {
 
 const NO_SERVERS: readonly ServerView[] = [];
 
-/** Keeps the identity of a headline that says the same as the one before. */
+/** Returns the same object while the headline is unchanged. */
 export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "upkeep">) => Headline {
   let last: Headline | null = null;
   let seen = 0;
@@ -144,7 +144,7 @@ export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts
   );
   return ({ at, members, cuts, lab, upkeep }) => {
     const next = make(members, cuts, lab?.servers ?? NO_SERVERS);
-    // The only one that knew of a committed entry may come back without knowing: it is committed all the same.
+    // The only member that knew of a commit may restart without that knowledge. The entry is still committed.
     const known = at < seen || upkeep.foundings !== foundings ? 0 : (last?.commit ?? 0);
     seen = at;
     foundings = upkeep.foundings;

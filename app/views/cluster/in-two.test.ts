@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { inTwo } from "./in-two.ts";
+import { splitInTwo } from "./in-two.ts";
 
 describe("words for a narrow place", () => {
   it.each([
@@ -8,7 +8,7 @@ describe("words for a narrow place", () => {
     ["waits", ["waits"]],
     ["误以为自己持有锁", ["误以为自", "己持有锁"]],
     ["持有锁", ["持有锁"]],
-  ])("%s stand in lines of much the same length", (words, lines) => {
-    expect(inTwo(words)).toEqual(lines);
+  ])("%s stand in lines of much the same length", (label, lines) => {
+    expect(splitInTwo(label)).toEqual(lines);
   });
 });

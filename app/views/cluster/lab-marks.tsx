@@ -1,6 +1,6 @@
 /**
- * The clients of a lock lab beside the ring, as many as there are, and what they fight for: a belief as an outline that the
- * truth fills, red and hatched when it is false, arrows to whom each waits for.
+ * Draws a lock run's clients and resource beside the ring. An outline shows that a client thinks it holds the lock, and
+ * turns red and hatched if it does not. Arrows point to the client that each one waits for.
  */
 import { type KeyboardEvent, memo, type MouseEvent } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
@@ -8,17 +8,24 @@ import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { holderOf, letterOf, type Row, rowsOf, standsForClient, verdictOf } from "../../playback/store/lock-facts.ts";
-import { attentionOf } from "../../playback/store/attention.ts";
+import {
+  holderOf,
+  letterOf,
+  type LockRow,
+  rowsOf,
+  standsForClient,
+  verdictOf,
+} from "../../playback/store/lock-facts.ts";
+import { interactionOf } from "../../playback/store/attention.ts";
 import { useView, useWorldId } from "../../playback/store/use.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./lab-marks.module.css";
 import { SpanRing } from "../../shared/ui/span-ring.tsx";
-import { inTwo } from "./in-two.ts";
+import { splitInTwo } from "./in-two.ts";
 import { SessionMarks } from "./session-marks.tsx";
 import { shorten } from "./words.ts";
 
-const NO_ROWS: readonly Row[] = [];
+const NO_ROWS: readonly LockRow[] = [];
 
 export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
   const rows = useView(({ lab }) => (lab === null ? NO_ROWS : rowsOf(lab))).filter(standsForClient);
@@ -26,7 +33,7 @@ export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
   const writer = useView(({ lab }) => (lab === null ? null : (holderOf(lab)?.client ?? null)));
   return (
     <>
-      {layout.clientLook === "square" || layout.clientsBelow
+      {layout.clientLayout === "square" || layout.clientsBelow
         ? null
         : rows.map(({ client, watches }) =>
             client === null || watches?.client == null ? null : (
@@ -55,12 +62,12 @@ export default function LabMarks({ layout }: { readonly layout: StageLayout }) {
   );
 }
 
-/** Each keeps its place in the page, whatever its place in the queue. */
-function byClient({ client: a }: Row, { client: b }: Row): number {
+/** Keeps the DOM order stable as the queue changes. */
+function byClient({ client: a }: LockRow, { client: b }: LockRow): number {
   return a === null || b === null ? 0 : Number(a.id.slice(1)) - Number(b.id.slice(1));
 }
 
-/** Along the left side, from one card to the one that it watches. */
+/** An arrow along the left side, from a client to the one that it watches. */
 function Arrow({
   from,
   to,
@@ -87,28 +94,28 @@ const Mark = memo(function Mark({
   lab,
   layout,
 }: {
-  readonly row: Row;
+  readonly row: LockRow;
   readonly lab: string;
   readonly layout: StageLayout;
 }) {
   const { text, find } = useLanguage();
   const player = usePlayer();
-  const attention = attentionOf(useWorldId());
-  const { client, standing, watches, place: queued } = row;
+  const interaction = interactionOf(useWorldId());
+  const { client, lockStatus, watches, place: queued } = row;
   const level = useLevel<SVGRectElement>(row.holds === true ? queued : null);
   const place = client === null ? undefined : layout.places.get(client.id);
   if (client === null || place === undefined) return null;
-  const { clientScale: scale, clientLook, clientBox, clientsBelow } = layout;
+  const { clientScale: scale, clientLayout, clientBox, clientsBelow } = layout;
   const { width, height } = clientBox;
   const ahead = watches?.client ?? null;
-  const says =
-    standing === "waits" && client.state !== "waiting"
+  const label =
+    lockStatus === "waits" && client.state !== "waiting"
       ? text(`lock.state.${client.state}`)
-      : standing === "waits" && ahead !== null
+      : lockStatus === "waits" && ahead !== null
         ? text("lock.waits-for", { id: letterOf(ahead) })
-        : text(`lock.standing.${standing}`);
+        : text(`lock.standing.${lockStatus}`);
   const letter = letterOf(client.id);
-  const isSquare = clientLook === "square";
+  const isSquare = clientLayout === "square";
   const tag = isSquare ? width : 26 * scale;
   const pad = isSquare ? 0 : (clientsBelow ? 6 : 10) * scale;
   const left = pad + tag + (clientsBelow ? 6 : 9) * scale;
@@ -117,7 +124,7 @@ const Mark = memo(function Mark({
   const more = clientsBelow ? "" : moreOf(row, find(`lock.order.${lab}`) ?? text("lock.order.plain"), text);
   const line = (more === "" ? 0 : 8) * scale;
   const openMenu = (x: number, y: number, byKey: boolean): void =>
-    attention.setState({ menu: { member: client.id, x, y, byKey }, pointedAt: null });
+    interaction.setState({ menu: { member: client.id, x, y, byKey }, pointedAt: null });
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
     if (!["Enter", " ", "m", "M", "ContextMenu"].includes(event.key) || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -133,19 +140,19 @@ const Mark = memo(function Mark({
     <g
       className={css["mark"]}
       data-client={client.id}
-      data-standing={standing}
+      data-standing={lockStatus}
       data-liveness={client.liveness}
       role="button"
-      // Of a crowd each is reached by the pointer, and in the panel of the program.
+      // Many clients would be too many tab stops. The Code panel offers the same actions by keyboard.
       tabIndex={isSquare ? -1 : 0}
-      aria-label={`${letter}: ${says}`}
+      aria-label={`${letter}: ${label}`}
       aria-haspopup="menu"
       onClick={onPress}
       onContextMenu={onPress}
       onKeyDown={onKeyDown}
       transform={`translate(${place.x - width / 2} ${place.y - middle})`}
     >
-      <title>{`${letter}: ${says}`}</title>
+      <title>{`${letter}: ${label}`}</title>
       <rect className={css["box"]} width={width} height={height} rx={radius} fill="url(#believed-hatch)" />
       <rect ref={level} className={css["level"]} width={width} height={height} rx={radius} />
       {isSquare ? null : (
@@ -157,7 +164,7 @@ const Mark = memo(function Mark({
       {isSquare ? null : (
         <>
           {clientsBelow ? (
-            inTwo(says).map((part, i, { length }) => (
+            splitInTwo(label).map((part, i, { length }) => (
               <text
                 key={part}
                 className={css["says"]}
@@ -170,7 +177,7 @@ const Mark = memo(function Mark({
             ))
           ) : (
             <text className={css["says"]} x={left} y={middle - line} fontSize={12 * scale}>
-              {shorten(says, queued === null ? 22 : 18)}
+              {shorten(label, queued === null ? 22 : 18)}
             </text>
           )}
           <text className={css["quiet"]} x={left} y={middle + line} fontSize={11 * scale}>
@@ -193,8 +200,8 @@ const Mark = memo(function Mark({
   );
 });
 
-/** What went wrong with it, or else the number that counts: its token while it holds, its place while it waits. */
-function moreOf({ client, place }: Row, order: string, text: Language["text"]): string {
+/** A client's second line: its error, or else its token while it holds the lock and its position while it waits. */
+function moreOf({ client, place }: LockRow, order: string, text: Language["text"]): string {
   if (client === null) return "";
   if (client.error !== null) return client.error;
   if (client.liveness === "paused") return text("liveness.paused");
@@ -208,7 +215,7 @@ function Resource({ layout, writer }: { readonly layout: StageLayout; readonly w
   const over = useView(({ lab }) => lab !== null && verdictOf(lab).is === "over");
   const place = resource === null ? undefined : layout.places.get(resource.id);
   if (resource === null || place === undefined) return null;
-  const { clientScale: scale, resourceBox, clientBox, clientLook } = layout;
+  const { clientScale: scale, resourceBox, clientBox, clientLayout } = layout;
   const { width, height } = resourceBox;
   const from = writer === null ? undefined : layout.places.get(writer);
   const x = place.x - width / 2;
@@ -222,7 +229,7 @@ function Resource({ layout, writer }: { readonly layout: StageLayout; readonly w
           : text("lock.fenced", { token: resource.greatest });
   return (
     <g role="img" aria-label={`${text("lock.resource")}: ${rule}`}>
-      {from === undefined || clientLook === "square" ? null : (
+      {from === undefined || clientLayout === "square" ? null : (
         <path
           className={css["hold"]}
           d={`M${from.x - clientBox.width / 2} ${from.y}h${-9 * scale}V${place.y}h${9 * scale}`}

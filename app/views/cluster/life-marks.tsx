@@ -1,27 +1,27 @@
-/** The scenes of the console's request, each as its number where it happened, while the request is on its way. */
+/** Shows the numbered scenes of the console's request on the stage, while that request is in progress. */
 import type { RunScene } from "../../../engine/index.ts";
-import { isOver, lifeOf } from "../../playback/store/life.ts";
+import { isOver, requestScenes } from "../../playback/store/life.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useView } from "../../playback/store/use.ts";
 import { lane, type Point, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 
-/** Until its answer has had the time to arrive. */
+/** A request counts as in progress until its response has had time to arrive. */
 function isUnderWay({ scenes, at, network }: Mirror): boolean {
-  const life = lifeOf(scenes);
-  return !isOver(life) || at <= (life.at(-1)?.at ?? 0) + network.latencyMax;
+  const scenesOfRequest = requestScenes(scenes);
+  return !isOver(scenesOfRequest) || at <= (scenesOfRequest.at(-1)?.at ?? 0) + network.latencyMax;
 }
 
-export default function LifeMarks({ layout }: { readonly layout: StageLayout }) {
-  const life = lifeOf(useView(({ scenes }) => scenes));
+export default function RequestMarks({ layout }: { readonly layout: StageLayout }) {
+  const scenesOfRequest = requestScenes(useView(({ scenes }) => scenes));
   if (!useView(isUnderWay)) return null;
-  return life.map((scene) => {
-    const place = placeOf(scene, life[0]?.process ?? "", layout);
+  return scenesOfRequest.map((scene) => {
+    const place = placeOf(scene, scenesOfRequest[0]?.process ?? "", layout);
     return place === null ? null : (
       <g
         key={scene.n}
         className={css["scene"]}
-        data-now={scene === life.at(-1) ? "" : undefined}
+        data-now={scene === scenesOfRequest.at(-1) ? "" : undefined}
         transform={`translate(${place.x} ${place.y}) scale(${layout.scale})`}
         aria-hidden
       >

@@ -3,10 +3,10 @@ import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { cuts as cutsOf, memberIds } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
-import { lane, type Pair, pairsOf, type Place, type StageLayout } from "./geometry.ts";
+import { lane, type Pair, pairsOf, type NodePosition, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 
-/** The members that are down, as one string: it changes only when one goes or comes. */
+/** The ids of the members that are down, as a string so that the selector's result is stable. */
 const downList = (view: Mirror): string =>
   view.memberIds
     .filter((id) => {
@@ -24,7 +24,7 @@ const connections = (view: Mirror): string =>
     })
     .join(" ");
 
-/** At first every link carries. */
+/** Loaded on demand, because a run starts with healthy links. */
 const CutLink = lazy(() => import("./cut-link.tsx"));
 const SlowMarks = lazy(() => import("./slow-marks.tsx"));
 
@@ -36,7 +36,7 @@ interface Props {
   readonly marked: readonly Pair[];
 }
 
-/** Hairlines between members; a cut one stands open in the middle. */
+/** The links between members. A cut link has a gap in the middle. */
 export const Links = memo(function Links({ layout, marked }: Props) {
   const ids = useView(memberIds);
   const cuts = useView(cutsOf);
@@ -49,7 +49,7 @@ export const Links = memo(function Links({ layout, marked }: Props) {
         const from = layout.places.get(a);
         const to = layout.places.get(b);
         const isMarked = marked.some((pair) => pair.a === a && pair.b === b);
-        // The gap between two grounds says it for all links across.
+        // Links across a partition are not drawn, because the gap between its sides shows them.
         const isAcross = layout.grounds.some((ground) => ground.ids.includes(a) !== ground.ids.includes(b));
         if (from === undefined || to === undefined || (isAcross && !isMarked)) return null;
         return (
@@ -81,14 +81,14 @@ export const Links = memo(function Links({ layout, marked }: Props) {
 });
 
 interface LinkProps {
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: NodePosition;
+  readonly to: NodePosition;
   readonly scale: number;
   readonly forth: boolean;
   readonly back: boolean;
   readonly down: boolean;
   readonly marked: boolean;
-  /** A cross in the gap; with many gaps, they speak for themselves. */
+  /** Draws a cross in the gap. It is left out when many links are cut. */
   readonly crossed: boolean;
 }
 

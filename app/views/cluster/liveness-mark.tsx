@@ -1,6 +1,6 @@
 import css from "./stage.module.css";
 
-/** Over the name of a member that neither runs nor is down: two bars when it is paused, a cross when it has panicked. */
+/** The icon above a member's name: two bars if it is paused, or a cross if it has panicked. */
 export default function LivenessMark({ panicked, disc }: { readonly panicked: boolean; readonly disc: number }) {
   const [r, h] = [disc * 0.13, disc * 0.24];
   return panicked ? (

@@ -1,6 +1,6 @@
 /**
- * The first thing to be read in a lock lab: who holds the lock, and whether that is true. When nobody will ask for it any
- * more, time stops and the page offers what to do next.
+ * A lock run's headline: which client holds the lock, and whether the clients agree. When no client will request the
+ * lock again, it pauses the run and offers what to do next.
  */
 import { useEffect, useMemo } from "react";
 import { lockNamed } from "../../../engine/index.ts";
@@ -11,48 +11,47 @@ import { letterOf } from "../../playback/store/lock-facts.ts";
 import { useWorld, useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { type Said, saidSelector } from "./lock-said.ts";
+import { type LockSummary, lockSummarySelector } from "./lock-said.ts";
 import css from "./stage.module.css";
 
-/** Two hold at once, and the resource takes what both write; and the same with a resource that looks at tokens. */
-const HARM_STORY = "pause-open-write";
+/** A story in which two holders both write to the resource, and the same story with fencing. */
+const LOST_UPDATE_STORY = "pause-open-write";
 const FENCE_STORY = "pause-fenced-write";
 
 export default function LockHeadline() {
   const player = usePlayer();
-  const said = useWorld(useMemo(() => saidSelector(), []));
-  const over = said?.verdict.is === "over";
+  const summary = useWorld(useMemo(() => lockSummarySelector(), []));
+  const over = summary?.verdict.is === "over";
   useEffect(() => {
     if (over) player.pause();
   }, [over, player]);
   return (
     <>
       <LockVerdict />
-      {over ? <Next harmed={said.overlap !== null} fenced={said.fenced} /> : null}
+      {over ? <Next harmed={summary.overlap !== null} fenced={summary.fenced} /> : null}
     </>
   );
 }
 
-/** Who holds, in two lines. */
 function LockVerdict() {
   const language = useLanguage();
-  const said = useWorld(useMemo(() => saidSelector(), []));
-  return said === null ? null : (
-    <div role="status" className={css["verdict"]} data-verdict={wentWrong(said) ? "overlap" : said.verdict.is}>
-      <h2>{verdictWords(language, said)}</h2>
-      <p>{moreWords(language, said)}</p>
+  const summary = useWorld(useMemo(() => lockSummarySelector(), []));
+  return summary === null ? null : (
+    <div role="status" className={css["verdict"]} data-verdict={wentWrong(summary) ? "overlap" : summary.verdict.is}>
+      <h2>{verdictText(language, summary)}</h2>
+      <p>{detailText(language, summary)}</p>
     </div>
   );
 }
 
-/** At the end of a story that went wrong, that is the news. */
-function wentWrong({ verdict, overlap }: Said): boolean {
+/** A finished run in which two clients overlapped reports that instead. */
+function wentWrong({ verdict, overlap }: LockSummary): boolean {
   return verdict.is === "over" && overlap !== null;
 }
 
-function verdictWords({ text, find }: Language, said: Said): string {
-  const { verdict, lab } = said;
-  if (wentWrong(said)) return text("lock.verdict.went-wrong");
+function verdictText({ text, find }: Language, summary: LockSummary): string {
+  const { verdict, lab } = summary;
+  if (wentWrong(summary)) return text("lock.verdict.went-wrong");
   switch (verdict.is) {
     case "overlap":
       return text("lock.verdict.overlap", { first: letterOf(verdict.first), second: letterOf(verdict.second) });
@@ -66,11 +65,11 @@ function verdictWords({ text, find }: Language, said: Said): string {
   }
 }
 
-function moreWords({ text, find, seconds }: Language, said: Said): string {
-  const { verdict, waiting, overlap, lab, lost, refused } = said;
+function detailText({ text, find, seconds }: Language, summary: LockSummary): string {
+  const { verdict, waiting, overlap, lab, lost, refused } = summary;
   if (verdict.is === "overlap") return find(`lock.why.${verdict.why}`) ?? "";
   if (verdict.is === "deceived") return text(`lock.verdict.deceived.${verdict.taken ? "taken" : "more"}`);
-  // Where there is no lock, nobody waits for it.
+  // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";
   if (verdict.is !== "over")
     return waiting === 0 ? text("lock.verdict.unwanted") : text("lock.verdict.waiting", { count: waiting });
@@ -86,7 +85,7 @@ function moreWords({ text, find, seconds }: Language, said: Said): string {
   return text("lock.went-wrong.more", { first, second, span, harm });
 }
 
-/** A visitor who comes at the end shall not find it empty: the same again, or the story that follows from this one. */
+/** The buttons at the end of a run: play it again, or open the story that follows from it. */
 function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: boolean }) {
   const { text } = useLanguage();
   const player = usePlayer();
@@ -106,7 +105,7 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
-      <Button onClick={() => void player.openStory(saved ? remedy() : HARM_STORY)}>
+      <Button onClick={() => void player.openStory(saved ? remedy() : LOST_UPDATE_STORY)}>
         {text(saved ? "lock.next.fence" : "lock.next.harm")}
       </Button>
     </div>

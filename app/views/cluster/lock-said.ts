@@ -1,35 +1,35 @@
-/** What the headline of a lock lab says: facts; the words are `lock-headline.tsx`'s. */
+/** Derives the facts for a lock run's headline, which `lock-headline.tsx` renders. */
 import { type LabView, type Micros, share } from "../../../engine/index.ts";
-import { type Verdict, verdictOf, waitingCount } from "../../playback/store/lock-facts.ts";
-import type { WorldState } from "../../playback/store/worlds.ts";
+import { type LockVerdictKind, verdictOf, waitingCount } from "../../playback/store/lock-facts.ts";
+import type { RunState } from "../../playback/store/worlds.ts";
 
-export interface Said {
-  readonly verdict: Verdict;
+export interface LockSummary {
+  readonly verdict: LockVerdictKind;
   readonly waiting: number;
-  /** The last time that two believed at once. */
+  /** The last time that two clients both thought they held the lock. */
   readonly overlap: LabView["overlaps"][number] | null;
   readonly fenced: boolean;
-  /** What came of late writes: updates lost, and writes that the resource refused. */
+  /** The number of lost updates, and of writes that the resource refused. */
   readonly lost: number;
   readonly refused: number;
   readonly lab: string;
 }
 
-/** Each time that a lock changes hands it is nobody's for a moment, and then somebody's who has not heard of it. */
-const PASSING: ReadonlySet<Verdict["is"]> = new Set(["free", "unaware"]);
-/** Wall time that such a thing must last to be read. */
+/** Every handover briefly passes through these states. */
+const PASSING: ReadonlySet<LockVerdictKind["is"]> = new Set(["free", "unaware"]);
+/** The wall time that such a state must last to be readable. */
 const READABLE: Micros = 300_000;
 const FASTEST = 10;
 
 /**
- * Keeps its identity while it says the same: the lab changes with every message. While time runs, what passes before it
- * can be read is left out; step by step, or slowed for it, all of it is told.
+ * Returns the same object while the summary is unchanged, because the view changes with every message. During playback
+ * it skips states that are too brief to read. Stepping or slow motion shows them all.
  */
-export function saidSelector(): (world: Pick<WorldState, "view" | "playing" | "speed">) => Said | null {
-  let last: Said | null = null;
+export function lockSummarySelector(): (world: Pick<RunState, "view" | "playing" | "speed">) => LockSummary | null {
+  let last: LockSummary | null = null;
   let since: Micros | null = null;
   return ({ view: { lab, at }, playing, speed }) => {
-    const said = lab && {
+    const summary = lab && {
       verdict: verdictOf(lab),
       waiting: waitingCount(lab),
       overlap: lab.overlaps.at(-1) ?? null,
@@ -38,14 +38,14 @@ export function saidSelector(): (world: Pick<WorldState, "view" | "playing" | "s
       refused: lab.resource?.refused ?? 0,
       lab: lab.lab,
     };
-    const isNews = said !== null && last !== null && said.verdict.is !== last.verdict.is;
-    if (playing && speed !== "auto" && isNews && PASSING.has(said.verdict.is)) {
+    const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;
+    if (playing && speed !== "auto" && isNews && PASSING.has(summary.verdict.is)) {
       since ??= at;
       const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
       if (lasted >= 0 && lasted < READABLE) return last;
     }
     since = null;
-    last = share(last, said);
+    last = share(last, summary);
     return last;
   };
 }

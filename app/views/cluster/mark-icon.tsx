@@ -64,7 +64,7 @@ const DRAWN: Readonly<Record<Mark, ReactNode>> = {
   ),
 };
 
-/** The marks of members and logs, for the list that explains them. */
+/** The symbols of members and logs, for the help dialog's legend. */
 export function MarkIcon({ mark }: { readonly mark: Mark }) {
   return (
     <svg className={css["glyph"]} width="20" height="20" viewBox="-10.5 -10.5 21 21" aria-hidden>

@@ -8,7 +8,7 @@ import { useWhyEntry } from "../why-button/why-button.tsx";
 import { linksOf } from "./gesture.ts";
 import { useSlowEntries } from "./use-slow-entries.ts";
 
-type Asked = "command.transfer" | "member.menu.promote" | "member.menu.remove";
+type LeaderActionKey = "command.transfer" | "member.menu.promote" | "member.menu.remove";
 type Why = "member.menu.why.leads" | "member.menu.why.down" | "member.menu.why.no-voter" | "membership.no-leader";
 
 interface Props {
@@ -20,7 +20,7 @@ interface Props {
   readonly onWrite: ((id: ProcessId) => void) | null;
 }
 
-/** What can be done to one member now. */
+/** The context menu of a cluster member. */
 export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const text = useText();
   const player = usePlayer();
@@ -52,10 +52,10 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
     transition: "auto",
     steps: [{ operation, id }],
   });
-  /** What only a leader can do: an entry that is not possible says why. */
-  const asked = (
+  /** Builds an entry for an action that needs a leader. A disabled entry gives the reason. */
+  const leaderEntry = (
     name: string,
-    title: Asked,
+    title: LeaderActionKey,
     command: Command,
     more: Partial<MenuEntry> = {},
     whys: readonly (Why | null)[] = [],
@@ -71,11 +71,11 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   if (down) {
     entries.push(
       entry("restart", text("command.restart"), { type: "restart", process: id }),
-      entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { harm: true }),
+      entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }),
     );
   } else {
     entries.push(
-      entry("crash", text("command.crash"), { type: "crash", process: id }, { harm: true }),
+      entry("crash", text("command.crash"), { type: "crash", process: id }, { danger: true }),
       liveness === "paused"
         ? entry("resume", text("command.resume"), { type: "resume", process: id })
         : entry("pause", text("command.pause"), { type: "pause", process: id }),
@@ -84,13 +84,13 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   if (place !== "outside") {
     const votes = place === "voter" || place === "new";
     entries.push(
-      asked("transfer", "command.transfer", { type: "transfer", to: id }, { parted: true }, [
+      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id }, { separated: true }, [
         leader === id ? "member.menu.why.leads" : null,
         down ? "member.menu.why.down" : null,
         votes ? null : "member.menu.why.no-voter",
       ]),
-      ...(place === "learner" ? [asked("promote", "member.menu.promote", changeOf("add-voter"))] : []),
-      asked("remove", "member.menu.remove", changeOf("remove"), { harm: true }),
+      ...(place === "learner" ? [leaderEntry("promote", "member.menu.promote", changeOf("add-voter"))] : []),
+      leaderEntry("remove", "member.menu.remove", changeOf("remove"), { danger: true }),
     );
   }
   entries.push(
@@ -99,26 +99,26 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
       text("command.snapshot"),
       { type: "snapshot", process: id },
       {
-        parted: true,
+        separated: true,
         disabled: down || compacted,
         ...(compacted && !down && { why: text("member.menu.why.compacted") }),
       },
     ),
   );
   if (place === "outside" || down)
-    entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { harm: true }));
+    entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
   if (open.length > 0)
-    entries.push(entry("cut", text("member.menu.cut-off"), { type: "cut", links: open }, { parted: true }));
+    entries.push(entry("cut", text("member.menu.cut-off"), { type: "cut", links: open }, { separated: true }));
   if (cut.length > 0)
     entries.push(
-      entry("mend", text("member.menu.reconnect"), { type: "mend", links: cut }, { parted: open.length === 0 }),
+      entry("mend", text("member.menu.reconnect"), { type: "mend", links: cut }, { separated: open.length === 0 }),
     );
   entries.push(...slowEntries);
   if (onWrite !== null)
     entries.push({
       id: "write",
       title: text("member.menu.write"),
-      parted: true,
+      separated: true,
       disabled: down,
       onSelect: () => onWrite(id),
     });

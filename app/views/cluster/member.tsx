@@ -18,20 +18,20 @@ import { subjectOf } from "../../playback/store/subject.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import type { StageLayout } from "./geometry.ts";
-import { memberName, shorten, standRole, standWord } from "./words.ts";
+import { memberName, shorten, displayRole, roleLabel } from "./words.ts";
 import css from "./stage.module.css";
 
-/** At first all run. */
+/** Loaded on demand, because all members start out running. */
 const LivenessMark = lazy(() => import("./liveness-mark.tsx"));
 
-export interface MemberActs {
-  /** Crash it, or restart it. */
+export interface MemberActions {
+  /** Crashes or restarts the member. */
   readonly toggle: (id: ProcessId) => void;
-  /** Opens its menu at a point of the window. */
+  /** Opens the member's menu at a position in the window. */
   readonly menu: (id: ProcessId, x: number, y: number, byKey: boolean) => void;
-  /** It has the focus: its menu may be wanted next. */
+  /** Called on focus, to prefetch the menu. */
   readonly near: () => void;
-  /** The ids of the elements that say what pressing a member does. */
+  /** The ids of the elements that describe what activating a member does. */
   readonly crashHint: string;
   readonly restartHint: string;
 }
@@ -39,41 +39,41 @@ export interface MemberActs {
 interface Props {
   readonly id: ProcessId;
   readonly layout: StageLayout;
-  readonly acts: MemberActs;
-  /** Inside the loop that is being drawn. */
+  readonly acts: MemberActions;
+  /** Whether the member is inside the lasso that is being drawn. */
   readonly caught: boolean;
 }
 
-/** One member on the ring. Word and line style tell its role; its timer and its log's tail are drawn on canvas. */
-export const Member = memo(function Member({ id, layout, acts, caught }: Props) {
+/** One member on the ring. Its label and outline show its role. Its timer and log are drawn on canvas. */
+export const Member = memo(function Member({ id, layout, acts: actions, caught }: Props) {
   const language = useLanguage();
   const role = useView(roleOf(id));
   const term = useView(termOf(id));
   const server = useView(serverOf(id));
   const liveness = useView(livenessOf(id));
   const value = useView(valueOf(id));
-  // Only the register has one value; others tell of themselves in their own words.
+  // Only the Raft sandbox's register has a single value to show.
   const plain = useWorld((world) => subjectOf(world) !== "raft");
   const panic = useView(panicOf(id));
-  const chief = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
+  const primaryId = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
   const stand = useView(confPlaceOf(id));
   const place = layout.places.get(id);
   if (place === undefined) return null;
 
   const { disc, scale, cell } = layout;
   const down = isDown(liveness);
-  const runs = server === null ? standWord(language, role, stand) : language.text(`role.${server}`);
+  const runs = server === null ? roleLabel(language, role, stand) : language.text(`role.${server}`);
   const word = liveness === "running" ? runs : language.text(`liveness.${liveness}`);
   const name = Math.max(13 * scale, disc * 0.43);
   const small = Math.min(Math.max(9.5 * scale, disc * 0.285), (disc * 2.9) / Math.max(8, wordWidth(word)));
 
   const openMenu = (target: Element): void => {
     const box = target.querySelector("circle")?.getBoundingClientRect() ?? target.getBoundingClientRect();
-    acts.menu(id, box.left + box.width / 2, box.top + box.height / 2, true);
+    actions.menu(id, box.left + box.width / 2, box.top + box.height / 2, true);
   };
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === "Enter" || event.key === " ") acts.toggle(id);
+    if (event.key === "Enter" || event.key === " ") actions.toggle(id);
     else if (
       event.key === "m" ||
       event.key === "M" ||
@@ -88,14 +88,14 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
   const onContextMenu = (event: MouseEvent<SVGGElement>): void => {
     event.preventDefault();
     if (event.clientX === 0 && event.clientY === 0) openMenu(event.currentTarget);
-    else acts.menu(id, event.clientX, event.clientY, false);
+    else actions.menu(id, event.clientX, event.clientY, false);
   };
 
   return (
     <g
       className={css["member"]}
       data-member={id}
-      data-role={down ? undefined : chief ? "leader" : standRole(role, stand)}
+      data-role={down ? undefined : primaryId ? "leader" : displayRole(role, stand)}
       data-liveness={liveness}
       data-place={stand}
       data-caught={caught ? "" : undefined}
@@ -103,11 +103,11 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
       role="button"
       tabIndex={0}
       aria-label={memberName(language, { id, role, term, liveness, place: stand, server })}
-      aria-describedby={down ? acts.restartHint : acts.crashHint}
+      aria-describedby={down ? actions.restartHint : actions.crashHint}
       aria-haspopup="menu"
-      onClick={() => acts.toggle(id)}
+      onClick={() => actions.toggle(id)}
       onKeyDown={onKeyDown}
-      onFocus={acts.near}
+      onFocus={actions.near}
       onContextMenu={onContextMenu}
     >
       <circle className={css["focus"]} r={disc + 13 * scale} />
@@ -152,10 +152,10 @@ export const Member = memo(function Member({ id, layout, acts, caught }: Props) 
   );
 });
 
-/** Smaller discs have no room for what is not needed. */
+/** Members with a smaller radius leave out optional details. */
 const ROOMY_DISC = 30;
 
-/** About how many Latin letters wide: a Chinese character counts for nearly two. */
+/** The approximate width in Latin letters. A Chinese character counts as nearly two. */
 function wordWidth(word: string): number {
   let width = 0;
   for (const char of word) width += char.charCodeAt(0) > 0x2e80 ? 1.9 : 1;
@@ -164,7 +164,7 @@ function wordWidth(word: string): number {
 
 const RANK: Readonly<Record<Ballot, number>> = { granted: 0, asked: 1, refused: 2 };
 
-/** The votes of a candidate as it has counted them; a bar stands where the majority is reached. */
+/** The votes that a candidate has counted, with a bar at the quorum. */
 const Ballots = memo(function Ballots({ id, layout }: { readonly id: ProcessId; readonly layout: StageLayout }) {
   const { text } = useLanguage();
   const ballots = useView(ballotsOf(id));

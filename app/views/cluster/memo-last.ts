@@ -1,4 +1,4 @@
-/** Remembers the last answer of a selector and gives it again while what it was made from is the same. */
+/** Caches a function's last result while its arguments are identical. */
 export function memoLast<In extends readonly unknown[], Out>(make: (...from: In) => Out): (...from: In) => Out {
   let last: { readonly from: In; readonly out: Out } | null = null;
   return (...from) => {

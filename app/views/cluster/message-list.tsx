@@ -1,25 +1,25 @@
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { attentionOf } from "../../playback/store/attention.ts";
+import { interactionOf } from "../../playback/store/attention.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { useView, useWorldId, useWorld } from "../../playback/store/use.ts";
-import { arrivalWords } from "./arrival.ts";
-import { FlightActs } from "./flight-acts.tsx";
+import { arrivalText } from "./arrival.ts";
+import { FlightActions } from "./flight-acts.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
 import { flightName } from "./flight-words.ts";
 
 const LISTED = 40;
 
-/** Every message in flight as a row: the stage's canvas for keyboard and ear. */
+/** Lists the messages in flight, as an alternative to the canvas for keyboards and screen readers. */
 export default function MessageList() {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const { text } = language;
   const flights = useView((view) => view.flights);
-  const attention = attentionOf(useWorldId());
+  const interaction = interactionOf(useWorldId());
   const listed = [...flights.values()].slice(0, LISTED);
-  const point = (flight: Flight | null) => () => attention.setState({ pointedAt: flight?.id ?? null });
+  const point = (flight: Flight | null) => () => interaction.setState({ pointedAt: flight?.id ?? null });
   return (
     <div className={css["messages"]}>
       <p className={css["quiet"]}>{listed.length === 0 ? text("messages.none") : text("messages.hint")}</p>
@@ -37,10 +37,10 @@ export default function MessageList() {
                 {flightName(language, flight)}
                 <small>
                   {flight.from} → {flight.to} · {text("member.term", { term: flight.term })} ·{" "}
-                  {arrivalWords(language, flight, origin)}
+                  {arrivalText(language, flight, origin)}
                 </small>
               </span>
-              <FlightActs flight={flight} />
+              <FlightActions flight={flight} />
             </div>
           </li>
         ))}

@@ -1,12 +1,9 @@
-/**
- * What moves, on one canvas: messages on their way, and the timers that drain round members. Drawn from facts and a
- * time; it keeps nothing between frames.
- */
+/** Draws messages in flight and members' timers on a canvas. It keeps no state between frames. */
 import type { Flight, MemberView, MessageId, View } from "../../../engine/index.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawChip, fitChip } from "./chip.ts";
 import { flightPoint } from "./flight-point.ts";
-import { type Box, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
+import { type StageBox, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import { drawEntries, drawGlyph, GLYPHS, LOST, RESPONSE_REFUSED } from "./glyphs.ts";
 
 export interface MotionInput {
@@ -15,23 +12,26 @@ export interface MotionInput {
   readonly layout: StageLayout;
   readonly palette: Palette;
   readonly pointedAt: MessageId | null;
-  /** Words beside a message, or null for none. */
+  /** A message's label, or null for none. */
   readonly label: (flight: Flight, broken: boolean) => string | null;
-  /** What an append says of its entries; null when its sender has them no more. */
+  /** The label of an append's entries. Null if the sender no longer has them. */
   readonly carried: (flight: Flight) => string | null;
 }
 
 const TAU = Math.PI * 2;
-/** With more than this on their way, messages go unlabelled. */
+/** With more messages in flight than this, labels are left out. */
 const LABELLED_MAX = 24;
-/** With a crowd of clients fewer are: their words would lie over the squares. */
+/** The limit is lower with many clients, whose tiles the labels would cover. */
 const LABELLED_IN_CROWD_MAX = 6;
-/** With more than this, shapes become plain squares of their colour: still cheap, and nobody could read them. */
+/** With more messages than this, icons would be unreadable and slow, so plain squares are drawn. */
 const SHAPED_MAX = 220;
 
-/** The part of the stage where members' messages and timers can be: a canvas of that size costs half of a full one. */
-export function ringBox({ places, disc, scale, width, height, moving }: StageLayout, members: Iterable<string>): Box {
-  // A canvas that changes its size is blank for a frame.
+/** The area that members' messages and timers can cover. A canvas of this size costs half as much as a full one. */
+export function ringBox(
+  { places, disc, scale, width, height, moving }: StageLayout,
+  members: Iterable<string>,
+): StageBox {
+  // A resized canvas is blank for a frame, so use the full stage while members move.
   if (moving) return { x: 0, y: 0, width, height };
   const reach = disc + (TRACK_GAP + TRACK_WIDTH + 6) * scale;
   let [left, top, right, bottom] = [width, height, 0, 0];
@@ -53,11 +53,11 @@ export function ringBox({ places, disc, scale, width, height, moving }: StageLay
   };
 }
 
-/** Right of the ring, for the words beside a message. */
+/** Space to the right of the ring for message labels. */
 const LABEL_ROOM = 44;
 
 /** Messages between members, and their timers. The context's origin is the stage's. */
-export function drawMotion(context: CanvasRenderingContext2D, box: Box, input: MotionInput): void {
+export function drawMotion(context: CanvasRenderingContext2D, box: StageBox, input: MotionInput): void {
   const { members, flights } = input.view;
   context.clearRect(box.x, box.y, box.width, box.height);
   const between = [...flights.values()].filter(({ from, to }) => members.has(from) && members.has(to));
@@ -65,7 +65,7 @@ export function drawMotion(context: CanvasRenderingContext2D, box: Box, input: M
   for (const member of members.values()) drawTimer(context, member, input);
 }
 
-/** What goes between clients and members, on a layer of its own: it is needed rarely. */
+/** Draws messages between clients and members. They have their own canvas, because they are rare. */
 export function drawClientMotion(context: CanvasRenderingContext2D, input: MotionInput): void {
   const { layout, view } = input;
   context.clearRect(0, 0, layout.width, layout.height);
@@ -84,15 +84,15 @@ export interface Drawn extends Pick<View, "flights" | "members"> {
   readonly pointedAt: MessageId | null;
 }
 
-/** A message is redrawn when it has moved this far, in CSS pixels; a timer's end may stay behind further. */
+/** Redraw when a message, or the end of a timer's arc, has moved this many CSS pixels. */
 const FLIGHT_STEP = 0.75;
 const TIMER_STEP = 8;
-/** A heartbeat's arc goes round so fast that finer steps are not seen. */
+/** A heartbeat timer moves too fast for finer steps to be visible. */
 const HEARTBEAT_STEP = 26;
 
 /**
- * Whether a frame would show what the last one showed: nothing new, and nothing has moved far enough to be seen. An
- * idle cluster in slow motion is then drawn some twenty times a second instead of sixty.
+ * Whether a frame can be skipped because nothing has visibly changed. An idle cluster in slow motion is then drawn
+ * about twenty times a second instead of sixty.
  */
 export function looksTheSame(
   drawn: Drawn | null,
@@ -118,7 +118,7 @@ export function looksTheSame(
       if ((passed * round) / Math.max(1, timer.firesAt - timer.setAt) >= step) return false;
       continue;
     }
-    // Another timer, role or state; figures of the log are no business of this layer.
+    // Only the timer, role and liveness affect this canvas.
     if (before === undefined || before.timer !== timer) return false;
     if (before.role !== member.role || before.liveness !== member.liveness) return false;
   }
@@ -133,7 +133,7 @@ function drawFlights(
 ): void {
   const { now, layout, palette, pointedAt, label } = input;
   const many = flights.length > SHAPED_MAX;
-  const unlabelled = flights.length > (layout.clientLook === "square" ? LABELLED_IN_CROWD_MAX : LABELLED_MAX);
+  const unlabelled = flights.length > (layout.clientLayout === "square" ? LABELLED_IN_CROWD_MAX : LABELLED_MAX);
   const labelled = new Set<string>();
   const size = glyphScale(layout);
   context.lineJoin = "round";
@@ -166,7 +166,7 @@ function drawFlights(
     context.restore();
 
     if (unlabelled || pointed) continue;
-    // Of what goes out to all at once, one carries the words.
+    // Only one message of a broadcast is labelled.
     const group = `${flight.kind} ${flight.from} ${flight.sentAt} ${broken}`;
     if (labelled.has(group)) continue;
     const words = label(flight, broken);
@@ -176,9 +176,9 @@ function drawFlights(
   }
 }
 
-/** A message that carries an entry is the entry. */
-function drawCarried(context: CanvasRenderingContext2D, words: string, palette: Palette): void {
-  const chip = fitChip(context, words, 20, 110, palette);
+/** An append is drawn as the entry that it carries. */
+function drawCarried(context: CanvasRenderingContext2D, label: string, palette: Palette): void {
+  const chip = fitChip(context, label, 20, 110, palette);
   drawChip(context, chip, -chip.width / 2, -chip.height / 2, {
     fill: palette.raised,
     ink: palette.ink,
@@ -186,7 +186,7 @@ function drawCarried(context: CanvasRenderingContext2D, words: string, palette: 
   });
 }
 
-/** It decides much, so it is large; and it points at whom it asks. */
+/** A vote request is drawn larger, and points at its recipient. */
 function drawAsking(context: CanvasRenderingContext2D, { kind }: Flight, towards: number, palette: Palette): void {
   context.rotate(towards + TAU / 4);
   context.scale(1.1, 1.6);
@@ -231,7 +231,7 @@ function drawHalo(context: CanvasRenderingContext2D, held: boolean, palette: Pal
 
 function drawLabel(
   context: CanvasRenderingContext2D,
-  words: string,
+  label: string,
   x: number,
   y: number,
   size: number,
@@ -242,18 +242,18 @@ function drawLabel(
   context.font = `${11.5 * scale}px ${palette.font}`;
   context.textBaseline = "middle";
   const gap = 14 * size;
-  const left = x + gap + context.measureText(words).width > right - 4;
+  const left = x + gap + context.measureText(label).width > right - 4;
   context.textAlign = left ? "right" : "left";
   const at = left ? x - gap : x + gap;
   context.lineWidth = 4;
   context.setLineDash([]);
   context.strokeStyle = palette.paper;
-  context.strokeText(words, at, y);
+  context.strokeText(label, at, y);
   context.fillStyle = palette["ink-2"];
-  context.fillText(words, at, y);
+  context.fillText(label, at, y);
 }
 
-/** What is left of a timer, 0 to 1. */
+/** The remaining fraction of a timer. */
 export function timerLeft(timer: { readonly setAt: number; readonly firesAt: number }, now: number): number {
   const span = timer.firesAt - timer.setAt;
   return span <= 0 ? 0 : Math.min(1, Math.max(0, (timer.firesAt - now) / span));

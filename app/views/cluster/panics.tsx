@@ -4,17 +4,17 @@ import { panicOf } from "../../playback/store/selectors.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useView } from "../../playback/store/use.ts";
 import css from "./stage.module.css";
-import { WaysOut } from "./ways-out/ways-out.tsx";
+import { RecoveryActions } from "./ways-out/ways-out.tsx";
 
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
 
-/** What has gone wrong, and what can be done about it. */
-export default function Troubles({ onTab }: { readonly onTab: (tab: string) => void }) {
+/** The area under the stage for members' panics and recovery actions. */
+export default function Problems({ onTab }: { readonly onTab: (tab: string) => void }) {
   return (
     <div>
       <Panics />
-      <WaysOut onTab={onTab} />
+      <RecoveryActions onTab={onTab} />
     </div>
   );
 }

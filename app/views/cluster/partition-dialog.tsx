@@ -10,7 +10,7 @@ import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
 import css from "./stage.module.css";
 
-/** The lasso for those who do not draw: members are ticked, and split off from the rest. */
+/** A keyboard alternative to the lasso: tick members to partition them from the rest. */
 export default function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const text = useText();
   const player = usePlayer();
@@ -36,7 +36,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
           {members.map((id) => (
             <Check
               key={id}
-              label={<MemberWords id={id} />}
+              label={<MemberLabel id={id} />}
               checked={side.includes(id)}
               onChange={(on) =>
                 setSide(on ? members.filter((m) => m === id || side.includes(m)) : side.filter((m) => m !== id))
@@ -57,7 +57,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
   );
 }
 
-/** What a talk wants to show most often: the leader on the side that is too small. */
+/** The default selection puts the leader in the minority, which is the most common demonstration. */
 function minorityWith(leader: ProcessId | null, members: readonly ProcessId[]): readonly ProcessId[] {
   const first = leader ?? members[0];
   if (first === undefined) return [];
@@ -66,7 +66,7 @@ function minorityWith(leader: ProcessId | null, members: readonly ProcessId[]): 
   return members.filter((id) => chosen.has(id));
 }
 
-function MemberWords({ id }: { readonly id: ProcessId }) {
+function MemberLabel({ id }: { readonly id: ProcessId }) {
   const text = useText();
   const role = useView(roleOf(id));
   return (

@@ -1,5 +1,5 @@
-/** What a path drawn on the stage encloses and crosses: fetched when a hand comes near. */
-import { lane, type Pair, type Place, type Point } from "./geometry.ts";
+/** Geometry for paths drawn on the stage: what they enclose and cross. Loaded with the first pointer event. */
+import { lane, type Pair, type NodePosition, type Point } from "./geometry.ts";
 
 export function pathLength(path: readonly Point[]): number {
   let sum = 0;
@@ -36,7 +36,7 @@ export function insidePolygon(point: Point, polygon: readonly Point[]): boolean 
   return inside;
 }
 
-/** Twice nothing for a stroke there and back: the area that a path encloses. */
+/** The area that a path encloses. It is 0 for a path that retraces itself. */
 export function enclosedArea(path: readonly Point[]): number {
   let sum = 0;
   for (let i = 0, j = path.length - 1; i < path.length; j = i, i += 1) {
@@ -47,10 +47,7 @@ export function enclosedArea(path: readonly Point[]): number {
   return Math.abs(sum) / 2;
 }
 
-/**
- * A path is closed when it comes back to where it began, or crosses itself on the way there: its loop is then what
- * lies between. Null for an open one.
- */
+/** The loop of a path that returns to its start or crosses itself. Null for an open path. */
 export function closedLoop(path: readonly Point[], reach: number): readonly Point[] | null {
   const first = path[0];
   const last = path.at(-1);
@@ -73,7 +70,7 @@ export function closedLoop(path: readonly Point[], reach: number): readonly Poin
 export function crossedLinks(
   path: readonly Point[],
   pairs: readonly Pair[],
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, NodePosition>,
 ): readonly Pair[] {
   return pairs.filter(({ a, b }) => {
     const p = places.get(a);
@@ -87,11 +84,11 @@ export function crossedLinks(
   });
 }
 
-/** The members inside a loop and those outside; null when the loop takes all or none, and so parts nobody. */
+/** The members inside and outside a loop. Null if it encloses all or none. */
 export function lassoGroups(
   loop: readonly Point[],
   ids: readonly string[],
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, NodePosition>,
 ): readonly [readonly string[], readonly string[]] | null {
   const isIn = (id: string): boolean => {
     const place = places.get(id);

@@ -1,13 +1,12 @@
 /**
- * What a mouse, a pen or a finger does on the stage: it hovers, taps, holds a member, or draws a path.
- *
- * It knows neither the document nor the cluster: contacts come in, and `PointerActs` hears what they amount to.
+ * A gesture recogniser for hover, tap, long press and drawn paths. It is independent of the DOM and the cluster: it
+ * takes `Contact`s and calls `PointerActs`.
  */
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Point } from "./geometry.ts";
 import { pathLength } from "./paths.ts";
 
-/** One report of a pointer. */
+/** One pointer event. */
 export interface Contact {
   readonly pointer: number;
   /** `mouse`, `pen` or `touch`. */
@@ -16,13 +15,13 @@ export interface Contact {
   readonly main: boolean;
   readonly onStage: Point;
   readonly inWindow: Point;
-  /** Whom it is over. */
+  /** The member under the pointer. */
   readonly member: ProcessId | null;
 }
 
-export interface PointerActs {
+export interface PointerHandlers {
   hover(contact: Contact): void;
-  /** Beside the members: they are buttons, and take their own clicks. */
+  /** Only for taps outside members, which are buttons and handle their own clicks. */
   tap(contact: Contact): void;
   hold(member: ProcessId, contact: Contact): void;
   /** The path so far; null when it ends, finished or not. */
@@ -31,23 +30,23 @@ export interface PointerActs {
 }
 
 type State =
-  /** `spent`: the last press was a hold or a path, so the click that the browser sends after it means nothing. */
+  /** `spent`: the last press was a long press or a path, so the click that follows it is ignored. */
   | { readonly is: "idle" | "spent" }
   | { readonly is: "pressed" | "drawing"; readonly first: Contact; readonly path: readonly Point[] };
 
 export const HOLD_MS = 480;
-/** A path shorter than this is a click that trembled. */
+/** A path shorter than this counts as a click. */
 const DRAG_MIN = 8;
-/** Points of a path lie at least so far apart. */
+/** The minimum distance between a path's points. */
 const PATH_STEP = 5;
 
 export class Pointer {
-  readonly #acts: PointerActs;
+  readonly #acts: PointerHandlers;
   #state: State = { is: "idle" };
   #holdTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(acts: PointerActs) {
-    this.#acts = acts;
+  constructor(actions: PointerHandlers) {
+    this.#acts = actions;
   }
 
   get isDrawing(): boolean {
@@ -85,7 +84,7 @@ export class Pointer {
     this.#state = { is: "idle" };
   }
 
-  /** Whether this click only ends a hold or a path. True once. */
+  /** Whether this click only ends a long press or a path. Returns true once. */
   swallowsClick(): boolean {
     if (this.#state.is !== "spent") return false;
     this.#state = { is: "idle" };

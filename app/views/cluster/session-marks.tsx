@@ -1,6 +1,6 @@
-/** Under an only server: its sessions, as many as there is room for. The panel lists all, also for a screen reader. */
+/** Draws the database sessions that fit under a single server. The Lock panel lists them all, and is accessible. */
 import { useMessages } from "../../i18n/store.ts";
-import { SESSION_WORDS, sessionSaid } from "../../playback/store/session-strings.ts";
+import { SESSION_MESSAGES, describeSession } from "../../playback/store/session-strings.ts";
 import { useView } from "../../playback/store/use.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./lab-marks.module.css";
@@ -9,7 +9,7 @@ import { shorten } from "./words.ts";
 const [WIDTH, HEIGHT, STEP] = [210, 36, 41];
 
 export function SessionMarks({ layout }: { readonly layout: StageLayout }) {
-  const words = useMessages(SESSION_WORDS);
+  const strings = useMessages(SESSION_MESSAGES);
   const sessions = useView(({ lab }) => (lab?.servers.length === 1 ? lab.sessions : undefined)) ?? [];
   const { center, disc, scale, height, clientsBelow, clientBox } = layout;
   const top = center.y + disc + 18 * scale;
@@ -17,7 +17,7 @@ export function SessionMarks({ layout }: { readonly layout: StageLayout }) {
   return (
     <g transform={`translate(${center.x} ${top}) scale(${scale})`} aria-hidden>
       {sessions.slice(0, Math.floor(room / (STEP * scale))).map((session, i) => {
-        const { whose, lock } = sessionSaid(words, session);
+        const { whose, lock } = describeSession(strings, session);
         return (
           <g
             key={session.id}
@@ -26,7 +26,7 @@ export function SessionMarks({ layout }: { readonly layout: StageLayout }) {
             data-harm={new Set(session.takenBy).size > 1 ? "" : undefined}
           >
             <rect width={WIDTH} height={HEIGHT} rx={6} />
-            <text x={10} y={14} fontSize={11}>{`${words.session(session.id)} · ${whose}`}</text>
+            <text x={10} y={14} fontSize={11}>{`${strings.session(session.id)} · ${whose}`}</text>
             <text x={10} y={29} fontSize={12} fontWeight={600}>
               {shorten(lock, 24)}
             </text>

@@ -1,5 +1,5 @@
 import { linkKey } from "../../../engine/index.ts";
-import { spanWords } from "../../i18n/span.ts";
+import { formatSpan } from "../../i18n/span.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { cuts as cutsOf } from "../../playback/store/selectors.ts";
 import { joins } from "../../playback/store/slowing.ts";
@@ -7,7 +7,7 @@ import { useView } from "../../playback/store/use.ts";
 import { lane, type StageLayout } from "./geometry.ts";
 import css from "./slow-marks.module.css";
 
-/** What is slow says how slow: a link on its middle, a disk above its member. */
+/** Labels each slow link with its latency, and each slow disk with its fsync time. */
 export default function SlowMarks({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
   const { disks, links } = useView(({ slow }) => slow);
@@ -25,7 +25,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
           <g key={linkKey(link)}>
             <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
             <text x={(a.x + b.x) / 2} y={(a.y + b.y) / 2}>
-              {language.text("slow.link.mark", { takes: spanWords(language, link.takes) })}
+              {language.text("slow.link.mark", { takes: formatSpan(language, link.takes) })}
             </text>
           </g>
         );
@@ -34,7 +34,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
         const place = places.get(id);
         return place === undefined ? null : (
           <text key={id} x={place.x} y={place.y - disc - 18 * scale}>
-            {language.text("slow.disk.mark", { takes: spanWords(language, takes) })}
+            {language.text("slow.disk.mark", { takes: formatSpan(language, takes) })}
           </text>
         );
       })}

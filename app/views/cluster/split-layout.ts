@@ -1,14 +1,22 @@
-/** A split cluster stands on grounds with a gap between them, each side in a ring of its own. */
-import { type Ground, type Place, pairsOf, type Point, rimOf, type StageLayout, tailFor } from "./geometry.ts";
+/** Lays out a partitioned cluster as separate areas, each with its own ring. */
+import {
+  type PartitionArea,
+  type NodePosition,
+  pairsOf,
+  type Point,
+  rimOf,
+  type StageLayout,
+  tailFor,
+} from "./geometry.ts";
 
-/** At 16 px root type. */
+/** In pixels, at a 16 px root font. */
 const DISC_LEAST = 18;
 const COLUMN_LEAST = 66;
 
-/** @param whole it stays so where the stage has no room for so many grounds: there the cut links tell it */
+/** @param whole the ordinary layout, which is kept if the sides do not fit. The cut links then show the partition. */
 export function layoutSplit(whole: StageLayout, sides: readonly (readonly string[])[]): StageLayout {
   const { scale, cell } = whole;
-  const grounds = groundsOf(whole, sides);
+  const grounds = areasOf(whole, sides);
   if (sides.length < 2 || grounds.some(({ width }) => width < COLUMN_LEAST * scale)) return whole;
   const members = sides.flat();
   const column = Math.min(...grounds.map(({ width, ids }) => width / columnsOf(ids)));
@@ -24,7 +32,7 @@ export function layoutSplit(whole: StageLayout, sides: readonly (readonly string
 const columnsOf = ({ length }: readonly string[]): number => (length <= 2 ? 1 : length <= 4 ? 2 : 3);
 const distance = (p?: Point, q?: Point): number => (p && q ? Math.hypot(p.x - q.x, p.y - q.y) : 0);
 
-function groundsOf({ area, scale, clientsBelow }: StageLayout, sides: readonly (readonly string[])[]): Ground[] {
+function areasOf({ area, scale, clientsBelow }: StageLayout, sides: readonly (readonly string[])[]): PartitionArea[] {
   const gap = (clientsBelow ? 14 : 40) * scale;
   const weights = sides.map((ids) => columnsOf(ids) + 0.3);
   const sum = (count: number): number => weights.slice(0, count).reduce((a, b) => a + b, 0);
@@ -37,8 +45,12 @@ function groundsOf({ area, scale, clientsBelow }: StageLayout, sides: readonly (
   }));
 }
 
-/** Clockwise in their order, under the ground's words. */
-function placesOn({ ids, x, y, width, height }: Ground, disc: number, whole: StageLayout): [string, Place][] {
+/** Places a side's members clockwise, below its label. */
+function placesOn(
+  { ids, x, y, width, height }: PartitionArea,
+  disc: number,
+  whole: StageLayout,
+): [string, NodePosition][] {
   const { scale, cell, clientsBelow } = whole;
   const top = y + disc + (clientsBelow ? 48 : 76) * scale;
   const bottom = y + height - disc - cell - (clientsBelow ? 32 : 48) * scale;
@@ -52,7 +64,7 @@ function placesOn({ ids, x, y, width, height }: Ground, disc: number, whole: Sta
   ]);
 }
 
-/** From -½ to ½. */
+/** Normalises the values to the range -0.5 to 0.5. */
 function spread(values: readonly number[]): number[] {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => (most - least < 0.01 ? 0 : (value - least) / (most - least) - 0.5));

@@ -3,13 +3,13 @@ import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../engin
 import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { openWords, rowOf } from "../panels/log-rows.ts";
+import { describeUncommitted, rowOf } from "../panels/log-rows.ts";
 import { forksOf, piecesOf } from "../panels/timeline-forks.ts";
 import { bandsOf } from "../panels/timeline-scale.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { layoutStage } from "./geometry.ts";
-import { powerOf } from "./grounds.tsx";
+import { quorumOf } from "./grounds.tsx";
 import { layoutSplit } from "./split-layout.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
@@ -32,7 +32,7 @@ beforeAll(async () => {
 describe("a split", () => {
   it("has two sides, of which the majority can decide", () => {
     expect(sidesOf(view)).toEqual([FEW, MANY]);
-    expect([powerOf(view, FEW), powerOf(view, MANY)]).toEqual([
+    expect([quorumOf(view, FEW), quorumOf(view, MANY)]).toEqual([
       { can: "nothing", count: 2, all: 5 },
       { can: "decide", count: 3, all: 5 },
     ]);
@@ -42,8 +42,8 @@ describe("a split", () => {
   });
   it("leaves the minority with an entry that will never count", () => {
     const row = rowOf(languageOf("en"), view, [...FEW, ...MANY], 2);
-    expect(row.slice(1, 3).map(({ words, is }) => `${words}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
-    expect(openWords(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
+    expect(row.slice(1, 3).map(({ words: label, is }) => `${label}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
+    expect(describeUncommitted(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
   it("forks the leaders' lane", () => {
     const forks = forksOf(view.faults, view.memberIds, view.at);

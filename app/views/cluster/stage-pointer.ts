@@ -1,35 +1,34 @@
-/** Ties a `Pointer` to the stage: the browser's events go in; menus, strokes and commands come out. */
+/** Connects the gesture recogniser to the stage: DOM events in, and menus, drawn paths and commands out. */
 import { isProcessId, type MessageId, type ProcessId } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { attentionOf } from "../../playback/store/attention.ts";
+import { interactionOf } from "../../playback/store/attention.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { flightAt } from "./flight-at.ts";
 import type { Point, StageLayout } from "./geometry.ts";
-import { commandOf, type Meaning, meaningOf } from "./gesture.ts";
-import { type Contact, Pointer, type PointerActs } from "./pointer.ts";
+import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
+import { type Contact, Pointer, type PointerHandlers } from "./pointer.ts";
 
-/** The path that is being drawn. */
-export interface Stroke {
+export interface DrawnPath {
   readonly path: readonly Point[];
-  readonly meaning: Meaning;
+  readonly meaning: Gesture;
 }
 
 /** How near a finger or a pen must come to a message, in CSS pixels. */
 const FINGER_REACH = 24;
 
-export default class StagePointer implements PointerActs {
+export default class StagePointer implements PointerHandlers {
   readonly pointer = new Pointer(this);
   readonly #player: LivePlayback;
-  readonly #show: (stroke: Stroke | null) => void;
+  readonly #show: (stroke: DrawnPath | null) => void;
   #layout: StageLayout;
 
-  constructor(player: LivePlayback, layout: StageLayout, show: (stroke: Stroke | null) => void) {
+  constructor(player: LivePlayback, layout: StageLayout, show: (stroke: DrawnPath | null) => void) {
     this.#player = player;
     this.#layout = layout;
     this.#show = show;
   }
 
-  /** @param late whether the event has waited for this file: its pointer may be gone, and cannot be captured */
+  /** @param late whether the event waited for this module to load, in which case its pointer cannot be captured */
   take(event: PointerEvent, stage: Element, layout: StageLayout, late: boolean): void {
     this.#layout = layout;
     switch (event.type) {
@@ -43,7 +42,7 @@ export default class StagePointer implements PointerActs {
         return this.pointer.up();
       case "pointercancel":
         return this.pointer.cancel();
-      default: // it has left the stage
+      default: // the pointer has left the stage
         return this.#pointAt(null);
     }
   }
@@ -56,11 +55,11 @@ export default class StagePointer implements PointerActs {
     const message = this.#messageAt(onStage, device === "mouse" ? undefined : FINGER_REACH);
     if (message === null) return;
     this.#player.pause();
-    attentionOf(this.#player.world).setState({ opened: { message, ...inWindow }, pointedAt: message });
+    interactionOf(this.#player.world).setState({ opened: { message, ...inWindow }, pointedAt: message });
   }
 
   hold(member: ProcessId, { inWindow }: Contact): void {
-    attentionOf(this.#player.world).setState({ menu: { member, ...inWindow, byKey: false }, pointedAt: null });
+    interactionOf(this.#player.world).setState({ menu: { member, ...inWindow, byKey: false }, pointedAt: null });
   }
 
   draw(path: readonly Point[] | null): void {
@@ -72,9 +71,9 @@ export default class StagePointer implements PointerActs {
     if (command !== null) void this.#player.dispatch(command);
   }
 
-  #meaningOf(path: readonly Point[]): Meaning {
+  #meaningOf(path: readonly Point[]): Gesture {
     const { memberIds, cuts } = readWorld(this.#player.world).view;
-    return meaningOf(path, memberIds, this.#layout.places, cuts);
+    return gestureOf(path, memberIds, this.#layout.places, cuts);
   }
 
   #messageAt(point: Point, reach?: number): MessageId | null {
@@ -82,11 +81,11 @@ export default class StagePointer implements PointerActs {
     return flightAt(point, view, view.at, this.#layout, reach);
   }
 
-  /** A message that is opened keeps the attention. */
+  /** An opened message stays highlighted. */
   #pointAt(message: MessageId | null): void {
-    const attention = attentionOf(this.#player.world);
-    const { opened, pointedAt } = attention.getState();
-    if (opened === null && pointedAt !== message) attention.setState({ pointedAt: message });
+    const interaction = interactionOf(this.#player.world);
+    const { opened, pointedAt } = interaction.getState();
+    if (opened === null && pointedAt !== message) interaction.setState({ pointedAt: message });
   }
 }
 

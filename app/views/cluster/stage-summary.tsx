@@ -9,16 +9,15 @@ const EVERY_MS = 3_000;
 const LISTED = 6;
 
 /**
- * What the canvas layers show, for those who listen: told at rest, never once a frame.
- *
- * @param restartHint the id of what is said of a member that is down: words that come after the first page
+ * Describes the canvas layers for screen readers, at intervals rather than on each frame.
+ * @param restartHint the id for the description of a crashed member, whose text loads after the first page
  */
 export default function StageSummary({ restartHint }: { readonly restartHint: string }) {
   const language = useLanguage();
   const { text, list } = language;
   const world = useWorldId();
   const ids = useView(memberIds);
-  const [said, setSaid] = useState("");
+  const [summary, setSaid] = useState("");
   const before = useRef("");
 
   useEffect(() => {
@@ -32,7 +31,7 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
         );
       const listed = list(items);
       const more = flights.length - items.length;
-      const words =
+      const label =
         flights.length === 0
           ? text("stage.summary.none")
           : text("stage.summary", {
@@ -52,7 +51,7 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
               applied: member.applied,
             });
       });
-      const all = [words, ...logs].join("\n");
+      const all = [label, ...logs].join("\n");
       if (all === before.current) return;
       before.current = all;
       setSaid(all);
@@ -64,7 +63,7 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
 
   return (
     <div className="heard">
-      {said.split("\n").map((line) => (
+      {summary.split("\n").map((line) => (
         <p key={line}>{line}</p>
       ))}
       <p id={restartHint} hidden>

@@ -10,21 +10,21 @@ import css from "./stage.module.css";
 
 const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
-/** The faults that a talk needs at hand. */
+/** The fault buttons under the stage. */
 export default function StageTools() {
   const text = useText();
   const player = usePlayer();
   const kind = useView(leaderKind);
-  const chief = useView(leaderOrPrimary);
+  const primaryId = useView(leaderOrPrimary);
   const whole = useView((view) => cuts(view).size === 0);
   const [splitting, setSplitting] = useState(false);
   return (
     <div className={css["tools"]} role="group" aria-label={text("stage.tools")}>
       {kind === "none" ? null : (
         <Button
-          disabled={chief === null}
+          disabled={primaryId === null}
           aria-keyshortcuts="L"
-          onClick={() => (chief === null ? undefined : void player.dispatch({ type: "crash", process: chief }))}
+          onClick={() => (primaryId === null ? undefined : void player.dispatch({ type: "crash", process: primaryId }))}
         >
           {text(`stage.crash-${kind}`)}
         </Button>

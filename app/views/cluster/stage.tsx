@@ -1,12 +1,12 @@
 /**
- * The animated cluster. Members and clients are SVG and take the focus; messages and timers are a canvas drawn once a
- * frame outside React; logs' tails a canvas drawn when they changed.
+ * The sandbox's animated cluster. Members and clients are focusable SVG. Messages and timers are on a canvas that is
+ * drawn each frame outside React, and logs are on a canvas that is drawn when they change.
  */
 import { Suspense, useCallback, useContext, useId, useMemo } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { attentionOf, useAttention } from "../../playback/store/attention.ts";
+import { interactionOf, useInteraction } from "../../playback/store/attention.ts";
 import { clientIds, hasStarted, memberIds } from "../../playback/store/selectors.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { useView, useWorldId } from "../../playback/store/use.ts";
@@ -19,10 +19,10 @@ import { Canvases } from "./canvases.tsx";
 import { Client } from "./client.tsx";
 import { StageExtension } from "./extension.ts";
 import { layoutStage } from "./geometry.ts";
-import type { Meaning } from "./gesture.ts";
-import { HeadlineWords } from "./headline-words.tsx";
+import type { Gesture } from "./gesture.ts";
+import { ClusterHeadline } from "./headline-words.tsx";
 import { Links } from "./links.tsx";
-import { Member, type MemberActs } from "./member.tsx";
+import { Member, type MemberActions } from "./member.tsx";
 import { layoutSplit } from "./split-layout.ts";
 import css from "./stage.module.css";
 import { Track } from "./track.tsx";
@@ -34,25 +34,25 @@ const loadPopover = () => import("./flight-popover.tsx");
 const ProcessMenu = lazyPanel(loadMenu);
 const StageSummary = lazyPanel(() => import("./stage-summary.tsx"));
 const FlightPopover = lazyPanel(loadPopover);
-const Grounds = lazyPanel(() => import("./grounds.tsx"));
-const LifeMarks = lazyPanel(() => import("./life-marks.tsx"));
+const PartitionAreas = lazyPanel(() => import("./grounds.tsx"));
+const RequestMarks = lazyPanel(() => import("./life-marks.tsx"));
 const LabMarks = lazyPanel(() => import("./lab-marks.tsx"));
 const LockHeadline = lazyPanel(() => import("./lock-headline.tsx"));
 
-/** Whoever comes near will want them at once; the module loader remembers that it has them. */
+/** Prefetches the menus when the pointer or the focus comes near. */
 function fetchMenus(): void {
   void loadMenu();
   void loadPopover();
 }
 
-const NOTHING: Meaning = { is: "nothing" };
+const NOTHING: Gesture = { is: "nothing" };
 
 interface Props {
-  /** Goes to the field where values are written; without it, what leads there is left out. */
+  /** Focuses the write field. Without it, the controls for writing are left out. */
   readonly onWrite?: (() => void) | undefined;
 }
 
-const caughtBy = (meaning: Meaning, id: string): boolean =>
+const caughtBy = (meaning: Gesture, id: string): boolean =>
   meaning.is === "split" && meaning.inside.some((m) => m === id);
 
 export function Stage({ onWrite }: Props) {
@@ -67,26 +67,26 @@ export function Stage({ onWrite }: Props) {
   const palette = usePalette();
   const [field, size] = useSize();
   const hints = useId();
-  const menu = useAttention((attention) => attention.menu);
-  const opened = useAttention((attention) => attention.opened);
-  const attention = attentionOf(world);
+  const menu = useInteraction((interaction) => interaction.menu);
+  const opened = useInteraction((interaction) => interaction.opened);
+  const interaction = interactionOf(world);
 
-  const wing = useContext(StageExtension);
+  const extension = useContext(StageExtension);
   const sides = useView(sidesOf);
   const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
   const whole = useMemo(
     () =>
       size === null
         ? null
-        : (wing?.arrange(members, { ...size, scale: palette.scale }) ??
+        : (extension?.arrange(members, { ...size, scale: palette.scale }) ??
           layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource)),
-    [members, clients, size, palette.scale, resource, wing],
+    [members, clients, size, palette.scale, resource, extension],
   );
   const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
 
   const [stroke, onPointer, swallowsClick] = usePointer(layout);
 
-  const acts = useMemo<MemberActs>(
+  const actions = useMemo<MemberActions>(
     () => ({
       toggle: (id) => {
         if (swallowsClick()) return;
@@ -94,22 +94,22 @@ export function Stage({ onWrite }: Props) {
         const down = isDown(liveness);
         void player.dispatch({ type: down ? "restart" : "crash", process: id });
       },
-      menu: (id, x, y, byKey) => attention.setState({ menu: { member: id, x, y, byKey }, pointedAt: null }),
+      menu: (id, x, y, byKey) => interaction.setState({ menu: { member: id, x, y, byKey }, pointedAt: null }),
       near: fetchMenus,
       crashHint: `${hints}-crash`,
       restartHint: `${hints}-restart`,
     }),
-    [world, player, attention, hints, swallowsClick],
+    [world, player, interaction, hints, swallowsClick],
   );
 
-  const closeMenu = useCallback(() => attention.setState({ menu: null }), [attention]);
-  const closePopover = useCallback(() => attention.setState({ opened: null, pointedAt: null }), [attention]);
+  const closeMenu = useCallback(() => interaction.setState({ menu: null }), [interaction]);
+  const closePopover = useCallback(() => interaction.setState({ opened: null, pointedAt: null }), [interaction]);
   const writeAt = useCallback(
     (id: ProcessId | null) => {
-      attention.setState((before) => ({ writeThrough: id, writeAsked: before.writeAsked + 1 }));
+      interaction.setState((before) => ({ writeThrough: id, writeFocusCount: before.writeFocusCount + 1 }));
       onWrite?.();
     },
-    [attention, onWrite],
+    [interaction, onWrite],
   );
   const writeAnywhere = useMemo(() => (onWrite === undefined ? undefined : () => writeAt(null)), [onWrite, writeAt]);
 
@@ -129,8 +129,8 @@ export function Stage({ onWrite }: Props) {
     >
       {layout === null ? null : (
         <>
-          <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <Grounds layout={layout} />}</Suspense>
-          {wing && <wing.Layer layout={layout} />}
+          <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <PartitionAreas layout={layout} />}</Suspense>
+          {extension && <extension.Layer layout={layout} />}
           <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
             {members.map((id) => (
               <Track key={id} id={id} layout={layout} />
@@ -147,9 +147,15 @@ export function Stage({ onWrite }: Props) {
               clients.map((id) => <Client key={id} id={id} layout={layout} onWrite={writeAnywhere} />)
             )}
             {members.map((id) => (
-              <Member key={id} id={id} layout={layout} acts={acts} caught={caughtBy(stroke?.meaning ?? NOTHING, id)} />
+              <Member
+                key={id}
+                id={id}
+                layout={layout}
+                acts={actions}
+                caught={caughtBy(stroke?.meaning ?? NOTHING, id)}
+              />
             ))}
-            <Suspense fallback={null}>{typed ? <LifeMarks layout={layout} /> : null}</Suspense>
+            <Suspense fallback={null}>{typed ? <RequestMarks layout={layout} /> : null}</Suspense>
             {stroke === null ? null : (
               <polyline
                 className={css["stroke"]}
@@ -160,15 +166,15 @@ export function Stage({ onWrite }: Props) {
           </svg>
         </>
       )}
-      <HeadlineWords>
+      <ClusterHeadline>
         {inLab ? (
           <Suspense fallback={null}>
             <LockHeadline />
           </Suspense>
-        ) : wing ? (
-          <wing.Headline />
+        ) : extension ? (
+          <extension.Headline />
         ) : null}
-      </HeadlineWords>
+      </ClusterHeadline>
       {stroke === null || stroke.meaning.is === "nothing" ? null : (
         <p className={css["meaning"]}>
           {stroke.meaning.is === "split"
@@ -176,11 +182,11 @@ export function Stage({ onWrite }: Props) {
             : text(stroke.meaning.is === "cut" ? "stage.cuts" : "stage.mends", { count: stroke.meaning.pairs.length })}
         </p>
       )}
-      <p id={acts.crashHint} hidden>
+      <p id={actions.crashHint} hidden>
         {text("member.hint.crash")}
       </p>
       <Suspense fallback={null}>
-        {started ? <StageSummary restartHint={acts.restartHint} /> : null}
+        {started ? <StageSummary restartHint={actions.restartHint} /> : null}
         {menu === null ? null : (
           <ProcessMenu
             key={menu.member}

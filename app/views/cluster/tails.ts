@@ -1,21 +1,21 @@
-/** The last entries of each member's log, under its disc. Redrawn only when a log, a mark or the stage changed. */
+/** Draws the last entries of each member's log below the member. It is redrawn only when they or the layout change. */
 import { isDown, type LogCell, type MemberView, type View } from "../../../engine/index.ts";
 import { cellAt, counts } from "../../playback/store/entries.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
-import { type Chip, type ChipLook, drawChip, fitChip } from "./chip.ts";
+import { type Chip, type ChipStyle, drawChip, fitChip } from "./chip.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 
 export interface TailsInput {
   readonly view: Pick<View, "members" | "logs">;
   readonly layout: StageLayout;
   readonly palette: Palette;
-  /** Without a cell: of the snapshot that has taken its place. */
+  /** Labels an entry, or the snapshot that has replaced it if `cell` is undefined. */
   readonly words: (cell: LogCell | undefined) => string;
 }
 
 const GAP = 4;
 
-/** All that the tails show: while these are the same, so is the picture. */
+/** Everything that the drawing depends on, for detecting changes. */
 export function tailFacts(view: Pick<View, "members" | "logs">): readonly unknown[] {
   const facts: unknown[] = [view.logs];
   for (const { lastIndex, commit, durable, fsyncs, liveness } of view.members.values())
@@ -38,14 +38,14 @@ function drawTail(context: CanvasRenderingContext2D, member: MemberView, input: 
   const y = place.y + layout.disc + (TRACK_GAP + TRACK_WIDTH + 5) * layout.scale;
   context.globalAlpha = isDown(member.liveness) ? 0.5 : 1;
   chips.forEach((chip, i) => {
-    drawChip(context, chip, x - chip.width, y, lookOf(member, member.lastIndex - i, input));
+    drawChip(context, chip, x - chip.width, y, chipStyleOf(member, member.lastIndex - i, input));
     x -= chip.width + GAP;
   });
   if (member.fsyncs > 0) drawDisk(context, x + GAP, y, layout, palette);
   context.globalAlpha = 1;
 }
 
-/** From the newest back, as many as have room. */
+/** The newest entries that fit. */
 function lastChips(
   context: CanvasRenderingContext2D,
   member: MemberView,
@@ -63,18 +63,18 @@ function lastChips(
   return chips;
 }
 
-function lookOf({ id, durable }: MemberView, index: number, { view, palette }: TailsInput): ChipLook {
+function chipStyleOf({ id, durable }: MemberView, index: number, { view, palette }: TailsInput): ChipStyle {
   const cell = cellAt(view.logs.get(id), index);
   if (cell === undefined) return { fill: palette.sunk, ink: palette["ink-2"], line: palette["line-strong"] };
   const fill = palette.series(cell.term);
-  // With forced colours a term has no hue.
+  // In forced-colours mode a term has no colour.
   if (counts(view, id, index))
     return { fill, ink: palette["on-term"], line: fill === palette.paper ? palette.ink : fill };
   const ink = index <= durable ? palette.ink : palette["ink-3"];
   return { fill: palette.raised, ink, line: ink, dashed: true };
 }
 
-/** A platter left of the tail, while an fsync is on its way. */
+/** Draws a disk icon left of the log while an fsync is in progress. */
 function drawDisk(
   context: CanvasRenderingContext2D,
   x: number,

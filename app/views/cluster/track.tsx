@@ -5,7 +5,7 @@ import { useView } from "../../playback/store/use.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import css from "./stage.module.css";
 
-/** The track on which a member's timer drains, under what moves: it stands still, so it is not drawn each frame. */
+/** The static ring behind a member's timer. It is SVG, so that it is not redrawn on each frame. */
 export const Track = memo(function Track({ id, layout }: { readonly id: ProcessId; readonly layout: StageLayout }) {
   const liveness = useView(livenessOf(id));
   const place = layout.places.get(id);

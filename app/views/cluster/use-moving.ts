@@ -6,7 +6,7 @@ const MOVE_MS = 400;
 
 const sidesIn = (layout: StageLayout): string => layout.grounds.map(({ ids }) => ids.join()).join("|");
 
-/** The layout; but when the sides change, members go to their new places instead of jumping there. */
+/** Animates members to their new positions when the sides of a partition change. */
 export function useMoving(to: StageLayout | null): StageLayout | null {
   const still = useMedia("(prefers-reduced-motion: reduce)");
   const [last, setLast] = useState(to);

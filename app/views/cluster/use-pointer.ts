@@ -1,14 +1,14 @@
 import { type PointerEvent, useCallback, useRef, useState } from "react";
 import { usePlayer } from "../../playback/live/use.ts";
 import type { StageLayout } from "./geometry.ts";
-import type { default as StagePointer, Stroke } from "./stage-pointer.ts";
+import type { default as StagePointer, DrawnPath } from "./stage-pointer.ts";
 
 let fetching: Promise<{ readonly default: typeof StagePointer }> | undefined;
 
-/** The stage's pointer, fetched with the first event. Events that come meanwhile wait, in order: no gesture is lost. */
+/** Loads the stage's pointer handling on the first event. Events queue in order meanwhile, so no gesture is lost. */
 export function usePointer(layout: StageLayout | null) {
   const player = usePlayer();
-  const [stroke, setStroke] = useState<Stroke | null>(null);
+  const [stroke, setStroke] = useState<DrawnPath | null>(null);
   const made = useRef<StagePointer>(null);
   const take = async ({ nativeEvent, currentTarget }: PointerEvent): Promise<void> => {
     if (layout === null) return;

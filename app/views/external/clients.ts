@@ -1,20 +1,23 @@
-/** The real programs that have a place on the stage, each with how it stands. */
+/** Lists the external clients to show on the stage, each with the status of its locks. */
 import { type ClaimView, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 
-export type Standing = "lost" | "holds" | "dropped" | "waits";
+export type ClaimStatus = "lost" | "holds" | "dropped" | "waits";
 
 export interface ExternalClient extends ProgramView {
-  /** Its claims that are not over, the most telling first. */
-  readonly claims: readonly (ClaimView & { readonly standing: Standing })[];
+  /** Its active lock claims, the most important first. */
+  readonly claims: readonly (ClaimView & { readonly status: ClaimStatus })[];
   readonly isCut: boolean;
   readonly isSlow: boolean;
   /** Any of its links is cut or slow. */
   readonly hasFault: boolean;
 }
 
-const BY_WEIGHT: readonly Standing[] = ["lost", "holds", "dropped", "waits"];
-/** Those that have left stay while there are no more than these. A card with a fault always stays, so that the fault can be removed. */
+const BY_WEIGHT: readonly ClaimStatus[] = ["lost", "holds", "dropped", "waits"];
+/**
+ * Disconnected clients stay while there are at most this many cards. A card with a fault always stays, so that the
+ * fault can be removed.
+ */
 const ROOM = 3;
 
 const LANGUAGES = [
@@ -32,7 +35,7 @@ export function externalClientsOf(view: Mirror): ExternalClient[] {
   const programs = [...(view.etcd?.programs?.values() ?? [])];
   const all = programs.map((program) => externalClientOf(program, view));
   const gone = all.filter(({ connections, claims, hasFault }) => connections + claims.length === 0 && !hasFault);
-  const hidden = gone.sort((a, b) => lastAsked(a) - lastAsked(b)).slice(0, Math.max(0, all.length - ROOM));
+  const hidden = gone.sort((a, b) => lastRequestAt(a) - lastRequestAt(b)).slice(0, Math.max(0, all.length - ROOM));
   return all.filter((externalClient) => !hidden.includes(externalClient));
 }
 
@@ -40,7 +43,7 @@ export function languageOf({ agent }: ProgramView): string | undefined {
   return LANGUAGES.find(([sign]) => sign.test(agent))?.[1];
 }
 
-export function lastAsked({ asked }: ProgramView): number {
+export function lastRequestAt({ asked }: ProgramView): number {
   return asked.at(-1)?.at ?? 0;
 }
 
@@ -49,13 +52,13 @@ function externalClientOf(program: ProgramView, { etcd, memberIds, cuts, slow }:
   const claims = [...(etcd?.claims?.values() ?? [])].flatMap((claim) =>
     claim.client !== id || claim.name !== name || claim.state === "over"
       ? []
-      : [{ ...claim, standing: claim.state === "lost" && claim.heldAt === null ? ("dropped" as const) : claim.state }],
+      : [{ ...claim, status: claim.state === "lost" && claim.heldAt === null ? ("dropped" as const) : claim.state }],
   );
   const isCutFrom = (to: ProcessId): boolean =>
     cuts.has(linkKey({ from: id, to })) || cuts.has(linkKey({ from: to, to: id }));
   return {
     ...program,
-    claims: claims.sort((a, b) => BY_WEIGHT.indexOf(a.standing) - BY_WEIGHT.indexOf(b.standing)),
+    claims: claims.sort((a, b) => BY_WEIGHT.indexOf(a.status) - BY_WEIGHT.indexOf(b.status)),
     isCut: memberIds.every((to) => cuts.has(linkKey({ from: id, to }))),
     isSlow: slow.links.some(({ from }) => from === id),
     hasFault: memberIds.some(isCutFrom) || slow.links.some(({ from, to }) => from === id || to === id),

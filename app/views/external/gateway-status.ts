@@ -1,17 +1,24 @@
-/** Whether real programs can come in. Only the gateway's page writes here: elsewhere, programs are replayed. */
+/**
+ * Whether the gateway accepts external clients. Only the gateway page writes this store. Other pages replay clients.
+ */
 import { create } from "zustand";
 import type { ProcessId, RunSpec } from "../../../engine/index.ts";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import { useWorld } from "../../playback/store/use.ts";
 
-export interface Door extends GatewayStatus {
-  /** Of the run that they come into. */
+export interface GatewayState extends GatewayStatus {
+  /** Identifies the run that clients connect to. */
   readonly spec: RunSpec | null;
 }
 
-export const gatewayStore = create<Door>(() => ({ spec: null, door: "opening", connections: 0, inherited: [] }));
+export const gatewayStore = create<GatewayState>(() => ({
+  spec: null,
+  door: "opening",
+  connections: 0,
+  inherited: [],
+}));
 
-/** Null when the run that is shown is a replay. */
+/** Null if the current run is not attached to the gateway. */
 export function useGateway(): GatewayStatus["door"] | null {
   const spec = useWorld((world) => world.spec);
   return gatewayStore((state) => (state.spec === spec ? state.door : null));

@@ -1,39 +1,39 @@
-/** The programs' side of the stage, and their lines into the cluster. */
+/** The external clients' area of the stage, and their connections to the cluster. */
 import { isDown } from "../../../engine/index.ts";
-import { usePacedView } from "../panels/use-paced-view.ts";
-import { type Box, lane, type StageLayout } from "../cluster/geometry.ts";
+import { useThrottledView } from "../panels/use-paced-view.ts";
+import { type StageBox, lane, type StageLayout } from "../cluster/geometry.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { Card } from "./card.tsx";
 import { useGateway } from "./gateway-status.ts";
 import { externalClientsOf } from "./clients.ts";
-import { cardOf, groundOf, isNarrow } from "./layout.ts";
-import { OutsideMark } from "./mark.tsx";
+import { cardOf, areaOf, isNarrow } from "./layout.ts";
+import { ExternalIcon } from "./mark.tsx";
 import css from "./outside.module.css";
-import { useWords } from "./words.ts";
+import { useExternalStrings } from "./words.ts";
 
-const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+const styleOf = ({ x, y, width, height }: StageBox) => ({ left: x, top: y, width, height });
 
-export function Ground({ layout }: { readonly layout: StageLayout }) {
-  const words = useWords();
-  const view = usePacedView();
-  const door = useGateway();
+export function ExternalClientsLayer({ layout }: { readonly layout: StageLayout }) {
+  const strings = useExternalStrings();
+  const view = useThrottledView();
+  const gateway = useGateway();
   const clock = useWorld(({ playing, speed }) => (playing ? (speed === 1 ? "real" : "other") : "still"));
   const externalClients = externalClientsOf(view);
   const narrow = isNarrow(layout);
-  const ground = groundOf(layout);
+  const area = areaOf(layout);
   return (
-    // A stroke that begins here would take the pointer from the buttons.
+    // A stage gesture that started here would capture the pointer from the buttons.
     <div
       className={css["wing"]}
       data-narrow={narrow ? "" : undefined}
       onPointerDown={(event) => event.stopPropagation()}
     >
-      <div className={css["ground"]} style={styleOf(ground)}>
+      <div className={css["ground"]} style={styleOf(area)}>
         <h2>
-          <OutsideMark /> {door === null ? words.recorded : words.yourMachine}
-          {door === "open" ? <small>{words.clock[clock]}</small> : null}
+          <ExternalIcon /> {gateway === null ? strings.recorded : strings.yourMachine}
+          {gateway === "open" ? <small>{strings.clock[clock]}</small> : null}
         </h2>
-        {externalClients.length === 0 && door === "open" ? <Invitation /> : null}
+        {externalClients.length === 0 && gateway === "open" ? <ConnectHint /> : null}
       </div>
       <svg className={css["lines"]} width={layout.width} height={layout.height} aria-hidden>
         {externalClients.map(({ id, member, connections, isCut }) => {
@@ -45,7 +45,7 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
             <path
               key={id}
               data-line={state}
-              d={`M${narrow ? a.x : ground.x + ground.width / 2} ${a.y}H${a.x}L${b.x} ${b.y}`}
+              d={`M${narrow ? a.x : area.x + area.width / 2} ${a.y}H${a.x}L${b.x} ${b.y}`}
             />
           );
         })}
@@ -62,14 +62,14 @@ export function Ground({ layout }: { readonly layout: StageLayout }) {
   );
 }
 
-function Invitation() {
-  const words = useWords();
+function ConnectHint() {
+  const strings = useExternalStrings();
   const ports = useWorld(({ spec }) => spec.config.etcd?.outside?.ports) ?? [];
   const endpoints = ports.map((port) => `127.0.0.1:${port}`);
   return (
     <>
       <p>
-        {words.point}
+        {strings.point}
         <code>
           {endpoints.map((endpoint, i) => (
             <span key={endpoint}>{i < endpoints.length - 1 ? `${endpoint},` : endpoint}</span>
@@ -77,7 +77,7 @@ function Invitation() {
         </code>
       </p>
       <p className={css["optional"]}>
-        {words.orTry}
+        {strings.orTry}
         <code>
           curl {endpoints[0]}/v3/kv/put <span>{`-d '{"key":"aGk="}'`}</span>
         </code>

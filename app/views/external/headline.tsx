@@ -1,56 +1,58 @@
-/** What the run means for the programs; the cluster's own line stands under it. */
+/** The headline about external clients, which is shown above the cluster's own. */
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePacedView } from "../panels/use-paced-view.ts";
+import { useThrottledView } from "../panels/use-paced-view.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { useGateway } from "./gateway-status.ts";
-import { type ExternalClient, externalClientsOf, type Standing } from "./clients.ts";
+import { type ExternalClient, externalClientsOf, type ClaimStatus } from "./clients.ts";
 import css from "./outside.module.css";
-import { useWords, type Words } from "./words.ts";
+import { useExternalStrings, type ExternalStrings } from "./words.ts";
 
 export function Headline() {
-  const words = useWords();
+  const strings = useExternalStrings();
   const { list, seconds } = useLanguage();
-  const view = usePacedView();
-  const door = useGateway();
+  const view = useThrottledView();
+  const gateway = useGateway();
   const recordEndsAt = useWorld((world) => world.recordEndsAt);
   const externalClients = externalClientsOf(view);
-  const isShut = door !== null && door !== "open";
-  const isHarmed = externalClients.some(({ claims }) => claims[0]?.state === "lost");
-  const nobody = door === null ? words.nobodyYet : words.waiting;
+  const isClosed = gateway !== null && gateway !== "open";
+  const hasLostLock = externalClients.some(({ claims }) => claims[0]?.state === "lost");
+  const nobody = gateway === null ? strings.nobodyYet : strings.waiting;
   return (
-    <div role="status" className={css["headline"]} data-tone={isShut ? "notice" : isHarmed ? "harm" : undefined}>
+    <div role="status" className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "harm" : undefined}>
       <h2>
-        {isShut
-          ? words.door[door]
+        {isClosed
+          ? strings.door[gateway]
           : externalClients.length === 0
             ? nobody
-            : newsOf(words, list, externalClients, leaderId(view) !== null)}
+            : headlineFor(strings, list, externalClients, leaderId(view) !== null)}
       </h2>
-      {recordEndsAt === undefined ? null : <p>{words.recordFull(seconds(recordEndsAt, 1))}</p>}
+      {recordEndsAt === undefined ? null : <p>{strings.recordFull(seconds(recordEndsAt, 1))}</p>}
     </div>
   );
 }
 
-function newsOf(
-  words: Words,
+function headlineFor(
+  strings: ExternalStrings,
   list: Language["list"],
   externalClients: readonly ExternalClient[],
   hasLeader: boolean,
 ): string {
   const claims = externalClients.flatMap((externalClient) =>
-    externalClient.claims.map(({ standing, lock, isStuck }) => ({ ...externalClient, standing, lock, isStuck })),
+    externalClient.claims.map(({ status, lock, isStuck }) => ({ ...externalClient, standing: status, lock, isStuck })),
   );
-  const first = (standing: Standing, lock?: string) =>
-    claims.find((one) => one.standing === standing && one.lock === (lock ?? one.lock));
+  const first = (status: ClaimStatus, lock?: string) =>
+    claims.find((one) => one.standing === status && one.lock === (lock ?? one.lock));
   const [lost, dropped] = [first("lost"), first("dropped")];
   const holder = first("holds", lost?.lock);
-  if (lost !== undefined) return holder === undefined ? words.lost(lost.name) : words.lostTo(lost.name, holder.name);
-  if (holder?.isStuck === true) return words.holdsStuck(holder.name, holder.lock);
-  if (holder !== undefined && !hasLeader) return words.holdsOn(holder.name);
-  if (holder !== undefined) return holder.isCut ? words.holdsCut(holder.name) : words.holds(holder.name, holder.lock);
-  if (dropped !== undefined) return words.dropped(dropped.name);
+  if (lost !== undefined)
+    return holder === undefined ? strings.lost(lost.name) : strings.lostTo(lost.name, holder.name);
+  if (holder?.isStuck === true) return strings.holdsStuck(holder.name, holder.lock);
+  if (holder !== undefined && !hasLeader) return strings.holdsOn(holder.name);
+  if (holder !== undefined)
+    return holder.isCut ? strings.holdsCut(holder.name) : strings.holds(holder.name, holder.lock);
+  if (dropped !== undefined) return strings.dropped(dropped.name);
   const names = externalClients.flatMap(({ name, connections }) => (connections > 0 ? [name] : []));
-  return names.length === 0 ? words.allLeft : words.connected(list(names), names.length);
+  return names.length === 0 ? strings.allLeft : strings.connected(list(names), names.length);
 }

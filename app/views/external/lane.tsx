@@ -3,7 +3,7 @@ import type { ClaimView, Micros } from "../../../engine/index.ts";
 import type { Span } from "../../../engine/replay.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { layoutLane } from "../../shared/draw/lanes.ts";
-import { usePaced } from "../../shared/ui/use-paced.ts";
+import { useThrottled } from "../../shared/ui/use-paced.ts";
 import type { LaneProps } from "../panels/own-lane.ts";
 import css from "./outside.module.css";
 
@@ -11,7 +11,7 @@ const ROWS_MAX = 3;
 const READABLE_MS = 200;
 
 export function LocksLane({ x, end }: LaneProps) {
-  const claims = usePaced(
+  const claims = useThrottled(
     useWorld(({ furthest }) => furthest.etcd?.claims),
     READABLE_MS,
   );

@@ -1,25 +1,25 @@
-/** What each program asked, the newest first. */
+/** Lists each external client's requests, the newest first. */
 import { Fragment } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePacedView } from "../panels/use-paced-view.ts";
+import { useThrottledView } from "../panels/use-paced-view.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { externalClientsOf } from "./clients.ts";
-import { OutsideMark } from "./mark.tsx";
+import { ExternalIcon } from "./mark.tsx";
 import css from "./outside.module.css";
-import { useWords } from "./words.ts";
+import { useExternalStrings } from "./words.ts";
 
-export function AskedPanel() {
-  const words = useWords();
+export function ExternalRequestsPanel() {
+  const strings = useExternalStrings();
   const { list, number, seconds } = useLanguage();
   const recordEndsAt = useWorld((world) => world.recordEndsAt);
-  const externalClients = externalClientsOf(usePacedView()).filter(({ asked }) => asked.length > 0);
+  const externalClients = externalClientsOf(useThrottledView()).filter(({ asked }) => asked.length > 0);
   return externalClients.length === 0 ? null : (
     <div className={css["asked"]}>
       {externalClients.map(({ id, name, asked }) => (
         <Fragment key={id}>
           <h2>
-            <OutsideMark /> {words.asked(name)}
+            <ExternalIcon /> {strings.asked(name)}
           </h2>
           <ol>
             {asked.toReversed().map(({ n, at, method, about }, i, all) => {
@@ -31,7 +31,7 @@ export function AskedPanel() {
                   </li>
                   {between > 0 ? (
                     <li>
-                      <span>…</span> {words.more(between)}
+                      <span>…</span> {strings.more(between)}
                     </li>
                   ) : null}
                 </Fragment>
@@ -42,8 +42,8 @@ export function AskedPanel() {
       ))}
       <p>
         {recordEndsAt === undefined
-          ? words.onRecord(list(externalClients.map(({ name }) => name)))
-          : words.partlyOnRecord(seconds(recordEndsAt, 1))}
+          ? strings.onRecord(list(externalClients.map(({ name }) => name)))
+          : strings.partlyOnRecord(seconds(recordEndsAt, 1))}
       </p>
     </div>
   );

@@ -1,13 +1,13 @@
 import { useMemo } from "react";
-import type { Wing } from "../cluster/extension.ts";
+import type { StageExtensionProps } from "../cluster/extension.ts";
 import { useView } from "../../playback/store/use.ts";
-import { Ground } from "./ground.tsx";
+import { ExternalClientsLayer } from "./ground.tsx";
 import { externalClientsOf } from "./clients.ts";
 import { Headline } from "./headline.tsx";
 import { layoutWithExternalClients } from "./layout.ts";
 
-/** Of a run in which real programs take part; undefined for any other. */
-export function useExternalExtension(): Wing | undefined {
+/** The stage extension for a run with external clients. Undefined for any other run. */
+export function useExternalExtension(): StageExtensionProps | undefined {
   const ids = useView(
     (view) =>
       view.etcd?.programs &&
@@ -20,7 +20,7 @@ export function useExternalExtension(): Wing | undefined {
     return (
       externalClients && {
         arrange: (members, size) => layoutWithExternalClients(members, externalClients, size),
-        Layer: Ground,
+        Layer: ExternalClientsLayer,
         Headline,
       }
     );

@@ -1,3 +1,4 @@
+/** The strings about external clients and the gateway. */
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 
@@ -175,10 +176,10 @@ const ZH: typeof EN = {
   },
 };
 
-export type Words = typeof EN;
+export type ExternalStrings = typeof EN;
 
 const MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export function useWords(): Words {
+export function useExternalStrings(): ExternalStrings {
   return useMessages(MESSAGES);
 }

@@ -4,26 +4,26 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { useWorld } from "../../playback/store/use.ts";
-import { paced } from "../../shared/ui/paced.ts";
+import { throttle } from "../../shared/ui/paced.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import css from "./transport.module.css";
 
-/** Figures that change faster cannot be read, and each change costs a layout. */
+/** Faster updates are unreadable, and each one costs a layout. */
 const READABLE_MS = 110;
 
-/** The virtual time shown: written to the page outside React. */
+/** Shows the simulated time. It updates the DOM outside React. */
 export function Clock() {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
   useEffect(() => {
-    const write = paced(READABLE_MS, (now: number) => {
+    const write = throttle(READABLE_MS, (now: number) => {
       if (shown.current !== null) writeText(shown.current, language.number((now - origin) / SECOND, 3));
     });
     let asked = -1;
     const off = player.onFrame((_view, now) => {
-      // A clock that stands does not keep its next moment waiting.
+      // Skip an unchanged time, so that the throttle does not delay the next change.
       if (now === asked) return;
       asked = now;
       write.call(now);

@@ -24,7 +24,7 @@ import css from "./panels.module.css";
 const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
 
-function timingFigures(
+function describeTiming(
   { text, millis }: Language,
   { tick, electionTicks, electionSpreadTicks, heartbeatTicks }: Timing,
 ): string {
@@ -35,20 +35,20 @@ function timingFigures(
   });
 }
 
-/** The cluster that runs: its members and how they are set, changed while it runs. Then what a new one starts from. */
+/** The Cluster panel: the current members and settings, and the form that starts a new run. */
 export default function ClusterPanel() {
   const spec = useWorld(specOf);
   return (
     <div className={css["pad"]}>
       <MembersSection />
       <LiveSettings />
-      {/* A new run brings its own figures into the form. */}
+      {/* The key resets the form for each new run. */}
       <RunForm key={JSON.stringify(spec)} spec={spec} />
     </div>
   );
 }
 
-/** Taken over at once by all members, so that before and after can be compared. */
+/** These settings apply to all members at once, so that their effect can be compared within one run. */
 function LiveSettings() {
   const { text } = useLanguage();
   const player = usePlayer();
@@ -96,7 +96,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const { text } = language;
   const player = usePlayer();
   const placement = useWorld(placementOf);
-  // It goes on with what is switched on above; reads and rules start as they should be.
+  // A new run keeps the current pre-vote and check-quorum settings. Reads and rules return to their defaults.
   const preVote = useView((view) => settingsOf(view).preVote);
   const checkQuorum = useView((view) => settingsOf(view).checkQuorum);
   const [chosen, setConfig] = useState<RunConfig>(spec.config);
@@ -127,7 +127,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           min={1}
           max={MEMBERS_MAX}
           step={1}
-          figure={String(config.members)}
+          valueText={String(config.members)}
           onChange={(members) => set({ members })}
         />
         <Range
@@ -136,7 +136,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           min={0}
           max={CLIENTS_MAX}
           step={1}
-          figure={String(config.clients)}
+          valueText={String(config.clients)}
           onChange={(clients) => set({ clients })}
         />
       </div>
@@ -144,7 +144,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         label={text("cluster.timing")}
         value={config.timing}
         options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
-        what={timingFigures(language, TIMINGS[config.timing])}
+        what={describeTiming(language, TIMINGS[config.timing])}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
       {isEtcd ? (

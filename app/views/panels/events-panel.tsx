@@ -11,7 +11,7 @@ import css from "./panels.module.css";
 
 const LISTED = 80;
 
-/** What happened, newest first; each line goes to its moment. */
+/** The event log, newest first. Clicking an event seeks to it. */
 export default function EventsPanel() {
   const { text } = useLanguage();
   const notes = useView(notesOf);

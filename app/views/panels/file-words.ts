@@ -25,7 +25,10 @@ const ZH: typeof EN = {
 const MESSAGES = defineMessages({ en: EN, zh: ZH });
 
 /** Why a run file was not opened. */
-export function fileWords(language: Pick<Language, "lang" | "text" | "number">, problem: LinkProblem): string {
+export function describeFileProblem(
+  language: Pick<Language, "lang" | "text" | "number">,
+  problem: LinkProblem,
+): string {
   return MESSAGES[language.lang][problem.why].replace("{}", () => {
     if (problem.why === "too-large")
       return language.text(`link.limit.${problem.of}`, { limit: language.number(problem.limit) });

@@ -4,33 +4,33 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf } from "../../playback/store/origin.ts";
 import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
-import { usePaced } from "../../shared/ui/use-paced.ts";
+import { useThrottled } from "../../shared/ui/use-paced.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
 
-/** What changes faster cannot be read. */
+/** Faster updates are unreadable. */
 const READABLE_MS = 150;
 
-/** It is hoped never to be needed. */
+/** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 
-/** One line under the stage: what just happened, and why. What came before it fades behind. */
+/** The line under the stage that shows the latest event and its reason, followed by the previous one. */
 export default function LatestEvents() {
   const { text, number } = useLanguage();
   const origin = useWorld(originOf);
-  const notes = usePaced(useView(notesOf), READABLE_MS);
+  const notes = useThrottled(useView(notesOf), READABLE_MS);
   const playing = useWorld(playingOf);
   const violation = useView(violationOf);
-  // While it plays on, what happens next has the line; the light in the header stays red.
+  // During playback the line shows new events instead. The invariants indicator stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);
   const isRaftStarting = useView(({ lab, leaderships }) => lab === null && leaderships.length === 0);
   const highlight = useWorld((world) => world.highlight);
   const lines = useMemo(() => {
     const latest = latestNotes(notes, 2, inLab);
-    // What time was slowed for stays, until it is slowed for the next.
+    // The event that Auto speed slowed down for stays until the next one.
     const all =
       highlight === null ? latest : [highlight, ...latest.filter((note) => noteKey(note) !== noteKey(highlight))];
     return all.slice(0, shown === null ? 2 : 1);

@@ -6,7 +6,7 @@ import { useView, useWorld } from "../../playback/store/use.ts";
 import { processName } from "./note-line.tsx";
 
 /** Says which faults of the story will not be injected, and why. */
-export function LeftOutWords({ faults }: { readonly faults: readonly SkippedFault[] }) {
+export function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
   const language = useLanguage();
   const origin = useWorld(originOf);
   const inLab = useView(({ lab }) => lab !== null);
@@ -23,7 +23,7 @@ export function LeftOutWords({ faults }: { readonly faults: readonly SkippedFaul
   );
 }
 
-function lineOf({ text, sayText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
+function lineOf({ text, translateText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
   const { type, process: id = null } = mainCommand(fault.action);
   const process = id === null ? null : processName(id, inLab);
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
@@ -31,7 +31,7 @@ function lineOf({ text, sayText, seconds }: Language, { at, fault, why }: Skippe
   return text("problem.retold.line", {
     time: seconds(at, at % SECOND === 0 ? 0 : 3),
     command,
-    why: sayText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+    why: translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
       ...why,
       ...(process !== null && { process }),
     }),

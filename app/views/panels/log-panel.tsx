@@ -1,4 +1,4 @@
-/** Every member's log, entry by entry, with the words that each holds. Only a few rows are in the page at a time. */
+/** The Log panel, which shows all members' logs side by side. Only a few rows are rendered at a time. */
 import "../../shared/ui/css.ts";
 import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
 import { isDown } from "../../../engine/index.ts";
@@ -6,11 +6,11 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { Range } from "../../shared/ui/field.tsx";
 import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
-import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
+import { type LogBox, describeEntry, describeUncommitted, rowOf } from "./log-rows.ts";
 import { LogTable } from "./log-table.tsx";
 import grid from "./log.module.css";
 import css from "./panels.module.css";
-import { usePacedView } from "./use-paced-view.ts";
+import { useThrottledView } from "./use-paced-view.ts";
 
 interface Cursor {
   readonly column: number;
@@ -34,7 +34,7 @@ const flag = (on: boolean): "" | undefined => (on ? "" : undefined);
 export default function LogPanel() {
   const language = useLanguage();
   const { text } = language;
-  const view = usePacedView();
+  const view = useThrottledView();
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [upTo, setUpTo] = useState(FAR);
   const [figures, setFigures] = useState(false);
@@ -50,13 +50,13 @@ export default function LogPanel() {
     cursor !== null && pointed !== undefined && cursor.index <= (view.members.get(pointed)?.lastIndex ?? 0);
   const question = isEntry ? ({ about: "entry", id: pointed, index: cursor.index } as const) : null;
 
-  /** At the end, it follows what is written. */
+  /** At the end of the log, the view follows new entries. */
   const show = (index: number): void => setUpTo(index >= last ? FAR : index);
   const apart = (id: string) => flag(sides.slice(1).some(([head]) => head === id));
-  const covers = ({ id, span }: Box, column: number): boolean =>
+  const covers = ({ id, span }: LogBox, column: number): boolean =>
     ids.indexOf(id) <= column && column < ids.indexOf(id) + span;
   const point =
-    ({ id, span }: Box, index: number) =>
+    ({ id, span }: LogBox, index: number) =>
     (event: PointerEvent<HTMLElement>) => {
       const across = Math.floor((event.nativeEvent.offsetX / event.currentTarget.offsetWidth) * span);
       setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
@@ -73,7 +73,7 @@ export default function LogPanel() {
 
   return (
     <div className={css["pad"]} onPointerLeave={({ pointerType }) => pointerType === "mouse" && setCursor(null)}>
-      {/* Arrow keys walk over a log of any length: no native element is that, and the focus must come here. */}
+      {/* No native element lets arrow keys move through a log of any length, so this one takes the focus. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div
         className={grid["logs"]}
@@ -116,8 +116,8 @@ export default function LogPanel() {
       </div>
       <p className={css["entry"]} aria-live={cursor === null ? "off" : "polite"}>
         {cursor === null || pointed === undefined
-          ? (openWords(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
-          : cellWords(language, view, pointed, cursor.index)}
+          ? (describeUncommitted(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
+          : describeEntry(language, view, pointed, cursor.index)}
         {question === null ? null : <WhyButton question={question} />}
       </p>
       {last > ROWS ? (
@@ -127,7 +127,7 @@ export default function LogPanel() {
           max={last}
           step={1}
           value={end}
-          figure={`${first}–${end}`}
+          valueText={`${first}–${end}`}
           onChange={show}
         />
       ) : null}

@@ -1,32 +1,32 @@
-/** The logs side by side: a row for each index, a column for each member. */
+/** Builds the rows of the log grid, with a row per index and a column per member. */
 import { LOG_WINDOW, type LogView, type MemberView, type ProcessId, type View } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
-import { cellAt, counts, entryWords } from "../../playback/store/entries.ts";
+import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
 
 type Logs = Pick<View, "members" | "logs" | "leaderships">;
 
-export interface Box {
+export interface LogBox {
   readonly id: ProcessId;
   readonly is: "counts" | "open" | "gone" | "none";
   readonly words: string;
   readonly term: number;
-  /** How many members' columns it takes. */
+  /** The number of columns that the box spans. */
   readonly span: number;
 }
 
-/** About so many letters have room in a row. */
+/** The approximate number of characters that fit in a row. */
 const LETTERS = 42;
 
-/** Words too long for a column are written once, across the neighbours that have the same. */
-export function rowOf({ text }: Language, view: Logs, ids: readonly ProcessId[], index: number): readonly Box[] {
-  const row: Box[] = [];
+/** A label that is too long for one column spans the neighbouring members that have the same entry. */
+export function rowOf({ text }: Language, view: Logs, ids: readonly ProcessId[], index: number): readonly LogBox[] {
+  const row: LogBox[] = [];
   for (const id of ids) {
     const log = view.logs.get(id);
     const cell = cellAt(log, index);
     const isGone = log !== undefined && index < log.firstIndex;
     const is = cell ? (counts(view, id, index) ? "counts" : "open") : isGone ? "gone" : "none";
     const gone = isGone && !isCutShort(log) ? text("log.column.snapshot") : "";
-    const words = cell ? entryWords(cell, text("entry.leads")) : gone;
+    const words = cell ? entryLabel(cell, text("entry.leads")) : gone;
     const [last, term] = [row.at(-1), cell?.term ?? 0];
     if (last?.words === words && last.term === term && words.length * ids.length > LETTERS)
       row[row.length - 1] = { ...last, span: last.span + 1 };
@@ -41,13 +41,13 @@ export function cellState(member: Pick<MemberView, "applied" | "commit" | "durab
   return index <= member.durable ? "durable" : "volatile";
 }
 
-/** Whether cells are missing in front because a view shows no more of them, and not because a snapshot holds them. */
+/** Whether earlier entries are missing because of the view's window, rather than because of a snapshot. */
 function isCutShort({ firstIndex, cells }: LogView): boolean {
   return firstIndex > 1 && cells.length >= LOG_WINDOW;
 }
 
-/** All about one member's entry. */
-export function cellWords({ text }: Language, view: Logs, id: ProcessId, index: number): string {
+/** Describes one member's entry in full. */
+export function describeEntry({ text }: Language, view: Logs, id: ProcessId, index: number): string {
   const [member, log] = [view.members.get(id), view.logs.get(id)];
   const cell = cellAt(log, index);
   if (log !== undefined && index < log.firstIndex)
@@ -63,12 +63,12 @@ export function cellWords({ text }: Language, view: Logs, id: ProcessId, index: 
   });
 }
 
-/** Of the first entry in these rows that does not count; null when all do. */
-export function openWords({ text }: Language, rows: readonly (readonly Box[])[]): string | null {
-  const copies = (boxes: readonly Box[]): number => boxes.reduce((sum, { span }) => sum + span, 0);
+/** Describes the first uncommitted entry in these rows. Null if all are committed. */
+export function describeUncommitted({ text }: Language, rows: readonly (readonly LogBox[])[]): string | null {
+  const copies = (boxes: readonly LogBox[]): number => boxes.reduce((sum, { span }) => sum + span, 0);
   for (const row of rows) {
     const open = row.find(({ is }) => is === "open");
-    // What a snapshot holds in its place cannot be told from here.
+    // The entries inside a snapshot are unknown here.
     if (open === undefined || row.some(({ is }) => is === "gone")) continue;
     const figures = {
       words: open.words,

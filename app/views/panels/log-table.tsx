@@ -5,7 +5,7 @@ import { logOf, memberOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import css from "./panels.module.css";
 
-/** The logs in figures, for eyes and ears alike. */
+/** Each member's log indexes, as an accessible table. */
 export function LogTable({ members }: { readonly members: readonly ProcessId[] }) {
   const { text } = useLanguage();
   const compacted = useView(anyCompacted);

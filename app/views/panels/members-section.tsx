@@ -10,7 +10,7 @@ import { Select } from "../../shared/ui/select.tsx";
 import { change, nextMachine, stepsTo, type Wish, WISHES, wishOf } from "./membership.ts";
 import css from "./panels.module.css";
 
-/** Who counts, and how that is changed: always through the leader. */
+/** The cluster's membership and the controls that change it. Every change goes through the leader. */
 export function MembersSection() {
   const language = useLanguage();
   const { text } = language;
@@ -30,7 +30,7 @@ export function MembersSection() {
   return (
     <section className={css["part"]} aria-label={text("membership.heading")}>
       <h3>{text("membership.heading")}</h3>
-      <p>{confWords(language, conf, members)}</p>
+      <p>{describeConf(language, conf, members)}</p>
       <div className={css["buttons"]}>
         <Button disabled={hindered !== null} onClick={() => void add("add-learner")}>
           {text("membership.add-learner", { id: next ?? "" })}
@@ -61,7 +61,7 @@ export function MembersSection() {
   );
 }
 
-function confWords({ text }: Language, conf: ConfView | null, members: readonly ProcessId[]): string {
+function describeConf({ text }: Language, conf: ConfView | null, members: readonly ProcessId[]): string {
   const voters = (conf?.voters ?? members).join(" ");
   const learners = [...new Set([...(conf?.learners ?? []), ...(conf?.learnersNext ?? [])])].join(" ");
   const outgoing = (conf?.votersOutgoing ?? []).join(" ");
@@ -76,7 +76,7 @@ interface SeveralProps {
   readonly members: readonly ProcessId[];
 }
 
-/** Each machine with what it shall be; all of it is one change. */
+/** A form that sets each machine's role, and submits them as one membership change. */
 function Several({ conf, leader, members }: SeveralProps) {
   const { text } = useLanguage();
   const player = usePlayer();

@@ -1,14 +1,14 @@
-/** What can be asked of the membership now, as commands. Pure. */
+/** Builds membership-change commands. */
 import type { Command, ConfView, MembershipStep, ProcessId } from "../../../engine/index.ts";
 import { type ConfPlace, placeIn } from "../../playback/store/selectors.ts";
 
-/** A machine is a voter, a learner, or no member at all: what one can wish it to be. */
+/** The role that the user wants a machine to have. */
 export type Wish = "voter" | "learner" | "outside";
 export const WISHES: readonly Wish[] = ["voter", "learner", "outside"];
 
 const MACHINES_MAX = 9;
 
-/** The first machine that is not there, or null when all are. */
+/** The first unused machine id, or null if all are in use. */
 export function nextMachine(present: readonly ProcessId[]): ProcessId | null {
   for (let i = 1; i <= MACHINES_MAX; i += 1) {
     const id = `n${i}` as ProcessId;
@@ -28,7 +28,7 @@ const OPERATIONS: Readonly<Record<Wish, MembershipStep["operation"]>> = {
   outside: "remove",
 };
 
-/** The steps from what is to what is wished; those that are as wished already are left alone. */
+/** The steps from the current configuration to the wanted one. */
 export function stepsTo(conf: ConfView | null, wishes: ReadonlyMap<ProcessId, Wish>): readonly MembershipStep[] {
   return [...wishes].flatMap(([id, wish]) =>
     wish === wishOf(placeIn(conf, id)) ? [] : [{ operation: OPERATIONS[wish], id }],

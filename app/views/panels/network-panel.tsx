@@ -9,7 +9,7 @@ import { Range } from "../../shared/ui/field.tsx";
 import css from "./panels.module.css";
 import { SlowSection } from "./slow-section.tsx";
 
-/** A hand on a slider is one command, not fifty: it goes out when the hand rests. */
+/** Debounces the sliders, so that one drag is one command. */
 const REST_MS = 180;
 /** In milliseconds. */
 const LATENCY = { min: 1, max: 300, step: 1 };
@@ -21,7 +21,7 @@ const CHANCES = [
   ["reorderPerMillion", "network.reorder"],
 ] as const;
 
-/** How messages between members fare, live; and which links are cut. */
+/** The Network panel: latency, loss, duplication and reordering between members, and the cut links. */
 export default function NetworkPanel() {
   const language = useLanguage();
   const { text } = language;
@@ -48,14 +48,14 @@ export default function NetworkPanel() {
           label={text("network.latency-min")}
           {...LATENCY}
           value={quality.latencyMin / MS}
-          figure={language.millis(quality.latencyMin)}
+          valueText={language.millis(quality.latencyMin)}
           onChange={(ms) => change({ latencyMin: ms * MS, latencyMax: Math.max(ms * MS, quality.latencyMax) })}
         />
         <Range
           label={text("network.latency-max")}
           {...LATENCY}
           value={quality.latencyMax / MS}
-          figure={language.millis(quality.latencyMax)}
+          valueText={language.millis(quality.latencyMax)}
           onChange={(ms) => change({ latencyMax: ms * MS, latencyMin: Math.min(ms * MS, quality.latencyMin) })}
         />
         {CHANCES.map(([name, label]) => (
@@ -64,7 +64,7 @@ export default function NetworkPanel() {
             label={text(label)}
             {...CHANCE}
             value={quality[name]}
-            figure={language.percent(quality[name])}
+            valueText={language.percent(quality[name])}
             onChange={(value) => change({ [name]: value })}
           />
         ))}

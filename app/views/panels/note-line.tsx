@@ -8,23 +8,23 @@ import { useView, useWorldId } from "../../playback/store/use.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
 
-/** What a process is called: the clients of a lab have letters. */
+/** A process's display name. Lock clients are named by letters. */
 export function processName(id: string, inLab: boolean): string {
   return inLab && id.startsWith("c") ? clientName(id) : id;
 }
 
 function noteParts(language: Language, note: Note, inLab: boolean) {
   const process = note.process === null ? null : processName(note.process, inLab);
-  return language.say("note", note.what, { ...note.figures, process });
+  return language.translate("note", note.what, { ...note.figures, process });
 }
 
-/** One note in words, with its reason. */
+/** One event note as a sentence, with its reason. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {
   const inLab = useView((view) => view.lab !== null);
   return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useWorldId()), inLab)} strong={NAMES} />;
 });
 
-/** The latest notes worth a line, newest first. In a lab the lock is the subject: what Raft commits is not news there. */
+/** The latest notable events, newest first. Lock runs leave out Raft's commits. */
 export function latestNotes(notes: readonly Note[], count: number, inLab: boolean): readonly Note[] {
   const found: Note[] = [];
   for (let i = notes.length - 1; i >= 0 && found.length < count; i -= 1) {

@@ -1,4 +1,4 @@
-/** What the notices say: fetched with the first of them. */
+/** The contents of the notices over the stage. Loaded with the first notice. */
 import { originOf } from "../../playback/store/origin.ts";
 import { stepKey } from "../../playback/store/step-name.ts";
 import { type ReactNode, useEffect } from "react";
@@ -7,32 +7,32 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import type { Goal } from "../../../engine/index.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
-import type { Refused } from "../../playback/store/worlds.ts";
+import type { RefusedCommand } from "../../playback/store/worlds.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { fileWords } from "./file-words.ts";
-import { LeftOutWords } from "./left-out-words.tsx";
+import { describeFileProblem } from "./file-words.ts";
+import { SkippedFaultsNotice } from "./left-out-words.tsx";
 import css from "./panels.module.css";
-import { RetoldWords } from "./retold-words.tsx";
+import { ReinterpretedNotice } from "./retold-words.tsx";
 import { SiteLink } from "./site-link.tsx";
 
 const SHOWN_MS = 8_000;
-/** Parameters that name something which may not be there. */
+/** The messages for parameters that name an unknown story or language. */
 const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language">> = {
   story: "problem.no-story",
   lang: "problem.no-language",
 };
-/** From a disk, or from inside a frame, there is no way to the other pages. */
+/** The site's other pages cannot be linked from a local file or a frame. */
 const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
-/** One command that was refused, a moment that is being replayed to, or what went wrong. */
-export default function NoticeList({ shown }: { readonly shown: Refused | Goal | readonly Problem[] }) {
+/** Shows a refused command, the progress of a link's replay, or a list of problems. */
+export default function NoticeList({ shown }: { readonly shown: RefusedCommand | Goal | readonly Problem[] }) {
   if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
   return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
 }
 
-/** How far a link's run is on its way, by events: they are what takes the time. */
+/** Progress is measured in events, because they determine how long the replay takes. */
 function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);
@@ -48,7 +48,7 @@ function ReplayNotice({ goal }: { readonly goal: Goal }) {
   );
 }
 
-function RefusalNotice({ refused }: { readonly refused: Refused }) {
+function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
   const language = useLanguage();
   const player = usePlayer();
   const { why } = refused;
@@ -58,7 +58,7 @@ function RefusalNotice({ refused }: { readonly refused: Refused }) {
   }, [player]);
   return (
     <Notice onClose={() => player.dismissRefusal()}>
-      {language.sayText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
+      {language.translateText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
     </Notice>
   );
 }
@@ -70,10 +70,14 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
     if (problem.kind === "retold" || problem.kind === "left-out")
       return (
         <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
-          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords faults={problem.faults} />}
+          {problem.kind === "retold" ? (
+            <ReinterpretedNotice {...problem} />
+          ) : (
+            <SkippedFaultsNotice faults={problem.faults} />
+          )}
         </Notice>
       );
-    const words = problemWords(language, problem);
+    const words = describeProblem(language, problem);
     return (
       <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
         {words}{" "}
@@ -103,7 +107,7 @@ function Notice({ harm = false, onClose, children }: NoticeProps) {
   );
 }
 
-function problemWords(
+function describeProblem(
   { lang, text, number }: Language,
   problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
 ): string {
@@ -121,14 +125,16 @@ function problemWords(
       return text(MISSING[problem.name] ?? "problem.parameter", problem);
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
-        why: problem.file ? fileWords({ lang, text, number }, problem.link) : linkWords({ text, number }, problem.link),
+        why: problem.file
+          ? describeFileProblem({ lang, text, number }, problem.link)
+          : describeLinkProblem({ text, number }, problem.link),
       });
     default:
       return text("problem.unknown", { detail: JSON.stringify(problem) });
   }
 }
 
-function linkWords({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
+function describeLinkProblem({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
   switch (link.why) {
     case "too-large":
       return text("problem.link.too-large", { limit: text(`link.limit.${link.of}`, { limit: number(link.limit) }) });

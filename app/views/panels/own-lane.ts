@@ -3,9 +3,9 @@ import type { Micros } from "../../../engine/index.ts";
 
 export interface LaneProps {
   readonly x: (at: Micros) => number;
-  /** How far the run has gone. */
+  /** How far the run has been simulated. */
   readonly end: Micros;
 }
 
-/** What a page without a lab draws in the timeline's lane of locks. */
+/** Lets a page without a lock run supply its own component for the timeline's lock lane. */
 export const OwnLane = createContext<{ readonly Lane: ComponentType<LaneProps> } | undefined>(undefined);

@@ -1,7 +1,7 @@
 import type { Note, ProcessId, WorldId } from "../../../engine/index.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 
-/** To be shown: a real program goes by its own name, not by that of the process that stands for it. */
+/** Replaces the process ids of external clients in a note with their program names. */
 export function withProgramNames<Some extends Note>(note: Some, world: WorldId): Some {
   const programs = readWorld(world).furthest.etcd?.programs;
   if (programs === undefined) return note;

@@ -10,8 +10,8 @@ interface Props {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Says that the link of another engine may end otherwise here, and lists what could not be carried out. */
-export function RetoldWords({ by, leftOut }: Props) {
+/** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
+export function ReinterpretedNotice({ by, leftOut }: Props) {
   const language = useLanguage();
   const origin = useWorld(originOf);
   return (
@@ -27,11 +27,11 @@ export function RetoldWords({ by, leftOut }: Props) {
   );
 }
 
-function lineOf({ text, sayText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
+function lineOf({ text, translateText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
   const title = text(`command.${command.type}`);
   return text("problem.retold.line", {
     time: seconds(at),
     command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
-    why: why === null ? text("problem.retold.not-found") : sayText("refusal", why.rule, { ...why }),
+    why: why === null ? text("problem.retold.not-found") : translateText("refusal", why.rule, { ...why }),
   });
 }

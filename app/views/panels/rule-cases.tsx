@@ -1,6 +1,6 @@
-/** What each rule of Raft is for: a small run, told with the rule and without it. */
+/** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
-import type { Story, StoryId, Telling } from "../../../engine/index.ts";
+import type { Story, StoryId, SceneText } from "../../../engine/index.ts";
 import { STORIES } from "../../../engine/stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
@@ -29,7 +29,7 @@ function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } 
   useEffect(() => {
     if (told) shown.current?.scrollIntoView({ block: "nearest" });
   }, [told]);
-  const tell = (telling: Telling) => {
+  const tell = (telling: SceneText) => {
     const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
     return (
       <Button

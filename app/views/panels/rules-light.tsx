@@ -3,7 +3,7 @@ import { useText } from "../../i18n/use-text.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import css from "./rules.module.css";
 
-/** The rules in one line: whether all hold, and whether any was switched off. */
+/** A one-line indicator of whether all invariants hold, and how many rules are disabled. */
 export function RulesLight() {
   const text = useText();
   const count = useWorld(({ spec }) => invariantsOf(spec.config).length);

@@ -3,7 +3,7 @@ import { settings as settingsOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/store/use.ts";
 import css from "./rules.module.css";
 
-/** As long as a rule is switched off, nothing that is seen is Raft: that stands across the stage. */
+/** A banner that warns that the run is not Raft while a rule is disabled. */
 export default function RulesOff() {
   const { text, list } = useLanguage();
   const { broken } = useView(settingsOf);

@@ -10,7 +10,7 @@ import css from "./rules.module.css";
 
 const NAMES = Object.keys(RULES) as readonly RuleName[];
 
-/** What must hold, and whether it does. */
+/** Lists the invariants, and whether each holds. */
 export default function RulesPanel() {
   const language = useLanguage();
   const { text } = language;
@@ -25,7 +25,7 @@ export default function RulesPanel() {
           <li key={name}>
             <i className={css["dot"]} aria-hidden />
             <span>
-              {text(`check.${name}`)} <small>{sectionWords(language, RULES[name])}</small>
+              {text(`check.${name}`)} <small>{sectionLabel(language, RULES[name])}</small>
             </span>
             <small>{text("rules.holds")}</small>
           </li>
@@ -35,8 +35,8 @@ export default function RulesPanel() {
   );
 }
 
-/** Sources come from the engine; what is no figure in them has a word in each language. */
-function sectionWords({ text }: Language, section: string): string {
+/** Translates the words in the engine's source references. */
+function sectionLabel({ text }: Language, section: string): string {
   return section
     .replace("thesis", text("rules.thesis"))
     .replace("persistent state", text("rules.persistent"))
@@ -47,7 +47,7 @@ function Broken({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   const { text } = language;
   const shown = useRef<HTMLDivElement>(null);
-  // Whoever reads further down shall see that it happened.
+  // Scroll the violation into view.
   useEffect(() => {
     shown.current?.scrollIntoView({ block: "nearest" });
   }, []);
@@ -57,7 +57,7 @@ function Broken({ violation }: { readonly violation: ViolationView }) {
       <p>
         <i className={css["dot"]} data-broken="" aria-hidden />
         <b>{section === undefined ? violation.rule : text(`check.${section}`)}</b>{" "}
-        <small>{section === undefined ? null : sectionWords(language, RULES[section])}</small>
+        <small>{section === undefined ? null : sectionLabel(language, RULES[section])}</small>
         <span className={css["state"]}>{text("rules.is-broken")}</span>
       </p>
       <p>{describeViolation(language, violation)}</p>

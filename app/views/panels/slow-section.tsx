@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { type Micros, MS, type ProcessId } from "../../../engine/index.ts";
-import { spanWords } from "../../i18n/span.ts";
+import { formatSpan } from "../../i18n/span.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { memberIds, network as networkOf } from "../../playback/store/selectors.ts";
-import { diskTaking, joins, linkTaking } from "../../playback/store/slowing.ts";
+import { slowDiskCommand, joins, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useView, useWorld } from "../../playback/store/use.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import css from "./panels.module.css";
@@ -12,7 +12,7 @@ import css from "./panels.module.css";
 const FSYNCS_MS = [20, 100, 500, 1_000, 4_000, 15_000, 60_000, 3_600_000];
 const LATENCIES_MS = [50, 100, 200, 500, 1_000, 3_000, 10_000];
 
-/** One disk, or one link, made slower than the others. */
+/** The controls that slow down one disk or one link. */
 export function SlowSection() {
   const { text } = useLanguage();
   const members = useView(memberIds);
@@ -42,7 +42,7 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
         takes={disks.find((disk) => disk.id === id)?.takes ?? null}
         onChange={(takes) => {
           setChosen(id);
-          void player.dispatch(diskTaking(takes, id, usual));
+          void player.dispatch(slowDiskCommand(takes, id, usual));
         }}
       />
     </div>
@@ -71,7 +71,7 @@ function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
         offered={LATENCIES_MS.filter((ms) => ms * MS > usual.latencyMax)}
         takes={links.find((link) => joins(link, pair.from, pair.to))?.takes ?? null}
         onChange={(takes) => {
-          for (const command of linkTaking(takes, pair, usual)) void player.dispatch(command);
+          for (const command of slowLinkCommands(takes, pair, usual)) void player.dispatch(command);
         }}
       />
     </div>
@@ -82,7 +82,7 @@ interface TakesProps {
   readonly label: string;
   /** In milliseconds. */
   readonly offered: readonly number[];
-  /** Null: as usual. A story or a link may have set what is not offered. */
+  /** Null means the default. A story or link may have set a value that is not in the list. */
   readonly takes: Micros | null;
   readonly onChange: (takes: Micros | null) => void;
 }
@@ -92,7 +92,7 @@ function Takes({ label, offered, takes, onChange }: TakesProps) {
   const spans = new Set([0, takes ?? 0, ...offered.map((ms) => ms * MS)].toSorted((a, b) => a - b));
   const options = Array.from(spans, (span) => ({
     value: String(span),
-    text: span === 0 ? language.text("slow.usual") : spanWords(language, span),
+    text: span === 0 ? language.text("slow.usual") : formatSpan(language, span),
   }));
   return (
     <Select {...{ label, options }} value={String(takes ?? 0)} onChange={(span) => onChange(Number(span) || null)} />

@@ -1,17 +1,17 @@
-/** The leaders' lane forks while the cluster is split: the largest side below, the rest above. */
+/** Splits the timeline's leader lane during a partition, with the largest side below and the rest above. */
 import type { Micros, Note } from "../../../engine/index.ts";
-import type { Band } from "./timeline-scale.ts";
+import type { LeaderBand } from "./timeline-scale.ts";
 
-export interface Fork {
+export interface PartitionSpan {
   readonly from: Micros;
   readonly to: Micros;
   readonly above: readonly string[];
 }
 
-export type Piece = Band & { readonly side?: "above" | "below" };
+export type Piece = LeaderBand & { readonly side?: "above" | "below" };
 
-export function forksOf(faults: readonly Note[], members: readonly string[], end: Micros): readonly Fork[] {
-  const changes: Omit<Fork, "to">[] = [];
+export function forksOf(faults: readonly Note[], members: readonly string[], end: Micros): readonly PartitionSpan[] {
+  const changes: Omit<PartitionSpan, "to">[] = [];
   for (const note of faults) {
     const above = aboveAfter(note, changes.at(-1)?.above ?? [], members);
     if (above !== null) changes.push({ from: note.at, above });
@@ -21,7 +21,7 @@ export function forksOf(faults: readonly Note[], members: readonly string[], end
   );
 }
 
-/** Null for a note that changes no side. */
+/** Returns null for a note that does not change the partition. */
 function aboveAfter({ what, process, figures }: Note, above: readonly string[], members: readonly string[]) {
   const named = [process, figures["from"], figures["to"]].filter((id) => typeof id === "string");
   if (!named.every((id) => members.includes(id))) return null;
@@ -37,8 +37,8 @@ function aboveAfter({ what, process, figures }: Note, above: readonly string[], 
     .flat();
 }
 
-/** A reign, cut where the lane forks and joins. */
-export function piecesOf(band: Band, forks: readonly Fork[]): readonly Piece[] {
+/** Splits a leadership interval where the lane forks or joins. */
+export function piecesOf(band: LeaderBand, forks: readonly PartitionSpan[]): readonly Piece[] {
   const inside = forks.flatMap(({ from, to }) => [from, to]).filter((at) => at > band.from && at < band.to);
   const starts = [...new Set([band.from, ...inside])];
   return starts.map((from, i): Piece => {

@@ -1,22 +1,22 @@
-/** What has a mark on the timeline, and which marks have room for their words. */
+/** The timeline's event marks, and which of them have room for a label. */
 import type { Hold, Micros, Note } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { processName } from "./note-line.tsx";
 
-export interface Mark {
+export interface TimelineMark {
   readonly at: Micros;
   readonly kind: "harm" | "fault" | "split" | "election" | "expiry";
   readonly words: string;
 }
 
-/** @param held in a lab */
+/** @param held the lock holds, in a lock run */
 export function marksOf(
   language: Language,
   notes: readonly Note[],
   held: readonly Hold[] | undefined,
-): readonly Mark[] {
-  const expiry = (at: Micros): Mark => ({ at, kind: "expiry", words: language.text("timeline.expiry") });
-  const noted = notes.map((note): Mark => {
+): readonly TimelineMark[] {
+  const expiry = (at: Micros): TimelineMark => ({ at, kind: "expiry", words: language.text("timeline.expiry") });
+  const noted = notes.map((note): TimelineMark => {
     const { at, what, means } = note;
     if (what === "election-started") return { at, kind: "election", words: language.text("timeline.election") };
     if (means !== "harm" && means !== "fault")
@@ -24,15 +24,15 @@ export function marksOf(
     return {
       at,
       kind: what === "partitioned" || what === "cut-off" ? "split" : means,
-      words: faultWords(language, note, held !== undefined),
+      words: faultLabel(language, note, held !== undefined),
     };
   });
   const expired = (held ?? []).flatMap((hold) => (hold.expired === true && hold.to !== null ? [expiry(hold.to)] : []));
   return [...noted, ...expired].toSorted((a, b) => a.at - b.at);
 }
 
-/** Of marks of one kind on one pixel the last is drawn. One whose words would run into the next stays without them. */
-export function placeMarks(marks: readonly Mark[], x: (at: Micros) => number, width: number, scale: number) {
+/** Keeps the last of the marks of one kind on one pixel. A label that would overlap the next mark is left out. */
+export function placeMarks(marks: readonly TimelineMark[], x: (at: Micros) => number, width: number, scale: number) {
   const apart = [...new Map(marks.map((mark) => [`${mark.kind} ${Math.round(x(mark.at))}`, mark]))];
   return apart.map(([key, mark], i) => {
     const left = x(mark.at);
@@ -51,8 +51,8 @@ function groupSizes(groups: string): string {
     .join(" | ");
 }
 
-/** The fault in two words: who, and what became of it. */
-function faultWords({ find }: Language, { what, process, figures }: Note, inLab: boolean): string {
+/** A short label: the process, and the fault. */
+function faultLabel({ find }: Language, { what, process, figures }: Note, inLab: boolean): string {
   const groups = figures["groups"];
   if (typeof groups === "string") return `${find(`fault.${what}`) ?? what} ${groupSizes(groups)}`;
   const named = process === null ? null : processName(process, inLab);

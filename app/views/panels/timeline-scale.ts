@@ -1,8 +1,8 @@
-/** The timeline's arithmetic: how much time it spans, where its figures stand, what is too small to draw. */
+/** The timeline's span, ticks and leadership bands. */
 import { type LeadershipInterval, SECOND } from "../../../engine/index.ts";
 import { roundUp, ticksApart } from "../../shared/ui/ticks.ts";
 
-/** The least round span that holds `head` with a little room: it stands still while time runs, then doubles. */
+/** The smallest round span that covers `head` with a margin. It stays fixed during playback, then about doubles. */
 export function spanFor(head: number): number {
   return roundUp(Math.max(head * 1.04, 2 * SECOND));
 }
@@ -11,7 +11,7 @@ export function ticksFor(span: number, width: number, apart: number): readonly n
   return ticksApart(0, span, span / Math.max(1, Math.floor(width / apart)));
 }
 
-export interface Band {
+export interface LeaderBand {
   readonly leader: string | null;
   readonly term: number;
   readonly from: number;
@@ -19,11 +19,11 @@ export interface Band {
   readonly current: boolean;
 }
 
-/** Reigns as bands. Runs of reigns each narrower than `least` become one band without a name. */
-export function bandsOf(leaderships: readonly LeadershipInterval[], now: number, least: number): readonly Band[] {
-  const bands: Band[] = [];
+/** Converts leadership intervals to bands. Consecutive ones shorter than `least` merge into one unnamed band. */
+export function bandsOf(leaderships: readonly LeadershipInterval[], now: number, least: number): readonly LeaderBand[] {
+  const bands: LeaderBand[] = [];
   for (const leadership of leaderships) {
-    const band: Band = { ...leadership, to: leadership.to ?? now, current: leadership.to === null };
+    const band: LeaderBand = { ...leadership, to: leadership.to ?? now, current: leadership.to === null };
     if (band.from > now && leadership.to === null) continue;
     const last = bands.at(-1);
     const small = band.to - band.from < least;

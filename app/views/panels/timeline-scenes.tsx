@@ -1,14 +1,14 @@
 import type { RunScene } from "../../../engine/index.ts";
-import { useScenes, useTell } from "./scenes/use-scenes.ts";
+import { useScenes, useSceneText } from "./scenes/use-scenes.ts";
 import css from "./timeline.module.css";
 
-/** At 16 px root type. */
+/** In pixels, at a 16 px root font. */
 const DISC_ROOM = 22;
 
-/** The scenes' numbers at their instants. Where they crowd, the present one stays, then faults, then the latest. */
+/** Scene numbers on the timeline. If they overlap, the current scene wins, then faults, then the latest. */
 export function TimelineScenes({ x, scale }: { readonly x: (at: number) => number; readonly scale: number }) {
   const { shown, all } = useScenes();
-  const tell = useTell();
+  const tell = useSceneText();
   const drawn: RunScene[] = [];
   for (const scene of [...shown.slice(-1), ...all.filter(({ means }) => means === "harm"), ...all.toReversed()])
     if (drawn.every(({ at }) => Math.abs(x(at) - x(scene.at)) >= DISC_ROOM * scale)) drawn.push(scene);

@@ -19,7 +19,7 @@ import { originOf } from "../../playback/store/origin.ts";
 import { inPast } from "../../playback/store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import { paced } from "../../shared/ui/paced.ts";
+import { throttle } from "../../shared/ui/paced.ts";
 import { usePalette } from "../../shared/ui/use-palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LockLane } from "./lock/lock-lane.tsx";
@@ -31,17 +31,17 @@ import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
 
-/** In how many steps a span is drawn anew while time runs. */
+/** The number of times that the lanes are redrawn while playback crosses the whole span. */
 const COARSE = 50;
-/** How far the playhead goes before it is moved again while time runs, in CSS pixels. */
+/** During playback, the playhead moves in steps of this many CSS pixels. */
 const HEAD_STEP = 2;
-/** How often the slider says its value: for ears, not eyes. */
-const TELL_MS = 400;
-/** Room for the lanes' names, and for the last figure, at 16 px root type. */
+/** How often the slider's value is updated for screen readers. */
+const ANNOUNCE_MS = 400;
+/** Space for the lanes' names and the last tick label, at a 16 px root font. */
 const LEFT = 72;
 const RIGHT = 24;
 
-/** Who led when, what went wrong when; and the slider that goes to any moment. */
+/** The sandbox's timeline: leaders and faults over time, and a slider for seeking. */
 export default function Timeline({ Branches }: { readonly Branches: ComponentType<TimelineRowProps> }) {
   const language = useLanguage();
   const { text, seconds } = language;
@@ -51,9 +51,9 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
   const head = useRef<HTMLDivElement>(null);
   const slider = useRef<HTMLDivElement>(null);
   const origin = useWorld(originOf);
-  // What came before a story is on it only for who has stepped back there.
+  // A story's warm-up is shown only if the user has stepped back into it.
   const from = useWorld(({ view }) => (view.at < origin ? 0 : origin));
-  // What is drawn needs the time but roughly: the playhead itself moves outside React, and covers what is drawn ahead.
+  // The lanes need only a rough time. The playhead moves outside React, and covers anything drawn ahead of it.
   const span = useWorld((state) => spanFor(state.headAt - from));
   const step = span / COARSE;
   const end = useWorld((state) =>
@@ -71,12 +71,12 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
   const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
 
   useEffect(() => {
-    const tell = paced(TELL_MS, (now: number) => {
+    const tell = throttle(ANNOUNCE_MS, (now: number) => {
       const { headAt } = readWorld(world);
       if (slider.current === null) return;
       const [told, most] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
       const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
-      // The end changes too where the moment does not: another future was gone to.
+      // The end can change while the position does not, after switching to another branch.
       if (slider.current.getAttribute("aria-valuetext") === value) return;
       slider.current.setAttribute("aria-valuenow", String(told));
       slider.current.setAttribute("aria-valuemax", String(most));
@@ -177,7 +177,7 @@ interface LanesProps {
   readonly width: number;
   readonly span: number;
   readonly from: number;
-  /** How far the run has gone. */
+  /** How far the run has been simulated. */
   readonly end: number;
   readonly scale: number;
   readonly x: (at: number) => number;
@@ -212,7 +212,7 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   const marks = marksOf(language, [...faults.map((note) => withProgramNames(note, world)), ...landmarks], held).filter(
     ({ at }) => at >= from,
   );
-  // Elections stand in the leaders' lane, where they take no room from the words of faults.
+  // Elections go in the leader lane, so that they leave room for the faults' labels.
   const placed = [true, false].flatMap((above) =>
     placeMarks(
       marks.filter(({ kind }) => (kind === "election") === above),
@@ -273,7 +273,7 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   );
 });
 
-/** Each new primary has the next hue, as each new term has. */
+/** Each new primary gets the next colour, like a new term. */
 function primaryInterval({ server, from, to }: PrimarySpan, i: number): LeadershipInterval {
   return { leader: server, term: i + 1, from, to };
 }

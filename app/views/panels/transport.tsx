@@ -17,14 +17,14 @@ const LAB_STEPS: readonly StepKind[] = [...STEPS, "lock", "step:*"];
 
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
-/** Play, pause, step, speed; the moment shown and the seed. */
+/** The playback controls: play, pause, step and speed, with the current time and the seed. */
 export function Transport() {
   const { text } = useLanguage();
   const player = usePlayer();
   const playing = useWorld(playingOf);
   const speed = useWorld(speedOf);
   const open = useWorld((world) => statusOf(world) === "open");
-  const bend = useWorld((world) => (world.playing ? world.bend : null));
+  const bend = useWorld((world) => (world.playing ? world.speedChange : null));
   const past = useWorld(inPast);
   const seed = useWorld((world) => specOf(world).seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
@@ -86,7 +86,7 @@ export function Transport() {
         )}
       </div>
       <div className={css["steps"]} role="radiogroup" aria-label={text("transport.step")}>
-        {/* Those of labs have their words later than the first: a choice is offered once it has a name. */}
+        {/* The labels of lock steps load later, so a choice appears only once it has a label. */}
         {steps.filter(stepName).map((step) => (
           <label key={step}>
             <input type="radio" name="step" checked={kind === step} onChange={() => setKind(step)} />

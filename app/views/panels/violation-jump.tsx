@@ -5,7 +5,7 @@ import { originOf } from "../../playback/store/origin.ts";
 import { useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 
-/** Shows the moment of the event that broke the rule. */
+/** A button that seeks to the event that violated an invariant. */
 export function ViolationJump({ violation }: { readonly violation: ViolationView }) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);

@@ -1,9 +1,9 @@
-/** What broke a rule, in words: a sentence for each rule, from the figures that it was judged by. */
+/** Describes an invariant violation in a sentence. */
 import type { ViolationView } from "../../../engine/index.ts";
-import type { Language, LooseParams } from "../../i18n/language.ts";
+import type { Language, UntypedParams } from "../../i18n/language.ts";
 
-/** Lists become names one behind the other. */
-export function violationParams({ process, figures }: Pick<ViolationView, "process" | "figures">): LooseParams {
+/** Joins list values into strings. */
+export function violationParams({ process, figures }: Pick<ViolationView, "process" | "figures">): UntypedParams {
   const flat: Record<string, string | number | null> = { process };
   for (const [name, value] of Object.entries(figures))
     flat[name] = typeof value === "object" && value !== null ? value.join(", ") : value;
@@ -11,5 +11,5 @@ export function violationParams({ process, figures }: Pick<ViolationView, "proce
 }
 
 export function describeViolation(language: Language, violation: ViolationView): string {
-  return language.sayText("breach", violation.rule, violationParams(violation));
+  return language.translateText("breach", violation.rule, violationParams(violation));
 }

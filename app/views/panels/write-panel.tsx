@@ -2,7 +2,7 @@ import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
-import { attentionOf, useAttention } from "../../playback/store/attention.ts";
+import { interactionOf, useInteraction } from "../../playback/store/attention.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clientIds, leaderId, memberIds } from "../../playback/store/selectors.ts";
 import { useView, useWorldId } from "../../playback/store/use.ts";
@@ -17,7 +17,7 @@ const WriteResults = lazyPanel(() => import("./write-results.tsx"));
 const VALUE_MAX = 64;
 const ANY = "";
 
-const nothingAsked = (view: Mirror): boolean => {
+const hasNoRequests = (view: Mirror): boolean => {
   for (const { writes, reads } of view.clients.values()) if (writes.length + reads.length > 0) return false;
   return true;
 };
@@ -25,24 +25,24 @@ const nothingAsked = (view: Mirror): boolean => {
 const severalLead = ({ members }: Mirror): boolean =>
   [...members.values()].filter(({ role }) => role === "leader").length > 1;
 
-/** A value goes in through a client; its way through every member's log is followed below. */
+/** The form that writes or reads the register through a client, with each request's progress below. */
 export default function WritePanel() {
   const text = useText();
   const world = useWorldId();
   const player = usePlayer();
   const members = useView(memberIds);
   const clients = useView(clientIds);
-  const attention = attentionOf(world);
-  const through = useAttention((state) => state.writeThrough);
+  const interaction = interactionOf(world);
+  const through = useInteraction((state) => state.writeThrough);
   const leader = useView(leaderId);
   const rivals = useView(severalLead);
-  // Without a leader the client asks whom it likes, and is told so.
+  // Without a leader, the client picks any member.
   const member = through ?? leader;
-  const asked = useAttention((state) => state.writeAsked);
+  const asked = useInteraction((state) => state.writeFocusCount);
   const [value, setValue] = useState("");
   const [chosen, setChosen] = useState<ProcessId | null>(null);
   const [serializable, setSerializable] = useState(false);
-  const none = useView(nothingAsked);
+  const none = useView(hasNoRequests);
   const [problem, setProblem] = useState<string | null>(null);
   const field = useRef<HTMLInputElement>(null);
   const client = clients.find((id) => id === chosen) ?? clients[0] ?? null;
@@ -50,8 +50,8 @@ export default function WritePanel() {
   useEffect(() => {
     if (asked === 0) return;
     field.current?.focus();
-    attention.setState({ writeAsked: 0 });
-  }, [asked, attention]);
+    interaction.setState({ writeFocusCount: 0 });
+  }, [asked, interaction]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
     const refused = await player.dispatch({ type: "write", client: by, member, value: typed });
@@ -88,7 +88,7 @@ export default function WritePanel() {
             { value: ANY, text: rivals && leader !== null ? text("write.newest", { leader }) : text("write.any") },
             ...members.map((id) => ({ value: id, text: id })),
           ]}
-          onChange={(id) => attention.setState({ writeThrough: members.find((known) => known === id) ?? null })}
+          onChange={(id) => interaction.setState({ writeThrough: members.find((known) => known === id) ?? null })}
         />
         {clients.length > 1 ? (
           <Select

@@ -15,7 +15,7 @@ interface WritesProps {
   readonly members: readonly ProcessId[];
 }
 
-/** Each write and its way through the logs; each read and what it got. */
+/** Lists each write with its progress through the logs, and each read with its result. */
 export default function WriteResults({ clients, members }: WritesProps) {
   const writes = useView((view) => clients.some((id) => (clientOf(id)(view)?.writes.length ?? 0) > 0));
   const reads = useView((view) => clients.some((id) => (clientOf(id)(view)?.reads.length ?? 0) > 0));
@@ -47,18 +47,18 @@ function ClientReads({ id, named }: { readonly id: ProcessId; readonly named: bo
     .reverse()
     .map((read) => (
       <li key={read.request}>
-        <b>{readWords(language, read)}</b>
+        <b>{describeRead(language, read)}</b>
         <small data-outcome={read.outcome}>
           {named ? `${id}, ` : null}
           {read.member === null ? null : `${text("client.at", { member: read.member })}, `}
           {text(read.serializable ? "read.serializable" : "read.linearizable")}, {text(`write.outcome.${read.outcome}`)}
-          {read.why === null || read.outcome === "done" ? null : `: ${language.sayText("rule", read.why, {})}`}
+          {read.why === null || read.outcome === "done" ? null : `: ${language.translateText("rule", read.why, {})}`}
         </small>
       </li>
     ));
 }
 
-function readWords({ text }: Language, { outcome, value }: ReadView): string {
+function describeRead({ text }: Language, { outcome, value }: ReadView): string {
   if (outcome !== "done") return text("read.unanswered");
   return value === null ? text("read.empty") : text("read.value", { value });
 }
@@ -106,7 +106,9 @@ function ClientWrites({
             <span className={css["written"]}>{named ? `${id} ${write.value}` : write.value}</span>
             <small data-outcome={write.outcome}>
               {text(`write.outcome.${write.outcome}`)}
-              {write.why === null || write.outcome === "done" ? null : `: ${language.sayText("rule", write.why, {})}`}
+              {write.why === null || write.outcome === "done"
+                ? null
+                : `: ${language.translateText("rule", write.why, {})}`}
             </small>
           </th>
           {members.map((member) => (

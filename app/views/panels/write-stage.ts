@@ -1,4 +1,4 @@
-/** How far a write has come on one member: pure, from the facts of the view. */
+/** Derives how far a write has progressed on one member. */
 import type { LogView, MemberView, WriteView } from "../../../engine/index.ts";
 
 export type WriteStage = "none" | "appended" | "committed" | "applied" | "lost";

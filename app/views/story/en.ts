@@ -1,4 +1,4 @@
-/** English of the story view. A story's own sentences stand in its script. */
+/** English strings for the story views. Each story's own text is in its script. */
 import { CLUSTER_EN } from "./stage/cluster/en.ts";
 import { LAB_EN } from "./stage/en.ts";
 

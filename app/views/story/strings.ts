@@ -7,20 +7,24 @@ import { useMessages } from "../../i18n/store.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
-export type Words = typeof EN & { readonly lang: Lang; readonly of: (text: Localized) => string };
+export type StoryStrings = typeof EN & { readonly lang: Lang; readonly of: (text: Localized) => string };
 
-const withLang = (strings: typeof EN, lang: Lang): Words => ({ ...strings, lang, of: (text) => localize(text, lang) });
+const withLang = (strings: typeof EN, lang: Lang): StoryStrings => ({
+  ...strings,
+  lang,
+  of: (text) => localize(text, lang),
+});
 
 export const STORY_MESSAGES = defineMessages({ en: withLang(EN, "en"), zh: withLang(ZH, "zh-CN") });
 
-export function useWords(): Words {
+export function useStoryStrings(): StoryStrings {
   return useMessages(STORY_MESSAGES);
 }
 
-export function instantWords(words: Words, at: Micros, digits: number): string {
-  return words.seconds((at / SECOND).toFixed(digits));
+export function formatInstant(strings: StoryStrings, at: Micros, digits: number): string {
+  return strings.seconds((at / SECOND).toFixed(digits));
 }
 
-export function spanWords(words: Words, span: Micros): string {
-  return span < SECOND ? words.millis(Math.round(span / MS)) : instantWords(words, span, 0);
+export function formatSpan(strings: StoryStrings, span: Micros): string {
+  return span < SECOND ? strings.millis(Math.round(span / MS)) : formatInstant(strings, span, 0);
 }

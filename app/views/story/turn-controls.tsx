@@ -1,6 +1,6 @@
 import { openTurn, solutionOf } from "../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useWords } from "./strings.ts";
+import { useStoryStrings } from "./strings.ts";
 
 interface Props {
   readonly className?: string | undefined;
@@ -8,7 +8,7 @@ interface Props {
 
 /** The buttons of an unsolved turn, for the page, embeds and talks. After a wrong answer each of them first undoes it. */
 export function TurnControls({ className }: Props) {
-  const [words, player] = [useWords(), useReplayPlayback()];
+  const [strings, player] = [useStoryStrings(), useReplayPlayback()];
   const turn = useReplayState(({ chapter }) => openTurn(chapter)?.turn);
   const canShow = useReplayState(
     ({ replay, at }) => turn !== undefined && (turn.isWrong || solutionOf(turn, replay, at) !== null),
@@ -20,8 +20,8 @@ export function TurnControls({ className }: Props) {
   );
   return turn === undefined ? null : (
     <>
-      {turn.isWrong ? button(words.tryAgain, () => player.retry()) : null} {button(words.hint, () => player.hint())}{" "}
-      {canShow ? button(words.showMe, () => player.showMe()) : null}
+      {turn.isWrong ? button(strings.tryAgain, () => player.retry()) : null} {button(strings.hint, () => player.hint())}{" "}
+      {canShow ? button(strings.showMe, () => player.showMe()) : null}
     </>
   );
 }

@@ -28,5 +28,5 @@ export function WhyButton({ question, children }: { readonly question?: Question
 /** The menu entry that explains a process's current state. */
 export function useWhyEntry(id: string): MenuEntry {
   const [askWhy, { why }] = [useAskWhy(), useMessages(MESSAGES)];
-  return { id: "why", title: why, parted: true, onSelect: () => askWhy({ about: "process", id }) };
+  return { id: "why", title: why, separated: true, onSelect: () => askWhy({ about: "process", id }) };
 }

@@ -1,58 +1,58 @@
-/** Beside the servers: what was asked of them, and what they keep. */
+/** Draws the servers' data for exported images: their Raft logs, or etcd's console and keys. */
 import { SECOND } from "../../../../engine/index.ts";
 import { callsAt, isStale, leaseLeft, logOf, type Server, serversAt, storeAt } from "../../../../engine/replay.ts";
-import { type Box, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { type Rect, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { answerOf } from "../../../views/story/stage/cluster/call-words.ts";
-import type { Watched } from "../../../views/story/stage/server-state.ts";
-import type { Pen } from "./pen.ts";
+import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
+import type { DrawStyle } from "./pen.ts";
 import { text } from "./text.ts";
 
 const PLACES = 6;
 const LINE = 19;
 
-export function drawLogs(pen: Pen, moment: Watched, box: Box): Shapes {
+export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
   const { replay, at } = moment;
-  const { cluster, logs, applied } = pen.words;
+  const { cluster, logs, applied } = style.strings;
   const servers = serversAt(replay, at);
   const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - PLACES));
   const call = callsAt(replay, at).at(-1);
   const rows = { ...box, y: box.y + LINE, height: Math.min(box.height - 2.4 * LINE, 46 * servers.length) };
-  const small = { size: 12, fill: pen["ink-2"] };
+  const small = { size: 12, fill: style["ink-2"] };
   return [
     text(logs, box.x, box.y + 6, small),
     text(applied, box.x + box.width, box.y + 6, { ...small, anchor: "end" }),
-    servers.map((server, i) => log(pen, server, moment, skipped, cellOf(rows, i, 1, servers.length, 4))),
+    servers.map((server, i) => log(style, server, moment, skipped, cellOf(rows, i, 1, servers.length, 4))),
     call &&
       text(
         `${call.does === "write" ? cluster.write(call.value ?? "") : cluster.read} → ${answerOf(call, replay, cluster)}`,
         box.x,
         rows.y + rows.height + 18,
-        { size: 15, bold: true, fill: isStale(call, replay) ? pen.harm : pen.ink, room: box.width },
+        { size: 15, bold: true, fill: isStale(call, replay) ? style.harm : style.ink, room: box.width },
       ),
   ];
 }
 
-/** What is not committed is dashed. */
-function log(pen: Pen, server: Server, { replay, at }: Watched, skipped: number, row: Box): Shapes {
+/** Uncommitted entries are dashed. */
+function log(style: DrawStyle, server: Server, { replay, at }: ReplayFrame, skipped: number, row: Rect): Shapes {
   const y = row.y + row.height / 2;
-  const type = { size: Math.min(15, row.height * 0.8), fill: pen.ink, bold: true };
+  const type = { size: Math.min(15, row.height * 0.8), fill: style.ink, bold: true };
   const entries = logOf(server, replay, at)
     .slice(skipped)
     .map(({ term, label }, i) => {
       const cell = cellOf({ ...row, x: row.x + 30, width: row.width - 80 }, i, PLACES, 1, 3);
-      if (term === 0) return rect(cell, 4, pen.line);
+      if (term === 0) return rect(cell, 4, style.line);
       const counts = skipped + i < server.commit;
       const inner = {
         ...type,
-        fill: counts ? pen["on-term"] : pen.ink,
+        fill: counts ? style["on-term"] : style.ink,
         anchor: "middle",
         room: cell.width - 4,
       } as const;
       const [x, isTall] = [cell.x + cell.width / 2, cell.height > 26];
       return [
-        rect(cell, 4, pen.term(term), counts ? {} : { "fill-opacity": 0.3, ...stroke(pen.mark, 1.2, "3 2") }),
+        rect(cell, 4, style.term(term), counts ? {} : { "fill-opacity": 0.3, ...stroke(style.mark, 1.2, "3 2") }),
         text(label || "·", x, y - (isTall ? 6 : 0), inner),
-        isTall && text(pen.words.term(term), x, y + 8, { ...inner, size: 9, bold: false }),
+        isTall && text(style.strings.term(term), x, y + 8, { ...inner, size: 9, bold: false }),
       ];
     });
   return [
@@ -62,8 +62,8 @@ function log(pen: Pen, server: Server, { replay, at }: Watched, skipped: number,
   ];
 }
 
-export function drawStore(pen: Pen, { replay, at }: Watched, box: Box): Shapes {
-  const { cluster } = pen.words;
+export function drawStore(style: DrawStyle, { replay, at }: ReplayFrame, box: Rect): Shapes {
+  const { cluster } = style.strings;
   const latest = new Map(storeAt(replay, "changes", at).map((change) => [change.key, change]));
   const facts = [...latest.values()]
     .slice(-2)
@@ -78,17 +78,17 @@ export function drawStore(pen: Pen, { replay, at }: Watched, box: Box): Shapes {
   const lines = storeAt(replay, "lines", at).flatMap((line) =>
     (line.stream === "typed" ? `$ ${line.text}` : line.text).split("\n").filter(Boolean),
   );
-  const mono = { size: 13, mono: true, fill: pen.ink, room: box.width - 20 };
+  const mono = { size: 13, mono: true, fill: style.ink, room: box.width - 20 };
   return [
-    rect(screen, 8, pen.sunk, stroke(pen.line, 1)),
+    rect(screen, 8, style.sunk, stroke(style.line, 1)),
     lines
       .slice(-Math.floor((screen.height - 8) / LINE))
       .map((line, i) => text(line, box.x + 10, box.y + 14 + i * LINE, { ...mono, bold: line.startsWith("$") })),
     facts.map(([what = "", figure = ""], i) => {
       const y = box.y + screen.height + 18 + 24 * i;
       return [
-        text(what, box.x, y, { size: 15, bold: true, fill: pen.ink, room: box.width - 90 }),
-        text(figure, box.x + box.width, y, { size: 13, fill: pen["ink-2"], anchor: "end" }),
+        text(what, box.x, y, { size: 15, bold: true, fill: style.ink, room: box.width - 90 }),
+        text(figure, box.x + box.width, y, { size: 13, fill: style["ink-2"], anchor: "end" }),
       ];
     }),
   ];

@@ -1,60 +1,62 @@
-/** The ring of servers, with their links and messages. */
+/** Draws the ring of servers, with their links and messages, for exported images. */
 import { hearersOf, part, type ReplayMessage, type Server, serversAt } from "../../../../engine/replay.ts";
-import { type Box, circle, cross, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { type Rect, circle, cross, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
 import {
   entryIn,
-  isSeen,
+  isVisible,
   linkBetween,
-  standOf,
+  displayStateOf,
   timerLeft,
   visibleMessages,
-  type Watched,
+  type ReplayFrame,
 } from "../../../views/story/stage/server-state.ts";
-import { type Color, HATCHING, type Pen } from "./pen.ts";
+import { type Color, HATCHING, type DrawStyle } from "./pen.ts";
 import { text, widthOf } from "./text.ts";
 
-/** More messages at once have no room for their words. */
-const WORDED_MAX = 4;
+/** With more messages than this, there is no room for labels. */
+const LABELLED_MAX = 4;
 
-export function drawServers(pen: Pen, moment: Watched, box: Box): Shapes {
+export function drawServers(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
   const servers = serversAt(moment.replay, moment.at);
   const ring = ringOf(
     servers.map(({ id }) => id),
     box,
     true,
   );
-  const trips = visibleMessages(moment);
+  const messages = visibleMessages(moment);
   return tag(
     "g",
     { transform: `translate(${box.x} ${box.y})` },
-    servers.map((a) => servers.slice(a.place + 1).map((b) => link(pen, a, b, ring, moment))),
-    !isSeen(moment.replay.trips[0]?.takes ?? 0, moment) &&
-      servers.map((server) => heartbeats(pen, server, ring, moment)),
-    servers.map((server) => disc(pen, server, ring, moment)),
-    trips.map((trip) => message(pen, trip, ring, moment, trips.length <= WORDED_MAX)),
+    servers.map((a) => servers.slice(a.place + 1).map((b) => link(style, a, b, ring, moment))),
+    !isVisible(moment.replay.trips[0]?.takes ?? 0, moment) &&
+      servers.map((server) => heartbeats(style, server, ring, moment)),
+    servers.map((server) => disc(style, server, ring, moment)),
+    messages.map((sent) => message(style, sent, ring, moment, messages.length <= LABELLED_MAX)),
   );
 }
 
-function way(ring: Ring, a: Server, b: Server, from = 0, to = 1): string {
+function linkPath(ring: Ring, a: Server, b: Server, from = 0, to = 1): string {
   const [start, end] = [ring.between(a.id, b.id, from), ring.between(a.id, b.id, to)];
   return `M${start?.x} ${start?.y}L${end?.x} ${end?.y}`;
 }
 
-function link(pen: Pen, a: Server, b: Server, ring: Ring, moment: Watched): Shapes {
+function link(style: DrawStyle, a: Server, b: Server, ring: Ring, moment: ReplayFrame): Shapes {
   const state = linkBetween(a, b, moment);
-  if (state === "cut") return path(way(ring, a, b, 0, 0.2) + way(ring, a, b, 0.8, 1), stroke(pen.harm));
-  return path(way(ring, a, b), stroke(pen["line-strong"], 1.2, state === "down" && "2 6"));
+  if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.harm));
+  return path(linkPath(ring, a, b), stroke(style["line-strong"], 1.2, state === "down" && "2 6"));
 }
 
-function heartbeats(pen: Pen, leader: Server, ring: Ring, { replay, at, playbackTime }: Watched): Shapes {
+function heartbeats(style: DrawStyle, leader: Server, ring: Ring, { replay, at, playbackTime }: ReplayFrame): Shapes {
   if (leader.role !== "leader") return null;
   const grain = {
-    ...stroke(pen.leading, 4, "0.1 17.9"),
+    ...stroke(style.leading, 4, "0.1 17.9"),
     "stroke-linecap": "round",
     "stroke-dashoffset": 18 - ((playbackTime * 36) % 18),
   };
-  return hearersOf(leader, replay, at).map((other) => other.id !== leader.id && path(way(ring, leader, other), grain));
+  return hearersOf(leader, replay, at).map(
+    (other) => other.id !== leader.id && path(linkPath(ring, leader, other), grain),
+  );
 }
 
 const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: Color, dashes?: string]>> = {
@@ -65,49 +67,55 @@ const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: C
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
 
-function disc(pen: Pen, server: Server, ring: Ring, moment: Watched): Shapes {
-  const { stand, look, remark } = standOf(server, moment, pen.words);
+function disc(style: DrawStyle, server: Server, ring: Ring, moment: ReplayFrame): Shapes {
+  const { stand, look, remark } = displayStateOf(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
   const r = ring.radius * ([4, 5].includes(moment.replay.servers.length) ? 1.2 : 1);
   const left = look === "leader" ? 1 : timerLeft(server, moment);
-  const type = { size: r * 0.3, fill: pen[word], anchor: "middle", room: r * 1.6 } as const;
+  const type = { size: r * 0.3, fill: style[word], anchor: "middle", room: r * 1.6 } as const;
   return [
-    circle(x, y, r, pen.paper, stroke(pen.line, 2.5)),
+    circle(x, y, r, style.paper, stroke(style.line, 2.5)),
     circle(0, 0, r, "none", {
-      ...stroke(pen[edge], 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
+      ...stroke(style[edge], 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
       transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(-90)`,
     }),
-    circle(x, y, r - 3.5, look === "unheard" ? HATCHING : pen[wash], stroke(pen[edge], 1.2, dashes)),
-    text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: pen.ink, bold: true }),
-    text(pen.words.roles[stand], x, y + r * 0.05, { ...type, bold: true }),
-    text(pen.words.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
-    look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, pen.harm),
-    remark !== null && pill(remark, x, y + r + 3, pen[word], pen.paper),
+    circle(x, y, r - 3.5, look === "unheard" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
+    text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: style.ink, bold: true }),
+    text(style.strings.roles[stand], x, y + r * 0.05, { ...type, bold: true }),
+    text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
+    look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.harm),
+    remark !== null && pill(remark, x, y + r + 3, style[word], style.paper),
   ];
 }
 
-function message(pen: Pen, trip: ReplayMessage, ring: Ring, { replay, at }: Watched, isWorded: boolean): Shapes {
-  const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
+function message(
+  style: DrawStyle,
+  sent: ReplayMessage,
+  ring: Ring,
+  { replay, at }: ReplayFrame,
+  isLabelled: boolean,
+): Shapes {
+  const point = ring.between(sent.from, sent.to, part(at - sent.at, sent.takes));
   if (point === null) return null;
   const { x, y, angle } = point;
-  const entry = entryIn(trip, replay);
-  if (entry !== undefined) return pill(entry.slice(0, 12), x, y, pen.paper, pen.accent);
-  if (trip.kind === "heartbeat") return circle(x, y, 3.5, pen.leading);
-  const says = (pen.words.trips as Readonly<Record<string, string>>)[trip.kind];
+  const entry = entryIn(sent, replay);
+  if (entry !== undefined) return pill(entry.slice(0, 12), x, y, style.paper, style.accent);
+  if (sent.kind === "heartbeat") return circle(x, y, 3.5, style.leading);
+  const name = (style.strings.trips as Readonly<Record<string, string>>)[sent.kind];
   const isClear = replay.servers.every(
     ({ id }) => Math.hypot((ring.placeOf(id).x - x) / 1.5, ring.placeOf(id).y - y + 14) > 1.3 * ring.radius,
   );
-  const fill = trip.kind.endsWith("refused") ? pen.harm : /granted|ok/.test(trip.kind) ? pen.keeping : pen.asking;
+  const fill = sent.kind.endsWith("refused") ? style.harm : /granted|ok/.test(sent.kind) ? style.keeping : style.asking;
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
   return [
-    isWorded && isClear && says !== undefined && pill(says, x, y - 14, pen.ink, pen.paper),
+    isLabelled && isClear && name !== undefined && pill(name, x, y - 14, style.ink, style.paper),
     path("M-7-6 7 0-7 6-3 0Z", { fill, transform }),
   ];
 }
 
-function pill(words: string, x: number, y: number, fill: string, ground: string): Shapes {
+function pill(content: string, x: number, y: number, fill: string, background: string): Shapes {
   const type = { size: 10, fill, bold: true, anchor: "middle" } as const;
-  const width = widthOf(words, type) + 7;
-  return [rect({ x: x - width / 2, y: y - 7, width, height: 14 }, 3, ground), text(words, x, y, type)];
+  const width = widthOf(content, type) + 7;
+  return [rect({ x: x - width / 2, y: y - 7, width, height: 14 }, 3, background), text(content, x, y, type)];
 }

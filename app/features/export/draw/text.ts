@@ -1,13 +1,13 @@
-/** Words that fit their room. The typeface is the reader's and cannot be measured, so a wide one is reckoned with. */
+/** Fits SVG text into a width. The viewer's font cannot be measured, so widths are estimated for a wide one. */
 import { escaped, tag } from "../../../shared/draw/svg.ts";
 
-export interface Type {
+export interface TextStyle {
   readonly size: number;
   readonly fill: string;
   readonly bold?: boolean;
   readonly mono?: boolean;
   readonly anchor?: "middle" | "end";
-  /** Longer words are set smaller, and at last cut short. */
+  /** The available width. Longer text is shrunk, and then truncated. */
   readonly room?: number;
 }
 
@@ -20,21 +20,21 @@ const WIDTHS: readonly (readonly [RegExp, number])[] = [
   [/[A-Z]/, 0.7],
 ];
 
-export function widthOf(words: string, { size, bold, mono }: Omit<Type, "fill">): number {
+export function widthOf(content: string, { size, bold, mono }: Omit<TextStyle, "fill">): number {
   let ems = 0;
-  for (const sign of words) {
+  for (const sign of content) {
     const em = WIDTHS.find(([kind]) => kind.test(sign))?.[1] ?? 0.62;
     ems += em === 1 ? em : mono ? 0.61 : em * (bold ? 1.13 : 1);
   }
   return ems * size;
 }
 
-/** @param y of the middle of its line */
-export function text(words: string, x: number, y: number, type: Type): string {
-  if (words === "") return "";
+/** @param y the vertical centre of the line */
+export function text(content: string, x: number, y: number, type: TextStyle): string {
+  if (content === "") return "";
   const { room = Number.POSITIVE_INFINITY, fill, bold, mono, anchor } = type;
-  const size = type.size * Math.max(SMALLEST, Math.min(1, room / widthOf(words, type)));
-  let shown = words.slice(0, 400);
+  const size = type.size * Math.max(SMALLEST, Math.min(1, room / widthOf(content, type)));
+  let shown = content.slice(0, 400);
   while (shown.length > 2 && widthOf(shown, { ...type, size }) > room + 1) shown = `${shown.slice(0, -2)}…`;
   const face = {
     "font-size": size,
@@ -44,20 +44,20 @@ export function text(words: string, x: number, y: number, type: Type): string {
   return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escaped(shown));
 }
 
-/** In at most two lines of like length, around `y`. */
-export function twoLines(words: string, x: number, y: number, type: Type & { readonly room: number }): string {
-  const whole = widthOf(words, type);
-  if (whole <= type.room) return text(words, x, y, type);
-  const breaks = [...words.matchAll(/[.:,?] |[，。：；？]| |\p{Script=Han}(?=\p{Script=Han})/gu)].map(
+/** Wraps the text into at most two lines of similar length, centred on `y`. */
+export function twoLines(content: string, x: number, y: number, type: TextStyle & { readonly room: number }): string {
+  const whole = widthOf(content, type);
+  if (whole <= type.room) return text(content, x, y, type);
+  const breaks = [...content.matchAll(/[.:,?] |[，。：；？]| |\p{Script=Han}(?=\p{Script=Han})/gu)].map(
     ({ index, 0: sign }) => {
       const at = index + sign.length;
-      const longer = whole / 2 + Math.abs(widthOf(words.slice(0, at), type) - whole / 2);
+      const longer = whole / 2 + Math.abs(widthOf(content.slice(0, at), type) - whole / 2);
       return { at, longer, cost: longer * (/\p{P}/u.test(sign) ? 0.8 : 1) };
     },
   );
   const [best] = breaks.toSorted((a, b) => a.cost - b.cost);
-  if (best === undefined) return text(words, x, y, type);
+  if (best === undefined) return text(content, x, y, type);
   const size = type.size * Math.max(0.85, Math.min(1, type.room / best.longer));
-  const lines = [words.slice(0, best.at).trim(), words.slice(best.at)];
+  const lines = [content.slice(0, best.at).trim(), content.slice(best.at)];
   return lines.map((line, i) => text(line, x, y + (i - 0.5) * size * 1.25, { ...type, size })).join("");
 }

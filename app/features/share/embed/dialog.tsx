@@ -7,7 +7,7 @@ import { isLocal } from "../../../shared/ui/is-local.ts";
 import { siteUrl } from "../../../shared/url/site.ts";
 import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
-import { type Embedded, KINDS, lineFor, policyFor } from "./lines.ts";
+import { type Embedded, KINDS, snippetFor, policyFor } from "./lines.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 
 export interface EmbedSubject {
@@ -30,14 +30,14 @@ interface Props extends EmbedSubject {
 export function EmbedDialog(props: Props) {
   const { story, scene, onClose } = props;
   const [lang, site] = [useLang(), new URL(".", siteUrl("")).href];
-  const words = EMBED_MESSAGES[lang];
-  const openings = openingsOf(props, words);
+  const strings = EMBED_MESSAGES[lang];
+  const openings = openingsOf(props, strings);
   const [opening, setOpening] = useState(0);
   const [place, setPlace] = useState(0);
   const [width, setWidth] = useState(0);
   const [kind, named] = [KINDS[place] ?? "HTML", openings[opening]?.named ?? null];
   const title = named?.s === undefined ? props.title : props.linkTitle;
-  const line = named && lineFor(kind, { site, lang, title, named });
+  const snippet = named && snippetFor(kind, { site, lang, title, named });
   const shown =
     kind === "reveal.js"
       ? { size: "talk", keys: "own", start: "still" }
@@ -45,30 +45,35 @@ export function EmbedDialog(props: Props) {
         ? { at: "poster" }
         : {};
   return (
-    <Dialog title={words.heading} close={words.close} onClose={onClose}>
+    <Dialog title={strings.heading} close={strings.close} onClose={onClose}>
       <div className={css["sides"]}>
         <div className={css["decisions"]}>
-          <Choice label={words.opens} among={openings.map(({ label }) => label)} chosen={opening} choose={setOpening} />
-          <Choice label={words.written} among={KINDS} chosen={place} choose={setPlace} />
+          <Choice
+            label={strings.opens}
+            among={openings.map(({ label }) => label)}
+            chosen={opening}
+            choose={setOpening}
+          />
+          <Choice label={strings.written} among={KINDS} chosen={place} choose={setPlace} />
           {props.children}
-          {line === null ? null : <CopyField key={line} label={words.line} content={line} rows={6} />}
-          {isLocal(site) ? <p>{words.local}</p> : null}
+          {snippet === null ? null : <CopyField key={snippet} label={strings.line} content={snippet} rows={6} />}
+          {isLocal(site) ? <p>{strings.local}</p> : null}
           <p>
-            {words.policy} <code>{policyFor(kind, site).replaceAll("; ", ";\n")}</code>
+            {strings.policy} <code>{policyFor(kind, site).replaceAll("; ", ";\n")}</code>
           </p>
-          <p>{kind === "reveal.js" ? words.deck : kind === "iframe" ? words.plain : words.fits}</p>
+          <p>{kind === "reveal.js" ? strings.deck : kind === "iframe" ? strings.plain : strings.fits}</p>
           {scene === undefined ? null : (
             <p>
-              <a href={`${site}?present&story=${story}&lang=${lang}`}>{words.present}</a> ·{" "}
+              <a href={`${site}?present&story=${story}&lang=${lang}`}>{strings.present}</a> ·{" "}
               <a href={`${site}talk.html`} download>
-                {words.file}
+                {strings.file}
               </a>
             </p>
           )}
         </div>
         <div className={css["result"]} data-phone={width === 1 ? "" : undefined}>
-          <p>{words.sees}</p>
-          <Choice label={words.width} among={words.widths} chosen={width} choose={setWidth} />
+          <p>{strings.sees}</p>
+          <Choice label={strings.width} among={strings.widths} chosen={width} choose={setWidth} />
           {named &&
             createElement(
               "lockstep-story",
@@ -84,14 +89,14 @@ export function EmbedDialog(props: Props) {
 /** The choice of the current moment stays listed while its link is being made, so the selection does not jump. */
 function openingsOf(
   { story, scene, fragment }: Props,
-  words: typeof EMBED_MESSAGES.en,
+  strings: typeof EMBED_MESSAGES.en,
 ): { label: string; named: Embedded["named"] | null }[] {
-  const moment = [{ label: words.moment, named: fragment === null ? null : { s: fragment.replace(/^s=/, "") } }];
+  const moment = [{ label: strings.moment, named: fragment === null ? null : { s: fragment.replace(/^s=/, "") } }];
   if (story === undefined) return moment;
-  if (scene === undefined) return [...moment, { label: words.whole, named: { story } }];
+  if (scene === undefined) return [...moment, { label: strings.whole, named: { story } }];
   return [
-    { label: words.best, named: { story } },
-    { label: words.scene(scene), named: { story, at: `step:${scene}` } },
+    { label: strings.best, named: { story } },
+    { label: strings.scene(scene), named: { story, at: `step:${scene}` } },
     ...moment,
   ];
 }

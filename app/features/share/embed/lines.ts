@@ -1,20 +1,20 @@
-/** The text that a writer pastes, for each kind of page. The examples are made with it, so their tests are its tests. */
+/** The embed snippet for each kind of host page. The examples are generated from it, so their tests cover it. */
 export const KINDS = ["HTML", "Markdown/MDX", "VitePress", "Docusaurus", "reveal.js", "iframe"] as const;
-export type Kind = (typeof KINDS)[number];
+export type SnippetKind = (typeof KINDS)[number];
 
 export interface Embedded {
-  /** With its last slash. */
+  /** The site's URL, with a trailing slash. */
   readonly site: string;
   readonly title: string;
-  /** Of the picture for readers without scripts. */
+  /** The language of the fallback image, for readers without JavaScript. */
   readonly lang: "en" | "zh-CN";
   readonly named: { readonly story?: string; readonly s?: string; readonly at?: string };
 }
 
-/** Also what Markdown, MDX and Vue would take for their own. */
+/** Also escapes the characters that Markdown, MDX and Vue interpret. */
 const escaped = (text: string): string => text.replaceAll(/[&<>"{}*`[\]]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-export function lineFor(kind: Kind, embedded: Embedded): string {
+export function snippetFor(kind: SnippetKind, embedded: Embedded): string {
   const [site, named] = [escaped(embedded.site), Object.entries(embedded.named)];
   const attributes = named.map(([name, value]) => `${name}="${escaped(value)}"`).join(" ");
   const fragment = named.map(([name, value]) => `${name}=${escaped(value)}`).join("&amp;");
@@ -24,10 +24,10 @@ export function lineFor(kind: Kind, embedded: Embedded): string {
     case "HTML":
     case "Markdown/MDX":
       return script + element;
-    // Vue takes a script for the page's own, and an unknown tag for a component.
+    // Vue would treat a script tag as the page's own, and an unknown tag as a component.
     case "VitePress":
       return `<component is="script" async src="${site}lockstep.js" /><component is="lockstep-story" ${attributes}>${fallback(embedded)}</component>`;
-    // Only a script in the head runs when the reader comes by a link within the site.
+    // After client-side navigation, only a script in the head runs.
     case "Docusaurus":
       return `<head>${script}</head>\n\n${element}`;
     case "reveal.js":
@@ -43,7 +43,7 @@ function fallback({ site, title, lang, named: { story, s } }: Embedded, more = "
   return `<a${more} href="${page}"><img src="${page}poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" /></a>`;
 }
 
-export function policyFor(kind: Kind, site: string): string {
+export function policyFor(kind: SnippetKind, site: string): string {
   const needed = kind === "iframe" ? ["frame-src"] : ["script-src", "img-src", "frame-src"];
   return needed.map((directive) => `${directive} ${new URL(site).origin}`).join("; ");
 }

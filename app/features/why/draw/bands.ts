@@ -1,12 +1,12 @@
-/** Bands stay at every zoom: one that is narrower than a pixel is drawn wider. */
+/** Draws the bands along the diagram's lanes. A band narrower than a pixel is widened, so it shows at every zoom. */
 import { cross } from "d3-array";
 import { meet, type Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
-import type { Box } from "../../../shared/draw/svg.ts";
-import type { Token } from "../../../shared/ui/palette.ts";
+import type { Rect } from "../../../shared/draw/svg.ts";
+import type { ColorToken } from "../../../shared/ui/palette.ts";
 import type { Ribbon } from "../ribbons.ts";
 import type { Paint } from "./pen.ts";
-import { isFree, type Sheet } from "./sheet.ts";
+import { isFree, type DrawContext } from "./sheet.ts";
 
 export interface Placed {
   readonly ribbon: Ribbon;
@@ -17,7 +17,7 @@ export interface Placed {
 const NARROWEST = 2;
 const CROSS = "M-6-6 6 6M6-6-6 6";
 
-/** Those in sight; of several of a kind on the same pixels, the first. */
+/** Places the visible bands. If several of one kind share the same pixels, only the first is kept. */
 export function placeRibbons(ribbons: readonly Ribbon[], shown: Stretch, x: (at: Micros) => number): Placed[] {
   const reached: Partial<Record<Ribbon["kind"], number[]>> = {};
   const placed: Placed[] = [];
@@ -32,8 +32,8 @@ export function placeRibbons(ribbons: readonly Ribbon[], shown: Stretch, x: (at:
   return placed;
 }
 
-/** The ink of each kind, and where its words stand: in the band, above it or below. */
-const LOOKS: Readonly<Record<Ribbon["kind"], readonly [Token, side: number]>> = {
+/** Each kind's colour, and the position of its label: 0 is inside the band, negative above and positive below. */
+const BAND_STYLES: Readonly<Record<Ribbon["kind"], readonly [ColorToken, side: number]>> = {
   leads: ["on-term", 0],
   primary: ["on-term", 0],
   asks: ["asking", 0],
@@ -49,19 +49,19 @@ const LOOKS: Readonly<Record<Ribbon["kind"], readonly [Token, side: number]>> = 
   refused: ["keeping", 0.6],
 };
 
-export function drawBand(sheet: Sheet, { ribbon, left, right }: Placed): void {
-  const { pen, ink, band } = sheet;
-  const [y, [token, side]] = [sheet.y(ribbon.lane), LOOKS[ribbon.kind]];
+export function drawBand(drawing: DrawContext, { ribbon, left, right }: Placed): void {
+  const { renderer, colors, band } = drawing;
+  const [y, [token, side]] = [drawing.y(ribbon.lane), BAND_STYLES[ribbon.kind]];
   const level = y + Math.trunc(side) * (band / 2 + 3);
   const rule = (paint: Paint): void =>
-    pen.line(
+    renderer.line(
       [
         [left, level],
         [right, level],
       ],
-      { stroke: ink[token], ...paint },
+      { stroke: colors[token], ...paint },
     );
-  sheet.targets.push({
+  drawing.targets.push({
     from: [left, level],
     to: [ribbon.kind === "refused" ? left : right, level],
     event: ribbon.began,
@@ -69,9 +69,9 @@ export function drawBand(sheet: Sheet, { ribbon, left, right }: Placed): void {
   });
   switch (ribbon.kind) {
     case "down":
-      rule({ stroke: ink.paper, width: 3 });
+      rule({ stroke: colors.paper, width: 3 });
       rule({ dash: [2, 5] });
-      return pen.shape(CROSS, [left, y], 1, { stroke: ink.harm, width: 2.5 });
+      return renderer.shape(CROSS, [left, y], 1, { stroke: colors.harm, width: 2.5 });
     case "paused":
     case "waits":
       return rule({ dash: [2, 4], width: 2 });
@@ -79,28 +79,30 @@ export function drawBand(sheet: Sheet, { ribbon, left, right }: Placed): void {
       return rule({ dash: [7, 4], width: 1.5 });
     case "written":
     case "overwritten":
-      pen.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: ink[token] });
+      renderer.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: colors[token] });
       return rule({ width: 3 });
     case "refused":
-      return pen.shape(CROSS, [left, y], 0.9, { stroke: ink[token], width: 2.5 });
+      return renderer.shape(CROSS, [left, y], 0.9, { stroke: colors[token], width: 2.5 });
     default:
-      drawBar(sheet, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
+      drawBar(drawing, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
   }
 }
 
-export function drawBar({ pen, ink }: Sheet, { kind, term = 1 }: Ribbon, box: Box): void {
+export function drawBar({ renderer, colors }: DrawContext, { kind, term = 1 }: Ribbon, box: Rect): void {
   const leads = kind === "leads" || kind === "primary";
-  const colour = leads ? ink.series(term) : ink[kind === "asks" ? "asking" : kind === "wrong" ? "harm" : "keeping"];
-  // With forced colours a term has none: then its outline must do.
-  const stroke = colour === ink.paper ? ink.ink : colour;
-  if (box.width < 6) return pen.boxes([box], { fill: stroke });
-  if (leads) return pen.box(box, { fill: colour, stroke }, 4);
-  if (kind === "asks") return pen.box(box, { fill: ink["asking-wash"], stroke, dash: [4, 3] }, 4);
-  pen.box(box, { stroke, width: 1.5 }, 4);
+  const colour = leads
+    ? colors.series(term)
+    : colors[kind === "asks" ? "asking" : kind === "wrong" ? "harm" : "keeping"];
+  // In forced-colours mode a term has no colour, so it needs an outline.
+  const stroke = colour === colors.paper ? colors.ink : colour;
+  if (box.width < 6) return renderer.boxes([box], { fill: stroke });
+  if (leads) return renderer.box(box, { fill: colour, stroke }, 4);
+  if (kind === "asks") return renderer.box(box, { fill: colors["asking-wash"], stroke, dash: [4, 3] }, 4);
+  renderer.box(box, { stroke, width: 1.5 }, 4);
   if (kind !== "wrong") return;
-  pen.clipped(box, () => {
+  renderer.clipped(box, () => {
     for (let x = box.x - box.height; x < box.x + box.width; x += 8)
-      pen.line(
+      renderer.line(
         [
           [x, box.y + box.height],
           [x + box.height, box.y],
@@ -110,34 +112,37 @@ export function drawBar({ pen, ink }: Sheet, { kind, term = 1 }: Ribbon, box: Bo
   });
 }
 
-/** At the band's start, or at the first free place behind it. Where the lit chain runs all along, beside the band. */
-export function nameBand(sheet: Sheet, { ribbon, left, right }: Placed, lit: readonly Box[]): void {
-  const { pen, ink, band, plot, pitch, taken } = sheet;
-  const [token, side] = LOOKS[ribbon.kind];
+/** Puts the label at the first free position in the band, or beside the band if the causal chain covers it. */
+export function nameBand(drawing: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
+  const { renderer, colors, band, plot, pitch, taken } = drawing;
+  const [token, side] = BAND_STYLES[ribbon.kind];
   const [start, end] = [Math.max(left, plot.x) + (side === 0 ? 2 : 7), Math.min(right, plot.x + plot.width)];
   if (band < 12 || end - start < 30 || (side !== 0 && pitch < 36)) return;
-  const type = { fill: ink[token], size: band < 20 ? 11 : 13, bold: side === 0 || ribbon.kind === "overwritten" };
+  const type = { fill: colors[token], size: band < 20 ? 11 : 13, bold: side === 0 || ribbon.kind === "overwritten" };
   const levels = side === 0 && ribbon.kind !== "lease" && pitch >= 36 ? [0, -1, 1] : [side];
-  for (const [text, level] of cross(namesOf(sheet, ribbon), levels)) {
-    const [y, width] = [sheet.y(ribbon.lane) + level * (band / 2 + 12), pen.measure(text, type) + 6];
+  for (const [text, level] of cross(namesOf(drawing, ribbon), levels)) {
+    const [y, width] = [drawing.y(ribbon.lane) + level * (band / 2 + 12), renderer.measure(text, type) + 6];
     for (let x = start; x + width <= end; x += 12) {
       const box = { x, y: y - 6, width, height: 12 };
-      if (!isFree(box, taken) || !isFree(box, lit)) continue;
+      if (!isFree(box, taken) || !isFree(box, highlighted)) continue;
       taken.push(box);
-      if (level !== 0) pen.box({ ...box, y: y - 8, height: 16 }, { fill: ink.paper, alpha: 0.9 }, 4);
-      return pen.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: ink.ink } : type);
+      if (level !== 0) renderer.box({ ...box, y: y - 8, height: 16 }, { fill: colors.paper, alpha: 0.9 }, 4);
+      return renderer.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: colors.ink } : type);
     }
   }
 }
 
-/** The longest first. */
-function namesOf({ voice: { words } }: Sheet, { kind, label, term = 0 }: Ribbon): string[] {
-  if (kind === "leads") return [label, words.term(term)];
-  return kind in words.short ? [label, words.short[kind as keyof typeof words.short]] : [label];
+/** Candidate labels, the longest first. */
+function namesOf({ narrator: { strings } }: DrawContext, { kind, label, term = 0 }: Ribbon): string[] {
+  if (kind === "leads") return [label, strings.term(term)];
+  return kind in strings.short ? [label, strings.short[kind as keyof typeof strings.short]] : [label];
 }
 
-/** An outline is filled by the truth, so the lane's own line must not run through it. */
-export function clearBand({ pen, ink, y, band }: Sheet, { ribbon: { kind, lane }, left, right }: Placed): void {
+/** Erases the lane's line inside an outlined band, whose fill shows the actual lease. */
+export function clearBand(
+  { renderer, colors, y, band }: DrawContext,
+  { ribbon: { kind, lane }, left, right }: Placed,
+): void {
   if (kind === "believes" || kind === "wrong" || kind === "lease")
-    pen.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: ink.paper });
+    renderer.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: colors.paper });
 }

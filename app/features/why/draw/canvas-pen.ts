@@ -1,11 +1,11 @@
-import { BASELINE, type Paint, type Pen, type Type } from "./pen.ts";
+import { BASELINE, type Paint, type Renderer, type CanvasTextStyle } from "./pen.ts";
 
 const shapes = new Map<string, Path2D>();
 
-export function canvasPen(context: CanvasRenderingContext2D, family: string): Pen {
-  // Setting a font is dear, even the same again.
+export function canvasRenderer(context: CanvasRenderingContext2D, family: string): Renderer {
+  // Setting a canvas font is slow, even to the same value.
   let font = "";
-  const setType = ({ bold, size }: Type): void => {
+  const setType = ({ bold, size }: CanvasTextStyle): void => {
     const wanted = `${bold ? 600 : 400} ${size}px ${family}`;
     if (wanted !== font) context.font = font = wanted;
   };

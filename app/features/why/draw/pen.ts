@@ -1,7 +1,7 @@
-/** The diagram is drawn once, with a pen that is a canvas or writes SVG. */
-import type { Box } from "../../../shared/draw/svg.ts";
+/** The drawing interface of the diagram, with one implementation for canvas and one for SVG. */
+import type { Rect } from "../../../shared/draw/svg.ts";
 
-export type Point = readonly [x: number, y: number];
+export type XY = readonly [x: number, y: number];
 
 export interface Paint {
   readonly fill?: string;
@@ -11,38 +11,38 @@ export interface Paint {
   readonly alpha?: number;
 }
 
-export interface Type {
+export interface CanvasTextStyle {
   readonly fill: string;
   readonly size: number;
   readonly bold?: boolean;
   readonly centred?: boolean;
 }
 
-export interface Pen {
-  line(points: readonly Point[], paint: Paint): void;
-  box(box: Box, paint: Paint, radius?: number): void;
-  /** Many plain ones at once. */
-  boxes(boxes: readonly Box[], paint: Paint): void;
-  shape(path: string, at: Point, scale: number, paint: Paint): void;
-  /** `at` is half way up the letters. */
-  text(text: string, at: Point, type: Type): void;
-  measure(text: string, type: Type): number;
-  clipped(box: Box, draw: () => void): void;
+export interface Renderer {
+  line(points: readonly XY[], paint: Paint): void;
+  box(box: Rect, paint: Paint, radius?: number): void;
+  /** Fills many plain rectangles at once. */
+  boxes(boxes: readonly Rect[], paint: Paint): void;
+  shape(path: string, at: XY, scale: number, paint: Paint): void;
+  /** `at` is at the vertical centre of the text. */
+  text(text: string, at: XY, type: CanvasTextStyle): void;
+  measure(text: string, type: CanvasTextStyle): number;
+  clipped(box: Rect, draw: () => void): void;
 }
 
-export function around([x, y]: Point, width: number, height = width): Box {
+export function around([x, y]: XY, width: number, height = width): Rect {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-export function disc(pen: Pen, at: Point, radius: number, paint: Paint): void {
-  pen.box(around(at, 2 * radius), paint, radius);
+export function disc(renderer: Renderer, at: XY, radius: number, paint: Paint): void {
+  renderer.box(around(at, 2 * radius), paint, radius);
 }
 
-/** The area that they share. */
-export function overlap(a: Box, b: Box): number {
+/** The area of the intersection. */
+export function overlap(a: Rect, b: Rect): number {
   const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
   return width <= 0 ? 0 : width * Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 }
 
-/** From the middle of the letters to their baseline, in sizes of the type. */
+/** The distance from the text's vertical centre to its baseline, in ems. */
 export const BASELINE = 0.35;

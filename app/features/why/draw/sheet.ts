@@ -1,50 +1,50 @@
-/** One drawing of the diagram: where things go, and what is there already. */
+/** The layout of one rendering of the diagram, with its click targets and the space already used by labels. */
 import { cumsum, sum } from "d3-array";
 import type { Chart, Spot, Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
-import type { Box } from "../../../shared/draw/svg.ts";
+import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
-import type { Charted, Look } from "../inquiry.ts";
-import { around, overlap, type Pen, type Point, type Type } from "./pen.ts";
+import type { LoadedChart, DiagramState } from "../inquiry.ts";
+import { around, overlap, type Renderer, type XY, type CanvasTextStyle } from "./pen.ts";
 
-export type Scene = Charted & Pick<Look, "answer" | "axis" | "window" | "picked" | "now">;
+export type DiagramInput = LoadedChart & Pick<DiagramState, "answer" | "axis" | "window" | "picked" | "now">;
 
-/** What can be clicked: a line, or a point. Among those in reach, `rank` is added to the distance. */
-export interface Target {
-  readonly from: Point;
-  readonly to: Point;
+/** A clickable line or point. `rank` is added to its distance from the pointer, so lower ranks win. */
+export interface HitTarget {
+  readonly from: XY;
+  readonly to: XY;
   readonly event: number;
   readonly rank: number;
 }
 
-export interface Sheet extends Scene {
-  readonly pen: Pen;
-  readonly ink: Palette;
-  readonly frame: Box;
-  /** The lanes' part, and that of the whole run below it. */
-  readonly plot: Box;
-  readonly overview: Box;
+export interface DrawContext extends DiagramInput {
+  readonly renderer: Renderer;
+  readonly colors: Palette;
+  readonly frame: Rect;
+  /** The area of the lanes, and that of the overview below them. */
+  readonly plot: Rect;
+  readonly overview: Rect;
   readonly shown: Stretch;
   /** The lanes that are drawn in full, the distance between them, and the height of a band. */
   readonly lanes: readonly number[];
   readonly pitch: number;
   readonly band: number;
-  /** In a lab the lock is the subject, and the log is not. The logs beside the lanes need room besides. */
+  /** Lock runs hide log entries. The logs beside the lanes also need a wide frame. */
   readonly showsEntries: boolean;
   readonly hasLogs: boolean;
-  /** Whether sentences stand where they happened; else only their numbers do. */
+  /** Whether an answer's steps are drawn with their text, or only their numbers. */
   readonly hasCaptions: boolean;
   readonly x: (at: Micros) => number;
   readonly y: (lane: number) => number;
   readonly instant: (x: number) => Micros;
-  readonly targets: Target[];
-  /** What a sentence should not cover. */
-  readonly taken: Box[];
+  readonly targets: HitTarget[];
+  /** The areas that captions should not cover. */
+  readonly taken: Rect[];
 }
 
 export const LOG_WIDTH = 96;
 const PITCH_MIN = 8;
-/** Among more clients than this, those that an answer is not about are folded to a part of a lane's height. */
+/** With more than CROWD clients, those that an answer does not involve shrink to this fraction of a lane. */
 const [CROWD, FOLDED] = [8, 0.04];
 const [ABOVE, BELOW, RULER, OVERVIEW] = [56, 44, 46, 58];
 
@@ -53,7 +53,7 @@ export function heightFor({ lanes }: Chart): number {
   return Math.max(Math.min(count, 8) * 32, count * PITCH_MIN) + ABOVE + BELOW + RULER + OVERVIEW;
 }
 
-function sharesOf({ reader, answer }: Scene): number[] {
+function sharesOf({ reader, answer }: DiagramInput): number[] {
   const { lanes } = reader.chart;
   const folds = answer !== null && lanes.filter(({ used, kind }) => used && kind === "client").length > CROWD;
   const spots = folds ? [...answer.steps, ...answer.chains.flat().map((link) => reader.spot(link))] : [];
@@ -63,15 +63,17 @@ function sharesOf({ reader, answer }: Scene): number[] {
   );
 }
 
-export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet {
-  const [{ chart }, { axis, window, voice }] = [scene.reader, scene];
+export function drawContextOf(scene: DiagramInput, renderer: Renderer, colors: Palette, frame: Rect): DrawContext {
+  const [{ chart }, { axis, window, narrator }] = [scene.reader, scene];
   const shares = sharesOf(scene);
   const lanes = shares.flatMap((share, lane) => (share === 1 ? [lane] : []));
   const isWide = frame.width >= 760;
   const showsEntries = chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
   const hasLogs = isWide && showsEntries;
   const logs = hasLogs ? LOG_WIDTH : 0;
-  const names = Math.max(...lanes.map((lane) => pen.measure(voice.name(lane), { fill: "", size: 13, bold: true })));
+  const names = Math.max(
+    ...lanes.map((lane) => renderer.measure(narrator.name(lane), { fill: "", size: 13, bold: true })),
+  );
   const left = Math.min(120, Math.max(32, Math.ceil(names) + 16)) + 10 + logs;
   const plot = {
     x: frame.x + left,
@@ -85,8 +87,8 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
   const scale = plot.width / (window.to - window.from);
   return {
     ...scene,
-    pen,
-    ink,
+    renderer,
+    colors,
     frame,
     plot,
     lanes,
@@ -94,53 +96,59 @@ export function sheetOf(scene: Scene, pen: Pen, ink: Palette, frame: Box): Sheet
     showsEntries,
     hasLogs,
     overview: { ...plot, y: plot.y + plot.height + RULER, height: OVERVIEW },
-    shown: { from: axis.instant(window.from), to: axis.instant(window.to) },
+    shown: { from: axis.toTime(window.from), to: axis.toTime(window.to) },
     band: Math.min(24, pitch - 2),
     hasCaptions: isWide,
-    x: (at) => plot.x + (axis.paper(at) - window.from) * scale,
+    x: (at) => plot.x + (axis.toAxis(at) - window.from) * scale,
     y: (lane) => ys[lane] ?? plot.y + 8,
-    instant: (x) => axis.instant(window.from + (x - plot.x) / scale),
+    instant: (x) => axis.toTime(window.from + (x - plot.x) / scale),
     targets: [],
     taken: [],
   };
 }
 
-export function pointOf({ x, y }: Sheet, { at, lane }: Spot): Point {
+export function pointOf({ x, y }: DrawContext, { at, lane }: Spot): XY {
   return [x(at), y(lane)];
 }
 
-/** No further than just out of sight, nor than the run has come: a dashed line of a million pixels would take its time. */
-export function within({ x, plot, reader }: Sheet, at: Micros): number {
+/** Clamps a time to the run's end and to just outside the plot, because very long dashed lines are slow to draw. */
+export function within({ x, plot, reader }: DrawContext, at: Micros): number {
   return Math.max(plot.x - 8, Math.min(x(Math.min(at, reader.chart.endsAt)), plot.x + plot.width + 8));
 }
 
 /** Writes the first text that fits into `room` and covers no other. */
-export function label(sheet: Sheet, texts: readonly string[], [x, y]: Point, room: number, type: Type): void {
+export function label(
+  drawing: DrawContext,
+  texts: readonly string[],
+  [x, y]: XY,
+  room: number,
+  type: CanvasTextStyle,
+): void {
   if (room < type.size) return;
   for (const text of texts) {
-    const width = sheet.pen.measure(text, type);
+    const width = drawing.renderer.measure(text, type);
     const box = around([type.centred ? x : x + width / 2, y], width + 6, type.size);
-    if (width > room || !isFree(box, sheet.taken)) continue;
-    sheet.taken.push(box);
-    return sheet.pen.text(text, [x, y], type);
+    if (width > room || !isFree(box, drawing.taken)) continue;
+    drawing.taken.push(box);
+    return drawing.renderer.text(text, [x, y], type);
   }
 }
 
-export function isFree(box: Box, others: readonly Box[]): boolean {
+export function isFree(box: Rect, others: readonly Rect[]): boolean {
   return others.every((other) => overlap(box, other) === 0);
 }
 
-export function shortened({ pen }: Sheet, text: string, room: number, type: Type): string {
-  if (pen.measure(text, type) <= room) return text;
+export function shortened({ renderer }: DrawContext, text: string, room: number, type: CanvasTextStyle): string {
+  if (renderer.measure(text, type) <= room) return text;
   const letters = Array.from(text).slice(0, Math.ceil(room / 5));
-  while (letters.length > 1 && pen.measure(`${letters.join("")}…`, type) > room) letters.pop();
+  while (letters.length > 1 && renderer.measure(`${letters.join("")}…`, type) > room) letters.pop();
   return `${letters.join("")}…`;
 }
 
 const REACH = 11;
 
 /** The event at a point; 0 if there is none. */
-export function eventAt({ targets }: Sheet, [x, y]: Point): number {
+export function eventAt({ targets }: DrawContext, [x, y]: XY): number {
   let best = { event: 0, score: Infinity };
   for (const { from, to, event, rank } of targets) {
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];

@@ -1,17 +1,18 @@
-import { type Attributes, type Box, escaped, rounded, tag } from "../../../shared/draw/svg.ts";
-import { BASELINE, type Paint, type Pen } from "./pen.ts";
+/** Renders the diagram as an SVG document. */
+import { type Attributes, type Rect, escaped, rounded, tag } from "../../../shared/draw/svg.ts";
+import { BASELINE, type Paint, type Renderer } from "./pen.ts";
 
 function painted({ fill = "none", stroke, width, dash, alpha }: Paint): Attributes {
   return { fill, stroke, "stroke-width": width, "stroke-dasharray": dash?.join(" "), opacity: alpha };
 }
 
-interface Document extends Pick<Box, "width" | "height"> {
+interface Document extends Pick<Rect, "width" | "height"> {
   readonly title: string;
   readonly family: string;
-  readonly measure: Pen["measure"];
+  readonly measure: Renderer["measure"];
 }
 
-export function svgOf({ width, height, title, family, measure }: Document, draw: (pen: Pen) => void): string {
+export function svgOf({ width, height, title, family, measure }: Document, draw: (renderer: Renderer) => void): string {
   const parts = [tag("title", {}, escaped(title))];
   const add = (...written: Parameters<typeof tag>): void => void parts.push(tag(...written));
   draw({

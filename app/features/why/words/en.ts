@@ -1,8 +1,8 @@
 import type { Sentences } from "../../../../engine/explain.ts";
 import { MESSAGES } from "../../../views/why-button/messages.ts";
 
-/** Names, spans and entries come in words. */
-export type Sayings = {
+/** English strings for the "Why?" diagram. Names, durations and entries arrive already formatted. */
+export type PhraseStrings = {
   readonly [Says in keyof Sentences]: (
     figures: {
       readonly [Name in keyof Sentences[Says]]: Name extends "span" ? string : Sentences[Says][Name];
@@ -10,7 +10,7 @@ export type Sayings = {
   ) => string;
 };
 
-const says: Sayings = {
+const says: PhraseStrings = {
   whyThis: () => "Why did this happen?",
   whyWon: ({ who, term }) => `Why did ${who} win term ${term}?`,
   whyNoLeader: () => "Why is there no leader?",
@@ -127,7 +127,7 @@ export const EN = {
   gets: (who: string, what: string, from: string) => `${who} gets “${what}” from ${from}.`,
   buffers: (who: string, what: string, from: string) => `“${what}” from ${from} waits for ${who} to resume.`,
   loses: (from: string, what: string, to: string, why: string) => `“${what}” from ${from} never reaches ${to}: ${why}.`,
-  /** Rules that are met often, without their figures: the last step has those. */
+  /** Short forms of common rules. The answer's last step gives their values. */
   rules: {
     "one-vote-a-term": "A server has one vote per term, and this one had already voted.",
     "log-up-to-date": "The candidate’s log is behind the voter’s.",
@@ -151,7 +151,7 @@ export const EN = {
   entry: (label: string) => (label === "" ? "a no-op entry" : `“${label}”`),
   resource: "file",
   leases: "leases",
-  /** The owner of a key that no program of the lab goes by. */
+  /** The owner of a key that belongs to none of the run's clients. */
   stranger: "An unknown owner",
   many: (count: number) => `${count} others`,
 
@@ -174,7 +174,7 @@ export const EN = {
   disk: "disk",
   logsBefore: "logs before",
   logsAfter: "logs after",
-  rushed: (span: string) => `${span}, fast-forward`,
+  compressed: (span: string) => `${span}, fast-forward`,
 
   diagram: MESSAGES.en.diagram,
   why: MESSAGES.en.why,

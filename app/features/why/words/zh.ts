@@ -147,7 +147,7 @@ export const ZH: typeof EN = {
   disk: "落盘",
   logsBefore: "之前的日志",
   logsAfter: "之后的日志",
-  rushed: (span) => `${span}，快进`,
+  compressed: (span) => `${span}，快进`,
 
   diagram: MESSAGES["zh-CN"].diagram,
   why: MESSAGES["zh-CN"].why,

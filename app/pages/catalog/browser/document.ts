@@ -10,6 +10,6 @@ export function one(selector: string, within: ParentNode = document): HTMLElemen
   return present(all(selector, within)[0], selector);
 }
 
-export function asked(name: string): string {
+export function queryValue(name: string): string {
   return queryParam(name) ?? "";
 }

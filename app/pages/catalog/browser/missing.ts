@@ -1,8 +1,10 @@
 import { parseParams } from "../../../shared/url/location.ts";
 import { all, one } from "./document.ts";
 
-/** The 404 page is written for `story/ID/`, and served at any address: that tells where the site is, and what was meant. */
-export function fitToAddress(): void {
+/**
+ * The 404 page is built for `story/ID/` but served at any URL, so its links and search term are derived from the URL.
+ */
+export function adaptToUrl(): void {
   const known = one(".missing").dataset["root"] ?? "/";
   const [, root = known, id = ""] = /^(.*\/)(?:story|stories|compare)(?:\/([^/]*)|$)/.exec(location.pathname) ?? [];
   for (const link of all<HTMLAnchorElement>("a:not([lang])"))

@@ -1,7 +1,7 @@
-/** The list's search: the rows that the page holds are its index, and copies of them its results. */
+/** The catalogue's search UI. The rows in the page are the index, and the results are copies of them. */
 import { setQuery } from "../../../shared/url/location.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
-import { all, asked, one } from "./document.ts";
+import { all, queryValue, one } from "./document.ts";
 import { search, type Searchable } from "./search.ts";
 
 interface Entry extends Searchable {
@@ -10,17 +10,17 @@ interface Entry extends Searchable {
   readonly tone: string | undefined;
 }
 
-export function followSearch(): void {
+export function initSearch(): void {
   const entries = all(".row").map(entryOf);
   const field = one("#q") as HTMLInputElement;
   const refresh = (ending: string): void => {
     show(entries, field.value, ending);
     setQuery({ q: field.value, ending: ending === "all" ? "" : ending });
   };
-  // What was typed while the page came stays.
-  field.value ||= asked("q");
-  refresh(asked("ending"));
-  // Pinyin is no query yet. Phones compose English words too, and those are.
+  // Keep anything that was typed while the page was loading.
+  field.value ||= queryValue("q");
+  refresh(queryValue("ending"));
+  // Unfinished Pinyin input is not a query. Phones also compose English words, and those are.
   field.addEventListener("input", ({ isComposing }) => (isComposing && field.matches(":lang(zh)")) || refresh("all"));
   field.addEventListener("compositionend", () => refresh("all"));
   one("fieldset").addEventListener("change", ({ target }) => refresh((target as HTMLInputElement).value));

@@ -1,16 +1,16 @@
-import { stillOf } from "../../../features/export/canvas.ts";
+import { imageBlob } from "../../../features/export/canvas.ts";
 import { snapshotOf } from "../../../features/export/snapshot.ts";
 import { saveFile } from "../../../shared/ui/save-file.ts";
 import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { one } from "./document.ts";
 
-/** Buttons that save a comparison as it is shown. Without a script they would do nothing, so they are made here. */
-export function offerSaving(chart: HTMLElement): void {
+/** Adds the buttons that save a comparison as an image. They need JavaScript, so they are not in the HTML. */
+export function addSaveButtons(chart: HTMLElement): void {
   const buttons = (["svg", "png"] as const).map((as) =>
     Object.assign(document.createElement("button"), {
       textContent: `↓ ${as.toUpperCase()}`,
       onclick: async () =>
-        saveFile(await stillOf(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
+        saveFile(await imageBlob(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
     }),
   );
   const row = Object.assign(document.createElement("p"), { className: "saves" });

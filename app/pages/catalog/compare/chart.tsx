@@ -1,22 +1,22 @@
-/** Several runs on one axis, each with its verdict; and the same as a table. */
+/** A comparison chart: several runs on one time axis, each with its verdict, and the same data as a table. */
 import type { Span } from "../../../../engine/replay.ts";
 import { seconds } from "../axis.ts";
 import { termOf, textOf, titleOf } from "../entry.ts";
 import { Axis, Legend } from "../picture.tsx";
 import { Verdict } from "../rows.tsx";
-import { Both, ENGLISH, type Words } from "../words.tsx";
-import { type Compared, type LabCase, loses, type Row } from "./compared.ts";
+import { Bilingual, ENGLISH, type CatalogStrings } from "../words.tsx";
+import { type ComparisonResult, type LabCase, loses, type ComparisonRow } from "./compared.ts";
 import { Lanes, programsOf } from "./lanes.tsx";
-import { durabilityWords, expiryWords } from "./settings.ts";
+import { describeDurability, describeExpiry } from "./settings.ts";
 
-/** `root` is the way from the page to the site's. */
+/** `root` is the relative path to the site's root. */
 export interface ChartProps {
-  readonly compared: Compared;
+  readonly compared: ComparisonResult;
   readonly root: string;
 }
 
 export const casePage = (root: string, { id }: LabCase): string => `${root}story/${encodeURIComponent(id)}/`;
-export const lockName = ({ sandbox }: Words, lock = ""): string => sandbox.find(`lab.system.${lock}`) ?? lock;
+export const lockName = ({ sandbox }: CatalogStrings, lock = ""): string => sandbox.find(`lab.system.${lock}`) ?? lock;
 
 export function Chart({ compared, root }: ChartProps) {
   const { rows } = compared;
@@ -30,17 +30,17 @@ export function Chart({ compared, root }: ChartProps) {
           <li key={row.run.id} data-id={row.run.id}>
             <p>
               <a href={casePage(root, row.run)}>
-                <Both say={(words) => nameOf(row, compared, words)} />
+                <Bilingual render={(strings) => nameOf(row, compared, strings)} />
               </a>
               <small>
-                <Both say={(words) => moreOf(row, compared, words)} />
+                <Bilingual render={(strings) => moreOf(row, compared, strings)} />
               </small>
             </p>
             <Lanes row={row} axis={axis} />
             <Verdicts row={row} root={root} />
             {row.fenced === null && (
               <p className="text">
-                <Both say={(words) => textOf(row.run, words)} />
+                <Bilingual render={(strings) => textOf(row.run, strings)} />
               </p>
             )}
           </li>
@@ -51,22 +51,22 @@ export function Chart({ compared, root }: ChartProps) {
   );
 }
 
-const isAlone = ({ run }: Row, { rows }: Compared): boolean =>
+const isAlone = ({ run }: ComparisonRow, { rows }: ComparisonResult): boolean =>
   rows.filter((other) => other.run.program?.lock === run.program?.lock).length === 1;
 
-/** By its lock, where that tells it from the others. */
-function nameOf(row: Row, compared: Compared, words: Words): string {
-  return isAlone(row, compared) ? lockName(words, row.run.program?.lock) : titleOf(row.run, words);
+/** A row is named after its lock, unless another row uses the same lock. */
+function nameOf(row: ComparisonRow, compared: ComparisonResult, strings: CatalogStrings): string {
+  return isAlone(row, compared) ? lockName(strings, row.run.program?.lock) : titleOf(row.run, strings);
 }
 
-function moreOf(row: Row, compared: Compared, words: Words): string {
+function moreOf(row: ComparisonRow, compared: ComparisonResult, strings: CatalogStrings): string {
   const { run } = row;
-  const settings = [expiryWords(run, words.compare), durabilityWords(run, words.compare)];
-  const parts = [!isAlone(row, compared) && termOf(run, words), ...settings];
+  const settings = [describeExpiry(run, strings.compare), describeDurability(run, strings.compare)];
+  const parts = [!isAlone(row, compared) && termOf(run, strings), ...settings];
   return parts.filter(Boolean).join(" · ");
 }
 
-export function Verdicts({ row: { run, fenced }, root }: { readonly row: Row; readonly root: string }) {
+export function Verdicts({ row: { run, fenced }, root }: { readonly row: ComparisonRow; readonly root: string }) {
   if (fenced === null)
     return (
       <div className="verdicts">
@@ -79,9 +79,9 @@ export function Verdicts({ row: { run, fenced }, root }: { readonly row: Row; re
     <div className="verdicts">
       {[run, fenced].map((one) => (
         <a key={one.id} className="ending" data-tone={loses(one) ? "wrong" : "well"} href={casePage(root, one)}>
-          <Both say={({ compare }) => (loses(one) ? compare.lost : compare.kept)} />
+          <Bilingual render={({ compare }) => (loses(one) ? compare.lost : compare.kept)} />
           <small>
-            <Both say={({ compare }) => (one === run ? compare.open : compare.fenced)} />
+            <Bilingual render={({ compare }) => (one === run ? compare.open : compare.fenced)} />
           </small>
         </a>
       ))}
@@ -94,7 +94,7 @@ function Table({ compared, root }: ChartProps) {
   return (
     <details>
       <summary>
-        <Both say={({ compare }) => compare.asTable} />
+        <Bilingual render={({ compare }) => compare.asTable} />
       </summary>
       <div className="wide">
         <table>
@@ -102,7 +102,7 @@ function Table({ compared, root }: ChartProps) {
             <tr>
               {ENGLISH.compare.columns.map((name, i) => (
                 <th key={name} scope="col">
-                  <Both say={({ compare }) => compare.columns[i]} />
+                  <Bilingual render={({ compare }) => compare.columns[i]} />
                 </th>
               ))}
             </tr>
@@ -112,11 +112,11 @@ function Table({ compared, root }: ChartProps) {
               <tr key={run.id}>
                 <th scope="row">
                   <a href={casePage(root, run)}>
-                    <Both say={(words) => titleOf(run, words)} />
+                    <Bilingual render={(strings) => titleOf(run, strings)} />
                   </a>
                 </th>
                 <td className="told">
-                  <Both say={(words) => courseWords(run, words)} />
+                  <Bilingual render={(strings) => describeLanes(run, strings)} />
                 </td>
                 <td>{seconds(run.course.unused)} s</td>
                 <td>{run.course.messages}</td>
@@ -130,8 +130,8 @@ function Table({ compared, root }: ChartProps) {
   );
 }
 
-/** A line for each lane. */
-function courseWords(run: LabCase, { legend, view, compare }: Words): string {
+/** A text alternative to the chart, with one line per lane. */
+function describeLanes(run: LabCase, { legend, view, compare }: CatalogStrings): string {
   const { writes, outages } = run.course;
   const during = ({ from, to }: Span) => `${seconds(from)}–${seconds(to)}`;
   const remarks = { taken: "", refused: ` (${view.refused})`, lost: ` (${compare.lost})` };

@@ -1,30 +1,30 @@
-/** `compare/`, which answers "which lock?", and `compare/ID/` for each comparison. */
+/** The overview at `compare/`, which helps to choose a lock, and one page per comparison at `compare/ID/`. */
 import type { ReactNode } from "react";
 import { present } from "../../../../engine/index.ts";
 import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
 import type { Outcome } from "../../../../engine/outcomes.ts";
-import { endingWords } from "../entry.ts";
-import { Both, ENGLISH, type Said, type Words } from "../words.tsx";
+import { describeEnding } from "../entry.ts";
+import { Bilingual, ENGLISH, type Translate, type CatalogStrings } from "../words.tsx";
 import { Chart, lockName, Verdicts } from "./chart.tsx";
-import { type Compared, comparedOf, goesWrong, systemsOf, upshotOf } from "./compared.ts";
-import { cellWords } from "./settings.ts";
+import { type ComparisonResult, comparedOf, goesWrong, systemsOf, summaryOf } from "./compared.ts";
+import { describeCell } from "./settings.ts";
 
 interface Page {
   readonly path: string;
-  /** The way from there to the site's. */
+  /** The relative path to the site's root. */
   readonly root: string;
-  readonly title: Said;
+  readonly title: Translate;
   readonly description: string;
   readonly main: ReactNode;
 }
 
-type All = { readonly all: readonly Compared[] };
+type All = { readonly all: readonly ComparisonResult[] };
 
-/** What every lock is asked. The first is drawn. */
+/** The faults that every lock is tested with. The first is shown as a chart. */
 const FAULTS = ["pause", "holder-dies", "leader-dies", "power-cut"];
 
 const nameOf =
-  (id: string): Said =>
+  (id: string): Translate =>
   ({ sandbox }) =>
     sandbox.find(`lab.compare.${id}`) ?? id;
 
@@ -42,40 +42,40 @@ export function comparePages(outcomes: readonly Outcome[]): Page[] {
       path: `/compare/${compared.id}/`,
       root: "../../",
       title: nameOf(compared.id),
-      description: upshotWords(compared, ENGLISH),
-      main: <One compared={compared} />,
+      description: describeSummary(compared, ENGLISH),
+      main: <ComparisonPage compared={compared} />,
     })),
   ];
 }
 
-function upshotWords(compared: Compared, words: Words): string {
-  const { compare } = words;
-  const upshot = upshotOf(compared);
+function describeSummary(compared: ComparisonResult, strings: CatalogStrings): string {
+  const { compare } = strings;
+  const upshot = summaryOf(compared);
   if (upshot.is === "fence") return compare.fence(upshot.lost, upshot.saved, upshot.of);
-  if (upshot.is === "wrong") return compare.wrong(upshot.count, upshot.of, ...whereAndHow(compared, words));
+  if (upshot.is === "wrong") return compare.wrong(upshot.count, upshot.of, ...whereAndHow(compared, strings));
   if (upshot.is === "safe") return compare.safe(upshot.of);
   return (upshot.is === "idle" ? compare.idle : compare.wakeUps)(upshot.least, upshot.most);
 }
 
-/** The systems on which it goes wrong, unless that is all; and the verdict, if all that go wrong have the same. */
-function whereAndHow({ rows }: Compared, words: Words): [where: string, how: string] {
+/** Names the systems that fail, unless all do, and their verdict, if they all share one. */
+function whereAndHow({ rows }: ComparisonResult, strings: CatalogStrings): [where: string, how: string] {
   const wrong = rows.filter(goesWrong);
-  const [how = "", ...others] = new Set(wrong.map(({ run }) => endingWords(run.ending, words).verdict));
+  const [how = "", ...others] = new Set(wrong.map(({ run }) => describeEnding(run.ending, strings).verdict));
   const where = systemsOf(wrong).length < systemsOf(rows).length ? systemsOf(wrong) : [];
-  return [words.view.lab.names(where), others.length === 0 ? how : ""];
+  return [strings.view.lab.names(where), others.length === 0 ? how : ""];
 }
 
-function One({ compared }: { readonly compared: Compared }) {
+function ComparisonPage({ compared }: { readonly compared: ComparisonResult }) {
   return (
     <main className="compare">
       <Top name={compared.id} compared={compared} about={({ compare }) => compare.oneAxis} />
       <Chart compared={compared} root="../../" />
       <p className="ways">
         <a href="../#which">
-          <Both say={({ compare }) => compare.which} />
+          <Bilingual render={({ compare }) => compare.which} />
         </a>
         <a href="../#others">
-          <Both say={({ compare }) => compare.others} />
+          <Bilingual render={({ compare }) => compare.others} />
         </a>
       </p>
     </main>
@@ -94,7 +94,7 @@ function Overview({ all }: All) {
     <main className="compare">
       <Top name="all" compared={first} about={({ compare }) => compare.pauseAbout}>
         <a href="#which">
-          <Both say={({ compare }) => compare.which} />
+          <Bilingual render={({ compare }) => compare.which} />
         </a>
       </Top>
       <Chart compared={first} root="../" />
@@ -113,8 +113,8 @@ function Overview({ all }: All) {
 
 interface TopProps {
   readonly name: string;
-  readonly compared: Compared;
-  readonly about: Said;
+  readonly compared: ComparisonResult;
+  readonly about: Translate;
   readonly children?: ReactNode;
 }
 
@@ -122,14 +122,14 @@ function Top({ name, compared, about, children }: TopProps) {
   return (
     <hgroup>
       <h1>
-        <Both say={nameOf(name)} />
+        <Bilingual render={nameOf(name)} />
       </h1>
       <p className="upshot">
-        <Both say={(words) => upshotWords(compared, words)} />
+        <Bilingual render={(strings) => describeSummary(compared, strings)} />
       </p>
       <p>
-        <Both say={about} />
-        <Both say={({ compare }) => compare.play} />
+        <Bilingual render={about} />
+        <Bilingual render={({ compare }) => compare.play} />
         {children}
       </p>
     </hgroup>
@@ -144,33 +144,33 @@ function Section({
   return (
     <section>
       <h2 id={id}>
-        <Both say={({ compare }) => compare[id]} />
+        <Bilingual render={({ compare }) => compare[id]} />
       </h2>
       <p>
-        <Both say={about} />
+        <Bilingual render={about} />
       </p>
       {children}
     </section>
   );
 }
 
-/** The locks of the first comparison, each with its first row in all of them. */
+/** A table of locks by faults. It lists the locks of the first comparison, and uses each lock's first row. */
 function Matrix({ all }: All) {
   const locks = new Set(all[0]?.rows.map(({ run }) => run.program?.lock));
-  const cell = ({ id, rows }: Compared, lock?: string) => {
+  const cell = ({ id, rows }: ComparisonResult, lock?: string) => {
     const row = rows.find(({ run }) => run.program?.lock === lock);
     if (row === undefined)
       return (
         <td key={id}>
-          <Both say={({ compare }) => compare.notRun} />
+          <Bilingual render={({ compare }) => compare.notRun} />
         </td>
       );
     return (
       <td key={id}>
         <Verdicts row={row} root="../" />
-        {cellWords(row.run, ENGLISH.compare) !== "" && (
+        {describeCell(row.run, ENGLISH.compare) !== "" && (
           <small className="settings">
-            <Both say={({ compare }) => cellWords(row.run, compare)} />
+            <Bilingual render={({ compare }) => describeCell(row.run, compare)} />
           </small>
         )}
       </td>
@@ -182,12 +182,12 @@ function Matrix({ all }: All) {
         <thead>
           <tr>
             <th scope="col">
-              <Both say={({ compare }) => compare.lock} />
+              <Bilingual render={({ compare }) => compare.lock} />
             </th>
             {all.map(({ id }) => (
               <th key={id} scope="col">
                 <a href={`${id}/`}>
-                  <Both say={nameOf(id)} />
+                  <Bilingual render={nameOf(id)} />
                 </a>
               </th>
             ))}
@@ -197,7 +197,7 @@ function Matrix({ all }: All) {
           {Array.from(locks, (lock) => (
             <tr key={lock}>
               <th scope="row">
-                <Both say={(words) => lockName(words, lock)} />
+                <Bilingual render={(strings) => lockName(strings, lock)} />
               </th>
               {all.map((compared) => cell(compared, lock))}
             </tr>
@@ -216,14 +216,14 @@ function Advice() {
         <div key={lock}>
           <dt>
             <a href={`../stories/#${lock}`}>
-              <Both say={(words) => lockName(words, lock)} />
+              <Bilingual render={(strings) => lockName(strings, lock)} />
             </a>
           </dt>
           <dd>
-            <Both say={({ sandbox }) => sandbox.find(`lab.take.${lock}`)} />
+            <Bilingual render={({ sandbox }) => sandbox.find(`lab.take.${lock}`)} />
             {has(`lab.duty.${lock}`) && (
               <small>
-                <Both say={({ sandbox, compare }) => compare.duty + sandbox.find(`lab.duty.${lock}`)} />
+                <Bilingual render={({ sandbox, compare }) => compare.duty + sandbox.find(`lab.duty.${lock}`)} />
               </small>
             )}
           </dd>
@@ -233,7 +233,7 @@ function Advice() {
   );
 }
 
-/** Those of most systems first. */
+/** Lists the comparisons, those that cover the most systems first. */
 function Others({ all }: All) {
   return (
     <ul className="others">
@@ -242,10 +242,11 @@ function Others({ all }: All) {
         .map((compared) => (
           <li key={compared.id}>
             <a href={`${compared.id}/`}>
-              <Both say={nameOf(compared.id)} />
+              <Bilingual render={nameOf(compared.id)} />
             </a>
             <small>
-              {systemsOf(compared.rows).join(", ")} · <Both say={(words) => upshotWords(compared, words)} />
+              {systemsOf(compared.rows).join(", ")} ·{" "}
+              <Bilingual render={(strings) => describeSummary(compared, strings)} />
             </small>
           </li>
         ))}

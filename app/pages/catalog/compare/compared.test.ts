@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
 import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
-import { comparedOf, goesWrong, upshotOf } from "./compared.ts";
+import { comparedOf, goesWrong, summaryOf } from "./compared.ts";
 import { COMPARE_EN } from "./en.ts";
-import { cellWords } from "./settings.ts";
+import { describeCell } from "./settings.ts";
 
 function upshot(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
   const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
-  return upshotOf(comparedOf({ id: "tried", rows, stories }, outcomes));
+  return summaryOf(comparedOf({ id: "tried", rows, stories }, outcomes));
 }
 
 it.each(COMPARISONS)("$id compares cases that there are, two at least", ({ stories }) => {
@@ -69,5 +69,5 @@ it.each([
   ["power-cut-redis-durable", "fsync on every write"],
   ["leader-dies", ""],
 ])("the cell of %s states the setting that its verdict depends on", (story, setting) => {
-  expect(cellWords(caseOf(story).run, COMPARE_EN)).toBe(setting);
+  expect(describeCell(caseOf(story).run, COMPARE_EN)).toBe(setting);
 });

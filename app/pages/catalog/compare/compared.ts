@@ -1,4 +1,4 @@
-/** A comparison with the runs of its rows, and the one thing that can be said of them all. */
+/** Joins a comparison with the outcomes of its runs, and summarises them. */
 import { type Micros, present, SECOND } from "../../../../engine/index.ts";
 import type { Comparison } from "../../../../engine/lab-stories.ts";
 import type { CaseOutcome, LabCourse, Outcome } from "../../../../engine/outcomes.ts";
@@ -6,27 +6,27 @@ import { isCase, toneOf } from "../entry.ts";
 
 export type LabCase = CaseOutcome & { readonly course: LabCourse };
 
-export interface Row {
+export interface ComparisonRow {
   readonly run: LabCase;
-  /** The same, where the file checks tokens. */
+  /** The same run with a resource that checks fencing tokens. */
   readonly fenced: LabCase | null;
 }
 
-export interface Compared {
+export interface ComparisonResult {
   readonly id: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly ComparisonRow[];
 }
 
-export type Upshot =
+export type ComparisonSummary =
   | { readonly is: "fence"; readonly lost: number; readonly saved: number; readonly of: number }
   | { readonly is: "wrong"; readonly count: number; readonly of: number }
   | { readonly is: "idle" | "wake-ups"; readonly least: number; readonly most: number }
   | { readonly is: "safe"; readonly of: number };
 
-/** Less is a matter of when somebody happens to ask. */
+/** Smaller differences in idle time depend only on when a client happens to retry. */
 const IDLE_MIN: Micros = 2 * SECOND;
 
-export function comparedOf({ id, rows }: Comparison, outcomes: readonly Outcome[]): Compared {
+export function comparedOf({ id, rows }: Comparison, outcomes: readonly Outcome[]): ComparisonResult {
   const caseOf = (story: string): LabCase => {
     const found = outcomes.find((outcome) => outcome.id === story);
     const run = present(found === undefined || isCase(found) ? found : found.asCase, `case ${story} of ${id}`);
@@ -38,21 +38,23 @@ export function comparedOf({ id, rows }: Comparison, outcomes: readonly Outcome[
   };
 }
 
-/** A write that the fence refused has lost nothing. */
+/** A write that fencing refused is not a lost update. */
 export const loses = ({ ending }: LabCase): boolean => ending.is === "lost-update";
-export const goesWrong = ({ run }: Row): boolean => toneOf(run.ending) === "wrong";
-export const systemsOf = (rows: readonly Row[]): string[] => [...new Set(rows.map(({ run }) => run.course.system))];
+export const goesWrong = ({ run }: ComparisonRow): boolean => toneOf(run.ending) === "wrong";
+export const systemsOf = (rows: readonly ComparisonRow[]): string[] => [
+  ...new Set(rows.map(({ run }) => run.course.system)),
+];
 
-export function upshotOf({ rows }: Compared): Upshot {
+export function summaryOf({ rows }: ComparisonResult): ComparisonSummary {
   const of = rows.length;
   const lost = rows.filter(({ run }) => loses(run));
   const saved = lost.filter(({ fenced }) => fenced !== null && !loses(fenced)).length;
   if (saved > 0) return { is: "fence", lost: lost.length, saved, of };
   const count = rows.filter(goesWrong).length;
   if (count > 0) return { is: "wrong", count, of };
-  const range = (figure: "unused" | "wakeUps") => {
-    const figures = rows.map(({ run }) => run.course[figure]);
-    return { least: Math.min(...figures), most: Math.max(...figures) };
+  const range = (metric: "unused" | "wakeUps") => {
+    const values = rows.map(({ run }) => run.course[metric]);
+    return { least: Math.min(...values), most: Math.max(...values) };
   };
   if (rows.some(({ run: { ending } }) => ending.is === "in-turn" && ending.herd !== null))
     return { is: "wake-ups", ...range("wakeUps") };

@@ -1,25 +1,25 @@
-/** One row's picture: its programs, its file and its servers' crashes, on the axis of all rows. */
+/** Draws one row of a comparison: lanes for its clients, the shared file and server crashes. */
 import type { ReactNode } from "react";
 import type { Micros } from "../../../../engine/index.ts";
 import type { LabCourse, ProgramLane } from "../../../../engine/outcomes.ts";
 import { part } from "../../../../engine/replay.ts";
 import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
-import { Marks, RunPicture } from "../picture.tsx";
-import { Both, CHINESE, ENGLISH, type Said } from "../words.tsx";
-import { type LabCase, loses, type Row } from "./compared.ts";
+import { Marks, RunThumbnail } from "../picture.tsx";
+import { Bilingual, CHINESE, ENGLISH, type Translate } from "../words.tsx";
+import { type LabCase, loses, type ComparisonRow } from "./compared.ts";
 
 const LANES_MAX = 5;
-/** Parts of the axis: a band has room for words; a wait is more than a round trip. */
-const WORDED_MIN = 0.2;
+/** As fractions of the axis: the narrowest band with a label, and the shortest wait that is more than a round trip. */
+const LABELLED_MIN = 0.2;
 const WAIT_MIN = 0.008;
 
 export const programsOf = ({ seen }: LabCase): readonly ProgramLane[] => ("lanes" in seen ? seen.lanes : []);
 
-export function Lanes({ row, axis }: { readonly row: Row; readonly axis: Micros }) {
+export function Lanes({ row, axis }: { readonly row: ComparisonRow; readonly axis: Micros }) {
   const { run } = row;
   const { writes, outages, leases } = run.course;
-  if (programsOf(run).length > LANES_MAX) return <RunPicture outcome={run} axis={axis} />;
+  if (programsOf(run).length > LANES_MAX) return <RunThumbnail outcome={run} axis={axis} />;
   return (
     <div className="lanes" aria-hidden>
       {programsOf(run).map((lane) => (
@@ -28,12 +28,12 @@ export function Lanes({ row, axis }: { readonly row: Row; readonly axis: Micros 
         </Lane>
       ))}
       {writes.length > 0 && (
-        <Lane name={<Both say={({ view }) => view.fileLane} />}>
+        <Lane name={<Bilingual render={({ view }) => view.fileLane} />}>
           <File row={row} axis={axis} />
         </Lane>
       )}
       {outages.length > 0 && (
-        <Lane name={<Both say={({ view }) => view.lab.hostsLane} />}>
+        <Lane name={<Bilingual render={({ view }) => view.lab.hostsLane} />}>
           <line className="follows" x2={percent(run.endsAt / axis)} y1="50%" y2="50%" />
           <Marks
             bands={outages.map((span) => ({ ...span, kind: "down" }))}
@@ -75,33 +75,35 @@ function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
           bands={[kind === "holds" || kind === "unaware" ? { ...band, fill } : band]}
           axis={linearAxis({ from: 0, to: axis }, 0, 1)}
         />
-        {kind === "wrong" && width >= WORDED_MIN && <Label x={from / axis} say={({ view }) => view.thinksSo(name)} />}
+        {kind === "wrong" && width >= LABELLED_MIN && (
+          <Label x={from / axis} render={({ view }) => view.thinksSo(name)} />
+        )}
       </g>
     );
   });
 }
 
-function Label({ x, say }: { readonly x: number; readonly say: Said }) {
+function Label({ x, render }: { readonly x: number; readonly render: Translate }) {
   return (
     <text x={percent(x)} y="50%" dx="6" dy="0.35em">
-      <tspan lang="en">{say(ENGLISH)}</tspan>
-      <tspan lang="zh-CN">{say(CHINESE)}</tspan>
+      <tspan lang="en">{render(ENGLISH)}</tspan>
+      <tspan lang="zh-CN">{render(CHINESE)}</tspan>
     </text>
   );
 }
 
-/** A dot for each write. Where a fence makes the difference, the line forks: without it above, with it below. */
-function File({ row: { run, fenced }, axis }: { readonly row: Row; readonly axis: Micros }) {
+/** A dot for each write. Where fencing changes the outcome, the line forks: unfenced above, fenced below. */
+function File({ row: { run, fenced }, axis }: { readonly row: ComparisonRow; readonly axis: Micros }) {
   const { writes } = run.course;
   const x = (at: Micros): string => percent(at / axis);
-  const harm = writes.find(({ came }) => came === "lost")?.at;
-  const forks = harm !== undefined && fenced !== null && !loses(fenced);
+  const lostAt = writes.find(({ came }) => came === "lost")?.at;
+  const forks = lostAt !== undefined && fenced !== null && !loses(fenced);
   return (
     <>
       <line className="follows" x2={x(writes[0]?.at ?? 0)} y1="50%" y2="50%" />
-      <line className="file" x1={x(writes[0]?.at ?? 0)} x2={x(harm ?? run.endsAt)} y1="50%" y2="50%" />
-      {harm !== undefined && (
-        <svg x={x(harm)} width={x(run.endsAt - harm)} y="50%">
+      <line className="file" x1={x(writes[0]?.at ?? 0)} x2={x(lostAt ?? run.endsAt)} y1="50%" y2="50%" />
+      {lostAt !== undefined && (
+        <svg x={x(lostAt)} width={x(run.endsAt - lostAt)} y="50%">
           {forks && <Branch came="kept" y={9} />}
           <Branch came="lost" y={forks ? -9 : 0} />
         </svg>
@@ -110,7 +112,7 @@ function File({ row: { run, fenced }, axis }: { readonly row: Row; readonly axis
         <circle
           key={who + at}
           className="write"
-          data-came={forks && at === harm ? "fork" : came}
+          data-came={forks && at === lostAt ? "fork" : came}
           cx={x(at)}
           cy="50%"
           r={came === "taken" ? 3.5 : 5.5}

@@ -5,26 +5,26 @@ import type { LabCase } from "./compared.ts";
 /** These locks have no expiry of their own. Their programs get one by setting a timeout for idle sessions. */
 const SESSION_LOCKS: ReadonlySet<string | undefined> = new Set(["pg-row", "pg-advisory"]);
 
-export function expiryWords({ course, program }: LabCase, words: typeof COMPARE_EN): string | null {
+export function describeExpiry({ course, program }: LabCase, strings: typeof COMPARE_EN): string | null {
   const span = course.leases.find((lease) => lease.span !== null)?.span ?? null;
-  if (SESSION_LOCKS.has(program?.lock)) return span === null ? words.noExpiry : words.idleTimeout(span);
-  return span === null ? null : words.expires(span);
+  if (SESSION_LOCKS.has(program?.lock)) return span === null ? strings.noExpiry : strings.idleTimeout(span);
+  return span === null ? null : strings.expires(span);
 }
 
-/** How the servers keep a write, where a server fails and the system offers a choice. */
-export function durabilityWords({ course, program }: LabCase, words: typeof COMPARE_EN): string | null {
+/** Describes write durability, if a server fails in this run and the system offers a choice. */
+export function describeDurability({ course, program }: LabCase, strings: typeof COMPARE_EN): string | null {
   const { setup, servers, outages } = course;
   if (outages.length === 0) return null;
   if (program?.system === "postgres" && servers > 1)
-    return setup.options?.["synchronous"] === true ? words.synchronous : words.asynchronous;
+    return setup.options?.["synchronous"] === true ? strings.synchronous : strings.asynchronous;
   if (program?.system !== "redis") return null;
-  if (servers > 1 && program.lock !== "redlock") return words.asynchronous;
-  return setup.durable === true ? words.durable : words.volatile;
+  if (servers > 1 && program.lock !== "redlock") return strings.asynchronous;
+  return setup.durable === true ? strings.durable : strings.volatile;
 }
 
-/** A matrix cell has room only for what its verdict does not lead one to expect. */
-export function cellWords(run: LabCase, words: typeof COMPARE_EN): string {
+/** A matrix cell has room only for the settings that a reader would not expect. */
+export function describeCell(run: LabCase, strings: typeof COMPARE_EN): string {
   const expiry =
-    SESSION_LOCKS.has(run.program?.lock) && run.course.outages.length === 0 ? expiryWords(run, words) : null;
-  return [expiry, durabilityWords(run, words)].filter(Boolean).join(" · ");
+    SESSION_LOCKS.has(run.program?.lock) && run.course.outages.length === 0 ? describeExpiry(run, strings) : null;
+  return [expiry, describeDurability(run, strings)].filter(Boolean).join(" · ");
 }

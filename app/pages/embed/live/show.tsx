@@ -15,9 +15,9 @@ import { STORY_MESSAGES } from "../../../views/story/strings.ts";
 import { engine } from "../engine.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
-import { Refused, type Show, type ShowStatus } from "../show.ts";
+import { RequestError, type EmbedContent, type ContentStatus } from "../show.ts";
 import { hold, reportAction, useFrame } from "../state.ts";
-import { type Subject, subjectOf, wordsOf } from "./subject.ts";
+import { type EmbedRun, embedRunOf, describeRun } from "./subject.ts";
 import { LiveView } from "./view.tsx";
 
 /** Replaces the whole embed by another story, with its own title. */
@@ -26,23 +26,23 @@ type SwitchStory = (story: string) => Promise<void>;
 let worlds = 0;
 
 /** @returns null if the options name an unknown story */
-export async function liveShow(options: EmbedOptions, switchStory: SwitchStory): Promise<Show | null> {
-  const [subject] = await Promise.all([subjectOf(options), loadLang("en"), loadLang("zh-CN")]);
-  return subject && new LiveShow(subject, switchStory);
+export async function liveContent(options: EmbedOptions, switchStory: SwitchStory): Promise<EmbedContent | null> {
+  const [subject] = await Promise.all([embedRunOf(options), loadLang("en"), loadLang("zh-CN")]);
+  return subject && new LiveContent(subject, switchStory);
 }
 
-class LiveShow implements Show {
+class LiveContent implements EmbedContent {
   readonly playback: LivePlayback;
   readonly view: ReactNode;
   readonly acceptsCommands = true;
-  readonly #subject: Subject;
+  readonly #subject: EmbedRun;
   /** Counted from the origin. */
   readonly #marks = new Map<Mark, Micros>([["start", 0]]);
   readonly #unsubscribe: () => void;
   #opened: Promise<void> | null = null;
   #previousAt: Micros = 0;
 
-  constructor(subject: Subject, switchStory: SwitchStory) {
+  constructor(subject: EmbedRun, switchStory: SwitchStory) {
     const { coordinator, lastError, dispose } = engine;
     worlds += 1;
     this.playback = createLivePlayback(`frame-${worlds}`, {
@@ -69,17 +69,17 @@ class LiveShow implements Show {
 
   about() {
     const { outcome } = this.#subject;
-    const { title } = wordsOf(this.#subject, STORY_MESSAGES[currentLang()], this.playback.info().isEdited);
+    const { title } = describeRun(this.#subject, STORY_MESSAGES[currentLang()], this.playback.info().isEdited);
     return { title, steps: [], marks: [...this.#marks.keys()], endsAt: outcome && outcome.endsAt / SECOND };
   }
 
-  status(): ShowStatus {
+  status(): ContentStatus {
     const [{ view, status, problems, isEdited }, lang] = [readWorld(this.playback.world), currentLang()];
     const isOver =
       (view.lab !== null && verdictOf(view.lab).is === "over") ||
       this.#at >= (this.#marks.get("verdict") ?? Number.POSITIVE_INFINITY);
     const verdict = () =>
-      isEdited === true ? MESSAGES[lang].changed : wordsOf(this.#subject, STORY_MESSAGES[lang]).verdict;
+      isEdited === true ? MESSAGES[lang].changed : describeRun(this.#subject, STORY_MESSAGES[lang]).verdict;
     return {
       step: null,
       stopped: view.violation !== null ? "rule" : isOver ? "end" : null,
@@ -89,7 +89,7 @@ class LiveShow implements Show {
     };
   }
 
-  pose = async () => undefined;
+  showPoster = async () => undefined;
   load = () => (this.#opened ??= this.#open());
   begin = this.load;
   play = () => this.playback.play();
@@ -98,7 +98,7 @@ class LiveShow implements Show {
 
   async seek(to: Mark): Promise<void> {
     const at = this.#timeOf(to);
-    if (at === undefined) throw new Refused({ rule: "unknown-mark", allowed: [...this.#marks.keys()] });
+    if (at === undefined) throw new RequestError({ rule: "unknown-mark", allowed: [...this.#marks.keys()] });
     this.playback.pause();
     await this.playback.runTo(this.playback.position().origin + at);
   }
@@ -109,7 +109,7 @@ class LiveShow implements Show {
   }
 
   async #open(): Promise<void> {
-    const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().asked;
+    const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().options;
     await openParameters(this.playback, parameters, link, false);
     if (at !== undefined) await this.seek(at);
   }
@@ -122,9 +122,9 @@ class LiveShow implements Show {
   #stopAtMarks(): void {
     const [before, at] = [this.#previousAt, this.#at];
     this.#previousAt = at;
-    const [{ playing, origin }, { begun, asked }] = [this.playback.position(), useFrame.getState()];
-    if (!playing || !begun) return;
-    const ends = [this.#timeOf(asked.until), this.#timeOf("verdict")];
+    const [{ playing, origin }, { started, options }] = [this.playback.position(), useFrame.getState()];
+    if (!playing || !started) return;
+    const ends = [this.#timeOf(options.until), this.#timeOf("verdict")];
     const end = ends.find((time) => time !== undefined && before < time && time <= at);
     if (end === undefined) return;
     if (end === ends[1]) this.playback.pause();
@@ -133,7 +133,7 @@ class LiveShow implements Show {
   }
 }
 
-/** When two clients first think that they hold the lock. */
+/** The first time that two clients both think they hold the lock. */
 function firstOverlap({ seen }: CaseOutcome): Micros | undefined {
   const holds = ("lanes" in seen ? seen.lanes : []).flatMap(({ bands }) =>
     bands.filter(({ kind }) => kind === "holds" || kind === "wrong"),

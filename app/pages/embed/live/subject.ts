@@ -1,4 +1,4 @@
-/** What is known of a run before it runs, and what the frame calls it. */
+/** Finds the run that an embed's options name, and its title, without starting an engine. */
 import { CASES } from "virtual:cases";
 import { COURSE } from "virtual:course";
 import type { RunSpec } from "../../../../engine/index.ts";
@@ -9,32 +9,32 @@ import { FIRST_SPEC } from "../../../playback/live/first-spec.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
 import { FIRST_LOCK_STORY } from "../../../playback/live/subjects.ts";
 import type { SharedRun } from "../../../shared/link/link.ts";
-import type { Words } from "../../../views/story/strings.ts";
+import type { StoryStrings } from "../../../views/story/strings.ts";
 import { EN } from "../../catalog/en.ts";
-import { endingWords } from "../../catalog/entry.ts";
+import { describeEnding } from "../../catalog/entry.ts";
 import { ZH } from "../../catalog/zh.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
 
 const CATALOG_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export interface Subject {
+export interface EmbedRun {
   /** Only if the run is that story as written. */
   readonly story: string | undefined;
-  /** Of a run that has no story. */
+  /** Used if there is no story. */
   readonly spec: RunSpec;
-  /** Of a case that runs as it is written. */
+  /** The precomputed outcome, for an unmodified case. */
   readonly outcome: CaseOutcome | null;
 }
 
-/** Null when it names a story that there is not. */
-export async function subjectOf(asked: EmbedOptions): Promise<Subject | null> {
+/** @returns null if the options name an unknown story */
+export async function embedRunOf(options: EmbedOptions): Promise<EmbedRun | null> {
   const linked =
-    asked.link === undefined ? null : (await import("../../../shared/link/link.ts")).decodeLink(asked.link);
+    options.link === undefined ? null : (await import("../../../shared/link/link.ts")).decodeLink(options.link);
   if (linked?.ok) return { story: await writtenStoryIn(linked.value), spec: linked.value.spec, outcome: null };
-  const { story = asked.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = asked;
+  const { story = options.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = options;
   if (story !== undefined && !CASES.has(story) && COURSE.every(({ id }) => id !== story)) return null;
-  return { story, spec: specOf(asked, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
+  return { story, spec: specOf(options, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
 }
 
 async function writtenStoryIn({ view, spec, commands }: SharedRun): Promise<string | undefined> {
@@ -45,17 +45,21 @@ async function writtenStoryIn({ view, spec, commands }: SharedRun): Promise<stri
 }
 
 /** @param isEdited the user has changed the run since it was opened */
-export function wordsOf({ spec: { seed, config }, outcome, ...subject }: Subject, words: Words, isEdited = false) {
+export function describeRun(
+  { spec: { seed, config }, outcome, ...subject }: EmbedRun,
+  strings: StoryStrings,
+  isEdited = false,
+) {
   const story = isEdited ? undefined : subject.story;
-  const { find } = languageOf(words.lang);
+  const { find } = languageOf(strings.lang);
   const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
-  const told = COURSE.find(({ id }) => id === story)?.title;
+  const scriptTitle = COURSE.find(({ id }) => id === story)?.title;
   const system = find(`lab.system.${config.lab?.system}`) ?? (config.system === "etcd" ? "etcd" : "Raft");
-  const ending = outcome && endingWords(outcome.ending, CATALOG_MESSAGES[words.lang]);
+  const ending = outcome && describeEnding(outcome.ending, CATALOG_MESSAGES[strings.lang]);
   return {
-    title: told
-      ? oneLine(words.of(told))
-      : (ofCase("") ?? MESSAGES[words.lang].cluster(system, config.lab?.servers ?? config.members, seed)),
+    title: scriptTitle
+      ? oneLine(strings.of(scriptTitle))
+      : (ofCase("") ?? MESSAGES[strings.lang].cluster(system, config.lab?.servers ?? config.members, seed)),
     about: ofCase(".about") ?? "",
     verdict: ending && [ending.verdict, ending.more].filter(Boolean).join(" · "),
   };

@@ -5,16 +5,16 @@ import { useWorld, WorldContext } from "../../../playback/store/use.ts";
 import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useWords } from "../../../views/story/strings.ts";
+import { useStoryStrings } from "../../../views/story/strings.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
 import css from "../frame.module.css";
-import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
-import { useFrameWords } from "../messages.ts";
-import type { Show } from "../show.ts";
+import { Card, PlayButton, StageViewport, Stopped, FullPageLink } from "../frame.tsx";
+import { useEmbedStrings } from "../messages.ts";
+import type { EmbedContent } from "../show.ts";
 import { useFrame, useShows } from "../state.ts";
-import { type Subject, wordsOf } from "./subject.ts";
+import { type EmbedRun, describeRun } from "./subject.ts";
 
-// A poster unpacks none of these.
+// These load lazily, so that a poster does not unpack them.
 const Running = lazy(() => import("./running.tsx"));
 const Transport = lazy(async () => ({ default: (await import("../../../views/panels/transport.tsx")).Transport }));
 const RulesOff = lazy(() => import("../../../views/panels/rules-off.tsx"));
@@ -22,28 +22,28 @@ const Why = lazy(() => import("../../../views/panels/latest-events.tsx"));
 
 interface Props {
   readonly player: LivePlayback;
-  readonly subject: Subject;
-  readonly show: Show;
+  readonly subject: EmbedRun;
+  readonly show: EmbedContent;
 }
 
 export function LiveView({ player, subject, show }: Props) {
-  const { begun, asked } = useFrame();
+  const { started, options } = useFrame();
   const playing = useWorld((world) => world.playing, player.world);
   const replays = useWorld((world) => world.goal !== null, player.world);
-  const transport = useShows("transport") && begun && asked.act !== "none";
+  const transport = useShows("transport") && started && options.act !== "none";
   const named = ["story", "sandbox", "seed", "members", "timing"] as const;
-  const query = named.flatMap((name) => (name in asked ? `${name}=${asked[name]}` : [])).join("&");
+  const query = named.flatMap((name) => (name in options ? `${name}=${options[name]}` : [])).join("&");
   return (
     <WorldContext value={player.world}>
       <PlaybackProvider playback={player}>
         <Card>
-          <Room grows>
-            <Suspense>{begun || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
-          </Room>
+          <StageViewport grows>
+            <Suspense>{started || replays ? <Running /> : <Poster subject={subject} />}</Suspense>
+          </StageViewport>
           {useShows("caption") ? <Caption subject={subject} show={show} /> : null}
           <div className={css["bar"]}>
             <Suspense>{transport ? <Transport /> : <PlayButton playing={playing} />}</Suspense>
-            <WayOut path={asked.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
+            <FullPageLink path={options.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`} />
           </div>
         </Card>
       </PlaybackProvider>
@@ -52,24 +52,26 @@ export function LiveView({ player, subject, show }: Props) {
 }
 
 function Poster({ subject }: Pick<Props, "subject">) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const [measure, size] = useSize();
   useMedia("(prefers-color-scheme: dark)");
   if (subject.outcome === null) return null;
-  const svg = size && lanesOfCase(subject.outcome, { lang: words.lang, theme: resolvedTheme() }, size);
+  const svg = size && lanesOfCase(subject.outcome, { lang: strings.lang, theme: resolvedTheme() }, size);
   return (
     <div ref={measure} className={css["poster"]}>
-      {svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={wordsOf(subject, words).verdict ?? ""} />}
+      {svg && (
+        <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={describeRun(subject, strings).verdict ?? ""} />
+      )}
     </div>
   );
 }
 
-/** What it is about, and why it has stopped. */
+/** The run's description, and the reason that it stopped. */
 function Caption({ subject, show }: Omit<Props, "player">) {
-  const said = useFrameWords();
+  const embedStrings = useEmbedStrings();
   const isEdited = useWorld((world) => world.isEdited);
-  const { about } = wordsOf(subject, useWords(), isEdited);
-  const lawless = useWorld(({ view }) => view.settings.broken.length > 0);
+  const { about } = describeRun(subject, useStoryStrings(), isEdited);
+  const hasDisabledRules = useWorld(({ view }) => view.settings.broken.length > 0);
   const narrated = useWorld(({ speed }) => speed === "auto");
   const verdict = useWorld(() => show.status().verdict);
   const why = useWorld(({ playing }) => (playing ? null : show.status().stopped));
@@ -77,11 +79,11 @@ function Caption({ subject, show }: Omit<Props, "player">) {
   return (
     <div className={css["about"]}>
       <Suspense>
-        {lawless ? <RulesOff /> : null}
+        {hasDisabledRules ? <RulesOff /> : null}
         {narrated ? <Why /> : <p>{about}</p>}
       </Suspense>
       <Stopped why={why}>
-        <b>{broken ? `${said.broken} ${broken}` : verdict}</b>
+        <b>{broken ? `${embedStrings.broken} ${broken}` : verdict}</b>
       </Stopped>
     </div>
   );

@@ -5,7 +5,7 @@ import type { PresentationPlayback } from "../../../playback/replay/controls.ts"
 import { exactlyAt } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
-import { Refused } from "../show.ts";
+import { RequestError } from "../show.ts";
 
 export class Marks {
   readonly steps: readonly Mark[];
@@ -23,7 +23,7 @@ export class Marks {
   /** A number is a time in the run on screen. A name is a position in the story as written. */
   async goTo(mark: Mark, plays: boolean): Promise<void> {
     if (typeof mark === "string" && !this.all.includes(mark))
-      throw new Refused({ rule: "unknown-mark", allowed: this.all });
+      throw new RequestError({ rule: "unknown-mark", allowed: this.all });
     const stop = this.#stopOf(mark);
     if (typeof mark === "string") await this.#playback.go(stop, plays && stop >= 0);
     if (stop >= 0) return;

@@ -10,18 +10,18 @@ import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
-import { COMMANDS_MAX, type Show, type ShowStatus } from "../show.ts";
+import { COMMANDS_MAX, type EmbedContent, type ContentStatus } from "../show.ts";
 import { hold, reportAction, useFrame } from "../state.ts";
 import { Marks } from "./marks.ts";
 import { StoryView, whyStopped } from "./view.tsx";
 
-export class StoryShow implements Show {
+export class StoryContent implements EmbedContent {
   readonly playback: PresentationPlayback;
   readonly view: ReactNode;
   readonly #marks: Marks;
   readonly #at: Mark | undefined;
   /** The playback time of the poster. A scene that the options name is shown at its end until it is played. */
-  #posed: number | null = null;
+  #posterTime: number | null = null;
 
   constructor(bundle: StoryBundle, { at, until }: EmbedOptions) {
     this.playback = createPresentation(bundle, (task) => task(engine.coordinator), {
@@ -50,7 +50,7 @@ export class StoryShow implements Show {
     };
   }
 
-  status(): ShowStatus {
+  status(): ContentStatus {
     const [{ state, story, isWaiting }, lang] = [this.playback, currentLang()];
     const { scenes } = state.chapter;
     const scene = scenes[state.scene];
@@ -71,28 +71,28 @@ export class StoryShow implements Show {
   next = () => this.playback.next();
   back = () => this.playback.back();
 
-  async pose(): Promise<void> {
+  async showPoster(): Promise<void> {
     if (this.#at === undefined) return;
     await this.#marks.goTo(this.#at, false);
-    this.#posed = this.playback.state.playbackTime;
+    this.#posterTime = this.playback.state.playbackTime;
   }
 
   async begin(): Promise<void> {
     if (this.#at === undefined) this.playback.scrub(0);
-    else await this.pose();
+    else await this.showPoster();
   }
 
   play(): void {
     const { state, stops, progress, isWaiting } = this.playback;
     const stop = stops[progress.getState().stop];
-    if (this.#posed === state.playbackTime && this.#at !== "verdict" && isWaiting && stop !== undefined)
+    if (this.#posterTime === state.playbackTime && this.#at !== "verdict" && isWaiting && stop !== undefined)
       this.playback.scrub(legTo(stop, state).from);
-    this.#posed = null;
+    this.#posterTime = null;
     this.playback.play();
   }
 
   async seek(to: Mark, plays: boolean): Promise<void> {
     await this.#marks.goTo(to, plays);
-    if (useFrame.getState().asked.size === "talk") this.playback.prepare();
+    if (useFrame.getState().options.size === "talk") this.playback.prepare();
   }
 }

@@ -1,3 +1,4 @@
+/** An embedded story's stage, timeline, caption and controls. */
 import { lengthOf } from "../../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import {
@@ -13,14 +14,14 @@ import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.
 import { PlaybackContext } from "../../../playback/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import { Stage } from "../../../views/story/stage/stage.tsx";
-import { instantWords, useWords } from "../../../views/story/strings.ts";
+import { formatInstant, useStoryStrings } from "../../../views/story/strings.ts";
 import { TurnControls } from "../../../views/story/turn-controls.tsx";
-import { useTalkWords } from "../../talk/messages.ts";
+import { useTalkStrings } from "../../talk/messages.ts";
 import { RunLanes } from "../../talk/run-lanes.tsx";
 import { Slide } from "../../talk/slide.tsx";
 import css from "../frame.module.css";
-import { Card, PlayButton, Room, Stopped, WayOut } from "../frame.tsx";
-import { useFrameWords } from "../messages.ts";
+import { Card, PlayButton, StageViewport, Stopped, FullPageLink } from "../frame.tsx";
+import { useEmbedStrings } from "../messages.ts";
 import type { PauseReason } from "../show.ts";
 import { useFrame, useShows } from "../state.ts";
 
@@ -33,33 +34,33 @@ export function whyStopped(state: ReplayState): PauseReason | null {
 }
 
 export function StoryView({ presentation }: Props) {
-  const { asked, begun } = useFrame();
+  const { options, started } = useFrame();
   const [timeline, caption] = [useShows("timeline"), useShows("caption")];
-  if (asked.size === "talk") return <Slide presentation={presentation} inert={(asked.act ?? "all") !== "all"} />;
-  const steered = begun && asked.act !== "none";
+  if (options.size === "talk") return <Slide presentation={presentation} inert={(options.act ?? "all") !== "all"} />;
+  const hasControls = started && options.act !== "none";
   return (
     <PlaybackContext value={presentation}>
-      <Card told>
-        <Room>
+      <Card isStory>
+        <StageViewport>
           <Stage />
-        </Room>
+        </StageViewport>
         {timeline ? (
           <div className={css["time"]}>
-            <RunLanes>{steered ? <Slider /> : null}</RunLanes>
+            <RunLanes>{hasControls ? <Slider /> : null}</RunLanes>
           </div>
         ) : null}
         {caption ? <Caption /> : null}
-        <Bar presentation={presentation} steered={steered} />
+        <Bar presentation={presentation} hasControls={hasControls} />
       </Card>
     </PlaybackContext>
   );
 }
 
 function Caption() {
-  const { of } = useWords();
+  const { of } = useStoryStrings();
   const { scenes } = useReplayState(({ chapter }) => chapter);
   const now = scenes[useReplayState(({ scene }) => scene)];
-  const said = useReplayState(captionOf);
+  const currentCaption = useReplayState(captionOf);
   return (
     <div className={css["caption"]}>
       {scenes.map(({ title, words, caption = words }, i) => (
@@ -67,22 +68,22 @@ function Caption() {
       ))}
       {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
       <p aria-live="polite" aria-atomic>
-        <b>{now && of(now.title)}</b> {said && of(said)}
+        <b>{now && of(now.title)}</b> {currentCaption && of(currentCaption)}
       </p>
     </div>
   );
 }
 
 function Slider() {
-  const [words, player] = [useWords(), useReplayPlayback()];
+  const [strings, player] = [useStoryStrings(), useReplayPlayback()];
   const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
   return (
     <input
       type="range"
       className={css["slider"]}
       value={useReplayState(({ playbackTime }) => Math.round((100 * playbackTime) / length))}
-      aria-label={words.shownMoment}
-      aria-valuetext={instantWords(words, player.state.at, 3)}
+      aria-label={strings.shownMoment}
+      aria-valuetext={formatInstant(strings, player.state.at, 3)}
       onChange={({ target }) => {
         player.pause();
         player.scrub((target.valueAsNumber / 100) * length);
@@ -91,39 +92,39 @@ function Slider() {
   );
 }
 
-function Bar({ presentation, steered }: Props & { readonly steered: boolean }) {
-  const [words, said, { count }] = [useWords(), useFrameWords(), useTalkWords()];
+function Bar({ presentation, hasControls }: Props & { readonly hasControls: boolean }) {
+  const [strings, embedStrings, { count }] = [useStoryStrings(), useEmbedStrings(), useTalkStrings()];
   const playing = useReplayState((state) => state.playing);
   const seconds = useReplayState(({ timeScale }) => Math.round(lengthOf(timeScale)));
-  const isWhole = useFrame(({ asked }) => (asked.at ?? asked.until) === undefined);
+  const isWhole = useFrame(({ options }) => (options.at ?? options.until) === undefined);
   const isWrong = useReplayState(isAnsweredWrongly);
   const [index, why] = [useReplayState(sceneIndex), useReplayState(whyStopped)];
   return (
     <div className={css["bar"]}>
-      <PlayButton playing={playing} invites={isWhole ? said.lasts(seconds) : words.play} />
-      {useShows("steps") && steered ? (
+      <PlayButton playing={playing} label={isWhole ? embedStrings.lasts(seconds) : strings.play} />
+      {useShows("steps") && hasControls ? (
         <div className={css["steps"]}>
-          <button type="button" aria-label={said.before} onClick={() => void presentation.back()}>
+          <button type="button" aria-label={embedStrings.before} onClick={() => void presentation.back()}>
             <Icon name="back" />
           </button>
           {count(index + 1, presentation.story.script.scenes.length)}
-          <button type="button" aria-label={words.nextScene} onClick={() => void presentation.next()}>
+          <button type="button" aria-label={strings.nextScene} onClick={() => void presentation.next()}>
             <Icon name="forward" />
           </button>
         </div>
       ) : null}
-      <Stopped why={steered && !isWrong ? why : null}>{steered ? <WayOn /> : null}</Stopped>
-      <WayOut path={`story/${presentation.story.id}/?lang=${words.lang}`} />
+      <Stopped why={hasControls && !isWrong ? why : null}>{hasControls ? <NextAction /> : null}</Stopped>
+      <FullPageLink path={`story/${presentation.story.id}/?lang=${strings.lang}`} />
     </div>
   );
 }
 
-/** The one thing to do next: the turn, the way back to the path, or the next chapter. */
-function WayOn() {
-  const [words, player] = [useWords(), useReplayPlayback()];
+/** The next step for the reader: answer the turn, return to the script, or open the next chapter. */
+function NextAction() {
+  const [strings, player] = [useStoryStrings(), useReplayPlayback()];
   const { first, missed, waits } = useReplayState(({ chapter }) => chapter);
   const [asks, isWrong] = [useReplayState(isAsking), useReplayState(isAnsweredWrongly)];
-  const [told, failed] = [useReplayState(isFinished), useReplayState((state) => state.failed)];
+  const [finished, failed] = [useReplayState(isFinished), useReplayState((state) => state.failed)];
   const all = player.story.script.scenes;
   const offered = all.findIndex(({ offer }, index) => offer !== undefined && index > first);
   const [offer, left] = [all[offered]?.offer, waits ? undefined : missed[0]];
@@ -132,13 +133,13 @@ function WayOn() {
       {label}
     </button>
   );
-  if (failed) return words.failed;
+  if (failed) return strings.failed;
   if (asks || isWrong)
     return (
       <>
-        {isWrong ? words.notTheAnswer : null} <TurnControls />
+        {isWrong ? strings.notTheAnswer : null} <TurnControls />
       </>
     );
-  if (left !== undefined) return button(words.backTo(left + 1), () => player.open(left));
-  return told && offer !== undefined ? button(words.of(offer.label), () => player.open(offered)) : null;
+  if (left !== undefined) return button(strings.backTo(left + 1), () => player.open(left));
+  return finished && offer !== undefined ? button(strings.of(offer.label), () => player.open(offered)) : null;
 }

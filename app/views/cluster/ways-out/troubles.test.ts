@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { MemberView, ProcessId } from "../../../../engine/index.ts";
 import { EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
 import { memberView } from "../../../playback/store/testing.ts";
-import { troublesOf, unstarted } from "./troubles.ts";
+import { problemsOf, unstarted } from "./troubles.ts";
 
 const ids = (names: string): ProcessId[] => names.split(" ").filter(Boolean) as ProcessId[];
 
@@ -21,19 +21,19 @@ it.each([
   ["nor can one whose address leads nowhere", { voters: "n1 m77" }, [{ is: "majority-lost", forGood: true }]],
   ["a wiped member is removed first", { up: "n1 n2", down: "n3", lost: "n3" }, [{ is: "disk-lost", id: "n3" }]],
   ["and then added", { voters: "n1 n2", up: "n1 n2", down: "n3", lost: "n3" }, [{ is: "removed", id: "n3" }]],
-])("%s", (_, cluster, troubles) => {
-  expect(troublesOf(viewOf(cluster), 3)).toMatchObject(troubles);
+])("%s", (_, cluster, problems) => {
+  expect(problemsOf(viewOf(cluster), 3)).toMatchObject(problems);
   expect(unstarted(viewOf(cluster))).toEqual([]);
 });
 
 it("one that was never started only has to be switched on", () => {
   const view = viewOf({ voters: "n1 n2" });
-  expect([unstarted(view), troublesOf(view, 1)]).toEqual([["n2"], []]);
+  expect([unstarted(view), problemsOf(view, 1)]).toEqual([["n2"], []]);
 });
 
 it("offers no snapshot of a member that has restarted without a quorum", () => {
   const etcd = { members: new Map([["n1", { id: "n1", alarms: [], isStarting: true }]]) } as unknown as Mirror["etcd"];
-  expect(troublesOf({ ...viewOf({ down: "n2 n3" }), etcd }, 3)).toMatchObject([
+  expect(problemsOf({ ...viewOf({ down: "n2 n3" }), etcd }, 3)).toMatchObject([
     { is: "majority-lost", survivor: null },
   ]);
 });

@@ -1,17 +1,17 @@
-/** What a cluster cannot mend by itself. Pure facts; `ways-out.tsx` has the words and the buttons. */
+/** Detects the problems that a cluster cannot recover from without an operator. */
 import { isDown, MEMBERS_MAX, type MemberView, type ProcessId } from "../../../../engine/index.ts";
 import { isQuorum } from "../../../playback/store/conf.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { confOf, placeIn } from "../../../playback/store/selectors.ts";
 
-export type Trouble =
-  /** It is a member, and what it promised is gone with its disk. */
+export type RecoveryProblem =
+  /** A member has lost its disk, and with it its votes and log. */
   | { readonly is: "disk-lost"; readonly id: ProcessId }
-  /** It was removed after that, and its machine stands by. */
+  /** Such a member has been removed, and its machine can rejoin. */
   | { readonly is: "removed"; readonly id: ProcessId }
-  /** `survivor`: the one that serves clients and has applied most. `forGood`: no restart brings a majority back. */
+  /** `survivor`: the serving member that has applied the most. `forGood`: no restart can restore a quorum. */
   | { readonly is: "majority-lost"; readonly survivor: ProcessId | null; readonly forGood: boolean }
-  /** A cluster from a backup has fewer members than the run began with. */
+  /** A cluster restored from a backup has fewer members than the run started with. */
   | { readonly is: "small"; readonly id: ProcessId }
   | { readonly is: "full" };
 
@@ -19,7 +19,7 @@ const MACHINES = Array.from({ length: MEMBERS_MAX }, (_, i) => `n${i + 1}` as Pr
 
 const isUp = (member: MemberView | undefined): boolean => member !== undefined && !isDown(member.liveness);
 
-/** Members whose machines were never switched on. One whose address leads nowhere has no machine to switch on. */
+/** The configured members that were never started. A member with an unreachable address has no machine to start. */
 export function unstarted(view: Mirror): readonly ProcessId[] {
   const conf = confOf(view);
   const isMissing = (id: ProcessId): boolean => !view.members.has(id) && !view.upkeep.lost.includes(id);
@@ -27,25 +27,25 @@ export function unstarted(view: Mirror): readonly ProcessId[] {
 }
 
 /** @param size how many members the run began with */
-export function troublesOf(view: Mirror, size: number): readonly Trouble[] {
+export function problemsOf(view: Mirror, size: number): readonly RecoveryProblem[] {
   const { members, upkeep, etcd } = view;
   const majority = lostMajority(view);
   if (majority !== null) return [majority];
   const conf = confOf(view);
-  const troubles = upkeep.lost.flatMap((id): Trouble[] => {
+  const problems = upkeep.lost.flatMap((id): RecoveryProblem[] => {
     if (placeIn(conf, id) !== "outside") return [{ is: "disk-lost", id }];
     return members.has(id) ? [{ is: "removed", id }] : [];
   });
   const stores = [...(etcd?.members.values() ?? [])];
   const counts = (id: ProcessId): boolean => isUp(members.get(id)) && placeIn(conf, id) !== "outside";
-  if (stores.some(({ id, alarms }) => counts(id) && alarms.includes("NOSPACE"))) troubles.push({ is: "full" });
+  if (stores.some(({ id, alarms }) => counts(id) && alarms.includes("NOSPACE"))) problems.push({ is: "full" });
   const free = MACHINES.find((id) => !members.has(id));
   if (upkeep.foundings > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
-    troubles.push({ is: "small", id: free });
-  return troubles;
+    problems.push({ is: "small", id: free });
+  return problems;
 }
 
-function lostMajority(view: Mirror): Trouble | null {
+function lostMajority(view: Mirror): RecoveryProblem | null {
   const { members, upkeep } = view;
   const conf = confOf(view);
   if (conf === null) return upkeep.lost.length > 0 ? { is: "majority-lost", survivor: null, forGood: true } : null;

@@ -1,4 +1,4 @@
-/** etcd's ways out. Each button types what an operator would, so the console shows how it is done. */
+/** etcd's recovery actions. Each button types an operator's commands into the console, to show how it is done. */
 import { useState } from "react";
 import { NEWEST, type ProcessId } from "../../../../engine/index.ts";
 import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../engine/console.ts";
@@ -9,7 +9,7 @@ import { leaderId } from "../../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../../playback/store/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check } from "../../../shared/ui/field.tsx";
-import { Way } from "./way.tsx";
+import { RecoveryRow } from "./way.tsx";
 
 interface Typing {
   readonly type: (line: string) => void;
@@ -29,10 +29,10 @@ export function Recover({
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
   const folder = useView(({ upkeep }) => `restored-${upkeep.foundings + 1}.etcd`);
   if (useView(foldersOf).includes(folder)) return null;
-  if (survivor === null && backups.length === 0) return <Way says={text("way.majority.nothing")} />;
+  if (survivor === null && backups.length === 0) return <RecoveryRow says={text("way.majority.nothing")} />;
   const machine = survivor ?? "n1";
   return (
-    <Way says={text(forGood ? "way.majority.lost" : "way.majority.down")}>
+    <RecoveryRow says={text(forGood ? "way.majority.lost" : "way.majority.down")}>
       {survivor === null ? null : (
         <Button onClick={() => type(saveLine(survivor))}>{text("way.save", { id: survivor })}</Button>
       )}
@@ -44,11 +44,11 @@ export function Recover({
       {backups.length > 0 && restoresWithBump(release) ? (
         <Check label={text("way.bump")} checked={bump} onChange={setBump} />
       ) : null}
-    </Way>
+    </RecoveryRow>
   );
 }
 
-/** Beside what runs in the console: a watch stays open. */
+/** Starts restored members without interrupting the console's running command, so a watch stays open. */
 export function StartRestored() {
   const text = useText();
   const player = usePlayer();
@@ -62,13 +62,13 @@ export function StartRestored() {
       input: { do: "run", args: ["etcd", `--data-dir=${folder}`], stdin: "" },
     });
   return (
-    <Way says={text("way.restored")}>
+    <RecoveryRow says={text("way.restored")}>
       {folders.map((folder) => (
         <Button key={folder} look="solid" onClick={() => start(folder)}>
           {text("way.start", { folder })}
         </Button>
       ))}
-    </Way>
+    </RecoveryRow>
   );
 }
 
@@ -76,11 +76,11 @@ export function Grow({ id, type }: Typing & { readonly id: ProcessId }) {
   const text = useText();
   const leader = useView(leaderId);
   return (
-    <Way says={text("way.small")}>
+    <RecoveryRow says={text("way.small")}>
       <Button look="solid" disabled={leader === null} onClick={() => type(joinLine(id))}>
         {text("way.small.do", { id })}
       </Button>
-    </Way>
+    </RecoveryRow>
   );
 }
 
@@ -95,10 +95,10 @@ export function Full({ type }: Typing) {
   const size = number(useView(largest("dbSize")) / 1_000);
   const used = number(useView(largest("dbSizeInUse")) / 1_000);
   return (
-    <Way says={text("way.full", { size, used })}>
+    <RecoveryRow says={text("way.full", { size, used })}>
       <Button onClick={() => type(`compaction ${revision}`)}>{text("way.compact")}</Button>
       <Button onClick={() => type("defrag --cluster")}>{text("way.defragment")}</Button>
       <Button onClick={() => type("alarm disarm")}>{text("way.disarm")}</Button>
-    </Way>
+    </RecoveryRow>
   );
 }

@@ -5,11 +5,11 @@ import { Button } from "../../../shared/ui/button.tsx";
 import { unstarted } from "./troubles.ts";
 import css from "./ways-out.module.css";
 
-/** Under the headline, which counts a member that is nowhere to be seen on the stage. */
+/** Offers to start a member that is in the configuration but not on the stage. */
 export default function Unstarted() {
   const text = useText();
   const player = usePlayer();
-  // While restored folders wait, members start from those and not from empty disks.
+  // While restored data directories exist, members should start from those instead of from empty disks.
   const id = useView((view) => ((view.etcd?.console?.folders.length ?? 0) > 0 ? undefined : unstarted(view)[0]));
   return id === undefined ? null : (
     <p className={css["beside"]}>

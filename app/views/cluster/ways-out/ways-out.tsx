@@ -1,4 +1,4 @@
-/** Under the stage: each trouble that needs a person, with its next step. */
+/** Lists the problems that need an operator under the stage, each with its next step. */
 import { useMemo } from "react";
 import { type Command, type MembershipStep, type ProcessId, share } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
@@ -7,16 +7,16 @@ import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../../playback/store/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
-import { type Trouble, troublesOf } from "./troubles.ts";
+import { type RecoveryProblem, problemsOf } from "./troubles.ts";
 import { Full, Grow, Recover, StartRestored } from "./typed-ways.tsx";
-import { Way } from "./way.tsx";
+import { RecoveryRow } from "./way.tsx";
 import css from "./ways-out.module.css";
 
-export function WaysOut({ onTab }: { readonly onTab: (tab: string) => void }) {
+export function RecoveryActions({ onTab }: { readonly onTab: (tab: string) => void }) {
   const text = useText();
   const player = usePlayer();
   const size = useWorld(({ spec }) => spec.config.members);
-  const troubles = useView(useMemo(() => troublesSelector(size), [size]));
+  const problems = useView(useMemo(() => problemsSelector(size), [size]));
   const client = useView(({ etcd }) => etcd?.console?.id ?? null);
   const busy = useView(({ etcd }) => etcd?.console?.busy === true);
   const restored = useView(({ etcd }) => (etcd?.console?.folders.length ?? 0) > 0);
@@ -27,34 +27,36 @@ export function WaysOut({ onTab }: { readonly onTab: (tab: string) => void }) {
     if (busy) void player.dispatch({ type: "console", client, input: { do: "interrupt" } });
     void player.dispatch({ type: "console", client, input: { do: "line", text: line } });
   };
-  const wayOf = (trouble: Trouble) => {
+  const recoveryFor = (trouble: RecoveryProblem) => {
     switch (trouble.is) {
       case "disk-lost":
       case "removed":
         return <Replace key={trouble.id} id={trouble.id} isRemoved={trouble.is === "removed"} />;
       case "majority-lost":
         if (client !== null) return <Recover key={trouble.is} {...trouble} type={type} />;
-        return <Way key={trouble.is} says={text(trouble.forGood ? "way.majority.gone" : "way.majority.restart")} />;
+        return (
+          <RecoveryRow key={trouble.is} says={text(trouble.forGood ? "way.majority.gone" : "way.majority.restart")} />
+        );
       case "small":
         return <Grow key={trouble.is} id={trouble.id} type={type} />;
       case "full":
         return client === null ? null : <Full key={trouble.is} type={type} />;
     }
   };
-  return troubles.length === 0 && !restored ? null : (
+  return problems.length === 0 && !restored ? null : (
     <div className={css["ways"]} role="group" aria-label={text("way.heading")}>
       {restored ? <StartRestored /> : null}
-      {troubles.map(wayOf)}
+      {problems.map(recoveryFor)}
     </div>
   );
 }
 
-function troublesSelector(size: number): (view: Mirror) => readonly Trouble[] {
-  let last: readonly Trouble[] = [];
-  return (view) => (last = share(last, view.lab === null ? troublesOf(view, size) : []));
+function problemsSelector(size: number): (view: Mirror) => readonly RecoveryProblem[] {
+  let last: readonly RecoveryProblem[] = [];
+  return (view) => (last = share(last, view.lab === null ? problemsOf(view, size) : []));
 }
 
-/** A member that has lost its disk leaves, and its machine joins as a new one. */
+/** Replaces a member that has lost its disk: it is removed, and its machine joins as a new member. */
 function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved: boolean }) {
   const text = useText();
   const player = usePlayer();
@@ -70,7 +72,7 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
     : [change("remove")];
   const step = isRemoved ? "way.removed" : "way.disk-lost";
   return (
-    <Way says={`${text(step, { id })} ${leader === null ? text("membership.no-leader") : ""}`}>
+    <RecoveryRow says={`${text(step, { id })} ${leader === null ? text("membership.no-leader") : ""}`}>
       <Button
         look="solid"
         disabled={leader === null}
@@ -78,6 +80,6 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
       >
         {text(`${step}.do`, { id })}
       </Button>
-    </Way>
+    </RecoveryRow>
   );
 }

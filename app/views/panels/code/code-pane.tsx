@@ -1,23 +1,20 @@
-/**
- * A program with everybody's place in it: as a debugger with several threads, each line has in its margin the squares of
- * the clients that stand there.
- */
+/** A code listing like a multi-threaded debugger's. Each line's margin shows the clients that are at that line. */
 import { Fragment, memo, useMemo } from "react";
 import type { ProcessId, ThreadView } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { Badge } from "../lock/badge.tsx";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import css from "./code.module.css";
-import { highlightLines, type Token } from "./highlight.ts";
+import { highlightLines, type CodeToken } from "./highlight.ts";
 
 export interface CodeLine {
-  /** Indented with blanks: what is too long goes on deeper than that. */
+  /** Indented with spaces. A long line wraps with a deeper indent. */
   readonly text: string;
-  /** The labels of the steps that it stands for; none for a comment or a brace. */
+  /** The labels of the program steps on this line. Empty for a comment or a brace. */
   readonly steps: readonly string[];
-  /** It differs between the published and the mended program. */
+  /** The line differs between the published and the fixed program. */
   readonly differs: boolean;
-  /** What is wrong with it, or was mended in it: sentences for the reader. */
+  /** Explanations of the line's bug or fix. */
   readonly notes: readonly string[];
 }
 
@@ -32,7 +29,7 @@ interface Props {
   readonly lines: readonly CodeLine[];
   readonly language: string;
   readonly cursors: readonly Cursor[];
-  /** Labels of the steps before which the world stops. */
+  /** The labels of the steps before which the run pauses. */
   readonly breakpoints: ReadonlySet<string>;
   readonly onBreakpoint: (step: string) => void;
 }
@@ -70,8 +67,8 @@ export function CodePane({ lines, language, cursors, breakpoints, onBreakpoint }
 interface LineProps {
   readonly number: number;
   readonly line: CodeLine;
-  readonly tokens: readonly Token[];
-  /** Who stands here, as `client:waits` apart by blanks: one string, so that a line whose cursors stay is not drawn anew. */
+  readonly tokens: readonly CodeToken[];
+  /** The clients at this line, as space-separated `client:waits`. A string lets `memo` skip unchanged lines. */
   readonly here: string;
   readonly stops: boolean;
   readonly onBreakpoint: (step: string) => void;
@@ -79,10 +76,10 @@ interface LineProps {
 
 const indentOf = (text: string): number => text.length - text.trimStart().length;
 
-/** Where a long word may go on below: before a call on what stands before, and after an open bracket. */
+/** A long line may wrap before a method call, or after an opening bracket. */
 const BREAKS = /(?=\.[A-Za-z])|(?<=\()/u;
 
-/** More cursors than this on a line are counted. */
+/** Further cursors on a line are shown as a count. */
 const SHOWN = 3;
 
 const Line = memo(function Line({ number, line, tokens, here, stops, onBreakpoint }: LineProps) {

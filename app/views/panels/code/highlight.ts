@@ -1,4 +1,4 @@
-/** Colours for code: highlight.js with the grammars of the languages that programs are shown in, and no other. */
+/** Syntax highlighting with highlight.js, with only the grammars that the listings use. */
 import hljs from "highlight.js/lib/core";
 import bash from "highlight.js/lib/languages/bash";
 import go from "highlight.js/lib/languages/go";
@@ -10,20 +10,20 @@ hljs.registerLanguage("java", java);
 hljs.registerLanguage("typescript", typescript);
 hljs.registerLanguage("cli", bash);
 
-/** A stretch of a line and what it is; null for plain text. */
-export interface Token {
+/** `kind` is null for plain text. */
+export interface CodeToken {
   readonly text: string;
   readonly kind: string | null;
 }
 
 /**
- * Each line of a program as tokens. The library marks the whole text, so that a comment over several lines is one; its
- * HTML is taken apart again, since nothing on this page is set as HTML.
+ * Tokenises each line. The whole text is highlighted at once, so that multi-line comments work. The resulting HTML is
+ * parsed back into tokens, because the page never sets innerHTML.
  */
-export function highlightLines(code: string, language: string): readonly (readonly Token[])[] {
+export function highlightLines(code: string, language: string): readonly (readonly CodeToken[])[] {
   if (hljs.getLanguage(language) === undefined) return code.split("\n").map((text) => [{ text, kind: null }]);
   const { value } = hljs.highlight(code, { language, ignoreIllegals: true });
-  const lines: Token[][] = [[]];
+  const lines: CodeToken[][] = [[]];
   const open: string[] = [];
   for (const [, tag, text] of value.matchAll(/<(\/?span[^>]*)>|([^<]+)/gu)) {
     if (tag === "/span") open.pop();

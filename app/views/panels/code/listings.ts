@@ -1,4 +1,4 @@
-/** The listings' files, found by their place. Only the Code panel imports this, so they are fetched with it. */
+/** The lock programs' code listings. Only the Code panel imports this, so they load with it. */
 import {
   languagesOf,
   type ListingFiles,

@@ -1,6 +1,6 @@
 /**
- * etcdctl's console: what was typed and what came of it, a line to type in, its history and completion. Lines and one
- * field, not an emulated terminal: they can be read aloud, selected, and used on a phone.
+ * The etcdctl console, with output, a prompt, history and completion. It uses ordinary elements instead of a terminal
+ * emulator, so that it works with screen readers, text selection and phones.
  */
 import {
   type ClipboardEvent,
@@ -26,17 +26,17 @@ import { localize } from "../../../i18n/messages.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { memberIds, playingOf, speedOf } from "../../../playback/store/selectors.ts";
-import { isQuick, type Speed } from "../../../shared/speed.ts";
+import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
 import { useView, useWorld } from "../../../playback/store/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { Life } from "../scenes/life.tsx";
+import { RequestScenes } from "../scenes/life.tsx";
 import css from "./console.module.css";
 import { SHELL_ZH } from "./shell-zh.ts";
 import { TryCommands } from "./try-commands.tsx";
-import { type ConsoleActs, useConsole } from "./use-console.ts";
+import { type ConsoleControls, useConsole } from "./use-console.ts";
 
-/** In the order in which they make sense; those that were typed make room for the next. */
+/** Suggested commands, in a sensible order. Each one that is used makes room for the next. */
 const TO_TRY = [
   "put greeting hello",
   "get greeting",
@@ -50,9 +50,9 @@ const TO_TRY = [
   "del greeting",
 ];
 const OFFERED = 4;
-/** Of a pasted text so many lines can be called back. */
+/** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
-/** Lines that are too many to be watched. */
+/** With this many lines queued, the run switches to maximum speed. */
 const MANY = 20;
 const ALL = "";
 
@@ -61,7 +61,7 @@ export default function ConsolePanel() {
   return console === null ? null : <Screen console={console} />;
 }
 
-function Screen({ console }: { readonly console: ConsoleActs }) {
+function Screen({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const { view } = console;
   const output = useRef<HTMLDivElement>(null);
@@ -73,7 +73,7 @@ function Screen({ console }: { readonly console: ConsoleActs }) {
   }, [last]);
   return (
     <div className={css["console"]}>
-      {/* What scrolls takes the focus, so that keys can scroll it. */}
+      {/* A scrollable region must be focusable for keyboard scrolling. */}
       <div
         ref={output}
         className={css["output"]}
@@ -89,8 +89,8 @@ function Screen({ console }: { readonly console: ConsoleActs }) {
         ))}
       </div>
       <Prompt console={console} field={field} />
-      <Life />
-      <StandsStill />
+      <RequestScenes />
+      <PausedNotice />
       <TryCommands commands={TO_TRY.filter((command) => !typed.has(command)).slice(0, OFFERED)} />
       <Endpoint console={console} />
     </div>
@@ -112,7 +112,7 @@ const translated = ({ rule, figures }: NonNullable<ConsoleLine["said"]>): string
   SHELL_ZH[rule as ShellRule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
 
 interface PromptProps {
-  readonly console: ConsoleActs;
+  readonly console: ConsoleControls;
   readonly field: React.RefObject<HTMLInputElement | null>;
 }
 
@@ -123,7 +123,7 @@ function Prompt({ console, field }: PromptProps) {
   useFullSpeed(waiting);
   const [typed, setTyped] = useState("");
   const [history, setHistory] = useState<History>(EMPTY_HISTORY);
-  /** What Tab found, or why a line was not taken. */
+  /** The completions, or the reason that a line was rejected. */
   const [offered, setOffered] = useState<readonly string[]>([]);
 
   const change = (to: string): void => {
@@ -164,12 +164,12 @@ function Prompt({ console, field }: PromptProps) {
     else if (key !== "Tab" || shiftKey || !complete()) return;
     event.preventDefault();
   };
-  /** Several lines run at once; one can be edited first. */
+  /** A multi-line paste runs at once. A single line can be edited first. */
   const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const text = event.clipboardData.getData("text");
     if (!/[\r\n]/.test(text.trimEnd())) return;
     event.preventDefault();
-    // empty lines at its end stay: they end a transaction
+    // trailing empty lines are kept, because they end a transaction
     const { selectionStart, selectionEnd } = event.currentTarget;
     const [before, after] = [typed.slice(0, selectionStart ?? undefined), typed.slice(selectionEnd ?? typed.length)];
     enter(before + text.replace(/\r?\n$/, "") + after);
@@ -222,25 +222,25 @@ function Prompt({ console, field }: PromptProps) {
   );
 }
 
-/** Many lines run at full speed: nobody watches two thousand puts one by one. Then time goes on as it did. */
+/** Runs a long queue of lines at maximum speed, and then restores the previous speed. */
 function useFullSpeed(waiting: number): void {
   const player = usePlayer();
   const speed = useWorld(speedOf);
   const before = useRef<Speed | null>(null);
   useEffect(() => {
-    if (waiting >= MANY && before.current === null && !isQuick(speed)) {
+    if (waiting >= MANY && before.current === null && !isFastSpeed(speed)) {
       before.current = speed;
       player.setSpeed("max");
     } else if (waiting === 0 && before.current !== null) {
-      // whoever chose another one meanwhile keeps it
+      // keep a speed that the user chose meanwhile
       if (speed === "max") player.setSpeed(before.current);
       before.current = null;
     }
   }, [waiting, speed, player]);
 }
 
-/** Through which member: etcdctl reads its endpoints from a variable, and the console keeps one. */
-function Endpoint({ console }: { readonly console: ConsoleActs }) {
+/** Selects the member to talk to, by setting the console's variable for etcdctl's endpoints. */
+function Endpoint({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const members = useView(memberIds);
   const [chosen, setChosen] = useState(ALL);
@@ -256,7 +256,7 @@ function Endpoint({ console }: { readonly console: ConsoleActs }) {
   return <Select label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
 }
 
-function StandsStill() {
+function PausedNotice() {
   const text = useText();
   const player = usePlayer();
   const playing = useWorld(playingOf);

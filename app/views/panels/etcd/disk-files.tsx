@@ -1,4 +1,4 @@
-/** The files of one disk: what each holds, and how much of it an fsync has made durable. */
+/** The files on one disk, with their contents and how much of each an fsync has made durable. */
 import { memo } from "react";
 import type { DiskFileView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -7,7 +7,7 @@ import css from "./etcd.module.css";
 
 interface Props {
   readonly files: readonly DiskFileView[];
-  /** Of the largest file on any disk: bars are drawn to one scale. */
+  /** The size of the largest file on any disk, so that all bars share one scale. */
   readonly bytesMax: number;
 }
 

@@ -1,4 +1,4 @@
-/** The keyspace, now and at any revision that is not compacted: a lane for each key, and what a read there would give. */
+/** The Keys panel: a lane for each key, and the result of a read at any revision that is not compacted. */
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { EtcdView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -24,7 +24,7 @@ function Keyspace({ etcd }: { readonly etcd: EtcdView }) {
   const { text } = useLanguage();
   const [chosen, setChosen] = useState<number | null>(null);
   const oldest = Math.max(1, etcd.compactRevision);
-  // Compaction may have taken the revision that was looked at.
+  // The selected revision may have been compacted.
   const revision = chosen === null || chosen >= etcd.revision ? etcd.revision : Math.max(oldest, chosen);
   const keys = useMemo(() => keysInOrder(etcd), [etcd]);
   const now = revision === etcd.revision;
@@ -37,7 +37,7 @@ function Keyspace({ etcd }: { readonly etcd: EtcdView }) {
           min={oldest}
           max={Math.max(oldest + 1, etcd.revision)}
           step={1}
-          figure={now ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
+          valueText={now ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
           onChange={(to) => setChosen(to >= etcd.revision ? null : to)}
         />
         <Button disabled={now} onClick={() => setChosen(null)}>

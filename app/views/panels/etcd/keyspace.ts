@@ -1,7 +1,7 @@
-/** The keyspace at a revision, worked out of each key's changes. */
+/** Derives the keyspace at a revision from each key's changes. */
 import type { EtcdView, KeyChange, KeyView } from "../../../../engine/index.ts";
 
-/** A stretch from a put that begins a generation to its tombstone. */
+/** The revisions from a key's creation to its tombstone. */
 export interface Generation {
   readonly from: number;
   /** Null while the key lives. */
@@ -27,7 +27,7 @@ export function generationsOf({ changes }: KeyView): readonly Generation[] {
   return generations;
 }
 
-/** In the order of their bytes, as a range gives them. */
+/** Sorted by bytes, like a range response. */
 export function keysInOrder({ keys }: EtcdView): readonly KeyView[] {
   return [...keys.values()].toSorted((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
 }

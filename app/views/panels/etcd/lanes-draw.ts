@@ -8,7 +8,7 @@ import { generationsOf } from "./keyspace.ts";
 export interface Lanes {
   readonly view: EtcdView;
   readonly keys: readonly KeyView[];
-  /** The revision that is looked at. */
+  /** The selected revision. */
   readonly revision: number;
   readonly width: number;
   readonly palette: Palette;
@@ -19,7 +19,7 @@ const LANE = 24;
 const NAMES = 118;
 const RIGHT = 16;
 const AXIS = 18;
-/** Revisions stand at least so far apart. */
+/** The minimum distance between revisions, in pixels. */
 const PITCH_MIN = 9;
 const PITCH_MAX = 44;
 

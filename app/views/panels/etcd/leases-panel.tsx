@@ -1,4 +1,4 @@
-/** Leases: what is left of each, which keys hang on it, who renews it, and what set its time last. */
+/** The Leases panel: each lease's remaining time, keys and client, and what last reset its TTL. */
 import { memo } from "react";
 import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";

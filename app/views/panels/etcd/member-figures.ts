@@ -14,7 +14,7 @@ export type MemberFigure = (facts: Facts) => Messages<string> | null;
 
 export const LOG_FIGURES: readonly MemberFigure[] = [
   ({ log }) => {
-    // Of a log longer than what the page keeps, the page does not know where it begins.
+    // The page keeps only a window of each log, so it cannot tell where a longer log starts.
     if (log === null || log.cells.length >= LOG_WINDOW || log.firstIndex <= 1) return null;
     const index = log.firstIndex - 1;
     return defineMessages({ en: `snapshot up to ${index}`, zh: `快照到 ${index}` });

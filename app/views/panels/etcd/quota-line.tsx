@@ -6,7 +6,7 @@ import { Button } from "../../../shared/ui/button.tsx";
 import css from "./etcd.module.css";
 import { useConsole } from "./use-console.ts";
 
-/** Which etcd this is and how much it may hold; a small quota can be used up from here. */
+/** Shows the etcd release and its storage quota, with a button that fills a small quota. */
 export function QuotaLine() {
   const { text, number } = useLanguage();
   const { release = NEWEST, quotaBytes } = useWorld(({ spec }) => spec.config.etcd) ?? {};

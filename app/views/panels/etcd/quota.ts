@@ -1,9 +1,9 @@
-/** A quota as people type it. */
+/** Parses and formats the storage quota field. */
 
 /** An empty database has 20 kB; etcd advises no more than 8 GiB. */
 export const QUOTA_KB = { min: 32, max: 8_600_000 } as const;
 
-/** Kilobytes, unless a unit says otherwise; nothing is etcd's default. Null when it is no quota. */
+/** The default unit is kilobytes, and empty input means etcd's default. Returns null for invalid input. */
 export function quotaOf(typed: string): { readonly quotaBytes?: number } | null {
   const text = typed
     .normalize("NFKC")

@@ -1,4 +1,6 @@
-/** One request followed: through the member's API, the log, the disks and the other members, to its answer, with its own times. */
+/**
+ * The Requests panel. It traces one request through the API, the log, the disks and the other members, with timings.
+ */
 import { memo, useState } from "react";
 import { type RequestStep, type RequestView, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -13,7 +15,7 @@ export default function RequestsPanel() {
   const [chosen, setChosen] = useState<string | null>(null);
   if (requests === null) return null;
   const listed = [...requests.values()].toReversed();
-  // Unless one is chosen, the newest that has come to its end is followed.
+  // Default to the newest finished request.
   const shown =
     (chosen === null ? undefined : requests.get(chosen)) ??
     listed.find(({ outcome }) => outcome !== "pending") ??
@@ -40,11 +42,11 @@ function Nothing() {
   );
 }
 
-/** Its steps from top to bottom, as far apart as their times, within reason. */
+/** Lists a request's steps, spaced roughly in proportion to their times. */
 function Journey({ request }: { readonly request: RequestView }) {
   const { text, millis } = useLanguage();
   const { steps, sentAt, client, member, label, method, entry, outcome, error, revision } = request;
-  // Members go on applying it when it has long been answered.
+  // Members may still be applying a request long after its response.
   const answer = steps.find(({ stage }) => stage === "answered" || stage === "refused");
   return (
     <section aria-label={text("requests.journey")}>

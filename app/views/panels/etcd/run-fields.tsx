@@ -1,4 +1,4 @@
-/** What a new run of etcd has besides that of Raft: its release and its quota. */
+/** The etcd-only fields of the new-run form: release and quota. */
 import { NEWEST, type Release, RELEASES } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { TextField } from "../../../shared/ui/field.tsx";
@@ -7,7 +7,7 @@ import { QUOTA_KB, quotaOf } from "./quota.ts";
 
 interface Props {
   readonly release: Release | undefined;
-  /** As it is typed. */
+  /** The raw input. */
   readonly quota: string;
   readonly onRelease: (release: Release) => void;
   readonly onQuota: (quota: string) => void;

@@ -1,4 +1,4 @@
-/** Chinese of what the console's shell says itself; its English stands in the engine, beside the rules. */
+/** The Chinese messages of the console's shell. The English ones are in the engine. */
 import type { ShellRule } from "../../../../engine/console.ts";
 
 export const SHELL_ZH: Readonly<Record<ShellRule, string>> = {

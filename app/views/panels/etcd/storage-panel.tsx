@@ -1,4 +1,4 @@
-/** What each member's disk holds: its write-ahead log, how much of it is durable, the snapshot it starts from, its files. */
+/** The Storage panel: each member's write-ahead log, its durable part, its snapshot and its files. */
 import { memo } from "react";
 import { type DiskFileView, isDown, type ProcessId } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";

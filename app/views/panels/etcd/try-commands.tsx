@@ -1,4 +1,4 @@
-/** Commands worth trying, as buttons that run them at the console. */
+/** Buttons that run suggested commands in the console. */
 import { useText } from "../../../i18n/use-text.ts";
 import css from "./console.module.css";
 import { useConsole } from "./use-console.ts";

@@ -1,20 +1,20 @@
-/** What a person can do at the run's console. */
+/** The actions of the run's etcdctl console. */
 import type { ConsoleView } from "../../../../engine/index.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { useView } from "../../../playback/store/use.ts";
 
-export interface ConsoleActs {
+export interface ConsoleControls {
   readonly view: ConsoleView;
-  /** A line at the prompt, or for the command that runs. */
+  /** Sends a line to the prompt, or to the running command. */
   readonly line: (text: string) => void;
   readonly interrupt: () => void;
   readonly eof: () => void;
-  /** A command of its own: what runs in the foreground is interrupted first. */
+  /** Runs a command, after interrupting any that is running. */
   readonly run: (command: string) => void;
 }
 
 /** Null where a run has no console. */
-export function useConsole(): ConsoleActs | null {
+export function useConsole(): ConsoleControls | null {
   const player = usePlayer();
   const view = useView(({ etcd }) => etcd?.console ?? null);
   if (view === null) return null;

@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
 import { type DiskView, share } from "../../../../engine/index.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { paced } from "../../../shared/ui/paced.ts";
+import { throttle } from "../../../shared/ui/paced.ts";
 
-/** Often enough to see a segment grow: each look costs the engine a walk over the files. */
+/** Often enough to see a segment grow. Each poll makes the engine walk all files. */
 const EVERY_MS = 500;
 
-/** The files on each member's disk, asked for anew when something has happened; null before the first answer. */
+/** The files on each member's disk, polled while the run changes. Null until the first result. */
 export function useDisks(): readonly DiskView[] | null {
   const player = usePlayer();
   const [disks, setDisks] = useState<readonly DiskView[] | null>(null);
@@ -14,7 +14,7 @@ export function useDisks(): readonly DiskView[] | null {
     let left = false;
     let asking = false;
     let missed = false;
-    const ask = paced(EVERY_MS, () => {
+    const ask = throttle(EVERY_MS, () => {
       missed = asking;
       if (asking) return;
       asking = true;

@@ -1,4 +1,4 @@
-/** Watches: who watches what from which revision, and every event that was delivered, in order. */
+/** The Watches panel: each watch's client, range and start revision, and the events delivered to it. */
 import { memo } from "react";
 import type { WatchView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";

@@ -1,4 +1,4 @@
-/** What differs for one client of a lab: when it comes, how long it works and waits, whether it locks twice. */
+/** One lock client's overrides: its start time, work time, wait limit and whether it locks twice. */
 import { useState } from "react";
 import { SECOND } from "../../../../engine/index.ts";
 import { fieldsOf, type LabClientSpec, type LabConfig } from "../../../../engine/lab-stories.ts";
@@ -41,7 +41,7 @@ export function ClientForm({ lab, onChange }: Props) {
         min={0}
         max={60}
         step={0.1}
-        figure={inSeconds(language, client.startAt)}
+        valueText={inSeconds(language, client.startAt)}
         onChange={(value) => change({ startAt: Math.round(value * SECOND) })}
       />
       {OWN.filter((field) => heeded.includes(field)).map((field) => (

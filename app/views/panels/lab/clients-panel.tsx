@@ -1,4 +1,4 @@
-/** What each client knows, in its program's own words; and the hand of a debugger on each. */
+/** Each client's local variables, with debugger controls. */
 import { memo } from "react";
 import { isDown, type LabClientView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -9,20 +9,20 @@ import { Button } from "../../../shared/ui/button.tsx";
 import { Badge } from "../lock/badge.tsx";
 import css from "./lab.module.css";
 
-export function ClientsKnow() {
+export function ClientVariables() {
   const { text } = useLanguage();
   const clients = useView((view) => view.lab?.clients ?? null);
   if (clients === null) return null;
   return (
     <ol className={css["knows"]} aria-label={text("lab.knows")}>
       {clients.map((client) => (
-        <Knows key={client.id} client={client} />
+        <Variables key={client.id} client={client} />
       ))}
     </ol>
   );
 }
 
-const Knows = memo(function Knows({ client }: { readonly client: LabClientView }) {
+const Variables = memo(function Knows({ client }: { readonly client: LabClientView }) {
   const { text } = useLanguage();
   const player = usePlayer();
   const { id, knows, believes, held, liveness, state, error } = client;

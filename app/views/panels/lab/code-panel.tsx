@@ -1,4 +1,4 @@
-/** The program of the lab's clients with everybody's place in it, in a language of the reader's choice. */
+/** The Code panel: the lock program in a choice of languages, with each client's position. */
 import { useMemo, useState } from "react";
 import type { LabView } from "../../../../engine/index.ts";
 import type { ListingLanguage } from "../../../../engine/lab-stories.ts";
@@ -8,7 +8,7 @@ import { useView } from "../../../playback/store/use.ts";
 import { Select } from "../../../shared/ui/select.tsx";
 import { CodePane, type CodeLine, type Cursor } from "../code/code-pane.tsx";
 import { languagesFor, listingOf } from "../code/listings.ts";
-import { ClientsKnow } from "./clients-panel.tsx";
+import { ClientVariables } from "./clients-panel.tsx";
 import css from "./lab.module.css";
 
 export default function CodePanel() {
@@ -72,7 +72,7 @@ function Code({ lab }: { readonly lab: LabView }) {
       ) : (
         <CodePane lines={lines} language={language} cursors={cursors} breakpoints={breakpoints} onBreakpoint={toggle} />
       )}
-      <ClientsKnow />
+      <ClientVariables />
     </>
   );
 }

@@ -1,4 +1,6 @@
-/** The ways to the comparisons: those of the case on the stage, or else of its lock. They open beside the run, which stays. */
+/**
+ * Links to the comparisons that include the current case, or else its lock. They open in a new tab, to keep the run.
+ */
 import { COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useWorld } from "../../../playback/store/use.ts";
@@ -7,9 +9,9 @@ import css from "./lab.module.css";
 
 export default function ComparePanel() {
   const { text, find, lang } = useLanguage();
-  const told = useWorld(({ story }) => story ?? "");
+  const currentStory = useWorld(({ story }) => story ?? "");
   const lock = useView(({ lab }) => lab?.lab);
-  const ofCase = COMPARISONS.filter(({ stories }) => stories.includes(told));
+  const ofCase = COMPARISONS.filter(({ stories }) => stories.includes(currentStory));
   const ofLock = COMPARISONS.filter(({ stories }) =>
     LAB_STORIES.some(({ id, lab }) => lab.system === lock && stories.includes(id)),
   );

@@ -1,4 +1,4 @@
-/** What the stories do to one process, for whoever makes one: it is cut off from all others, or its clock is wrong. */
+/** A form that injects a fault into one process: isolating it, or skewing its clock. */
 import { type FormEvent, useState } from "react";
 import { type Command, type LabConfig, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -11,15 +11,15 @@ import { Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";
 
-const DEEDS = ["cut-off", "reconnect", "clock-ahead", "clock-back", "clock-rate"] as const;
-type Deed = (typeof DEEDS)[number];
+const FAULT_KINDS = ["cut-off", "reconnect", "clock-ahead", "clock-back", "clock-rate"] as const;
+type FaultKind = (typeof FAULT_KINDS)[number];
 
 interface LinkEnds {
   readonly from: ProcessId;
   readonly to: ProcessId;
 }
 
-export function Disturb({ lab }: { readonly lab: LabConfig }) {
+export function FaultForm({ lab }: { readonly lab: LabConfig }) {
   const { text, number } = useLanguage();
   const player = usePlayer();
   const cuts = useView(cutsOf);
@@ -27,7 +27,7 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
   const clients = lab.clients.map((_, i) => `c${i + 1}` as ProcessId);
   const all = [...clients, ...servers];
   const [chosen, setChosen] = useState<ProcessId>("c1" as ProcessId);
-  const [deed, setAction] = useState<Deed>("cut-off");
+  const [deed, setAction] = useState<FaultKind>("cut-off");
   const [seconds, setSeconds] = useState(60);
   const [percent, setPercent] = useState(150);
   const process = all.includes(chosen) ? chosen : (all[0] as ProcessId);
@@ -68,8 +68,8 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
       <Select
         label={text("lab.disturb")}
         value={deed}
-        options={DEEDS.map((id) => ({ value: id, text: text(`lab.disturb.${id}`) }))}
-        onChange={(id) => setAction(DEEDS.find((known) => known === id) ?? "cut-off")}
+        options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.disturb.${id}`) }))}
+        onChange={(id) => setAction(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}
       />
       {deed === "clock-ahead" || deed === "clock-back" ? (
         <Range
@@ -78,7 +78,7 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
           min={0.5}
           max={120}
           step={0.5}
-          figure={text("lab.seconds", { seconds: number(seconds, 1) })}
+          valueText={text("lab.seconds", { seconds: number(seconds, 1) })}
           onChange={setSeconds}
         />
       ) : null}
@@ -89,7 +89,7 @@ export function Disturb({ lab }: { readonly lab: LabConfig }) {
           min={50}
           max={200}
           step={5}
-          figure={`${number(percent / 100, 2)} ×`}
+          valueText={`${number(percent / 100, 2)} ×`}
           onChange={setPercent}
         />
       ) : null}

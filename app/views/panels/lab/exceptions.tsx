@@ -1,4 +1,4 @@
-/** What a lab has that the controls for all do not show, each with a way to drop it. */
+/** Lists the lock run's overrides that the main form does not show, each with a button to remove it. */
 import {
   DECLARED,
   type Exception,
@@ -12,7 +12,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
-import { figureOf, inSeconds } from "./fields.tsx";
+import { formatField, inSeconds } from "./fields.tsx";
 import css from "./lab.module.css";
 import { variantName } from "./names.ts";
 import { optionName, optionValue } from "./options.tsx";
@@ -70,7 +70,7 @@ function valueOf(language: Language, { name, value }: Exception): string {
   }
   if (typeof value === "string") return value;
   if (typeof value === "boolean") return text(value ? "lab.yes" : "lab.no");
-  if (typeof value === "number" || value === null) return figureOf(language, name, value);
+  if (typeof value === "number" || value === null) return formatField(language, name, value);
   const writes = value as readonly number[];
   return writes.length === 0 ? text("lab.never") : list(writes.map((at) => inSeconds(language, at)));
 }

@@ -1,4 +1,4 @@
-/** The control for each figure that a lock program may heed. */
+/** The form controls for a lock program's parameters. */
 import { SECOND } from "../../../../engine/index.ts";
 import { LAB_SERVERS_MAX, type LabConfig, type LabField } from "../../../../engine/lab-stories.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -20,7 +20,7 @@ const SLIDERS = {
 
 interface Props {
   readonly field: LabField;
-  /** In place of the field's own name and sentence. */
+  /** Replaces the field's default label and description. */
   readonly label?: string;
   readonly params: Params;
   readonly onChange: (part: Partial<Params>) => void;
@@ -48,7 +48,7 @@ export function Field({ field, label: own, params, onChange }: Props) {
       label={label}
       {...range}
       value={(value ?? 0) / unit}
-      figure={figureOf(language, field, value)}
+      valueText={formatField(language, field, value)}
       onChange={slide}
     />
   );
@@ -56,12 +56,12 @@ export function Field({ field, label: own, params, onChange }: Props) {
 
 const COUNTS: ReadonlySet<string> = new Set(["replicas", "rounds", "sequenceFrom"]);
 
-export function figureOf(language: Language, name: string, value: number | null): string {
+export function formatField(language: Language, name: string, value: number | null): string {
   if (value === null) return language.text(name === "limit" ? "lab.limit.none" : "lab.never");
   return COUNTS.has(name) ? String(value) : inSeconds(language, value);
 }
 
-/** With as many digits as it has: 20 ms are not "0.0 s". */
+/** Keeps all significant digits, so that 20 ms is not shown as "0.0 s". */
 export function inSeconds({ text, number }: Language, micros: number): string {
   const digits = String(micros / SECOND).split(".")[1]?.length ?? 0;
   return text("lab.seconds", { seconds: number(micros / SECOND, digits) });

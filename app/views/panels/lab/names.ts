@@ -1,7 +1,7 @@
-/** What the page calls a lock program. */
+/** The display names of lock programs. */
 import type { Language } from "../../../i18n/language.ts";
 
-/** A lock's own word for it, or the one that all locks share. */
+/** A lock's own name for a variant, or else the shared name. */
 export function variantName({ find }: Language, lock: string, variant: string): string {
   return find(`lab.variant.${lock}.${variant}`) ?? find(`lab.variant.${variant}`) ?? variant;
 }

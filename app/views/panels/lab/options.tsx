@@ -1,4 +1,4 @@
-/** The controls for what one lock, or one system's servers, declare of their own. */
+/** The form controls for options that a lock or a system declares. */
 import { Fragment } from "react";
 import type { Option, Options, OptionValue, OptionValues } from "../../../../engine/lab-stories.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -41,7 +41,7 @@ export function OptionFields({ options, values, onChange }: Props) {
             max={option.max}
             step={option.step}
             value={Number(value)}
-            figure={said(value)}
+            valueText={said(value)}
             onChange={set}
           />
         )}
@@ -55,7 +55,7 @@ export function optionName({ find }: Language, name: string): string {
   return find(`lab.option.${name}`) ?? name;
 }
 
-/** Any value may have a word of its own: `lab.option.<name>.0` for "off". */
+/** A value may have its own label, such as `lab.option.<name>.0` for "off". */
 export function optionValue(language: Language, name: string, option: Option | undefined, value: OptionValue): string {
   if (typeof value === "boolean") return language.text(value ? "lab.yes" : "lab.no");
   const plain = option?.kind === "time" ? inSeconds(language, Number(value)) : String(value);

@@ -1,4 +1,4 @@
-/** A lab of one's own: which lock, how many clients, how long things take. What is out of range is refused by its range. */
+/** The form that sets up a lock run: the lock, clients and timings. An invalid value is rejected with its range. */
 import { type FormEvent, Fragment, useMemo, useState } from "react";
 import {
   checkLab,
@@ -31,7 +31,7 @@ import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { ClientForm } from "./client-form.tsx";
-import { Disturb } from "./disturb.tsx";
+import { FaultForm } from "./disturb.tsx";
 import { Exceptions } from "./exceptions.tsx";
 import { Field } from "./fields.tsx";
 import css from "./lab.module.css";
@@ -40,11 +40,11 @@ import { OptionFields } from "./options.tsx";
 
 export default function SetupPanel() {
   const spec = useWorld(specOf);
-  // Another lab brings its own figures into the form.
+  // The key resets the form for each new run.
   return spec.config.lab === undefined ? null : (
     <>
       <Form key={JSON.stringify(spec)} lab={spec.config.lab} seed={spec.seed} />
-      <Disturb lab={spec.config.lab} />
+      <FaultForm lab={spec.config.lab} />
     </>
   );
 }
@@ -65,7 +65,7 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
     <form className={css["setup"]} onSubmit={start}>
       <Programs lab={lab} onChange={setLab} />
       <Servers lab={lab} onChange={setLab} />
-      <Figures lab={lab} onChange={setLab} />
+      <ParamFields lab={lab} onChange={setLab} />
       <OptionFields
         options={optionsOf(lab)}
         values={lab.params.options}
@@ -123,7 +123,7 @@ function Programs({ lab, onChange }: Props) {
         min={1}
         max={LAB_CLIENTS_MAX}
         step={1}
-        figure={String(count)}
+        valueText={String(count)}
         onChange={(clients) => onChange(withClients(lab, clients))}
       />
     </>
@@ -142,7 +142,7 @@ function Servers({ lab, onChange }: Props) {
         min={1}
         max={LAB_SERVERS_MAX}
         step={1}
-        figure={String(lab.servers)}
+        valueText={String(lab.servers)}
         onChange={(servers) => onChange(withServers(lab, servers))}
       />
       <Select
@@ -169,8 +169,8 @@ function Servers({ lab, onChange }: Props) {
   );
 }
 
-/** Those that its programs heed, each with what its system has to say about it. */
-function Figures({ lab, onChange }: Props) {
+/** The parameters that the chosen programs use, each with its system's note. */
+function ParamFields({ lab, onChange }: Props) {
   const { find } = useLanguage();
   return fieldsOf(lab).map((field) => {
     const note = find(`lab.field.${field}.${familyOf(lab.system)}`);
@@ -184,7 +184,7 @@ function Figures({ lab, onChange }: Props) {
 }
 
 function problemOf({ text }: Language, bad: LabProblem): string {
-  // No control can set such a one, and no link with it opens.
+  // These need no translation, because neither the form nor a valid link can cause them.
   if ("option" in bad || "path" in bad) return labProblem(bad);
   if ("program" in bad) return text("lab.no-program", { program: bad.program });
   if ("release" in bad) return text("lab.no-release", { release: bad.release });

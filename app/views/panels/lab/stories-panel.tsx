@@ -1,7 +1,4 @@
-/**
- * The lock stories: each a lab, what is done to it, and what must come of it. First the few to begin with, then all, by
- * what they are about.
- */
+/** Lists the lock stories: a few recommended ones, and then all of them by system. */
 import type { MouseEvent } from "react";
 import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -10,7 +7,7 @@ import { useWorld } from "../../../playback/store/use.ts";
 import { setRunQuery } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 
-/** As it should go, how it goes wrong, and what saves it. */
+/** The normal case, then failures and their fixes. */
 const TO_BEGIN_WITH = [
   "three-clients-mended",
   "pause-open-write",
@@ -21,7 +18,7 @@ const TO_BEGIN_WITH = [
   "failover-forgets",
 ];
 
-/** The systems in the order in which they are offered. */
+/** The stories, grouped by system. */
 const GROUPS = [...new Set(LAB_STORIES.map(({ lab }) => lab.system))].map((system) => ({
   system,
   ids: LAB_STORIES.filter(({ lab }) => lab.system === system).map(({ id }) => id),
@@ -49,12 +46,12 @@ export default function StoriesPanel() {
   );
 }
 
-/** Each is a link, so that its address can be copied; a plain click tells it here. */
+/** Each story is a link, so that its URL can be copied. A plain click opens it in place. */
 function Stories({ ids }: { readonly ids: readonly string[] }) {
   const { find } = useLanguage();
   const player = usePlayer();
-  const told = useWorld((world) => world.story);
-  const tell = (event: MouseEvent, id: string): void => {
+  const currentStory = useWorld((world) => world.story);
+  const open = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     void player.openStory(id).then((stands) => stands && setRunQuery({ sandbox: "locks", story: id }));
@@ -63,7 +60,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
     <ul>
       {ids.map((id) => (
         <li key={id}>
-          <a href={`?story=${id}`} aria-current={id === told} onClick={(event) => tell(event, id)}>
+          <a href={`?story=${id}`} aria-current={id === currentStory} onClick={(event) => open(event, id)}>
             {find(`labstory.${id}`) ?? id}
           </a>
           <small>{find(`labstory.${id}.about`) ?? ""}</small>

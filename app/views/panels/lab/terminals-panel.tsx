@@ -1,4 +1,4 @@
-/** The terminals that a system puts beside a lab. What is typed is a command of the run, so a link replays it. */
+/** The terminals of a lock run's system. Their input is recorded as commands, so links replay it. */
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import type { LabConsole, ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
@@ -36,7 +36,7 @@ interface Props {
 }
 
 function Terminal({ id, name, tool, examples }: Props) {
-  const words = useMessages(MESSAGES);
+  const strings = useMessages(MESSAGES);
   const player = usePlayer();
   const { lines, prompt = tool.prompt } = useView(({ lab }) => lab?.terminals?.[id]) ?? {};
   const { text, setText, remember, onKeyDown } = useHistory();
@@ -61,7 +61,7 @@ function Terminal({ id, name, tool, examples }: Props) {
         ref={output}
         className={shared["output"]}
         role="log"
-        aria-label={`${name}: ${words.output}`}
+        aria-label={`${name}: ${strings.output}`}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
         tabIndex={0}
         data-busy={prompt === null ? "" : undefined}
@@ -92,11 +92,11 @@ function Terminal({ id, name, tool, examples }: Props) {
           spellCheck={false}
         />
         <Button type="button" onClick={prompt === null ? () => send({ do: "interrupt" }) : submit}>
-          {prompt === null ? words.cancel : words.run}
+          {prompt === null ? strings.cancel : strings.run}
         </Button>
       </form>
       {examples.length === 0 ? null : (
-        <ul className={shared["try"]} aria-label={words.examples}>
+        <ul className={shared["try"]} aria-label={strings.examples}>
           {examples.map((line) => (
             <li key={line}>
               <button type="button" onClick={() => enter(line)}>

@@ -1,4 +1,4 @@
-/** Beliefs and real holds, as what is drawn of them. */
+/** Converts the intervals in which clients believed or actually held the lock into shapes to draw. */
 import type { Hold, LabView, Micros, ProcessId } from "../../../../engine/index.ts";
 import { levelAt } from "../../../playback/store/lock-facts.ts";
 
@@ -11,7 +11,7 @@ export interface Belief {
   readonly isTrue: boolean;
 }
 
-/** Each belief, cut where it becomes true or false. */
+/** Splits each belief where it becomes true or false. */
 export function beliefsOf({ believed, held }: Holds, end: Micros): readonly Belief[] {
   return believed.flatMap(({ client, from, to, otherLock = false }) => {
     const parts: Belief[] = [];
@@ -29,7 +29,7 @@ export function beliefsOf({ believed, held }: Holds, end: Micros): readonly Beli
   });
 }
 
-/** The corners of the line of how full a real hold was: a saw, with a tooth for each renewal. */
+/** The points of a lease's remaining time: a sawtooth with one tooth per renewal. */
 export function levelsOf({ from, to, leases = [] }: Hold, end: Micros): readonly (readonly [Micros, number])[] {
   const all = [{ from, expiresAt: null, span: null }, ...leases];
   return all.flatMap((lease, i) => {

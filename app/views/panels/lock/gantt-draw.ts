@@ -1,4 +1,4 @@
-/** A lane for each client, with its beliefs and the truth. Where two believe at once, a red band joins their lanes. */
+/** Draws a lane per client with its believed and actual holds. A red band joins two clients that overlap. */
 import { scaleLinear } from "d3-scale";
 import { type LabView, type Micros, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
@@ -11,7 +11,7 @@ export type GanttFacts = Pick<LabView, "clients" | "believed" | "held" | "overla
 export interface Gantt {
   readonly lab: GanttFacts;
   readonly now: Micros;
-  /** How far the run has gone. */
+  /** How far the run has been simulated. */
   readonly end: Micros;
   readonly from: Micros;
   readonly to: Micros;
@@ -22,13 +22,13 @@ export interface Gantt {
 const MANY = 16;
 const LANE_MAX = 26;
 const LANE_MIN = 5;
-/** Above it a lane has its letter. */
+/** The minimum height of a lane that shows its letter. */
 const LETTERED = 12;
 const AXIS = 18;
 const LEFT = 30;
 const RIGHT = 15;
 
-/** Everybody, or among many those who ever held the lock or thought so: the last `MANY` of them. */
+/** All clients, or if there are too many, the last `MANY` that held the lock or thought so. */
 export function lanesOf({ clients, believed, held }: GanttFacts): readonly ProcessId[] {
   if (clients.length <= MANY) return clients.map(({ id }) => id);
   const seen = new Set<ProcessId>();
@@ -51,7 +51,7 @@ function timeScale({ from, to, width, palette: { scale } }: Extent) {
   return scaleLinear([from, to], [LEFT * scale, width - RIGHT * scale]).clamp(true);
 }
 
-/** The instant under a point, within the time shown. */
+/** The time at an x position, clamped to the visible range. */
 export function instantAt(x: number, extent: Extent): Micros {
   return Math.round(timeScale(extent).invert(x));
 }
@@ -102,7 +102,7 @@ export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt
   const top = (client: ProcessId | null): number | null =>
     row.has(client) ? (row.get(client) ?? 0) * lane + pad : null;
   drawHolds(context, lab, { end, x, top, height: lane - 2 * pad, words: () => [], palette });
-  // What lies ahead is paler.
+  // Dim the part after the playhead.
   context.fillStyle = palette.raised;
   context.globalAlpha = 0.55;
   context.fillRect(x(now), 0, width, lanes.length * lane);

@@ -13,14 +13,14 @@ import { drawGantt, type GanttFacts, ganttHeight, instantAt, lanesOf } from "./g
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import css from "./lock.module.css";
 
-/** How high it may be, at 16 px root type, however many clients there are. */
+/** The chart's maximum height, at a 16 px root font. */
 const ROOM = 290;
 
 function sameHolds(a: LabView, b: LabView): boolean {
   return a.believed === b.believed && a.held === b.held && a.overlaps === b.overlaps;
 }
 
-/** Who believed that it held the lock, and who really did. */
+/** A Gantt chart of the clients that thought they held the lock, and those that did. */
 export const Gantt = memo(function Gantt(lab: GanttFacts) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);

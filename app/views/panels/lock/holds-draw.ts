@@ -1,23 +1,23 @@
-/** A belief is an outline, and the truth fills it and drains. Believed and not so, it is red and hatched. */
+/** Draws lock holds on a canvas. A belief is an outline filled by the actual lease, or red and hatched if false. */
 import type { Micros, ProcessId } from "../../../../engine/index.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import { type Belief, beliefsOf, type Holds, levelsOf } from "./beliefs.ts";
 
-interface Sheet {
-  /** Where what still lasts ends. */
+interface DrawContext {
+  /** The end of intervals that are still open. */
   readonly end: Micros;
   readonly x: (at: Micros) => number;
-  /** Null: it has no lane. */
+  /** Returns null if the client has no lane. */
   readonly top: (client: ProcessId | null, isTrue: boolean) => number | null;
   readonly height: number;
-  /** The first that fits is written. */
+  /** Candidate labels. The first that fits is drawn. */
   readonly words: (belief: Belief) => readonly string[];
   readonly palette: Palette;
 }
 
 const FILL_ALPHA = 0.3;
 
-export function drawHolds(context: CanvasRenderingContext2D, holds: Holds, sheet: Sheet): void {
+export function drawHolds(context: CanvasRenderingContext2D, holds: Holds, sheet: DrawContext): void {
   const { end, x, top, height, palette } = sheet;
   context.fillStyle = palette.keeping;
   context.globalAlpha = FILL_ALPHA;
@@ -34,7 +34,7 @@ export function drawHolds(context: CanvasRenderingContext2D, holds: Holds, sheet
   for (const belief of beliefsOf(holds, end)) drawBelief(context, belief, sheet);
 }
 
-function drawBelief(context: CanvasRenderingContext2D, belief: Belief, sheet: Sheet): void {
+function drawBelief(context: CanvasRenderingContext2D, belief: Belief, sheet: DrawContext): void {
   const { x, height, palette } = sheet;
   const top = sheet.top(belief.client, belief.isTrue);
   if (top === null) return;
@@ -61,7 +61,7 @@ function hatch(context: CanvasRenderingContext2D, { left, right, top, bottom, he
   context.stroke();
 }
 
-function label(context: CanvasRenderingContext2D, box: DOMRect, belief: Belief, { words, palette }: Sheet): void {
+function label(context: CanvasRenderingContext2D, box: DOMRect, belief: Belief, { words, palette }: DrawContext): void {
   const pad = 4 * palette.scale;
   context.font = `600 ${10.5 * palette.scale}px ${palette.font}`;
   const fitting = words(belief).find((text) => context.measureText(text).width + 2 * pad <= box.width);

@@ -14,10 +14,10 @@ interface Props {
   readonly x: (at: Micros) => number;
 }
 
-/** At 16 px root type. */
+/** In pixels, at a 16 px root font. */
 const ROW = 16;
 
-/** The timeline's lane of the lock: who has it, and below that who only thinks so. */
+/** The timeline's lock lane: the actual holder, and below it the clients that wrongly think they hold the lock. */
 export function LockLane({ width, end, x }: Props) {
   const text = useText();
   const palette = usePalette();

@@ -1,7 +1,4 @@
-/**
- * The lock view: who waits for whom, what each believes over what is true, and what the lock protects. Who holds is the
- * stage's headline.
- */
+/** The Lock panel: the queue, each client's believed and actual holds, and the protected resource. */
 import { memo } from "react";
 import { type LabView, serversNamed } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -9,25 +6,25 @@ import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { specOf } from "../../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../../playback/store/use.ts";
 import { writtenStory } from "../../../playback/store/written-story.ts";
-import { usePaced } from "../../../shared/ui/use-paced.ts";
+import { useThrottled } from "../../../shared/ui/use-paced.ts";
 import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
 import { Queue } from "./queue.tsx";
 import { Resource } from "./resource.tsx";
 import { Sessions } from "./sessions.tsx";
 
-/** Figures that change faster cannot be read, and each change costs a layout. */
+/** Faster updates are unreadable, and each one costs a layout. */
 const READABLE_MS = 200;
 
 export default function LockPanel() {
   const lab = useView((view) => view.lab);
-  const figures = usePaced(lab, READABLE_MS);
+  const figures = useThrottled(lab, READABLE_MS);
   const { find } = useLanguage();
   if (lab === null) return null;
   const hasLock = find(`lock.none.${lab.lab}`) === null;
   return (
     <div className={css["panel"]}>
-      <Told />
+      <StoryDescription />
       <Past overlaps={lab.overlaps} />
       <Waiting lock={lab.lock} system={lab.lab} />
       <Sessions />
@@ -38,12 +35,12 @@ export default function LockPanel() {
   );
 }
 
-/** Which story this is, and what to look at. */
-function Told() {
+/** The story's title and description. */
+function StoryDescription() {
   const { find } = useLanguage();
   const story = useWorld(writtenStory);
   const title = find(`labstory.${story}`);
-  // A link may name one that is not there any more.
+  // A link may name a story that no longer exists.
   return title === null ? null : (
     <p className={css["told"]}>
       <b>{title}</b>
@@ -52,7 +49,7 @@ function Told() {
   );
 }
 
-/** The last overlap for each reason, once it is over: a story is often looked at from its end. */
+/** The last finished overlap for each cause, because a story is often viewed from its end. */
 const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
   const { text, seconds, find } = useLanguage();
   const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));

@@ -1,8 +1,6 @@
 /**
- * The queue for the lock, in the servers' order: who holds, who waits for whom, how long each lease lasts.
- *
- * Rows have one height each, so that the arrows to the watched predecessor are arithmetic. A long queue is told in rows
- * of one line.
+ * The lock's queue in the servers' order, with each entry's lease and the entry that it watches. Rows have a fixed
+ * height, so that the arrows between them can be computed.
  */
 import { memo } from "react";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -12,14 +10,14 @@ import { SpanRing } from "../../../shared/ui/span-ring.tsx";
 import { classes } from "../../../shared/ui/css.ts";
 import { usePalette } from "../../../shared/ui/use-palette.ts";
 import { Badge } from "./badge.tsx";
-import { keyOf, letterOf, type Row, rowsOf, standsForClient } from "../../../playback/store/lock-facts.ts";
+import { keyOf, letterOf, type LockRow, rowsOf, standsForClient } from "../../../playback/store/lock-facts.ts";
 import { useView } from "../../../playback/store/use.ts";
 import css from "./lock.module.css";
 
-/** More rows than this are told in one line each. */
+/** With more rows than this, each has a single line. */
 const ROOMY = 6;
-const NO_ROWS: readonly Row[] = [];
-/** At 16 px root type, as in the style sheet. */
+const NO_ROWS: readonly LockRow[] = [];
+/** Row heights at a 16 px root font. They must match the style sheet. */
 const TALL = 58;
 const FLAT = 30;
 
@@ -53,7 +51,7 @@ export function Queue() {
   );
 }
 
-/** From the middle of one row up to another's, bulging to the left by how far it goes, with its point there. */
+/** The path of an arrow from one row up to another. It curves further left the longer it is. */
 function arrow(from: number, to: number, height: number, scale: number): string {
   const x = 15 * scale;
   const near = Math.abs(from - to) <= height;
@@ -68,23 +66,23 @@ const QueueRow = memo(function QueueRow({
   lab,
   flat,
 }: {
-  readonly row: Row;
+  readonly row: LockRow;
   readonly lab: string;
   readonly flat: boolean;
 }) {
   const { text, find } = useLanguage();
   const player = usePlayer();
-  const { client, place, standing } = row;
+  const { client, place, lockStatus } = row;
   const level = useLevel<HTMLLIElement>(row.holds === true ? place : null);
   const playbackTime = place?.watches ?? null;
   const order = place?.order ?? null;
   const ahead = row.watches?.client ?? null;
   const says =
-    standing === "waits" && client !== null && client.state !== "waiting"
+    lockStatus === "waits" && client !== null && client.state !== "waiting"
       ? text(`lock.state.${client.state}`)
-      : standing === "waits" && ahead !== null
+      : lockStatus === "waits" && ahead !== null
         ? text("lock.waits-for", { id: letterOf(ahead) })
-        : text(`lock.standing.${client === null && standing === "unaware" ? "holds" : standing}`);
+        : text(`lock.standing.${client === null && lockStatus === "unaware" ? "holds" : lockStatus}`);
   const more =
     client?.error ??
     (playbackTime === "*"
@@ -92,18 +90,18 @@ const QueueRow = memo(function QueueRow({
       : playbackTime === null || (flat && ahead !== null)
         ? null
         : text("lock.watches", { what: tail(playbackTime) }));
-  const orderWord = find(`lock.order.${lab}`) ?? text("lock.order.plain");
+  const orderLabel = find(`lock.order.${lab}`) ?? text("lock.order.plain");
   return (
     <li
       ref={level}
       className={css["row"]}
-      data-standing={standing}
+      data-standing={lockStatus}
       data-ahead={ahead === null ? undefined : ""}
       data-held={client?.held === true ? "" : undefined}
       aria-label={text("lock.row", {
         id: client === null ? text("lock.foreign") : letterOf(client.id),
         says,
-        order: order === null ? "" : `${orderWord} ${order}`,
+        order: order === null ? "" : `${orderLabel} ${order}`,
       })}
     >
       <Badge id={client?.id ?? null} small={flat} />
@@ -116,7 +114,7 @@ const QueueRow = memo(function QueueRow({
           <code title={place.identity}>{tail(place.identity)}</code>
           {order === null ? null : (
             <span>
-              {orderWord} {order}
+              {orderLabel} {order}
             </span>
           )}
         </span>
@@ -133,7 +131,7 @@ const QueueRow = memo(function QueueRow({
   );
 });
 
-/** The end of a key tells it apart: its beginning is the lock's name. */
+/** Shows the end of a key, because all keys start with the lock's name. */
 function tail(identity: string): string {
   const cut = identity.lastIndexOf("/");
   const last = cut < 0 ? identity : identity.slice(cut + 1);

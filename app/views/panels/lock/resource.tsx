@@ -11,7 +11,7 @@ import css from "./lock.module.css";
 
 const SHOWN = 6;
 
-/** What the lock protects: who wrote last, which tokens it takes, and what it refused. */
+/** The protected resource: its last writer, the tokens that it accepts, and the writes that it refused. */
 export const Resource = memo(function Resource({ resource }: { readonly resource: ResourceView }) {
   const { text } = useLanguage();
   const player = usePlayer();

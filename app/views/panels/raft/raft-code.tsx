@@ -1,10 +1,10 @@
-/** Raft's code, with each member at its line. A rule is switched off where it stands. */
+/** Raft's pseudo-code with each member's position, and switches that disable its safety rules. */
 import { BROKEN_RULES, type BrokenRule } from "../../../../engine/index.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { usePacedView } from "../use-paced-view.ts";
+import { useThrottledView } from "../use-paced-view.ts";
 import { useView } from "../../../playback/store/use.ts";
 import { LISTING, lastLines } from "./listing.ts";
 import css from "./raft-code.module.css";
@@ -12,7 +12,7 @@ import css from "./raft-code.module.css";
 export default function RaftCode() {
   const text = useText();
   const lang = useLang();
-  const view = usePacedView();
+  const view = useThrottledView();
   const last = lastLines(view);
   return (
     <section className={css["listing"]} aria-label={text("rules.switches")}>

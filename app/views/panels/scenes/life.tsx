@@ -1,9 +1,9 @@
-/** Under the console: the life of its latest request, by the same numbers as in the Story tab, on the stage and in time. */
+/** The scenes of the console's latest request, numbered as in the Story tab, on the stage and on the timeline. */
 import type { Micros } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
-import { isOver, lifeOf } from "../../../playback/store/life.ts";
+import { isOver, requestScenes } from "../../../playback/store/life.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { SceneList } from "./scene-list.tsx";
 import { MESSAGES } from "./messages.ts";
@@ -11,19 +11,19 @@ import css from "./scenes.module.css";
 import { useScenes } from "./use-scenes.ts";
 
 const SLOW = 0.01;
-/** A life that is longer was mostly waiting. */
+/** A request that took longer than this was mostly waiting. */
 const SLOWED_MAX: Micros = 300_000;
 
-export function Life() {
+export function RequestScenes() {
   const { panel } = useMessages(MESSAGES);
   const player = usePlayer();
   const { shown, all } = useScenes();
-  const life = lifeOf(shown, all);
+  const life = requestScenes(shown, all);
   const [first, last] = [life[0], life.at(-1)];
   if (first === undefined || last === undefined) return null;
   return (
     <div className={css["life"]}>
-      <SceneList label={panel.lastRequest} scenes={life} present={lifeOf(shown).at(-1)?.n} />
+      <SceneList label={panel.lastRequest} scenes={life} present={requestScenes(shown).at(-1)?.n} />
       {isOver(life) && last.at - first.at < SLOWED_MAX ? (
         <div className={css["links"]}>
           <button type="button" onClick={() => void watchSlowly(player, first.at, last.at)}>
@@ -35,7 +35,7 @@ export function Life() {
   );
 }
 
-/** Then time goes on as it did, unless the reader has chosen a speed meanwhile. */
+/** Replays an interval in slow motion, then restores the speed unless the user has changed it. */
 async function watchSlowly(player: LivePlayback, from: Micros, to: Micros): Promise<void> {
   const { speed, spec } = readWorld(player.world);
   player.pause();

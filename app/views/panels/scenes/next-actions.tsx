@@ -1,4 +1,4 @@
-/** What there is to try next, as things stand. */
+/** Suggests actions to try next, based on the run's state. */
 import { useContext } from "react";
 import { clientName, type Command } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
@@ -7,11 +7,11 @@ import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { processName } from "../note-line.tsx";
-import { usePacedView } from "../use-paced-view.ts";
+import { useThrottledView } from "../use-paced-view.ts";
 import { MESSAGES, type SceneMessages } from "./messages.ts";
 import css from "./scenes.module.css";
 
-/** A command, or the panel in which it is done. */
+/** The action is a command, or the id of a panel to open. */
 type Offer = readonly [label: string, action: Command | string];
 type Labels = SceneMessages["next"];
 
@@ -19,7 +19,7 @@ export function NextActions() {
   const labels = useMessages(MESSAGES).next;
   const player = usePlayer();
   const show = useContext(ShowPanel);
-  const view = usePacedView();
+  const view = useThrottledView();
   const act = async (action: Offer[1]): Promise<void> => {
     if (typeof action === "string") show(action);
     else if ((await player.dispatch(action)) === null) player.play();

@@ -1,13 +1,13 @@
 /** Scenes for faults and repairs: the action, and whether the cluster has a quorum after it. */
 import type { Fact } from "../../../../engine/replay.ts";
 import type { SceneMessages } from "./messages.ts";
-import type { Subject, Tellers, Telling } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
 
 type Faults = SceneMessages["faults"];
 
-const isServer = ({ who }: Subject): boolean => who.startsWith("n");
+const isServer = ({ who }: SceneContext): boolean => who.startsWith("n");
 
-export const OF_ACTIONS: Tellers = {
+export const OF_ACTIONS: SceneDescribers = {
   crashed: (scene, { faults }) =>
     withQuorum(scene, faults, {
       title: faults.crashed(scene.name, scene.own),
@@ -64,12 +64,12 @@ export const OF_ACTIONS: Tellers = {
   },
 };
 
-function withQuorum(scene: Subject, faults: Faults, telling: Telling): Telling {
+function withQuorum(scene: SceneContext, faults: Faults, telling: SceneText): SceneText {
   const [words, ...facts] = quorumStatus(scene, faults) ?? [telling.words];
   return { ...telling, words, says: [...(telling.says ?? []), ...facts] };
 }
 
-function quorumStatus({ quorum }: Subject, faults: Faults): readonly [string, ...Fact[]] | null {
+function quorumStatus({ quorum }: SceneContext, faults: Faults): readonly [string, ...Fact[]] | null {
   if (quorum === null) return null;
   const { leader, together, all, needs } = quorum;
   if (leader !== null)

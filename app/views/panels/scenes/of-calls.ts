@@ -1,5 +1,5 @@
 /** Scenes for client requests: writes and reads of the Raft register, and commands typed at the etcd console. */
-import type { Subject, Tellers } from "./telling.ts";
+import type { SceneContext, SceneDescribers } from "./telling.ts";
 
 const LIKE: Readonly<Record<string, readonly string[]>> = {
   put: ["one-put", "revisions"],
@@ -10,10 +10,10 @@ const LIKE: Readonly<Record<string, readonly string[]>> = {
   revoke: ["lease-and-leader"],
 };
 
-const like = ({ label }: Subject["figures"]): readonly string[] =>
+const like = ({ label }: SceneContext["figures"]): readonly string[] =>
   LIKE[String(label).split(" ")[0] ?? ""] ?? ["one-put"];
 
-export const OF_CALLS: Tellers = {
+export const OF_CALLS: SceneDescribers = {
   "write-asked": ({ own, name, figures: { value } }, { calls }) => ({
     title: calls.writes(name, value, own),
     words: calls.awaitsCommit,

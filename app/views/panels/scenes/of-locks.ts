@@ -1,9 +1,9 @@
 /** Scenes for acquiring and losing the lock, and for writes to the resource. */
 import { clientName } from "../../../../engine/index.ts";
 import type { SceneMessages } from "./messages.ts";
-import type { Subject, Tellers, Telling } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
 
-export const OF_LOCKS: Tellers = {
+export const OF_LOCKS: SceneDescribers = {
   "lock-taken": ({ name, who, figures: { token } }, { locks, why }) => ({
     title: locks.taken(name),
     words: token === null ? undefined : locks.token(token),
@@ -65,7 +65,10 @@ export const OF_LOCKS: Tellers = {
   }),
 };
 
-function loss({ name, who, figures: { believes } }: Subject, locks: SceneMessages["locks"]): Omit<Telling, "title"> {
+function loss(
+  { name, who, figures: { believes } }: SceneContext,
+  locks: SceneMessages["locks"],
+): Omit<SceneText, "title"> {
   if (believes === 0) return { words: locks.notRenewed, like: ["lease"] };
   return {
     words: locks.stillBelieves(name),

@@ -1,18 +1,18 @@
 /** Scenes for external clients, which connect through the gateway. */
 import type { SceneMessages } from "./messages.ts";
-import type { Subject, Tellers, Telling } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
 
-const explained = ({ sentence }: Subject, { why }: SceneMessages): Telling => ({
+const explained = ({ sentence }: SceneContext, { why }: SceneMessages): SceneText => ({
   title: sentence(),
   why: why.cause,
 });
 
-const loss = (scene: Subject, messages: SceneMessages): Telling => ({
+const loss = (scene: SceneContext, messages: SceneMessages): SceneText => ({
   ...explained(scene, messages),
   words: messages.locks.externalLoss,
 });
 
-export const OF_PROGRAMS: Tellers = {
+export const OF_PROGRAMS: SceneDescribers = {
   "outside-holds": ({ sentence }, { why }) => ({
     title: sentence(),
     why: why.plain,

@@ -1,8 +1,8 @@
 /** Scenes for elections and log repair. */
 import type { SceneMessages } from "./messages.ts";
-import type { Subject, Tellers, Telling } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
 
-export const OF_RAFT: Tellers = {
+export const OF_RAFT: SceneDescribers = {
   "election-started": (scene, messages) => ({
     ...campaign(scene, messages),
     title: messages.raft.asks(scene.name),
@@ -64,9 +64,9 @@ export const OF_RAFT: Tellers = {
 };
 
 function campaign(
-  { name, who, quorum, reason, figures: { rule, waited } }: Subject,
+  { name, who, quorum, reason, figures: { rule, waited } }: SceneContext,
   { raft, why }: SceneMessages,
-): Omit<Telling, "title"> {
+): Omit<SceneText, "title"> {
   const cause =
     rule === "election-timeout"
       ? raft.timeout(waited)

@@ -1,18 +1,18 @@
-/** What follows from the present scene: why it came so, and how it would have gone without the last fault. */
+/** The "Why?" button for the current scene, and the "What if" button for the last fault. */
 import type { RunScene } from "../../../../engine/index.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import css from "./scenes.module.css";
-import { useTell } from "./use-scenes.ts";
+import { useSceneText } from "./use-scenes.ts";
 
 /** How many scenes back a fault still gets a "What if" button. */
 const RECENT = 12;
 
-/** @param scenes up to the present one */
+/** @param scenes the scenes up to the current one */
 export function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const player = usePlayer();
-  const tell = useTell();
-  const recent = scenes.slice(-RECENT).map((scene) => ({ ...scene, ...tell(scene) }));
+  const describeScene = useSceneText();
+  const recent = scenes.slice(-RECENT).map((scene) => ({ ...scene, ...describeScene(scene) }));
   const fault = recent.findLast(({ whatIf }) => whatIf !== undefined);
   const last = recent.at(-1);
   return (

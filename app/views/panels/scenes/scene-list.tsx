@@ -5,23 +5,23 @@ import { usePlayer } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/origin.ts";
 import { useWorld } from "../../../playback/store/use.ts";
 import css from "./scenes.module.css";
-import { useTell } from "./use-scenes.ts";
+import { useSceneText } from "./use-scenes.ts";
 
 interface Props {
   readonly label: string;
   readonly scenes: readonly RunScene[];
-  /** The number of the one that is told in full. */
+  /** The number of the expanded scene. */
   readonly present: number | undefined;
-  /** Under its words. */
+  /** Shown under the expanded scene's text. */
   readonly children?: ReactNode;
 }
 
-/** Each scene leads to its moment. All are one stop for the Tab key; up and down go from one to the next. */
+/** A list of scenes, each of which seeks to its time. It is one tab stop, and the arrow keys move within it. */
 export function SceneList({ label, scenes, present, children }: Props) {
   const { seconds } = useLanguage();
   const player = usePlayer();
   const origin = useWorld(originOf);
-  const tell = useTell();
+  const describeScene = useSceneText();
   const go = (at: number): void => {
     player.pause();
     void player.seek(at);
@@ -30,7 +30,7 @@ export function SceneList({ label, scenes, present, children }: Props) {
     <ol className={css["scenes"]} aria-label={label}>
       {scenes.map((scene) => {
         const { n, at } = scene;
-        const { title, words } = tell(scene);
+        const { title, words } = describeScene(scene);
         return (
           <li key={n} data-ahead={n > (present ?? 0) ? "" : undefined}>
             <button

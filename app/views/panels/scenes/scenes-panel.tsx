@@ -1,4 +1,4 @@
-/** The reader's own run, told as a story is: numbered scenes, the questions that follow, and the stories like it. */
+/** The Story tab, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { COURSE } from "virtual:course";
 import { useState } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
@@ -11,9 +11,9 @@ import { Questions } from "./questions.tsx";
 import { SceneList } from "./scene-list.tsx";
 import { MESSAGES } from "./messages.ts";
 import css from "./scenes.module.css";
-import { useScenes, useTell } from "./use-scenes.ts";
+import { useScenes, useSceneText } from "./use-scenes.ts";
 
-/** So many are listed until all are asked for; of them, so many may lie ahead. */
+/** The number of scenes in the collapsed list, and how many of those may be after the playhead. */
 const LISTED = 7;
 const AHEAD = 3;
 const LIKE_MAX = 3;
@@ -22,7 +22,7 @@ export default function ScenesPanel() {
   const { panel } = useMessages(MESSAGES);
   const { shown, all } = useScenes();
   const [whole, setWhole] = useState(false);
-  // What real programs asked stands in the place of the offers.
+  // With external clients, their requests replace the suggested actions.
   const offers = useView(({ etcd }) => etcd?.programs === undefined);
   const listed = whole ? all : all.slice(0, Math.max(LISTED, shown.length + AHEAD)).slice(-LISTED);
   return (
@@ -47,12 +47,12 @@ export default function ScenesPanel() {
 function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const lang = useLang();
   const { panel } = MESSAGES[lang];
-  const tell = useTell();
+  const describeScene = useSceneText();
   const ids = new Set(
     scenes
       .slice(-LISTED)
       .reverse()
-      .flatMap((scene) => tell(scene).like ?? []),
+      .flatMap((scene) => describeScene(scene).like ?? []),
   );
   const stories = [...ids].flatMap((id) => COURSE.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
   return stories.length === 0 ? null : (
@@ -60,7 +60,7 @@ function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
       <h2>{panel.related}</h2>
       <div className={css["links"]}>
         {stories.map(({ id, title }) => (
-          // Beside the run, which would be lost.
+          // Open a new tab, so that the run is kept.
           <SiteLink key={id} to={`story/${id}/`} target="_blank">
             {oneLine(localize(title, lang))}
           </SiteLink>

@@ -11,7 +11,7 @@ import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
 import { lastLines } from "../raft/listing.ts";
-import { tell } from "./tell.ts";
+import { describeScene } from "./tell.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 const id = (name: string) => name as ProcessId;
@@ -39,7 +39,7 @@ function endOf(run: Plot): Mirror {
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
 }
 const told = (scene: RunScene, run: Plot, own = true) =>
-  tell(scene, languageOf("en"), own, run.spec.config.lab !== undefined);
+  describeScene(scene, languageOf("en"), own, run.spec.config.lab !== undefined);
 const titles = (run: Plot, own = true): string[] => endOf(run).scenes.map((scene) => told(scene, run, own).title);
 
 const RUNS = {
@@ -79,7 +79,7 @@ describe("a run that nobody scripted", () => {
     expect(scenes.length).toBeGreaterThan(3);
     for (const [i, scene] of scenes.entries()) {
       const { title, words, says = [], like = [] } = told(scene, run);
-      const chinese = tell(scene, languageOf("zh-CN"), false, false);
+      const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
       expect(chinese.title).toMatch(/\p{Script=Han}/u);
       expect(title + words + chinese.title + chinese.words).not.toMatch(/undefined|null|NaN|–|\{/);
       expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));

@@ -8,20 +8,20 @@ import { OF_ACTIONS } from "./of-actions.ts";
 import { OF_LOCKS } from "./of-locks.ts";
 import { OF_PROGRAMS } from "./of-programs.ts";
 import { OF_RAFT } from "./of-raft.ts";
-import type { Tellers, Telling } from "./telling.ts";
+import type { SceneDescribers, SceneText } from "./telling.ts";
 
-const TELLERS: Tellers = { ...OF_ACTIONS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
+const DESCRIBERS: SceneDescribers = { ...OF_ACTIONS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
 
-export type Told = Telling & { readonly words: string };
+export type DescribedScene = SceneText & { readonly words: string };
 
-export function tell(scene: RunScene, language: Language, own: boolean, inLab: boolean): Told {
+export function describeScene(scene: RunScene, language: Language, own: boolean, inLab: boolean): DescribedScene {
   const { what, figures, process } = scene;
   const name = processName(process ?? "", inLab);
-  const sentence = (): string => language.sayText("note", what, { ...figures, process: name });
-  const reason = (): string => language.sayText("rule", String(figures["rule"]), figures);
+  const sentence = (): string => language.translateText("note", what, { ...figures, process: name });
+  const reason = (): string => language.translateText("rule", String(figures["rule"]), figures);
   const subject = { ...scene, who: process as ProcessId, name, own, sentence, reason, language };
   const messages = MESSAGES[language.lang];
-  const telling: Telling = TELLERS[what]?.(subject, messages) ?? {
+  const telling: SceneText = DESCRIBERS[what]?.(subject, messages) ?? {
     title: sentence(),
     ...(own && { whatIf: messages.why.without }),
   };

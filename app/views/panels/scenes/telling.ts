@@ -4,7 +4,7 @@ import type { Language } from "../../../i18n/language.ts";
 import type { SceneMessages } from "./messages.ts";
 
 /** The text for one scene of the user's own run, in the page's language. */
-export interface Telling {
+export interface SceneText {
   readonly title: string;
   readonly words?: string | undefined;
   /** The facts that the text states. Tests check each against a replay of the same run. */
@@ -17,7 +17,7 @@ export interface Telling {
   readonly whatIf?: string;
 }
 
-export interface Subject extends RunScene {
+export interface SceneContext extends RunScene {
   /** The scene's process, and its display name. */
   readonly who: ProcessId;
   readonly name: string;
@@ -30,4 +30,4 @@ export interface Subject extends RunScene {
 }
 
 /** Keyed by scene name. */
-export type Tellers = Readonly<Record<string, (scene: Subject, messages: SceneMessages) => Telling>>;
+export type SceneDescribers = Readonly<Record<string, (scene: SceneContext, messages: SceneMessages) => SceneText>>;

@@ -3,13 +3,13 @@ import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { withProgramNames } from "../program-names.ts";
 import { useView, useWorld, useWorldId } from "../../../playback/store/use.ts";
-import { usePaced } from "../../../shared/ui/use-paced.ts";
-import { type Told, tell } from "./tell.ts";
+import { useThrottled } from "../../../shared/ui/use-paced.ts";
+import { type DescribedScene, describeScene } from "./tell.ts";
 
-/** Words that change faster cannot be read. */
+/** Faster updates are unreadable. */
 const READABLE_MS = 150;
 
-/** The scenes up to the moment shown; and all, with those that the run has already been through after it. */
+/** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {
   const shown = useView(({ scenes }) => scenes);
   const known = useWorld(({ furthest }) => furthest.scenes);
@@ -17,16 +17,16 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
     const present = shown.at(-1)?.n ?? 0;
     return { shown, all: [...shown, ...known.filter(({ n }) => n > present)] };
   }, [shown, known]);
-  return usePaced(scenes, READABLE_MS);
+  return useThrottled(scenes, READABLE_MS);
 }
 
-export function useTell(): (scene: RunScene) => Told {
+export function useSceneText(): (scene: RunScene) => DescribedScene {
   const language = useLanguage();
   const world = useWorldId();
   const acted = useWorld((world) => world.acted);
   const inLab = useView(({ lab }) => lab !== null);
   return useCallback(
-    (scene) => tell(withProgramNames(scene, world), language, acted.includes(scene.at), inLab),
+    (scene) => describeScene(withProgramNames(scene, world), language, acted.includes(scene.at), inLab),
     [world, language, acted, inLab],
   );
 }

@@ -1,21 +1,21 @@
-/** Too many programs for cards: a tile for each, which lights up when it is woken. */
+/** Shows many clients as small tiles instead of cards. A tile lights up when its client is notified. */
 import { memo } from "react";
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { hasBelieved, type ProgramSample, valueAt, wakeUpsAt, playbackTimeAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
-import { cardWords } from "./card-words.ts";
+import { useStoryStrings } from "../strings.ts";
+import { cardText } from "./card-words.ts";
 import css from "./crowd.module.css";
 
-/** Of watching. Wake-ups that follow each other faster make a steady light, so nothing flashes. */
+/** In playback time. Faster notifications merge into a steady light, so nothing flashes. */
 const LIT_SECONDS = 2.5;
 
 export function Crowd() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
   return (
     <div className={css["crowd"]}>
-      <ul aria-label={words.lab.programs(replay.programs.length)}>
+      <ul aria-label={strings.lab.programs(replay.programs.length)}>
         {replay.programs.map(({ id, samples, woken }) => {
           const sample = valueAt(samples, at);
           const last = woken.findLast((one) => one <= at);
@@ -25,29 +25,29 @@ export function Crowd() {
               key={id}
               name={clientName(id)}
               count={count}
-              stand={standOf(
+              displayState={displayStateOf(
                 sample,
                 last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS,
               )}
-              said={[...cardWords(words, { ...sample, id }, replay, at), words.lab.woken(count)].join(" ")}
+              said={[...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ")}
             />
           );
         })}
       </ul>
       <p>
         <span>
-          <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {words.lab.wakeUps}
+          <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {strings.lab.wakeUps}
         </span>
         <span>
-          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {words.lab.served}
+          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {strings.lab.served}
         </span>
-        <small>{words.lab.crowdLegend}</small>
+        <small>{strings.lab.crowdLegend}</small>
       </p>
     </div>
   );
 }
 
-function standOf({ believes, place, state, liveness }: ProgramSample, isLit: boolean) {
+function displayStateOf({ believes, place, state, liveness }: ProgramSample, isLit: boolean) {
   if (isDown(liveness)) return "down";
   if (believes) return place === 0 ? "holds" : "wrong";
   if (state === "waiting" || state === "acquiring") return isLit ? "woken" : "waits";
@@ -57,12 +57,12 @@ function standOf({ believes, place, state, liveness }: ProgramSample, isLit: boo
 interface TileProps {
   readonly name: string;
   readonly count: number;
-  readonly stand: ReturnType<typeof standOf>;
+  readonly displayState: ReturnType<typeof displayStateOf>;
   readonly said: string;
 }
 
-const Tile = memo(({ name, count, stand, said }: TileProps) => (
-  <li data-stand={stand} title={said}>
-    <b>{name}</b> <small aria-hidden>{count}</small> <span className="heard">{said}</span>
+const Tile = memo(({ name, count, displayState, said: description }: TileProps) => (
+  <li data-stand={displayState} title={description}>
+    <b>{name}</b> <small aria-hidden>{count}</small> <span className="heard">{description}</span>
   </li>
 ));

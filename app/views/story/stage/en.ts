@@ -1,4 +1,4 @@
-/** English of a lab's stage, beyond two programs and their lock. */
+/** English strings for lock stories that go beyond two clients and one lock. */
 const quoted = (text: string): string => `“${text}.”`;
 
 export const LAB_EN = {
@@ -36,7 +36,7 @@ export const LAB_EN = {
   hostsLane: "servers",
   isPrimary: (id: string) => `${id} is primary`,
   inItsName: "still the holder",
-  /** Over the words for a lock. */
+  /** Overrides of the lock strings, for each kind of goal. */
   prizes: {
     lock: { says: {} },
     lead: {

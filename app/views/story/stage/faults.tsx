@@ -1,15 +1,15 @@
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import page from "../page.module.css";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import { buttonsAt } from "./actions.ts";
 import css from "./stage.module.css";
 
-/** What can be done, as real buttons. Each keeps its place, and with it the focus. */
-export function Faults({ open }: { readonly open: boolean }) {
-  const words = useWords();
+/** The fault buttons. They are keyed by position, so the focus stays when a label changes. */
+export function FaultButtons({ open }: { readonly open: boolean }) {
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { replay, at } = useReplayFrame();
-  const faults = buttonsAt(words, player.story.script, replay, at, open);
+  const faults = buttonsAt(strings, player.story.script, replay, at, open);
   return (
     <div className={css["faults"]} data-aside="faults">
       {faults.map(([label, command], place) => (
@@ -23,7 +23,7 @@ export function Faults({ open }: { readonly open: boolean }) {
           {label}
         </button>
       ))}
-      <small>{words.clickServer}</small>
+      <small>{strings.clickServer}</small>
     </div>
   );
 }

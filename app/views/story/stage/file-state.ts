@@ -1,7 +1,7 @@
 import type { Micros } from "../../../../engine/index.ts";
 import type { Replay } from "../../../../engine/replay.ts";
 
-/** The write that the file holds, the one that it lost for that, and one that it has refused since. */
+/** The shared file's last accepted write, the update that it overwrote, and any write refused since. */
 export function fileAt({ writes }: Replay, at: Micros) {
   const sofar = writes.filter((write) => write.at <= at);
   const [last, before] = sofar.filter(({ taken }) => taken).toReversed();

@@ -1,13 +1,13 @@
 import { clientName } from "../../../../engine/index.ts";
 import { valueAt } from "../../../../engine/replay.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import { fileAt } from "./file-state.ts";
 import css from "./programs.module.css";
 
-/** What the lock is there to protect. */
+/** The shared file that the lock protects. */
 export function SharedFile() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const fenced = useReplayState(({ replay, at }) => valueAt(replay.fenced, at));
   const last = useReplayState(({ replay, at }) => fileAt(replay, at).last);
   const lost = useReplayState(({ replay, at }) => fileAt(replay, at).lost);
@@ -16,19 +16,19 @@ export function SharedFile() {
     <div
       className={css["file"]}
       role="group"
-      aria-label={words.file}
+      aria-label={strings.file}
       data-harmed={lost === undefined ? undefined : ""}
       data-fenced={fenced ? "" : undefined}
     >
-      <small>{words.file}</small>
-      <b>{last === undefined ? words.empty : words.update(clientName(last.client))}</b>
+      <small>{strings.file}</small>
+      <b>{last === undefined ? strings.empty : strings.update(clientName(last.client))}</b>
       <span>
         {lost === undefined ? null : (
           <>
-            <s>{words.update(clientName(lost.client))}</s> {words.lost}
+            <s>{strings.update(clientName(lost.client))}</s> {strings.lost}
           </>
         )}
-        {fenced ? (token === null ? words.checksNumbers : words.takesFrom(token)) : null}
+        {fenced ? (token === null ? strings.checksNumbers : strings.takesFrom(token)) : null}
       </span>
     </div>
   );

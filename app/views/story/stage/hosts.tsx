@@ -1,14 +1,14 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { hostsAt, isSo } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import { toggle } from "./actions.ts";
 import css from "./hosts.module.css";
 import { Sessions } from "./sessions.tsx";
 
-/** Servers that elect no leader, each with the lock as it has it. A click crashes one. */
+/** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
 export function Hosts() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { replay, at } = useReplayFrame();
   const sessions = hostsAt(replay, at)[0]?.sessions;
@@ -17,11 +17,11 @@ export function Hosts() {
       {hostsAt(replay, at).map((host, i, all) => {
         const { id, role, liveness, keeps } = host;
         const runs = liveness === "running";
-        const stand = runs ? words.lab.hosts[role] : words.roles[liveness];
+        const displayState = runs ? strings.lab.hosts[role] : strings.roles[liveness];
         const owner = isDown(liveness) ? undefined : keeps && clientName(keeps);
         const from = role === "alone" ? undefined : all[i - 1]?.id;
         const isCut = from !== undefined && isSo({ is: "unreachable", who: id, from }, replay, at);
-        const said = [stand, owner !== undefined && words.lab.keeps(owner), isCut && words.split];
+        const description = [displayState, owner !== undefined && strings.lab.keeps(owner), isCut && strings.split];
         return (
           <button
             key={id}
@@ -29,8 +29,8 @@ export function Hosts() {
             className={css["host"]}
             data-stand={runs ? role : "down"}
             data-link={from && (isCut ? "cut" : "whole")}
-            aria-label={`${id}: ${said.filter(Boolean).join(", ")}`}
-            title={runs ? words.crash(id) : words.bringBack(id)}
+            aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
+            title={runs ? strings.crash(id) : strings.bringBack(id)}
             onClick={() => void player.dispatch(toggle(host))}
           >
             <b>{id}</b>
@@ -39,7 +39,7 @@ export function Hosts() {
               data-mark={runs ? undefined : isDown(liveness) ? "✕" : "‖"}
               hidden={runs && owner === undefined}
             />
-            {role === "alone" ? null : <span> {stand}</span>}
+            {role === "alone" ? null : <span> {displayState}</span>}
           </button>
         );
       })}

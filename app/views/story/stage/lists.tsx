@@ -1,16 +1,16 @@
-/** What the servers keep: the line for the lock in words. */
+/** A table of the lock's log entries, and which servers have a copy of each. */
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { serversAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
-import { holderNames, wordsFor } from "./card-words.ts";
+import { useStoryStrings } from "../strings.ts";
+import { holderNames, stringsFor } from "./card-words.ts";
 import css from "./lists.module.css";
 
 const ROWS_MAX = 4;
 
-export function Line() {
+export function LockQueueTable() {
   const { replay, at } = useReplayFrame();
-  const words = wordsFor(useWords(), replay);
+  const strings = stringsFor(useStoryStrings(), replay);
   const servers = serversAt(replay, at);
   const rows = replay.line
     .map((entry) => ({
@@ -19,13 +19,13 @@ export function Line() {
     }))
     .filter(({ copies }) => copies.includes(true))
     .slice(-ROWS_MAX);
-  const holder = holderNames(words, replay, at);
+  const holder = holderNames(strings, replay, at);
   return (
     <div className={css["list"]}>
       <table hidden={rows.length === 0}>
         <thead>
           <tr>
-            <th>{words.theList}</th>
+            <th>{strings.theList}</th>
             {servers.map(({ id, liveness }) => (
               <th key={id}>{isDown(liveness) ? <s>{id}</s> : id}</th>
             ))}
@@ -40,14 +40,14 @@ export function Line() {
               }
             >
               <th scope="row">
-                <b>{clientName(who)}</b> {words.line[what]}
+                <b>{clientName(who)}</b> {strings.line[what]}
               </th>
               {servers.map(({ id, liveness, place }) => (
                 <td key={id} data-down={isDown(liveness) ? "" : undefined}>
                   {copies[place] === true ? (
                     <i className={css["copy"]} data-counts={counts <= at ? "" : undefined} />
                   ) : null}
-                  <span className="heard">{copies[place] === true ? words.hasCopy : words.lacksCopy}</span>
+                  <span className="heard">{copies[place] === true ? strings.hasCopy : strings.lacksCopy}</span>
                 </td>
               ))}
             </tr>
@@ -55,10 +55,10 @@ export function Line() {
         </tbody>
       </table>
       <p>
-        <b>{holder === "" ? words.nobodyInLine : words.firstInLine(holder)}</b>
+        <b>{holder === "" ? strings.nobodyInLine : strings.firstInLine(holder)}</b>
         {rows.some((row) => row.at > at)
-          ? words.notCounted
-          : words.running(servers.filter(({ liveness }) => liveness === "running").length, servers.length)}
+          ? strings.notCounted
+          : strings.running(servers.filter(({ liveness }) => liveness === "running").length, servers.length)}
       </p>
     </div>
   );

@@ -1,9 +1,9 @@
-/** What the programs are after, and whose it is by the servers. */
+/** Shows the lock (or other goal) with its actual holder, and the queue for it. */
 import { clientName } from "../../../../engine/index.ts";
 import { CARDS_MAX, programsAt, rowAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
-import { holderNames, wordsFor } from "./card-words.ts";
+import { useStoryStrings } from "../strings.ts";
+import { holderNames, stringsFor } from "./card-words.ts";
 import css from "./stage.module.css";
 
 const SIGNS = {
@@ -12,10 +12,10 @@ const SIGNS = {
   version: "M8 3 5 21M15 3l-3 18M2 8.5h17M1 15.5h17",
 };
 
-export function Prize() {
+export function LockStatusBadge() {
   const replay = useReplayState((state) => state.replay);
-  const words = wordsFor(useWords(), replay);
-  const holders = useReplayState(({ at }) => holderNames(words, replay, at));
+  const strings = stringsFor(useStoryStrings(), replay);
+  const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
   const row = useReplayState(({ at }) => rowAt(replay, at));
   const prize = replay.lab?.prize ?? "lock";
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
@@ -26,16 +26,16 @@ export function Prize() {
         <path d={prize === "lock" ? shackle : SIGNS[prize]} />
       </svg>
       <span>
-        {words.theLock} <b>{row?.value ?? (holders === "" ? words.lockFree : words.lockOf(holders))}</b>
-        {row === null ? null : <small>{words.lab.version(row.version)}</small>}
+        {strings.theLock} <b>{row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders))}</b>
+        {row === null ? null : <small>{strings.lab.version(row.version)}</small>}
       </span>
     </p>
   );
 }
 
-/** The head of the line, with the numbers that order it, where the story has a word for those. */
+/** The front of the queue with its ordering numbers, if the story has a label for them. */
 export function Queue() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const called = useReplayPlayback().story.script.staging?.order;
   if (called === undefined) return null;
@@ -43,10 +43,10 @@ export function Queue() {
     .flatMap(({ id, order }) => (order === undefined ? [] : { id, order }))
     .sort((a, b) => a.order - b.order);
   return (
-    <ol className={css["queue"]} aria-label={words.lab.line}>
+    <ol className={css["queue"]} aria-label={strings.lab.line}>
       {queue.slice(0, CARDS_MAX).map(({ id, order }) => (
         <li key={id}>
-          <b>{clientName(id)}</b> {words.of(called)} {order}
+          <b>{clientName(id)}</b> {strings.of(called)} {order}
         </li>
       ))}
       {queue.length > CARDS_MAX ? <li data-more="">+{queue.length - CARDS_MAX}</li> : null}

@@ -1,11 +1,11 @@
-/** One program: what it believes, whether that is so, where it stands, and its ways to the lock and to the file. */
+/** One client's card: its belief, whether that is true, its current step, and its links to the lock and the file. */
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { hasFile, isSo, knownAt, part, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
 import "../../../shared/ui/css.ts";
 import { levelOf } from "../level.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
-import { cardWords } from "./card-words.ts";
+import { useStoryStrings } from "../strings.ts";
+import { cardText } from "./card-words.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
 import { Wire } from "./wire.tsx";
@@ -16,11 +16,11 @@ interface Props {
 }
 
 export function ProgramCard({ program, side }: Props) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
-  const [says, verdict] = cardWords(words, { ...sample, id: program.id }, replay, at);
+  const [says, verdict] = cardText(strings, { ...sample, id: program.id }, replay, at);
   const belief = sample.believes ? (sample.place === 0 ? "true" : "false") : undefined;
   const token = valueAt(replay.fenced, at)
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
@@ -33,7 +33,7 @@ export function ProgramCard({ program, side }: Props) {
       <div
         className={css["card"]}
         role="group"
-        aria-label={words.program(name)}
+        aria-label={strings.program(name)}
         data-belief={belief}
         data-down={isDown(sample.liveness) ? "" : undefined}
       >
@@ -42,24 +42,24 @@ export function ProgramCard({ program, side }: Props) {
         <ProgramLines program={program} />
         <p className={css["says"]}>{says}</p>
         <p className={css["verdict"]}>{verdict}</p>
-        {token === null ? null : <b className={css["ticket"]}>{words.ticket(token)}</b>}
-        {version === undefined ? null : <b className={css["ticket"]}>{words.lab.version(version)}</b>}
+        {token === null ? null : <b className={css["ticket"]}>{strings.ticket(token)}</b>}
+        {version === undefined ? null : <b className={css["ticket"]}>{strings.lab.version(version)}</b>}
       </div>
-      {hasFile(replay) ? <WayToFile program={program} token={token} /> : null}
+      {hasFile(replay) ? <WritePath program={program} token={token} /> : null}
     </div>
   );
 }
 
-/** Its write is a letter: ready, on its way, or turned back. */
-function WayToFile({ program: { id, samples }, token }: Pick<Props, "program"> & { readonly token: string | null }) {
-  const words = useWords();
+/** Draws the client's write as an envelope that is ready, in flight or rejected. */
+function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> & { readonly token: string | null }) {
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
-  const trip = replay.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
-  const gone = trip === undefined ? 0 : part(at - trip.at, trip.takes);
+  const sent = replay.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
+  const gone = sent === undefined ? 0 : part(at - sent.at, sent.takes);
   const refused = isSo({ is: "refused", who: id }, replay, at);
-  const shown = refused || (trip === undefined ? valueAt(samples, at).step === "write" : trip.from === id && gone < 1);
+  const shown = refused || (sent === undefined ? valueAt(samples, at).step === "write" : sent.from === id && gone < 1);
   return (
-    <div className={css["toFile"]} data-used={trip !== undefined && !refused ? "" : undefined} aria-hidden>
+    <div className={css["toFile"]} data-used={sent !== undefined && !refused ? "" : undefined} aria-hidden>
       {shown ? (
         <span
           className={css["letter"]}
@@ -71,7 +71,7 @@ function WayToFile({ program: { id, samples }, token }: Pick<Props, "program"> &
             <path d={refused ? "m8 4.5 8 8m0-8-8 8" : "m2 2.5 10 7.5 10-7.5"} />
           </svg>
           <b>
-            {token === null ? words.update(clientName(id)) : words.ticket(token)} {refused ? words.refused : null}
+            {token === null ? strings.update(clientName(id)) : strings.ticket(token)} {refused ? strings.refused : null}
           </b>
         </span>
       ) : null}

@@ -8,8 +8,8 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useWords, type Words } from "../strings.ts";
-import { wordsFor } from "./card-words.ts";
+import { useStoryStrings, type StoryStrings } from "../strings.ts";
+import { stringsFor } from "./card-words.ts";
 import css from "./programs.module.css";
 
 interface Line {
@@ -19,21 +19,22 @@ interface Line {
 
 const ROWS = 3;
 
-/** A program in a few lines: which are done, where it stands, and where it froze. */
+/** A client's program as a short checklist, which marks the current step and where the client was paused. */
 export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
   const { replay, at } = useReplayFrame();
-  const words = wordsFor(useWords(), replay);
+  const strings = stringsFor(useStoryStrings(), replay);
   const own = useReplayPlayback().story.script.staging?.lines;
   const lines: Line[] =
     program.sees !== null
-      ? [{ mark: "→", text: words.lab.looksOn }]
+      ? [{ mark: "→", text: strings.lab.looksOn }]
       : own === undefined
-        ? usualLines(words, program, replay, at)
-        : ownLines(words, own, program, at);
+        ? usualLines(strings, program, replay, at)
+        : ownLines(strings, own, program, at);
   const frozen = spansOf(program.samples, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
     ({ from, to }) => from <= at && at < to,
   );
-  const shown = frozen === undefined ? lines : around(lines, words.frozenHere(Math.floor((at - frozen.from) / SECOND)));
+  const shown =
+    frozen === undefined ? lines : around(lines, strings.frozenHere(Math.floor((at - frozen.from) / SECOND)));
   return (
     <ol className={css["lines"]} data-own={own === undefined ? undefined : ""}>
       {shown.map(({ mark, text }) => (
@@ -53,18 +54,23 @@ function around(lines: readonly Line[], text: string): Line[] {
     .slice(-ROWS);
 }
 
-function usualLines(words: Words, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
+function usualLines(strings: StoryStrings, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
   const got = hasBelieved(replay, id, at);
   const write = replay.writes.findLast((one) => one.client === id && one.at <= at);
   const here = isDown(valueAt(samples, at).liveness) ? "·" : "→";
   return [
-    { mark: got ? "✓" : here, text: words.getLock },
-    { mark: write === undefined ? (got ? here : "·") : write.taken ? "✓" : "✕", text: words.writeFile },
+    { mark: got ? "✓" : here, text: strings.getLock },
+    { mark: write === undefined ? (got ? here : "·") : write.taken ? "✓" : "✕", text: strings.writeFile },
   ];
 }
 
-/** At a step that no line names, it is still at the line before. */
-function ownLines(words: Words, lines: NonNullable<Staging["lines"]>, { samples }: ProgramReplay, at: Micros): Line[] {
+/** A step that no line lists counts as part of the previous line. */
+function ownLines(
+  strings: StoryStrings,
+  lines: NonNullable<Staging["lines"]>,
+  { samples }: ProgramReplay,
+  at: Micros,
+): Line[] {
   const { state, step } = valueAt(samples, at);
   const passed = samples
     .filter(([from]) => from <= at)
@@ -72,6 +78,6 @@ function ownLines(words: Words, lines: NonNullable<Staging["lines"]>, { samples 
   const here = state === "done" ? lines.length : (passed.findLast((line) => line >= 0) ?? -1);
   return lines.map((line, i) => ({
     mark: i < here ? "✓" : i === here && step !== null ? "→" : "·",
-    text: words.of(line.words),
+    text: strings.of(line.words),
   }));
 }

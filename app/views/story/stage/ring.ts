@@ -1,4 +1,4 @@
-/** Where the servers stand in a box, in pixels: on a ring with the first on top, or in a row where the box is flat. */
+/** Positions the servers in a box, in pixels: on a ring with the first at the top, or in a row if the box is flat. */
 import type { Size } from "../../../shared/ui/use-size.ts";
 
 interface Point {
@@ -10,13 +10,16 @@ export interface Ring {
   readonly radius: number;
   readonly middle: number;
   placeOf(id: string): Point;
-  /** So much of the way from rim to rim; a client stands beyond the upper right corner. Null when neither is a server. */
+  /**
+   * A point at a fraction of the link between two servers. Clients are beyond the top right. Null if neither is a
+   * server.
+   */
   between(from: string, to: string, way: number): (Point & { readonly angle: number }) | null;
 }
 
-/** Half of what a finger needs. */
+/** Half the minimum touch target. */
 const RADIUS_MIN = 22;
-/** A ring is at most so much wider than high, unless it is so flat that it needs all the width. */
+/** The ring's maximum aspect ratio, unless the box is so flat that it needs the full width. */
 const WIDE_MAX = 1.7;
 const FLAT = 110;
 
@@ -47,7 +50,7 @@ export function ringOf(ids: readonly string[], { width, height }: Size, large: b
   };
 }
 
-/** From -0.5 to 0.5. */
+/** Normalises the values to the range -0.5 to 0.5. */
 function spread(values: readonly number[]): number[] {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => (most === least ? 0 : (value - least) / (most - least) - 0.5));

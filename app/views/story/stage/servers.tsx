@@ -1,4 +1,4 @@
-/** The servers, alive: small in the lock's capsule, or large. A click crashes one. */
+/** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
 import type { ProcessId } from "../../../../engine/index.ts";
 import {
   hearersOf,
@@ -11,15 +11,15 @@ import {
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import { toggle } from "./actions.ts";
 import { Sides } from "./cluster/sides.tsx";
 import { type Ring, ringOf } from "./ring.ts";
-import { entryIn, isSeen, linkBetween, standOf, timerLeft, visibleMessages } from "./server-state.ts";
+import { entryIn, isVisible, linkBetween, displayStateOf, timerLeft, visibleMessages } from "./server-state.ts";
 import css from "./servers.module.css";
 
-/** The words of more messages would cover each other. */
-const WORDED_MAX = 8;
+/** With more messages than this, labels would overlap. */
+const LABELLED_MAX = 8;
 
 export function Servers({ open }: { readonly open: boolean }) {
   const [ref, size] = useSize();
@@ -34,21 +34,21 @@ export function Servers({ open }: { readonly open: boolean }) {
           size,
           open,
         );
-  const trips = visibleMessages(moment);
+  const messages = visibleMessages(moment);
   return (
     <div
       ref={ref}
       className={css["servers"]}
       data-small={open ? undefined : ""}
-      data-crowded={trips.length > WORDED_MAX ? "" : undefined}
+      data-crowded={messages.length > LABELLED_MAX ? "" : undefined}
       data-split={open && sidesOf(replay, at).length > 1 ? "" : undefined}
     >
       {ring === null ? null : (
         <>
           {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
-          {trips.map((trip) => (
-            <Message key={replay.trips.indexOf(trip)} trip={trip} ring={ring} />
+          {messages.map((sent) => (
+            <Message key={replay.trips.indexOf(sent)} trip={sent} ring={ring} />
           ))}
           {servers.map((server) => (
             <ServerButton key={server.id} server={server} ring={ring} />
@@ -66,7 +66,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
   };
-  const beating = isSeen(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
+  const beating = isVisible(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
       {servers.flatMap((a) =>
@@ -98,43 +98,43 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
   );
 }
 
-function Message({ trip, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
-  const says: Readonly<Record<string, string>> = useWords().trips;
+function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
+  const says: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
-  if (point === null || (replay.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
+  const point = ring.between(sent.from, sent.to, part(at - sent.at, sent.takes));
+  if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
-  const entry = entryIn(trip, replay);
+  const entry = entryIn(sent, replay);
   return (
     <span
       className={css["message"]}
-      data-kind={entry === undefined ? trip.kind : "entry"}
+      data-kind={entry === undefined ? sent.kind : "entry"}
       style={{ translate: `${point.x}px ${point.y}px` }}
       aria-hidden
     >
       <i style={{ rotate: `${point.angle}rad` }} />
-      <b>{entry ?? says[trip.kind]}</b>
+      <b>{entry ?? says[sent.kind]}</b>
     </span>
   );
 }
 
 function ServerButton({ server, ring }: { readonly server: Server; readonly ring: Ring }) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
   const { at, pending } = moment;
   const { id, liveness, term } = server;
   const { x, y } = ring.placeOf(id);
   const runs = liveness === "running";
-  const { stand, look, remark } = standOf(server, moment, words);
+  const { stand: displayState, look, remark } = displayStateOf(server, moment, strings);
   return (
     <button
       type="button"
       className={css["server"]}
       data-stand={look}
       data-low={y > ring.middle ? "" : undefined}
-      aria-label={`${id}: ${words.roles[stand]}, ${words.term(term)}`}
-      title={runs ? words.crash(id) : words.bringBack(id)}
+      aria-label={`${id}: ${strings.roles[displayState]}, ${strings.term(term)}`}
+      title={runs ? strings.crash(id) : strings.bringBack(id)}
       aria-busy={
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
@@ -146,7 +146,7 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
         <circle className={css["timer"]} r="47" pathLength="1" strokeDasharray={`${timerLeft(server, moment)} 1`} />
         <circle className={css["body"]} r="40" />
       </svg>
-      <b>{id}</b> <span>{words.roles[stand]}</span> <small>{words.term(term)}</small>
+      <b>{id}</b> <span>{strings.roles[displayState]}</span> <small>{strings.term(term)}</small>
       {remark === null ? null : <em>{remark}</em>}
     </button>
   );

@@ -1,13 +1,13 @@
 /** A story's stage. It shows the lock between its clients, or the servers and their data. */
 import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
-import { Disc } from "../disc.tsx";
-import { useWords } from "../strings.ts";
+import { SceneNumber } from "../disc.tsx";
+import { useStoryStrings } from "../strings.ts";
 import { isOpen } from "./actions.ts";
-import { Faults } from "./faults.tsx";
+import { FaultButtons } from "./faults.tsx";
 import { SharedFile } from "./file.tsx";
-import { Line } from "./lists.tsx";
-import { Prize, Queue } from "./lock-status.tsx";
+import { LockQueueTable } from "./lists.tsx";
+import { LockStatusBadge, Queue } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import { Servers } from "./servers.tsx";
 import css from "./stage.module.css";
@@ -20,7 +20,7 @@ export async function loadExtraViews(): Promise<void> {
 }
 
 export function Stage() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { programs } = useReplayState(({ replay }) => replay);
   const { first, scenes } = useReplayState(({ chapter }) => chapter);
@@ -32,7 +32,7 @@ export function Stage() {
   return (
     <section
       className={css["stage"]}
-      aria-label={words.stage}
+      aria-label={strings.stage}
       data-open={open ? "" : undefined}
       data-layout={open ? undefined : layout}
     >
@@ -43,16 +43,16 @@ export function Stage() {
         tabIndex={-1}
         onClick={() => void player.show(now)}
       >
-        <Disc n={first + now + 1} present />
+        <SceneNumber n={first + now + 1} present />
       </button>
       <div className={css["capsule"]} data-hosts={hasHosts ? "" : undefined}>
-        {open ? null : <Prize />}
+        {open ? null : <LockStatusBadge />}
         {open || layout === "pair" ? null : <Queue />}
         {hasHosts ? extra && <extra.Hosts /> : <Servers open={open} />}
-        {open && programs.length > 0 ? <Line /> : null}
-        {open && programs.length === 0 ? extra && <extra.Kept /> : null}
+        {open && programs.length > 0 ? <LockQueueTable /> : null}
+        {open && programs.length === 0 ? extra && <extra.ClusterData /> : null}
       </div>
-      <Faults open={open} />
+      <FaultButtons open={open} />
       {open ? null : layout === "crowd" ? extra && <extra.Crowd /> : <Cards inRow={layout === "row"} />}
     </section>
   );

@@ -1,25 +1,25 @@
 import { isSo, part, type ProgramReplay, valueAt, playbackTimeAt } from "../../../../engine/replay.ts";
 import "../../../shared/ui/css.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import css from "./programs.module.css";
 
-/** In seconds of watching: what passes faster would flicker; the mark of a lost one stays. */
+/** In playback seconds: faster messages would flicker, and a lost message's marker stays this long. */
 const SEEN_MIN = 0.15;
 const LOST_STAYS = 5;
 
-/** A program's way to the servers, and what is on it. */
+/** A client's connection to the servers, with the message that is on it. */
 export function Wire({ program: { id, samples, wire } }: { readonly program: ProgramReplay }) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
-  // Calls are named where the story is about the program's lines.
+  // Requests are labelled if the story shows the program's own lines.
   const named = useReplayPlayback().story.script.staging?.lines !== undefined;
   const isCut = isSo({ is: "unreachable", who: id }, replay, at);
   const isLost = wire.some(
     (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_STAYS,
   );
   const signal = wire.find((one) => one.at <= at && at < one.at + one.takes);
-  const isSeen =
+  const isVisible =
     signal && playbackTimeAt(timeScale, signal.at + signal.takes) - playbackTimeAt(timeScale, signal.at) >= SEEN_MIN;
   const gone = signal ? part(at - signal.at, signal.takes) : 0;
   return (
@@ -29,8 +29,8 @@ export function Wire({ program: { id, samples, wire } }: { readonly program: Pro
       data-broken={isCut || isLost ? "" : undefined}
     >
       {isCut || isLost ? (
-        <b className={css["break"]}>✕ {isCut ? words.split : words.lost}</b>
-      ) : isSeen === true ? (
+        <b className={css["break"]}>✕ {isCut ? strings.split : strings.lost}</b>
+      ) : isVisible === true ? (
         <span className={css["signal"]} style={{ "--way": signal?.asks === null ? 1 - gone : gone }} aria-hidden>
           {named ? signal?.asks : null}
         </span>

@@ -1,4 +1,4 @@
-/** Chinese of a lab's stage. */
+/** Chinese strings for lock stories. */
 import type { LAB_EN } from "./en.ts";
 
 const quoted = (text: string): string => `“${text}。”`;

@@ -1,4 +1,4 @@
-/** What the timeline's lanes show of a film: who believed what and whether it was so, who led, what the file held. */
+/** Builds the timeline's lanes from a replay: leaders, crashes, partitions, lock holders and writes. */
 import { isDown, type Micros } from "../../../../engine/index.ts";
 import {
   asks,
@@ -17,10 +17,10 @@ import { labLanes } from "./lab-bands.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 import { storeLanes } from "./store-lanes.ts";
 
-export function lanesOf(replay: Replay, words: typeof EN): StoryLane[] {
+export function lanesOf(replay: Replay, strings: typeof EN): StoryLane[] {
   const servers = replay.servers.map(({ id }, place) => ({
     name: id,
-    bands: serverBands(replay, place, words),
+    bands: serverBands(replay, place, strings),
     main: true,
   }));
   if (replay.programs.length === 0 && replay.store === undefined) return servers;
@@ -30,11 +30,11 @@ export function lanesOf(replay: Replay, words: typeof EN): StoryLane[] {
     .map((band) => ({ ...band, to: band.from + 1, label: "" }));
   const leading = ["asks", "wrong", "leads"].flatMap((shown) => bands.filter(({ kind }) => kind === shown));
   const raft = { name: "Raft", bands: [...leading, ...crashes], main: false };
-  if (replay.store !== undefined) return [...storeLanes(replay, replay.store, words.cluster), raft];
-  return labLanes(replay, words, raft);
+  if (replay.store !== undefined) return [...storeLanes(replay, replay.store, strings.cluster), raft];
+  return labLanes(replay, strings, raft);
 }
 
-function serverBands(replay: Replay, place: number, words: typeof EN): StoryBand[] {
+function serverBands(replay: Replay, place: number, strings: typeof EN): StoryBand[] {
   const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as Server] as const);
   const kindOf = (server: Server, at: Micros) => {
     if (isDown(server.liveness)) return "down";
@@ -51,11 +51,11 @@ function serverBands(replay: Replay, place: number, words: typeof EN): StoryBand
   ].map(({ key: kind, ...span }) => {
     const { id, term } = valueAt(track, span.from);
     const labels = {
-      down: words.roles.crashed,
-      leads: words.leads(id, term),
-      wrong: words.unheard,
-      asks: words.asksVotes(id),
-      split: `${id} ${words.split}`,
+      down: strings.roles.crashed,
+      leads: strings.leads(id, term),
+      wrong: strings.unheard,
+      asks: strings.asksVotes(id),
+      split: `${id} ${strings.split}`,
     };
     return { ...span, kind, label: labels[kind] };
   });

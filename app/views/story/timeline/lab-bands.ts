@@ -1,4 +1,4 @@
-/** The lanes of a lab: who believed what and whether it was so, what the file held, which server was primary. */
+/** Builds the timeline's lanes for a lock run: each client's beliefs, the file's contents and the primary server. */
 import { clientName, isDown, type Micros } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
@@ -15,20 +15,20 @@ import {
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
 import { levelOf } from "../level.ts";
-import { sightWords, wordsFor } from "../stage/card-words.ts";
+import { observedText, stringsFor } from "../stage/card-words.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
-type Words = typeof EN;
+type StoryStrings = typeof EN;
 
-/** @param servers their elections and crashes */
-export function labLanes(replay: Replay, usual: Words, servers: StoryLane): StoryLane[] {
-  const words = wordsFor(usual, replay);
+/** @param servers the lane with the servers' elections and crashes */
+export function labLanes(replay: Replay, defaults: StoryStrings, servers: StoryLane): StoryLane[] {
+  const strings = stringsFor(defaults, replay);
   const thin = replay.programs.length > CARDS_MAX;
   const programs = replay.programs.map((program) => ({
     name: clientName(program.id),
     bands: [
-      ...(program.sees !== null ? sightBands(replay, program, words) : beliefBands(replay, program, words)),
-      ...faultBands(replay, program, words),
+      ...(program.sees !== null ? sightBands(replay, program, strings) : beliefBands(replay, program, strings)),
+      ...faultBands(replay, program, strings),
       ...(replay.programs.length > 2 && program.sees === null
         ? [...new Set(program.woken)].map((at) => mark("woken", at))
         : []),
@@ -36,15 +36,15 @@ export function labLanes(replay: Replay, usual: Words, servers: StoryLane): Stor
     main: true,
     thin,
   }));
-  const kept = [...fileBands(replay, words), ...rowBands(replay)];
+  const kept = [...fileBands(replay, strings), ...rowBands(replay)];
   const file = (hasFile(replay) && !thin) || replay.lab?.prize === "version";
   return [
     ...programs,
-    ...(file ? [{ name: words.fileLane, bands: kept, main: false }] : []),
+    ...(file ? [{ name: strings.fileLane, bands: kept, main: false }] : []),
     {
       ...servers,
       name: replay.servers.length > 1 ? `n1–${replay.servers.length}` : "n1",
-      bands: [...primaryBands(replay, words), ...servers.bands],
+      bands: [...primaryBands(replay, strings), ...servers.bands],
     },
   ];
 }
@@ -57,10 +57,14 @@ function beliefOf({ believes, place, state, liveness }: ProgramSample) {
   return state === "waiting" || state === "acquiring" ? "waits" : place === 0 && state !== "releasing" && "unaware";
 }
 
-function beliefBands({ endsAt, lab, programs }: Replay, { id, samples }: ProgramReplay, words: Words): StoryBand[] {
+function beliefBands(
+  { endsAt, lab, programs }: Replay,
+  { id, samples }: ProgramReplay,
+  strings: StoryStrings,
+): StoryBand[] {
   const name = clientName(id);
-  const waits = lab?.prize === "version" ? words.getLock : words.waits;
-  const labels = { holds: words.hasIt(name), wrong: words.thinksSo(name), unaware: words.lab.inItsName, waits };
+  const waits = lab?.prize === "version" ? strings.getLock : strings.waits;
+  const labels = { holds: strings.hasIt(name), wrong: strings.thinksSo(name), unaware: strings.lab.inItsName, waits };
   const fill = {
     levelAt: (at: Micros): number => levelOf(valueAt(samples, at), at),
     breaks: spansOf(samples, endsAt, ({ place, lease }) => place === 0 && String(lease?.endsAt)).flatMap(
@@ -75,9 +79,9 @@ function beliefBands({ endsAt, lab, programs }: Replay, { id, samples }: Program
   }));
 }
 
-function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words: Words): StoryBand[] {
+function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, strings: StoryStrings): StoryBand[] {
   const { endsAt, cuts } = replay;
-  const labels = { frozen: words.roles.paused, split: words.split };
+  const labels = { frozen: strings.roles.paused, split: strings.split };
   return [
     ...[
       ...spansOf(samples, endsAt, ({ liveness }) => liveness === "paused" && ("frozen" as const)),
@@ -88,18 +92,18 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, words:
   ];
 }
 
-function sightBands(replay: Replay, { id, knows }: ProgramReplay, words: Words): StoryBand[] {
-  return spansOf(knows, replay.endsAt, (_, at) => sightWords(words, sightOf(replay, id, at)) || false).map(
-    ({ key, ...span }) => ({ ...span, kind: "written", label: words.lab.sees(key) }),
+function sightBands(replay: Replay, { id, knows }: ProgramReplay, strings: StoryStrings): StoryBand[] {
+  return spansOf(knows, replay.endsAt, (_, at) => observedText(strings, sightOf(replay, id, at)) || false).map(
+    ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );
 }
 
-function fileBands({ writes, endsAt }: Replay, words: Words): StoryBand[] {
+function fileBands({ writes, endsAt }: Replay, strings: StoryStrings): StoryBand[] {
   return writes.map(({ at, client, taken, lostUpdate }) => ({
     from: at,
     to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
     kind: taken ? (lostUpdate ? "lost" : "written") : "refused",
-    label: taken ? words.update(clientName(client)) : `${clientName(client)} ${words.refused}`,
+    label: taken ? strings.update(clientName(client)) : `${clientName(client)} ${strings.refused}`,
   }));
 }
 
@@ -111,11 +115,11 @@ function rowBands({ lab, endsAt }: Replay): StoryBand[] {
   }));
 }
 
-function primaryBands(replay: Replay, words: Words): StoryBand[] {
+function primaryBands(replay: Replay, strings: StoryStrings): StoryBand[] {
   const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
   return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,
     kind: "leads",
-    label: words.lab.isPrimary(key),
+    label: strings.lab.isPrimary(key),
   }));
 }

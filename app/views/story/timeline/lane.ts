@@ -1,5 +1,5 @@
 /** The lanes of a story's timeline. */
-import type { Band } from "../../../shared/draw/lanes.ts";
+import type { LaneBand } from "../../../shared/draw/lanes.ts";
 
 type BandKind =
   | "holds"
@@ -18,7 +18,7 @@ type BandKind =
   | "lost"
   | "refused";
 
-export interface StoryBand extends Band<BandKind> {
+export interface StoryBand extends LaneBand<BandKind> {
   readonly label: string;
 }
 

@@ -1,16 +1,16 @@
 import { useMemo } from "react";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { layoutLane, playbackAxis } from "../../../shared/draw/lanes.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../strings.ts";
 import { lanesOf } from "./bands.ts";
 import css from "./lanes.module.css";
 
 /** The whole chapter at a glance. It is hidden from screen readers, because the text and the stage say the same. */
 export function Lanes() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const replay = useReplayState((state) => state.replay);
   const timeScale = useReplayState((state) => state.timeScale);
-  const lanes = useMemo(() => lanesOf(replay, words), [replay, words]);
+  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
   const axis = playbackAxis(timeScale, 0, 100);
   return (
     <div className={css["lanes"]} aria-hidden>

@@ -3,21 +3,21 @@ import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
 import type { Span, TimeScale } from "../../../../engine/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
-import { spanWords, useWords } from "../strings.ts";
+import { formatSpan, useStoryStrings } from "../strings.ts";
 import css from "./timeline.module.css";
 
-interface Bend extends Span {
+interface SpeedChange extends Span {
   readonly bend: "slow" | "fast";
-  /** The beginnings of its stretches. */
+  /** The start times of its segments. */
   readonly parts: readonly Micros[];
 }
 
 export function SpeedSegments() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const timeScale = useReplayState((state) => state.timeScale);
   const chapter = useReplayState((state) => state.chapter);
-  const bends = bendsOf(timeScale);
+  const bends = speedChangesOf(timeScale);
   const axis = playbackAxis(timeScale, 0, 100);
   const ticks = ({ from, to }: Span, every: Micros, length: number): string =>
     Array.from(
@@ -37,11 +37,11 @@ export function SpeedSegments() {
         >
           <button
             type="button"
-            title={words.straighten}
-            aria-label={`${words.bends[one.bend]} ${spanWords(words, one.to - one.from)}`}
+            title={strings.straighten}
+            aria-label={`${strings.bends[one.bend]} ${formatSpan(strings, one.to - one.from)}`}
             onClick={() => player.straighten(one.parts)}
           >
-            <span>{words.bends[one.bend]}</span> <small>{spanWords(words, one.to - one.from)}</small>
+            <span>{strings.bends[one.bend]}</span> <small>{formatSpan(strings, one.to - one.from)}</small>
           </button>
         </div>
       ))}
@@ -53,9 +53,9 @@ export function SpeedSegments() {
   );
 }
 
-/** Neighbours that bend the same way are one. */
-function bendsOf(timeScale: TimeScale): Bend[] {
-  const bends: Bend[] = [];
+/** Merges adjacent segments that change the speed in the same direction. */
+function speedChangesOf(timeScale: TimeScale): SpeedChange[] {
+  const bends: SpeedChange[] = [];
   for (const { from, to, bend } of timeScale) {
     const last = bends.at(-1);
     if (last?.to === from && last.bend === bend)

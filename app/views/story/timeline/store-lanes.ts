@@ -1,19 +1,19 @@
-/** The lanes of a story of etcd's store: its keys, or the way of its one put. */
+/** Builds the timeline's lanes for a story about etcd's store: its keys, or the progress of its only put. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { leaseLeft, part, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
-export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLUSTER_EN): StoryLane[] {
+export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof CLUSTER_EN): StoryLane[] {
   const { changes, leases, told } = store;
   if (changes.length < 2 && leases.length === 0)
     return replay.servers.map(({ id }) => ({
       name: id,
       main: true,
-      bands: wayBands(
+      bands: putBands(
         store.way.filter(({ process }) => process === id),
         replay.endsAt,
-        words,
+        strings,
       ),
     }));
   const keys = [...new Set(changes.map(({ key }) => key))].map((key) => ({
@@ -33,7 +33,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, words: typeof CLU
         .join(", "),
     }),
   );
-  return told.length === 0 ? keys : [...keys, { name: words.watcher, main: false, bands }];
+  return told.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
 }
 
 function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {
@@ -53,12 +53,12 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
   );
 }
 
-function wayBands(way: StoreReplay["way"], endsAt: Micros, words: typeof CLUSTER_EN): StoryBand[] {
+function putBands(way: StoreReplay["way"], endsAt: Micros, strings: typeof CLUSTER_EN): StoryBand[] {
   const [durable = endsAt, applied = endsAt] = ["durable", "applied"].map(
     (stage) => way.find((step) => step.stage === stage)?.at,
   );
   return [
-    { from: durable, to: applied, kind: "stored", label: words.way.durable },
-    { from: applied, to: endsAt, kind: "value", label: words.way.applied },
+    { from: durable, to: applied, kind: "stored", label: strings.way.durable },
+    { from: applied, to: endsAt, kind: "value", label: strings.way.applied },
   ];
 }

@@ -1,20 +1,20 @@
-/** The time of a story: the play button, the true instant, and the whole chapter with the playhead on it. */
+/** A story's timeline: the play button, the simulated time, and the chapter's lanes with the playhead. */
 import { SECOND } from "../../../../engine/index.ts";
 import { lengthOf, segmentAt } from "../../../../engine/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import WhySuggestion from "../../why-button/suggestion.tsx";
-import { Disc } from "../disc.tsx";
-import { instantWords, useWords } from "../strings.ts";
+import { SceneNumber } from "../disc.tsx";
+import { formatInstant, useStoryStrings } from "../strings.ts";
 import { Lanes } from "./lanes.tsx";
 import { SpeedSegments } from "./speed-segments.tsx";
 import css from "./timeline.module.css";
 
 export function Timeline() {
-  const words = useWords();
+  const strings = useStoryStrings();
   return (
-    <section className={css["time"]} aria-label={words.time}>
+    <section className={css["time"]} aria-label={strings.time}>
       <Transport />
       <div className={css["chart"]}>
         <Slider />
@@ -28,30 +28,34 @@ export function Timeline() {
 }
 
 function Transport() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const playing = useReplayState((state) => state.playing);
   const opens = useReplayState((state) => state.playing && state.opening !== null);
   const straight = useReplayState((state) => state.straight.length > 0);
   const { from, to, lasts, bend } = useReplayState(({ timeScale, playbackTime }) => segmentAt(timeScale, playbackTime));
-  // As many digits as change slowly enough to be read.
-  const shown = useReplayState(({ at }) => instantWords(words, at, to - from < (lasts * SECOND) / 5 ? 3 : 1));
+  // Show only the digits that change slowly enough to read.
+  const shown = useReplayState(({ at }) => formatInstant(strings, at, to - from < (lasts * SECOND) / 5 ? 3 : 1));
   return (
     <div className={css["transport"]}>
       <button
         type="button"
         className={css["play"]}
-        aria-label={playing ? words.pause : words.play}
+        aria-label={playing ? strings.pause : strings.play}
         aria-keyshortcuts="Space"
         onClick={() => player.toggle()}
       >
         <Icon name={playing ? "pause" : "play"} />
       </button>
       <b role="timer">{shown}</b>
-      {opens ? <span>{words.howCome}</span> : <span data-bend={bend}>{bend === null ? null : words.bends[bend]}</span>}
+      {opens ? (
+        <span>{strings.howCome}</span>
+      ) : (
+        <span data-bend={bend}>{bend === null ? null : strings.bends[bend]}</span>
+      )}
       {straight ? (
         <button type="button" className={css["again"]} onClick={() => player.straighten([])}>
-          {words.bendAgain}
+          {strings.bendAgain}
         </button>
       ) : null}
       <WhySuggestion />
@@ -62,7 +66,7 @@ function Transport() {
 const SLIDER_STEPS = 400;
 
 function Slider() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
   const step = useReplayState(({ playbackTime }) => Math.round((SLIDER_STEPS * playbackTime) / length));
@@ -72,8 +76,8 @@ function Slider() {
       className={css["slider"]}
       max={SLIDER_STEPS}
       value={step}
-      aria-label={words.shownMoment}
-      aria-valuetext={instantWords(words, player.state.at, 3)}
+      aria-label={strings.shownMoment}
+      aria-valuetext={formatInstant(strings, player.state.at, 3)}
       onChange={({ target }) => {
         player.pause();
         player.scrub((target.valueAsNumber / SLIDER_STEPS) * length);
@@ -82,9 +86,9 @@ function Slider() {
   );
 }
 
-/** What lies ahead of it is paler; while the run waits for the reader, nothing lies ahead. */
+/** Dims the timeline after the playhead, or hides it while the story waits for the reader. */
 function Playhead() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { playbackTime, timeScale } = useReplayFrame();
   const waits = useReplayState(isAsking);
   return (
@@ -94,14 +98,14 @@ function Playhead() {
         data-waits={waits ? "" : undefined}
         style={{ translate: `${(100 * playbackTime) / lengthOf(timeScale)}%` }}
       >
-        {waits ? words.upToYou : null}
+        {waits ? strings.upToYou : null}
       </div>
     </div>
   );
 }
 
 function SceneMarks() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { first, scenes } = useReplayState(({ chapter }) => chapter);
   const timeScale = useReplayState((state) => state.timeScale);
@@ -116,13 +120,17 @@ function SceneMarks() {
           <button
             type="button"
             tabIndex={-1}
-            aria-label={words.scene(first + i + 1, words.of(title))}
+            aria-label={strings.scene(first + i + 1, strings.of(title))}
             onClick={() => void player.show(i)}
           >
-            <Disc n={first + i + 1} present={i === now} />
+            <SceneNumber n={first + i + 1} present={i === now} />
           </button>
           <small>
-            {instantWords(words, from, player.story.script.speed < 0.025 ? 3 : player.story.script.speed < 1 ? 2 : 1)}
+            {formatInstant(
+              strings,
+              from,
+              player.story.script.speed < 0.025 ? 3 : player.story.script.speed < 1 ? 2 : 1,
+            )}
           </small>
         </div>
       ))}

@@ -1,11 +1,13 @@
 import { storeAt } from "../../../../../engine/replay.ts";
 import { useReplayState } from "../../../../playback/replay/use.ts";
-import { useWords } from "../../strings.ts";
+import { useStoryStrings } from "../../strings.ts";
 import css from "./kept.module.css";
 
-/** The commands of the present scene stand out, or the last one before it. The cursor stays until the answer is there. */
+/**
+ * etcdctl's console. It highlights the current scene's commands, or else the latest, and shows a cursor while waiting.
+ */
 export function Console() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const all = useReplayState(({ replay }) => replay.store?.lines) ?? [];
   const lines = all.slice(
     0,
@@ -15,7 +17,7 @@ export function Console() {
   const typed = lines.filter(({ stream }) => stream === "typed");
   const first = typed.find(({ at }) => at >= begins) ?? typed.at(-1);
   return (
-    <div className={css["console"]} role="group" aria-label={words.cluster.console}>
+    <div className={css["console"]} role="group" aria-label={strings.cluster.console}>
       {lines.map((line) => (
         <samp
           key={lines.indexOf(line)}

@@ -1,4 +1,4 @@
-/** English of a story without programs: clients' calls, sides of a split, etcd's store. */
+/** English strings for stories without lock clients: requests, partitions and etcd's store. */
 export const CLUSTER_EN = {
   side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "quorum" : "no quorum"}`,
   snapshot: "snapshot",

@@ -3,10 +3,10 @@ import { Calls } from "./calls.tsx";
 import { Console } from "./console.tsx";
 import css from "./kept.module.css";
 import { Logs } from "./logs.tsx";
-import { History, Lease, Way } from "./store.tsx";
+import { History, Lease, PutProgress } from "./store.tsx";
 
-/** Beside the servers of a run without programs: what was asked of them, and what they keep. */
-export function Kept() {
+/** The panel beside the servers in a story without lock clients. It shows requests and logs, or etcd's store. */
+export function ClusterData() {
   const { calls, store } = useReplayState(({ replay }) => replay);
   if (store === undefined)
     return calls === undefined ? null : (
@@ -18,7 +18,7 @@ export function Kept() {
   return (
     <div className={css["kept"]} data-store="">
       <Console />
-      {store.leases.length > 0 ? <Lease /> : store.changes.length > 1 ? <History /> : <Way />}
+      {store.leases.length > 0 ? <Lease /> : store.changes.length > 1 ? <History /> : <PutProgress />}
     </div>
   );
 }

@@ -2,15 +2,14 @@ import { isDown, type LogCell } from "../../../../../engine/index.ts";
 import { commitsDiffer, logOf, serversAt } from "../../../../../engine/replay.ts";
 import "../../../../shared/ui/css.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useWords } from "../../strings.ts";
+import { useStoryStrings } from "../../strings.ts";
 import css from "./kept.module.css";
 
-/** The last so many places are shown. */
 const PLACES_MAX = 6;
 
-/** A column for each place in the log, so that entries that contradict each other stand one above the other. */
+/** The servers' logs, with one column per log index so that conflicting entries line up. */
 export function Logs() {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const servers = serversAt(replay, at);
   const places = Math.min(PLACES_MAX, Math.max(4, ...replay.servers.map(({ log }) => log.at(-1)?.[1].length ?? 0)));
@@ -21,8 +20,8 @@ export function Logs() {
       <table className={css["logs"]}>
         <thead>
           <tr>
-            <th colSpan={2}>{words.logs}</th>
-            <th>{words.applied}</th>
+            <th colSpan={2}>{strings.logs}</th>
+            <th>{strings.applied}</th>
           </tr>
         </thead>
         <tbody>
@@ -43,7 +42,7 @@ export function Logs() {
           ))}
         </tbody>
       </table>
-      <p className={css["legend"]}>{words.logLegend}</p>
+      <p className={css["legend"]}>{strings.logLegend}</p>
     </>
   );
 }
@@ -55,13 +54,13 @@ interface LogProps {
 }
 
 function Log({ cells, commit, places }: LogProps) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const gone = cells.filter(({ term }) => term === 0).length;
   return (
     <div className={css["log"]} style={{ gridTemplateColumns: `repeat(${places}, minmax(0, 1fr))` }}>
       {gone > 0 ? (
         <span className={css["snapshot"]} style={{ gridColumn: `span ${gone}` }}>
-          {words.cluster.snapshot}
+          {strings.cluster.snapshot}
         </span>
       ) : null}
       {cells.slice(gone).map(({ term, label }, i) => (
@@ -72,9 +71,9 @@ function Log({ cells, commit, places }: LogProps) {
           data-counts={gone + i < commit ? "" : undefined}
           style={{ "--term": term }}
         >
-          <b>{label || "·"}</b> <small>{words.term(term)}</small>
+          <b>{label || "·"}</b> <small>{strings.term(term)}</small>
           <sub aria-hidden>{term}</sub>
-          {gone + i < commit ? null : <span className="heard">{words.uncommitted}</span>}
+          {gone + i < commit ? null : <span className="heard">{strings.uncommitted}</span>}
         </span>
       ))}
     </div>

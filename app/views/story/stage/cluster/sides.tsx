@@ -1,15 +1,15 @@
 import { majorityOf, sidesOf } from "../../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useWords } from "../../strings.ts";
+import { useStoryStrings } from "../../strings.ts";
 import type { Ring } from "../ring.ts";
 import css from "./sides.module.css";
 
-/** A ground is so much wider than a server. */
+/** The width of a side's background, relative to a server. */
 const GROUND = 1.16;
 
-/** While the network is split, each side stands on a ground of its own, which says whether it can decide. */
+/** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
 export function Sides({ ring }: { readonly ring: Ring }) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const sides = sidesOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
   if (sides.length < 2) return null;
@@ -36,7 +36,7 @@ export function Sides({ ring }: { readonly ring: Ring }) {
           .toSorted((a, b) => a.x - b.x)
           .map(({ path, corner, running, decides }) => (
             <b key={path} data-decides={decides} data-corner={corner}>
-              {words.cluster.side(running, replay.servers.length, decides)}
+              {strings.cluster.side(running, replay.servers.length, decides)}
             </b>
           ))}
       </p>

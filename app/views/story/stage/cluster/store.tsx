@@ -1,14 +1,14 @@
-/** Three looks at etcd's store: one put on each server, keys revision by revision, a lease. */
+/** Three views of etcd's store: one put's progress on each server, keys by revision, and a lease. */
 import { SECOND } from "../../../../../engine/index.ts";
 import { leaseLeft, logOf, part, type Server, serversAt, storeAt } from "../../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useWords } from "../../strings.ts";
+import { useStoryStrings } from "../../strings.ts";
 import css from "./kept.module.css";
 
 const STAGES = ["proposed", "durable", "applied"] as const;
 
-export function Way() {
-  const { cluster: words } = useWords();
+export function PutProgress() {
+  const { cluster: strings } = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
@@ -22,9 +22,9 @@ export function Way() {
     <table className={css["grid"]} data-way="">
       <thead>
         <tr>
-          <th>{words.thePut}</th>
+          <th>{strings.thePut}</th>
           {STAGES.map((stage) => (
-            <th key={stage}>{words.way[stage]}</th>
+            <th key={stage}>{strings.way[stage]}</th>
           ))}
         </tr>
       </thead>
@@ -39,7 +39,7 @@ export function Way() {
                     ✓
                   </b>
                 ) : null}
-                <span className="heard">{has(server, stage) ? words.yes : words.notYet}</span>
+                <span className="heard">{has(server, stage) ? strings.yes : strings.notYet}</span>
               </td>
             ))}
           </tr>
@@ -50,7 +50,7 @@ export function Way() {
 }
 
 export function History() {
-  const { cluster: words } = useWords();
+  const { cluster: strings } = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const all = storeAt(replay, "changes", replay.endsAt);
   const revisions = [...new Set(all.map(({ revision }) => revision))];
@@ -79,10 +79,10 @@ export function History() {
         {replay.store?.told.length === 0 ? null : (
           <tr>
             <th scope="row">
-              <em>{words.watcher}</em>
+              <em>{strings.watcher}</em>
             </th>
             {revisions.map((revision) => (
-              <td key={revision}>{told.includes(revision) ? <b data-is="told">{words.told}</b> : null}</td>
+              <td key={revision}>{told.includes(revision) ? <b data-is="told">{strings.told}</b> : null}</td>
             ))}
           </tr>
         )}
@@ -93,18 +93,18 @@ export function History() {
 
 /** What a read of this key at this revision would give. */
 function Version({ name, revision }: { readonly name: string; readonly revision: number }) {
-  const { cluster: words } = useWords();
+  const { cluster: strings } = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const changes = storeAt(replay, "changes", at);
   const last = changes.findLast((change) => change.key === name && change.revision <= revision);
   if (last === undefined || changes.every((change) => change.revision < revision)) return null;
-  if (revision < (storeAt(replay, "compactions", at).at(-1)?.revision ?? 0)) return <small>{words.compacted}</small>;
+  if (revision < (storeAt(replay, "compactions", at).at(-1)?.revision ?? 0)) return <small>{strings.compacted}</small>;
   if (last.type === "put") return <b data-is={last.revision === revision ? "new" : "same"}>{last.value}</b>;
-  return last.revision === revision ? <b data-is="deleted">{words.deleted}</b> : null;
+  return last.revision === revision ? <b data-is="deleted">{strings.deleted}</b> : null;
 }
 
 export function Lease() {
-  const { cluster: words } = useWords();
+  const { cluster: strings } = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const lease = storeAt(replay, "leases", at).at(-1);
   const [put, deleted] = storeAt(replay, "changes", at);
@@ -114,10 +114,10 @@ export function Lease() {
   return (
     <div className={css["lease"]} data-counted={left === null ? undefined : ""}>
       <i style={{ height: `${100 * part(left ?? 0, lease.ttl * SECOND)}%` }} />
-      <span>{words.lease(lease.ttl)}</span>
-      <b>{isOver ? words.ended : left === null ? words.uncounted : words.left((left / SECOND).toFixed(1))}</b>
+      <span>{strings.lease(lease.ttl)}</span>
+      <b>{isOver ? strings.ended : left === null ? strings.uncounted : strings.left((left / SECOND).toFixed(1))}</b>
       {put === undefined ? null : (
-        <code>{deleted === undefined ? `${put.key} = ${put.value}` : `${put.key}: ${words.deleted}`}</code>
+        <code>{deleted === undefined ? `${put.key} = ${put.value}` : `${put.key}: ${strings.deleted}`}</code>
       )}
     </div>
   );
