@@ -6,7 +6,7 @@ import { Run } from "../engine/scenario/run.ts";
 import { hashIn, leader, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-async function dataUrlOf(recording: Recording): Promise<string> {
+async function addressOf(recording: Recording): Promise<string> {
   const link = await encodeLink(recording);
   if (!link.ok) throw new Error(link.problem.why);
   return `/#${link.value}`;
@@ -17,7 +17,7 @@ test("a long run is seen on its way to its link's moment, and stays where it is 
 }) => {
   // Nobody waits until it is there, so nobody needs to know how it ends.
   const far = { n: 2_000_000, at: 30_000 * SECOND, hash: "0".repeat(16) };
-  await page.goto(await dataUrlOf({ spec: SUBJECT_SPECS.etcd, commands: [], ...far }));
+  await page.goto(await addressOf({ spec: SUBJECT_SPECS.etcd, commands: [], ...far }));
   const progress = page.getByRole("progressbar", { name: "Replaying to 30,000 s" });
   await expect(progress).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
@@ -29,7 +29,7 @@ test("a long run is seen on its way to its link's moment, and stays where it is 
   const run = new Run(SUBJECT_SPECS.raft);
   await run.advance(2_000 * SECOND);
   const { n, at } = run.position;
-  await page.goto(await dataUrlOf({ spec: run.spec, commands: [], n, at, hash: run.hash }));
+  await page.goto(await addressOf({ spec: run.spec, commands: [], n, at, hash: run.hash }));
   await expect.poll(() => virtualTime(page)).toBe(2_000);
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
   expect(hashIn(await shareLink(page))).toBe(run.hash);

@@ -82,20 +82,15 @@ async function make(wish) {
   const { kind, still, width, seconds } = wish;
   /** @type {typeof import("./picture/source.ts")} */
   const pictures = await importSource("scripts/picture/source.ts");
-  const { exportSource, span } = await pictures.find({ ...wish, seconds: still ? pictures.STILL_SECONDS : seconds });
-  const last = pictures.imageAt(exportSource, span.to, wish);
+  const { clip, span } = await pictures.find({ ...wish, seconds: still ? pictures.STILL_SECONDS : seconds });
+  const last = pictures.imageAt(clip, span.to, wish);
   if (kind === ".svg")
     return last.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   const { needFont, raster } = await import("./picture/raster.mjs");
   await needFont(wish.lang, last);
   if (kind === ".png") return (await raster(last, width)).asPng();
   const perSecond = kind === ".gif" ? pictures.GIF_FRAMES_A_SECOND : pictures.VIDEO_FRAMES_A_SECOND;
-  const frames = pictures.framesOf(
-    exportSource,
-    span,
-    wish,
-    perSecond * (seconds ?? pictures.secondsOf(exportSource, span)),
-  );
+  const frames = pictures.framesOf(clip, span, wish, perSecond * (seconds ?? pictures.secondsOf(clip, span)));
   if (kind === ".webm") return await webm({ frames, perSecond, width });
   return await pictures.gifOf(frames, async (svg) => {
     const { height, pixels } = await raster(svg, width);

@@ -1,7 +1,4 @@
-/**
- * The English strings that the sandbox needs at startup. `en-rest.ts` loads when one of its keys is first used, or
- * after the first election.
- */
+/** The English strings that the sandbox needs at startup. `en-rest.ts` loads on first use, or after an election. */
 export const enFirst = {
   "app.skip": "Skip to the stage",
   "app.name": "Lockstep",

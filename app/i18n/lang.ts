@@ -1,5 +1,3 @@
-/** The supported languages. */
-
 export type Lang = "en" | "zh-CN";
 
 /** The first supported language among these tags. Every Chinese variant gets Simplified Chinese. */

@@ -12,7 +12,6 @@ const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);
 const whole = new Set<Lang>();
 const listeners = new Set<() => void>();
 
-/** Loads a language's complete dictionary. */
 export async function loadLang(lang: Lang): Promise<void> {
   if (whole.has(lang)) return;
   dictionaries.set(lang, lang === "en" ? (await import("./en.ts")).en : (await import("./zh.ts")).zh);
@@ -21,7 +20,6 @@ export async function loadLang(lang: Lang): Promise<void> {
   for (const listener of listeners) listener();
 }
 
-/** Calls the listener whenever a dictionary has loaded. */
 export function onLoaded(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -131,8 +129,8 @@ function createLanguage(lang: Lang): Language {
       const parts = known === undefined ? null : fill(sentenceOf(known, rules, params["count"]), value);
       if (parts !== null) return parts;
     }
-    if (!whole.has(lang)) return []; // it is on its way
-    // Nothing fits: the bare sentence with gaps if there is one, and the thing's own name otherwise.
+    if (!whole.has(lang)) return []; // the dictionary is still loading
+    // No form has all its parameters, so show the string with gaps, or else the name itself.
     const known = phrase(`${prefix}.${name}.plain`) ?? phrase(`${prefix}.${name}`);
     if (known !== undefined)
       return fill(sentenceOf(known, rules, params["count"]), (figure) => value(figure) ?? "–") ?? [name];

@@ -22,7 +22,6 @@ export async function linkFragment(playback: Playback, options: ShareOptions = {
   return await encode(playback, { ...run, commands: past, futures: [] });
 }
 
-/** The contents of a run file. */
 export async function sharedRecording(playback: Playback, options: ShareOptions): Promise<SharedRecording> {
   const run = await recordingOf(playback, options);
   if (run === null) throw new Error("no run is open");

@@ -17,7 +17,6 @@ export interface Playback {
   /** What is most worth asking "why?" about at the current position. */
   topic(): Topic | null;
   info(): RunInfo;
-  /** @returns a function that unsubscribes */
   subscribe(listener: () => void): () => void;
   play(): void;
   pause(): void;
@@ -61,7 +60,6 @@ export interface RunView {
   /** The actual holder, and the clients that think they hold the lock. */
   readonly lock: { readonly holds: ProcessId | null; readonly believes: readonly ProcessId[] } | null;
   readonly committed: { readonly index: number; readonly value: string | null } | null;
-  /** The invariant that has been violated. */
   readonly violation: string | null;
 }
 

@@ -2,19 +2,10 @@
  * The `<lockstep-story>` element. It shows a poster image, and creates the iframe on click. Its children are the
  * fallback without JavaScript. The iframe is in the light DOM, because frames cannot find each other in shadow DOM.
  */
-import {
-  addressIn,
-  type EventOf,
-  type Events,
-  lookOf,
-  mount,
-  type Placing,
-  SITE,
-  type Stage,
-  type Verbs,
-} from "./embed.ts";
+import { addressIn, lookOf, mount, type MountOptions, SITE, type Stage, type StageMethods } from "./embed.ts";
+import type { EventOf, Events } from "./protocol.ts";
 
-export interface StoryElement extends HTMLElement, Omit<Verbs, "until"> {
+export interface StoryElement extends HTMLElement, Omit<StageMethods, "until"> {
   /** Reading this creates the iframe. */
   readonly ready: Promise<Stage>;
 }
@@ -51,7 +42,7 @@ export function define(): void {
       return (this.#stage ??= this.#mount());
     }
 
-    get #options(): Placing {
+    get #options(): MountOptions {
       return Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name)]).filter(([, value]) => value));
     }
 

@@ -18,7 +18,7 @@ type Fields<Type> = Omit<Extract<Request, { type: Type }>, "type">;
 type AnyEvent = { [Type in keyof Events]: EventOf<Type> }[keyof Events];
 
 /** A refused request rejects with an error that has `rule` and `figures`. */
-export interface Verbs {
+export interface StageMethods {
   play(): Promise<Position>;
   pause(): Promise<Position>;
   next(): Promise<Position>;
@@ -39,7 +39,7 @@ export interface Verbs {
   ): Promise<EventOf<Type>>;
 }
 
-export interface Stage extends Verbs {
+export interface Stage extends StageMethods {
   readonly frame: HTMLIFrameElement;
   /** The frame's latest `ready` event, and its last reported position. */
   ready: EventOf<"ready">;
@@ -51,10 +51,13 @@ export interface Stage extends Verbs {
   close(): void;
 }
 
-export interface Placing extends Options {
+export interface MountOptions extends Options {
   /** The URL of the published site, with a trailing slash. */
   readonly site?: string;
 }
+
+/** Older names, kept for compatibility. */
+export type { MountOptions as Placing, StageMethods as Verbs };
 
 /** The default site: the script tag's URL, or else the page's folder. */
 export const SITE = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src || "";
@@ -75,7 +78,7 @@ export function lookOf(place: Element): { lang: string; theme: "light" | "dark" 
 }
 
 /** Appends an iframe to `where`. It follows the page's language and theme, and adjusts its own height. */
-export async function mount(where: string | Element, { site = SITE, ...options }: Placing): Promise<Stage> {
+export async function mount(where: string | Element, { site = SITE, ...options }: MountOptions): Promise<Stage> {
   const place = typeof where === "string" ? document.querySelector(where) : where;
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");

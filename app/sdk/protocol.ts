@@ -8,10 +8,7 @@ export type { Command };
 
 export const VERSION = 1;
 
-/**
- * A time in seconds, or a named position. `step:3+` is the outcome of the reader's turn in scene 3, which ends its
- * chapter.
- */
+/** Seconds, or a named position. `step:3+` is the outcome of the reader's turn in scene 3, which ends its chapter. */
 export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `step:${number}${"" | "+"}`;
 
 export interface Settings {
@@ -100,7 +97,9 @@ export interface Events {
   readonly unloaded: object;
 }
 
-export type News = { [Type in keyof Events]: { readonly type: Type } & Events[Type] }[keyof Events];
+export type StageEvent = { [Type in keyof Events]: { readonly type: Type } & Events[Type] }[keyof Events];
+/** An older name, kept for compatibility. */
+export type { StageEvent as News };
 export type EventOf<Type extends keyof Events> = { readonly type: Type } & Events[Type] & Position;
 
 export type Answer = { readonly id: number | string | null } & (

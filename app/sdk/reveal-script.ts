@@ -1,7 +1,4 @@
-/**
- * The entry point of `lockstep-reveal.js`. It attaches to the page's deck once, wherever and however often it is
- * included.
- */
+/** The entry point of `lockstep-reveal.js`. It attaches to the deck once, wherever and however often it is loaded. */
 import lockstep, { type Deck } from "./reveal.ts";
 
 interface PageDeck extends Deck {

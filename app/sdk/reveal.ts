@@ -2,7 +2,7 @@
  * A reveal.js plugin. `<section data-lockstep="figure-8">` gets that story, with one slide fragment per scene. The deck
  * owns the position and sends it to the iframe, so the two cannot get out of step.
  */
-import { mount, type Placing, SITE, type Stage } from "./embed.ts";
+import { mount, type MountOptions, SITE, type Stage } from "./embed.ts";
 
 /** The part of the reveal.js API that the plugin uses. */
 export interface Deck {
@@ -17,7 +17,7 @@ export interface Deck {
   layout(): void;
 }
 
-export default function lockstep({ site = SITE }: Pick<Placing, "site"> = {}) {
+export default function lockstep({ site = SITE }: Pick<MountOptions, "site"> = {}) {
   return {
     id: "lockstep",
     async init(deck: Deck): Promise<void> {

@@ -4,12 +4,10 @@
  */
 import type { SkippedFault, LeftOut, StepKind } from "../../engine/index.ts";
 
-/** Why a link or a run file was not opened. */
 export type LinkProblem =
   | { readonly why: "not-a-link" }
   /** `bytes` applies to both the compressed and the decompressed size. */
   | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
-  /** It is truncated. */
   | { readonly why: "cut" }
   /** It cannot be decompressed, or is not JSON. */
   | { readonly why: "damaged" }

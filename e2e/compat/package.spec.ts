@@ -46,6 +46,7 @@ test("a program that uses every released type still compiles", async () => {
   const source = `
     import type { Stage, Verbs, Placing, Options, Settings, Mark, Request, Position } from "lockstep/embed";
     import type { Refusal, Events, EventOf, News, Answer, Command } from "lockstep/embed";
+    import type { StageMethods, MountOptions, StageEvent } from "lockstep/embed";
     import type { StoryElement } from "lockstep/embed/element";
     import type { Deck } from "lockstep/embed/reveal";
     import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";`;

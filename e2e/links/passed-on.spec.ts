@@ -1,6 +1,6 @@
 /** Links as they reach people: with a sentence around them, cut, twice, in a frame. */
 import { encodeLink } from "../../app/shared/link/link.ts";
-import { FIRST_SPEC } from "../../app/playback/live/first-spec.ts";
+import { FIRST_SPEC } from "../../app/playback/live/subjects.ts";
 import { SECOND } from "../../engine/index.ts";
 import { Run } from "../../engine/scenario/run.ts";
 import { leader, virtualTime } from "../cluster.ts";

@@ -25,8 +25,8 @@ export async function buildExamples(job) {
  * @returns {Promise<{ source: (path: string) => string, save: (path: string, text: string) => void }>}
  */
 export async function exampleFiles({ files, folderOf }) {
-  /** @type {typeof import("../../app/features/share/embed/lines.ts")} */
-  const { snippetFor } = await importSource("app/features/share/embed/lines.ts");
+  /** @type {typeof import("../../app/features/share/embed/snippets.ts")} */
+  const { snippetFor } = await importSource("app/features/share/embed/snippets.ts");
   const titles = new Map(readReplays(folderOf("replays")).map(({ story }) => [story.id, story.script.title[0]]));
   return {
     source: (path) =>

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { postersOf, previewsOf } from "../../app/pages/catalog/posters.ts";
 import { tagsOf } from "../../app/pages/catalog/tags.tsx";
-import { CHINESE } from "../../app/pages/catalog/words.tsx";
+import { CHINESE } from "../../app/pages/catalog/messages.tsx";
 import { encodeLink } from "../../app/shared/link/link.ts";
 import { storyNamed } from "../../app/playback/live/stories.ts";
 import { present, SECOND } from "../../engine/index.ts";
@@ -24,7 +24,7 @@ describe("the command", () => {
     const split = story("split-vote");
     const titleOf = async (/** @type {Parameters<typeof momentOf>[2]} */ own) => {
       const link = await encodeLink({ ...momentOf(ALL_SYSTEMS, split, own, SECOND / 5), view: { story: split.id } });
-      return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).exportSource.title;
+      return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).clip.title;
     };
     expect(await titleOf([])).toEqual(split.script?.title);
     expect(await titleOf([{ at: 1, command: { type: "crash", process: N1 } }])).not.toEqual(split.script?.title);
@@ -36,24 +36,24 @@ describe("the command", () => {
 
   it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
     const link = await encodeLink(momentOf(ALL_SYSTEMS, story("crash-the-leader"), [], SECOND));
-    const { exportSource, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
-    const svg = imageAt({ ...exportSource, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
+    const { clip, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
+    const svg = imageAt({ ...clip, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
     expect(svg).toContain("n5 leads term 1");
     const { height, pixels } = await raster(svg, 1_200);
     expect([height, Math.max(...pixels.subarray(0, 3)) < 40]).toEqual([630, true]);
   });
 
   it("films a scene from its start to its end", async () => {
-    const { exportSource, span } = await find({
+    const { clip, span } = await find({
       ...LOOKS,
       source: "figure-8",
       still: false,
       from: "scene:2",
       to: "scene:2",
     });
-    const frames = framesOf(exportSource, span, LOOKS, 5);
+    const frames = framesOf(clip, span, LOOKS, 5);
     expect(new Set(frames).size).toBe(5);
-    for (const frame of frames) expect(frame).toContain(exportSource.scenes[1]?.title[0]);
+    for (const frame of frames) expect(frame).toContain(clip.scenes[1]?.title[0]);
   });
 
   it.each([

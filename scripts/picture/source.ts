@@ -1,14 +1,14 @@
 /** For `npm run picture`: from a story's id, a link or a run file, and the moments that are named, to what can be drawn. */
 import { existsSync, openAsBlob } from "node:fs";
 import { runTitle } from "../../app/features/export/run-title.ts";
-import { plainExportSource, type ExportSource, exportSourceOf } from "../../app/features/export/scenery.ts";
+import { plainClip, type Clip, clipOf } from "../../app/features/export/clip.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { isLink } from "../../app/shared/link/fragment.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
-import { describeFileProblem } from "../../app/views/panels/file-words.ts";
+import { describeFileProblem } from "../../app/views/panels/messages.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
 import { retell } from "../../engine/scenario/retell.ts";
@@ -18,7 +18,7 @@ import { perform } from "../../engine/story/perform.ts";
 import { solved } from "../../engine/story/solved.ts";
 
 export * from "../../app/features/export/gif.ts";
-export * from "../../app/features/export/scenery.ts";
+export * from "../../app/features/export/clip.ts";
 
 export interface Asked {
   readonly source: string;
@@ -32,7 +32,7 @@ export interface Asked {
 }
 
 interface Found {
-  readonly exportSource: ExportSource;
+  readonly clip: Clip;
   readonly span: Span;
 }
 
@@ -64,7 +64,7 @@ function ofScript(story: ScriptedStory, asked: Asked): Found {
     if (index !== null)
       marks.set(`scene:${index + 1}`, { from, to: asked.still && hasStill ? soAt : Math.max(from, to - 1) });
   const to = asked.to ?? (asked.still ? "poster" : undefined);
-  return { exportSource: exportSourceOf(script, replay, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
+  return { clip: clipOf(script, replay, chapter), span: spanOf({ ...asked, to }, chapter, marks) };
 }
 
 async function ofRun(run: Plain, asked: Asked): Promise<Found> {
@@ -73,10 +73,7 @@ async function ofRun(run: Plain, asked: Asked): Promise<Found> {
   const span = spanOf(asked, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
   const title = named?.script?.title ?? (await runTitle(spec, named?.id, asked.lang));
-  return {
-    exportSource: plainExportSource(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, asked.seconds),
-    span,
-  };
+  return { clip: plainClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, asked.seconds), span };
 }
 
 async function read(source: string): Promise<Plain> {

@@ -16,10 +16,10 @@ import {
   storeAt,
 } from "../../../engine/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
-import { cardText, holderNames, stringsFor } from "../../views/story/stage/card-words.ts";
-import { answerOf } from "../../views/story/stage/cluster/call-words.ts";
+import { cardText, holderNames, stringsFor } from "../../views/story/stage/card-text.ts";
+import { answerOf } from "../../views/story/stage/cluster/call-text.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
-import type { BranchStrings } from "./words.ts";
+import type { BranchStrings } from "./messages.ts";
 
 export interface Aspect {
   /** Identifies the same fact in both branches. */
@@ -70,7 +70,7 @@ function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): Aspect[
     kind: "overlap",
     name: strings.owners,
     is: isAnomaly ? strings.twoAtOnce : strings.oneAtATime,
-    harm: isAnomaly,
+    isAnomaly,
   } as const;
   const is = rowAt(replay, at)?.value ?? (holders === "" ? stage.lockFree : stage.lockOf(holders));
   return [

@@ -9,10 +9,10 @@ import { cutOff, heardLeader, type RecordedAction } from "../../../engine/replay
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "./alternatives.ts";
 import { aspectsAt } from "./difference.ts";
-import { comparisonImages, comparisonOf } from "./figure.ts";
+import { comparisonImages, comparisonOf } from "./images.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { nameOf } from "./names.ts";
-import { MESSAGES } from "./words.ts";
+import { MESSAGES } from "./messages.ts";
 
 await loadLang("en");
 const storyOf = (id: string) =>

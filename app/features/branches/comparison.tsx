@@ -9,16 +9,15 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { dataUrlOf, imageBlob } from "../export/canvas.ts";
 import css from "./branches.module.css";
 import { aspectsAt } from "./difference.ts";
-import { comparisonImages, type ComparisonData, comparisonOf } from "./figure.ts";
+import { comparisonImages, type ComparisonData, comparisonOf } from "./images.ts";
 import { rowsOf } from "./forked-lanes.ts";
-import { formatTime, type BranchStrings } from "./words.ts";
+import { formatTime, type BranchStrings } from "./messages.ts";
 
 interface Props {
   /** Undefined while the branches are being simulated. */
   readonly fork: Fork | Error | undefined;
   readonly names: Both<string>;
   readonly strings: BranchStrings;
-  /** The action buttons. */
   readonly children?: ReactNode;
 }
 
@@ -52,7 +51,7 @@ type Shown = Pick<Props, "names" | "children"> & { readonly comparison: Comparis
 const WIDTH_MAX = 900;
 
 function ComparisonImage({ comparison, names, children }: Shown) {
-  const { fork, difference, words: strings } = comparison;
+  const { fork, difference, strings } = comparison;
   const theme = useResolvedTheme();
   const [ref, size] = useSize();
   const [back, setBack] = useState(0);
@@ -97,7 +96,7 @@ function ComparisonImage({ comparison, names, children }: Shown) {
 
 const ROWS = 100;
 
-function Table({ comparison: { lanes, words: strings }, names }: Shown) {
+function Table({ comparison: { lanes, strings }, names }: Shown) {
   const rows = useMemo(() => rowsOf(lanes), [lanes]);
   const [shown, setShown] = useState(ROWS);
   const { stage } = strings;

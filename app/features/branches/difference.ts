@@ -3,7 +3,7 @@ import { type Both, both, type Micros, type ResourceWrite } from "../../../engin
 import type { Fork } from "../../../engine/replay.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
 import { processName } from "./names.ts";
-import { formatTime, type BranchStrings } from "./words.ts";
+import { formatTime, type BranchStrings } from "./messages.ts";
 
 export interface Difference {
   readonly headline: string;

@@ -3,11 +3,11 @@ import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
 import { type Rect, circle, cross, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
-import type { DrawStyle } from "../export/draw/pen.ts";
+import type { DrawStyle } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
 import { type Difference, aspectsAt } from "./difference.ts";
-import { formatTime, type BranchStrings } from "./words.ts";
+import { formatTime, type BranchStrings } from "./messages.ts";
 
 export interface Ends {
   readonly fork: Fork;

@@ -4,7 +4,7 @@ import type { Both } from "../../../engine/index.ts";
 import type { TimeAxis } from "../../shared/draw/lanes.ts";
 import { circle, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { drawLane, drawTicks } from "../export/draw/lanes.ts";
-import type { DrawStyle } from "../export/draw/pen.ts";
+import type { DrawStyle } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
 import type { ForkedLane } from "./forked-lanes.ts";
 

@@ -1,4 +1,3 @@
-/** English strings for comparing two branches. */
 const count = (figure: number): string => figure.toLocaleString("en");
 
 export const EN = {

@@ -4,7 +4,7 @@ import { type Both, both, type Micros } from "../../../engine/index.ts";
 import type { Fork } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import type { StoryBand } from "../../views/story/timeline/lane.ts";
-import type { BranchStrings } from "./words.ts";
+import type { BranchStrings } from "./messages.ts";
 
 export interface ForkedLane {
   readonly name: string;

@@ -7,7 +7,7 @@ import {
   type Recorded,
   type RunSpec,
 } from "../../../engine/index.ts";
-import { formatTime, type BranchStrings } from "./words.ts";
+import { formatTime, type BranchStrings } from "./messages.ts";
 
 export type ActionKind = keyof BranchStrings["deeds"];
 type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };

@@ -4,9 +4,9 @@ import type { Localized, Span } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./canvas.ts";
-import type { Appearance } from "./draw/pen.ts";
+import type { Appearance } from "./draw/style.ts";
 import { runTitle } from "./run-title.ts";
-import { imageAt, plainExportSource, type ExportSource, STILL_SECONDS } from "./scenery.ts";
+import { imageAt, plainClip, type Clip, STILL_SECONDS } from "./clip.ts";
 
 export interface StillOptions extends Appearance {
   readonly as: "svg" | "png";
@@ -18,10 +18,10 @@ export interface StillOptions extends Appearance {
  * @param span counted from the playback's origin
  * @param seconds how long the span plays, for a run that has no scenes to set its pace
  */
-export async function captureSpan(playback: Playback, span: Span, lang: Lang, seconds: number): Promise<ExportSource> {
+export async function captureSpan(playback: Playback, span: Span, lang: Lang, seconds: number): Promise<Clip> {
   const { narration } = playback.info();
   const replay = await playback.replay(span);
-  if (narration === undefined) return plainExportSource(await titleOf(playback, lang), replay, span, seconds);
+  if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);
   return { title: narration.heading, replay, timeScale: narration.timeScale, scenes: narration.scenes };
 }
 
@@ -29,8 +29,8 @@ export async function captureSpan(playback: Playback, span: Span, lang: Lang, se
 export async function captureStill(playback: Playback, options: StillOptions): Promise<Blob> {
   const position = playback.position();
   const at = (playback.info().recordEndsAt ?? position.at) - position.origin;
-  const exportSource = await captureSpan(playback, { from: Math.min(0, at), to: at }, options.lang, STILL_SECONDS);
-  return await imageBlob(imageAt(exportSource, at, options), options.as, options.width);
+  const clip = await captureSpan(playback, { from: Math.min(0, at), to: at }, options.lang, STILL_SECONDS);
+  return await imageBlob(imageAt(clip, at, options), options.as, options.width);
 }
 
 async function titleOf(playback: Playback, lang: Lang): Promise<Localized> {

@@ -3,9 +3,8 @@ import type { CaseOutcome } from "../../../engine/outcomes.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import type { Rect, Shapes } from "../../shared/draw/svg.ts";
 import { framed, type FrameText, WIDE } from "./draw/frame.ts";
-import { drawLanes, drawTicks } from "./draw/lanes.ts";
-import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/pen.ts";
-import { cachedLanes } from "./kept-lanes.ts";
+import { cachedLanes, drawLanes, drawTicks } from "./draw/lanes.ts";
+import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/style.ts";
 
 type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
 

@@ -1,22 +1,23 @@
-/** The part of the Share dialog that saves files. */
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { MS, present, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
+import type { Span } from "../../../engine/replay.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
-import type { RunInfo } from "../../playback/playback.ts";
+import type { Playback, RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
-import { imageBlob } from "../export/canvas.ts";
-import { captureStill } from "../export/capture.ts";
-import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/scenery.ts";
+import { saveFile } from "../../shared/ui/save-file.ts";
+import { imageBlob, rasterize } from "../export/canvas.ts";
+import { captureSpan, captureStill } from "../export/capture.ts";
+import { framesOf, PLAIN_SECONDS, SECONDS_MAX, secondsOf, VIDEO_FRAMES_A_SECOND } from "../export/clip.ts";
 import { snapshotOf } from "../export/snapshot.ts";
-import { animationOf, type AnimationRequest } from "./animation.ts";
+import type { Appearance } from "../export/draw/style.ts";
+import { GIF_FRAMES_A_SECOND, gifOf } from "../export/gif.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
-import { type Make, useJob } from "./use-job.ts";
 
 const STILLS = ["svg", "png"] as const;
 
@@ -150,4 +151,68 @@ function OpenButton({ label, onFile }: { readonly label: string; readonly onFile
       />
     </>
   );
+}
+
+type Make = (onProgress: (part: number) => void) => Promise<Blob>;
+
+/** Runs one export at a time. A new export, Stop, or closing the dialog cancels it. */
+function useJob(strings: typeof MESSAGES.en) {
+  const [state, setState] = useState<{ readonly status: string; readonly part?: number }>({ status: "" });
+  const job = useRef<AbortController>(null);
+  useEffect(() => () => job.current?.abort(), []);
+  const stop = (status = ""): void => {
+    job.current?.abort();
+    setState({ status });
+  };
+  const save = async (name: string, make: Make): Promise<void> => {
+    stop(strings.working);
+    job.current = new AbortController();
+    const { signal } = job.current;
+    try {
+      const content = await make((part) => {
+        signal.throwIfAborted();
+        setState({ status: strings.working, part });
+      });
+      signal.throwIfAborted();
+      saveFile(content, name);
+      setState({ status: strings.saved(name) });
+    } catch (error) {
+      if (!signal.aborted) setState({ status: strings.failed(error instanceof Error ? error.message : String(error)) });
+    }
+  };
+  return { ...state, stop, save };
+}
+
+interface AnimationRequest extends Span {
+  readonly as: "gif" | "webm";
+  readonly seconds: number;
+}
+
+/** @param onProgress receives the progress from 0 to 1, and cancels the export by throwing */
+async function animationOf(
+  playback: Playback,
+  { as, seconds, ...span }: AnimationRequest,
+  appearance: Appearance,
+  onProgress: (part: number) => void,
+): Promise<Blob> {
+  if (as === "webm" && !("VideoEncoder" in globalThis)) throw new Error(MESSAGES[appearance.lang].noVideo);
+  const [perSecond, width] = as === "gif" ? [GIF_FRAMES_A_SECOND, 800] : [VIDEO_FRAMES_A_SECOND, 1_280];
+  const frames = framesOf(
+    await captureSpan(playback, span, appearance.lang, seconds),
+    span,
+    appearance,
+    perSecond * seconds,
+  );
+  let done = 0;
+  const paint = (svg: string): Promise<CanvasRenderingContext2D> => {
+    done += 1;
+    onProgress(done / frames.length);
+    return rasterize(svg, width);
+  };
+  if (as === "webm") return await (await import("../export/webm.ts")).webmOf(frames, perSecond, paint);
+  const gif = await gifOf(frames, async (svg) => {
+    const context = await paint(svg);
+    return context.getImageData(0, 0, width, context.canvas.height);
+  });
+  return new Blob([gif], { type: "image/gif" });
 }

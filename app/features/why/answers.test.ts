@@ -8,9 +8,9 @@ import { MS, present, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawDiagram } from "./draw/diagram.ts";
-import { svgOf } from "./draw/svg-pen.ts";
-import { DiagramModel } from "./inquiry.ts";
-import { Narrator } from "./words/voice.ts";
+import { svgOf } from "./draw/svg-renderer.ts";
+import { DiagramModel } from "./model.ts";
+import { Narrator } from "./text/narrator.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
@@ -50,8 +50,8 @@ const INK = new Proxy({} as Palette, {
 function drawn({ state }: DiagramModel, title = ""): string {
   const frame = { x: 0, y: 0, width: 1200, height: 600 };
   const scene = { ...present(state.charted, "a chart"), ...state };
-  return svgOf({ ...frame, title, family: "", measure: (text) => 7 * text.length }, (renderer) =>
-    drawDiagram(scene, renderer, INK, frame),
+  return svgOf({ ...frame, title, family: "", measure: (text) => 7 * text.length }, (gfx) =>
+    drawDiagram(scene, gfx, INK, frame),
   );
 }
 

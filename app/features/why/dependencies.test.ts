@@ -8,7 +8,7 @@ import { retell, type Told } from "../../../engine/scenario/retell.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
-import { Narrator } from "./words/voice.ts";
+import { Narrator } from "./text/narrator.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 

@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { meet } from "../../../engine/explain.ts";
 import type { Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import type { LoadedChart, DiagramModel } from "./inquiry.ts";
+import type { LoadedChart, DiagramModel } from "./model.ts";
 import css from "./view.module.css";
 
 interface Props {
@@ -36,7 +36,7 @@ export function Lists({ model, charted }: Props) {
     );
   }, [reader, narrator, from, to]);
   const ofEvent = (event: number): Row => ({ event, at: reader.at(event), what: narrator.event(event) });
-  const shared = { inquiry: model, charted };
+  const shared = { model, charted };
   return (
     <div className={css["lists"]}>
       <Steps {...shared} />

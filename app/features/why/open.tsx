@@ -5,11 +5,11 @@ import { currentLang } from "../../i18n/store.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { Charts } from "./charts.ts";
-import { DiagramModel } from "./inquiry.ts";
+import { DiagramModel } from "./model.ts";
 import { detachedPlayhead } from "./playhead.ts";
 import css from "./view.module.css";
 import { DiagramView } from "./view.tsx";
-import { MESSAGES } from "./words/voice.ts";
+import { MESSAGES } from "./text/narrator.ts";
 
 let isOpen = false;
 

@@ -1,10 +1,9 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { Button } from "../../shared/ui/button.tsx";
-import { heightFor } from "./draw/sheet.ts";
-import { DiagramCanvas } from "./easel.ts";
-import type { LoadedChart, DiagramModel } from "./inquiry.ts";
-import { explainPicked, KEYS } from "./keys.ts";
+import { heightFor } from "./draw/context.ts";
+import { DiagramCanvas } from "./diagram-canvas.ts";
+import type { DiagramModel, LoadedChart } from "./model.ts";
 import { Steps } from "./lists.tsx";
 import css from "./view.module.css";
 
@@ -17,12 +16,12 @@ export function Plot({ model, charted }: { readonly model: DiagramModel; readonl
   useEffect(() => {
     if (canvas.current === null) return undefined;
     canvas.current.focus({ preventScroll: true });
-    return new DiagramCanvas(canvas.current, model, (drawing, scale) => {
-      setHasCaptions(drawing.hasCaptions);
-      if (!drawing.reader.has(drawing.picked)) return;
-      const { at, lane } = drawing.reader.spot(drawing.picked);
-      tip.current?.style.setProperty("--part", String(Math.max(0, Math.min(1, drawing.x(at) / drawing.frame.width))));
-      tip.current?.style.setProperty("top", `${(drawing.y(lane) + 18) * scale}px`);
+    return new DiagramCanvas(canvas.current, model, (ctx, scale) => {
+      setHasCaptions(ctx.hasCaptions);
+      if (!ctx.reader.has(ctx.picked)) return;
+      const { at, lane } = ctx.reader.spot(ctx.picked);
+      tip.current?.style.setProperty("--part", String(Math.max(0, Math.min(1, ctx.x(at) / ctx.frame.width))));
+      tip.current?.style.setProperty("top", `${(ctx.y(lane) + 18) * scale}px`);
     }).setUp();
   }, [model, canvas, tip]);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -65,3 +64,36 @@ export function Plot({ model, charted }: { readonly model: DiagramModel; readonl
     </>
   );
 }
+
+function explainPicked(model: DiagramModel): void {
+  const { charted, picked, now } = model.state;
+  if (picked !== 0) void model.ask({ about: "event", event: picked, at: charted?.reader.at(picked) || now });
+}
+
+/** Up selects the cause. Down selects the effect on the highlighted chain, or else the latest effect. */
+function alongCauses(model: DiagramModel, way: "up" | "down"): void {
+  const { charted, picked, answer } = model.state;
+  if (charted === null) return;
+  const [{ reader }, highlighted = []] = [charted, answer?.chains.flat()];
+  if (picked === 0) return highlighted[0] === undefined ? model.step(-1) : model.pick(highlighted[0]);
+  if (way === "up") return model.pick(reader.cause(picked));
+  const { first, events } = reader.chart;
+  model.pick(highlighted.find((link) => reader.cause(link) === picked) ?? first + events.cause.lastIndexOf(picked));
+}
+
+const KEYS: Readonly<Record<string, (model: DiagramModel, shifted: boolean) => void>> = {
+  ArrowLeft: (model, shifted) => (shifted ? model.move(1, 0, 0.2) : model.step(-1)),
+  ArrowRight: (model, shifted) => (shifted ? model.move(1, 0.2, 0) : model.step(1)),
+  ArrowUp: (model) => alongCauses(model, "up"),
+  ArrowDown: (model) => alongCauses(model, "down"),
+  PageUp: (model) => model.step(-1, true),
+  PageDown: (model) => model.step(1, true),
+  Home: (model) => model.go(model.source.position().origin),
+  End: (model) => model.go(Infinity),
+  Enter: explainPicked,
+  " ": (model) => model.source.toggle(),
+  "+": (model) => model.zoom(2),
+  "=": (model) => model.zoom(2),
+  "-": (model) => model.zoom(0.5),
+  "0": (model) => model.showWhole(),
+};

@@ -2,7 +2,7 @@
 import { group } from "d3-array";
 import { type Band, type Chart, type Grant, meet, OPEN, type Stretch } from "../../../engine/explain.ts";
 import { MS } from "../../../engine/index.ts";
-import type { Narrator } from "./words/voice.ts";
+import type { Narrator } from "./text/narrator.ts";
 
 export interface Ribbon extends Stretch {
   readonly lane: number;

@@ -1,12 +1,11 @@
-/** The diagram's toolbar: playback, zoom, legend and export. */
 import { useStore } from "zustand";
 import { present } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { LINEAR } from "./axis.ts";
-import type { LoadedChart, DiagramModel } from "./inquiry.ts";
-import { diagramImage } from "./picture.ts";
+import type { LoadedChart, DiagramModel } from "./model.ts";
+import { diagramImage } from "./image.ts";
 import { saveTrace } from "./trace-file.ts";
 import css from "./view.module.css";
 

@@ -3,9 +3,7 @@ import { type Micros, SECOND } from "../../../engine/index.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { Charts, type RunRecord } from "./charts.ts";
 
-/**
- * Saves the trace up to `at`. For a long run it saves the chart's detailed interval, and names that in the file name.
- */
+/** Saves the trace up to `at`. For a long run it saves only the chart's detailed interval, named in the file name. */
 export async function saveTrace(
   { spec, commands, at }: RunRecord & { readonly at: Micros },
   format: TraceFormat,

@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
-import type { LoadedChart, DiagramModel } from "./inquiry.ts";
+import type { LoadedChart, DiagramModel } from "./model.ts";
 import { Lists } from "./lists.tsx";
 import { Plot } from "./plot.tsx";
 import { Tools } from "./tools.tsx";
 import css from "./view.module.css";
-import type { WhyStrings } from "./words/voice.ts";
+import type { WhyStrings } from "./text/narrator.ts";
 
 interface Props {
   readonly model: DiagramModel;

@@ -1,4 +1,3 @@
-/** English strings for the catalogue and the story pages. */
 import type { Ending } from "../../../engine/outcomes.ts";
 import { seconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";

@@ -2,7 +2,7 @@
 import type { CaseOutcome, Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
 import { programName, variantName } from "../../views/panels/lab/names.ts";
-import type { CatalogStrings } from "./words.tsx";
+import type { CatalogStrings } from "./messages.tsx";
 
 export const isStory = (outcome: Outcome): outcome is StoryOutcome => "script" in outcome;
 export const isCase = (outcome: Outcome): outcome is CaseOutcome => !isStory(outcome);

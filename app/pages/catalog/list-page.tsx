@@ -2,11 +2,11 @@
 import { SECOND } from "../../../engine/index.ts";
 import type { CaseOutcome, Outcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
-import { StoryGroups, FirstStory } from "./course.tsx";
+import { StoryGroups, FirstStory } from "./story-cards.tsx";
 import { isCase, isStory, toneOf } from "./entry.ts";
-import { Axis, Legend } from "./picture.tsx";
+import { Axis, Legend } from "./thumbnail.tsx";
 import { Row } from "./rows.tsx";
-import { Bilingual } from "./words.tsx";
+import { Bilingual } from "./messages.tsx";
 
 export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }) {
   const [stories, cases] = [outcomes.filter(isStory), outcomes.filter(isCase)];

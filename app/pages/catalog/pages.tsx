@@ -4,19 +4,18 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { storyPath } from "../../shared/url/site.ts";
+import { Brand } from "../../shared/ui/brand.tsx";
 import { comparePages } from "./compare/compare-pages.tsx";
 import { isStory } from "./entry.ts";
-import { Head } from "./head.tsx";
 import { ListPage } from "./list-page.tsx";
-import { Shapes } from "./picture.tsx";
+import { Shapes } from "./thumbnail.tsx";
 import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { metas, imageTags, tags, tagsOf } from "./tags.tsx";
-import { CHINESE, ENGLISH, type CatalogStrings } from "./words.tsx";
+import { imageTags, metas, tags, tagsOf } from "./tags.tsx";
+import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 
 export interface SiteInput {
-  /** The contents of the built index.html. */
   readonly index: string;
   readonly script: string;
   /** Returns the Content-Security-Policy hash of an inline script or style. */
@@ -126,5 +125,36 @@ function body(main: ReactNode, root = UP, isList = false): string {
       <Shapes />
       {main}
     </>,
+  );
+}
+
+/** The story page's header, as plain links. Without JavaScript, the URL fragment selects the language. */
+function Head({ root, isList }: { readonly root: string; readonly isList: boolean }) {
+  return (
+    <header className="head" id="zh">
+      <a className="brand" href={root}>
+        <Brand />
+        <span>Lockstep</span>
+      </a>
+      <nav>
+        <a href={`${root}?sandbox=raft`}>Raft</a>
+        <a href={`${root}?sandbox=etcd`}>etcd</a>
+        <a href={`${root}?sandbox=locks`}>
+          <Bilingual render={({ view }) => view.locks} />
+        </a>
+      </nav>
+      <a href={`${root}stories/`} aria-current={isList && "page"}>
+        <Bilingual render={({ view }) => view.stories} />
+      </a>
+      <a href="#zh" lang="zh-CN">
+        {ENGLISH.view.other}
+      </a>
+      <a href="#top" lang="en">
+        {CHINESE.view.other}
+      </a>
+      <p className="no-language" hidden>
+        <Bilingual render={({ view }) => view.noLanguage("…")} />
+      </p>
+    </header>
   );
 }

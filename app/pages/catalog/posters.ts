@@ -3,10 +3,10 @@ import { present, SECOND } from "../../../engine/index.ts";
 import type { Outcome } from "../../../engine/outcomes.ts";
 import { caseImage } from "../../features/export/case.ts";
 import { type ImageFrame, NARROW, WIDE } from "../../features/export/draw/frame.ts";
-import type { Appearance } from "../../features/export/draw/pen.ts";
-import { imageAt, exportSourceOf } from "../../features/export/scenery.ts";
+import type { Appearance } from "../../features/export/draw/style.ts";
+import { imageAt, clipOf } from "../../features/export/clip.ts";
 import { describeEnding, isCase, termOf, titleOf } from "./entry.ts";
-import { CHINESE, ENGLISH, type CatalogStrings } from "./words.tsx";
+import { CHINESE, ENGLISH, type CatalogStrings } from "./messages.tsx";
 
 /** The path is relative to the site's root. */
 type SvgFile = [path: string, svg: string];
@@ -58,5 +58,5 @@ function draw(
   const { script, seen, chapters } = outcome;
   const chapter = present(chapters[0], "a chapter");
   const at = moment === "poster" ? Math.min(chapter.to, script.poster * SECOND) : chapter.to;
-  return imageAt(exportSourceOf(script, seen.replay, chapter), at, appearance, frame);
+  return imageAt(clipOf(script, seen.replay, chapter), at, appearance, frame);
 }

@@ -2,8 +2,8 @@
 import type { Micros } from "../../../engine/index.ts";
 import type { Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { describeEnding, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
-import { RunThumbnail } from "./picture.tsx";
-import { Bilingual, CHINESE, ENGLISH } from "./words.tsx";
+import { RunThumbnail } from "./thumbnail.tsx";
+import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
 
 /** Relative to `stories/`. */
 export const pageOf = ({ id }: Outcome): string => `../story/${encodeURIComponent(id)}/`;

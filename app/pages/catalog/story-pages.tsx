@@ -3,9 +3,9 @@ import { COMPARISONS } from "../../../engine/lab-stories.ts";
 import type { CaseOutcome, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./list-page.tsx";
-import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./picture.tsx";
+import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./thumbnail.tsx";
 import { Verdict } from "./rows.tsx";
-import { Bilingual } from "./words.tsx";
+import { Bilingual } from "./messages.tsx";
 
 /** The relative path from `story/ID/` to the site's root. */
 export const UP = "../../";

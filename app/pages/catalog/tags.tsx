@@ -4,7 +4,7 @@ import type { Outcome } from "../../../engine/outcomes.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { termOf, textOf, titleOf } from "./entry.ts";
 import { previewPath, verdictOf } from "./posters.ts";
-import { CHINESE, ENGLISH, type Translate, type CatalogStrings } from "./words.tsx";
+import { CHINESE, ENGLISH, type Translate, type CatalogStrings } from "./messages.tsx";
 
 export function tagsOf(outcome: Outcome, own: CatalogStrings, url: string | undefined): string {
   const preview =

@@ -1,4 +1,3 @@
-/** Chinese strings for the catalogue and the story pages. */
 import { seconds } from "./axis.ts";
 import { COMPARE_ZH } from "./compare/zh.ts";
 import type { EN } from "./en.ts";

@@ -1,8 +1,8 @@
 /** Turns changes of the embed's state into protocol events. An event is sent only when its contents have changed. */
 import { clientName, SECOND } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
-import { type Events, type News, type Position, VERSION } from "../../sdk/protocol.ts";
-import type { EmbedContent } from "./show.ts";
+import { type Events, type StageEvent, type Position, VERSION } from "../../sdk/protocol.ts";
+import type { EmbedContent } from "./content.ts";
 import type { FrameState } from "./state.ts";
 
 const TICK_MS = 250;
@@ -14,14 +14,14 @@ export function positionOf({ playback }: EmbedContent): Position {
 }
 
 export class Reporter {
-  readonly #send: (event: News & Position) => void;
+  readonly #send: (event: StageEvent & Position) => void;
   /** The last contents of each event, as JSON. */
   readonly #last = new Map<keyof Events, string>();
   #show: EmbedContent | null = null;
   #before: Position | null = null;
   #tickedMs = 0;
 
-  constructor(send: (event: News & Position) => void) {
+  constructor(send: (event: StageEvent & Position) => void) {
     this.#send = send;
   }
 
@@ -75,7 +75,8 @@ export class Reporter {
 
   #sendIfChanged<Type extends keyof Events>(type: Type, fields: Events[Type] | null, position: Position): void {
     const json = JSON.stringify(fields);
-    if (fields !== null && json !== this.#last.get(type)) this.#send({ ...({ type, ...fields } as News), ...position });
+    if (fields !== null && json !== this.#last.get(type))
+      this.#send({ ...({ type, ...fields } as StageEvent), ...position });
     this.#last.set(type, json);
   }
 }

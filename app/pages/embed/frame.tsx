@@ -5,11 +5,11 @@ import { classes } from "../../shared/ui/css.ts";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { useSize } from "../../shared/ui/use-size.ts";
 import page from "../../views/story/page.module.css";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import { pageUrl } from "./appearance.ts";
 import css from "./frame.module.css";
 import { useEmbedStrings } from "./messages.ts";
-import type { PauseReason } from "./show.ts";
+import type { PauseReason } from "./content.ts";
 import { emit, play, useFrame, useShows } from "./state.ts";
 
 function useTitle(): string {

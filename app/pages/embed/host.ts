@@ -8,7 +8,7 @@ import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
 import { requestQueue } from "./port.ts";
 import { readCommand, readRequest, type ValidRequest } from "./requests.ts";
-import { COMMANDS_MAX, RequestError, type EmbedContent } from "./show.ts";
+import { COMMANDS_MAX, RequestError, type EmbedContent } from "./content.ts";
 import { begin, emit, hostCommands, useFrame } from "./state.ts";
 
 const IMAGE_WIDTH = 1_200;

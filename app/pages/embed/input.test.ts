@@ -5,7 +5,7 @@ import type { Answer } from "../../sdk/protocol.ts";
 import { readOptions } from "./options.ts";
 import { requestQueue } from "./port.ts";
 import { readCommand } from "./requests.ts";
-import { RequestError } from "./show.ts";
+import { RequestError } from "./content.ts";
 
 const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;
 
@@ -14,7 +14,7 @@ describe("a frame's address", () => {
     expect(
       readOptions({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
     ).toEqual({
-      asked: { theme: "dark", seed: 2, at: "step:8+", until: 1.5, show: [] },
+      options: { theme: "dark", seed: 2, at: "step:8+", until: 1.5, show: [] },
       invalidOptions: [],
     });
   });
@@ -22,8 +22,11 @@ describe("a frame's address", () => {
   it.each(["at=-1", "at=1.2.3", "until=99999", "members=10", "show=title,x", "lang=fr", "constructor=1"])(
     "leaves %s out, and names what is allowed",
     (given) => {
-      const { asked, mistakes: invalidOptions } = readOptions({ search: "", hash: `#${given}` }, false);
-      expect([asked, invalidOptions.map((one) => [one.given, one.allowed.length > 0])]).toEqual([{}, [[given, true]]]);
+      const { options, invalidOptions } = readOptions({ search: "", hash: `#${given}` }, false);
+      expect([options, invalidOptions.map((one) => [one.given, one.allowed.length > 0])]).toEqual([
+        {},
+        [[given, true]],
+      ]);
     },
   );
 });

@@ -5,9 +5,9 @@ import { keepSlot, quiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
 import { inView } from "./in-view.ts";
 import { type EmbedOptions, type InvalidOption, invalidOption, wantsLive } from "./options.ts";
-import { RequestError, type EmbedContent } from "./show.ts";
+import { RequestError, type EmbedContent } from "./content.ts";
 import { begin, play, useFrame } from "./state.ts";
-import { StoryContent } from "./story/show.tsx";
+import { StoryContent } from "./story/content.tsx";
 
 /** Invalid options are reported and ignored. */
 export async function openEmbed(options: EmbedOptions, invalidOptions: readonly InvalidOption[]): Promise<void> {
@@ -49,7 +49,7 @@ export async function openOther({ story, s }: { readonly story?: string; readonl
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   const { story = "" } = options;
   if (STORY_IDS.includes(story) && !wantsLive(options)) return new StoryContent(await loadStoryBundle(story), options);
-  return await (await import("./live/show.tsx")).liveContent(options, (story) => openOther({ story }).then(play));
+  return await (await import("./live/content.tsx")).liveContent(options, (story) => openOther({ story }).then(play));
 }
 
 function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions: readonly InvalidOption[]): void {

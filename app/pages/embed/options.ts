@@ -91,7 +91,7 @@ export function readOptions({ search, hash }: Pick<URL, "search" | "hash">, isLi
   const unknown = [...parseParams(hash).entries()].find(([name]) => name !== "anew" && !Object.hasOwn(ALLOWED, name));
   if (unknown !== undefined && !isLink) invalidOptions.push(invalidOption(...unknown, Object.keys(ALLOWED)));
   const options: EmbedOptions = { ...values, ...Object.fromEntries(own), ...(isLink && { link: hash }) };
-  return { asked: options, mistakes: invalidOptions };
+  return { options, invalidOptions };
 }
 
 /** As on the site, these open a live run even for a story with scenes. */

@@ -3,7 +3,7 @@
  * parent passes in one MessagePort instead, and all further messages use it.
  */
 import { type Answer, VERSION } from "../../sdk/protocol.ts";
-import { RequestError } from "./show.ts";
+import { RequestError } from "./content.ts";
 
 const WAITING_MAX = 50;
 /** Rate limits per second: the requests that are executed, and those that are answered at all. */

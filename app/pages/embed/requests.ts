@@ -6,7 +6,7 @@ import type { Request } from "../../sdk/protocol.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
 import { MarkSchema } from "./options.ts";
-import { RequestError } from "./show.ts";
+import { RequestError } from "./content.ts";
 
 const maybe = v.exactOptional;
 const LINK_LETTERS_MAX = 131_072;

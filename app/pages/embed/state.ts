@@ -1,9 +1,9 @@
 /** The embed's global state apart from its run. There is one embed per document. */
 import { create } from "zustand";
 import type { Command } from "../../../engine/index.ts";
-import type { News } from "../../sdk/protocol.ts";
+import type { StageEvent } from "../../sdk/protocol.ts";
 import type { EmbedOptions, InvalidOption, EmbedPart } from "./options.ts";
-import type { PauseReason, EmbedContent } from "./show.ts";
+import type { PauseReason, EmbedContent } from "./content.ts";
 
 export interface FrameState {
   readonly options: EmbedOptions;
@@ -18,7 +18,7 @@ export interface FrameState {
   readonly wantedHeight: number | null;
   readonly ticks: boolean;
   /** Null until a host page has connected. */
-  readonly emit: ((event: News) => void) | null;
+  readonly emit: ((event: StageEvent) => void) | null;
 }
 
 export const useFrame = create<FrameState>(() => ({
@@ -35,7 +35,7 @@ export const useFrame = create<FrameState>(() => ({
 
 export const useShows = (part: EmbedPart): boolean => useFrame(({ options }) => options.show?.includes(part) ?? true);
 
-export function emit(event: News): void {
+export function emit(event: StageEvent): void {
   useFrame.getState().emit?.(event);
 }
 

@@ -2,11 +2,10 @@
 import { Suspense } from "react";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { isFault, kindOf } from "../../features/branches/names.ts";
-import { MESSAGES, type BranchStrings } from "../../features/branches/words.ts";
+import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 

@@ -3,12 +3,11 @@ import { useMemo } from "react";
 import { divergenceOf } from "../../../engine/index.ts";
 import css from "../../features/branches/branches.module.css";
 import { nameOf } from "../../features/branches/names.ts";
-import { MESSAGES } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/messages.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import type { TimelineRowProps } from "../../views/panels/timeline.tsx";
 
 /** Only the latest branches are shown. The dialog lists them all. */

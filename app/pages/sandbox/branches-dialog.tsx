@@ -1,20 +1,28 @@
 /** The dialog that compares the current branch with another, and lists, renames and deletes branches. */
 import { useCallback, useState } from "react";
-import { type Branch, BRANCH_NAME_MAX, type Branches, type Recording } from "../../../engine/index.ts";
+import {
+  type Branch,
+  BRANCH_NAME_MAX,
+  type Branches,
+  divergenceOf,
+  LINK_LIMITS,
+  type Micros,
+  type Recording,
+  SECOND,
+  TIMINGS,
+} from "../../../engine/index.ts";
 import css from "../../features/branches/branches.module.css";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
 import { nameOf } from "../../features/branches/names.ts";
-import { MESSAGES, type BranchStrings } from "../../features/branches/words.ts";
+import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { useWorld } from "../../playback/store/use.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/selectors.ts";
+import { readWorld, type RunState } from "../../playback/store/worlds.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
-import { useAsync } from "../../shared/ui/use-answer.ts";
-import { horizonOf } from "./branch-horizon.ts";
+import { useAsync } from "../../shared/ui/use-async.ts";
 
 export default function BranchesDialog({ compared }: { readonly compared: number }) {
   const strings = MESSAGES[useLanguage().lang];
@@ -125,4 +133,21 @@ function NameField({ name = "", defaultName, strings, onChange }: NameProps) {
       onChange={(typed) => onChange(typed.trimStart() || undefined)}
     />
   );
+}
+
+/** Branches that have just diverged run on for this many election timeouts, plus one lease TTL. */
+const ELECTIONS = 4;
+
+/** The time up to which two branches are compared: as far as either has run, and long enough to show an effect. */
+function horizonOf({ spec, commands }: Recording, other: Branch, world: RunState): Micros {
+  const { headAt, headN, loadedStory, recordEndsAt } = world;
+  if (recordEndsAt !== undefined) return recordEndsAt;
+  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
+  const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);
+  const { n = 0, at = 0 } = divergenceOf(commands, other.commands) ?? {};
+  // A run file may name a divergence that would take minutes to reach.
+  if (n > headN + LINK_LIMITS.events) return headAt;
+  const storyEnds =
+    loadedStory === undefined ? 0 : loadedStory.plot.startsAt + Math.round(loadedStory.plot.endsAt * SECOND);
+  return Math.max(headAt, other.at, storyEnds, at + settles);
 }

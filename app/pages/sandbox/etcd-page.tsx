@@ -5,10 +5,10 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { StageExtension } from "../../views/cluster/extension.ts";
 import { LocksLane } from "../../views/external/lane.tsx";
 import { ExternalRequestsPanel } from "../../views/external/requests-panel.tsx";
-import { useExternalExtension } from "../../views/external/use-extension.ts";
+import { useExternalExtension } from "../../views/external/layer.tsx";
 import { OwnLane } from "../../views/panels/own-lane.ts";
 import { Frame } from "./frame.tsx";
-import type { Panel } from "./panel.ts";
+import type { Panel } from "./side.tsx";
 
 const ConsolePanel = lazyPanel(() => import("../../views/panels/etcd/console-panel.tsx"));
 const KeysPanel = lazyPanel(() => import("../../views/panels/etcd/keys-panel.tsx"));

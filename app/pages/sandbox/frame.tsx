@@ -1,9 +1,8 @@
 /** The layout of every sandbox page: header, cluster stage, side panels and playback controls. */
 import { Suspense, useCallback, useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { mayNeedRecovery, settings } from "../../playback/store/selectors.ts";
-import { useStarted } from "../../playback/store/use-started.ts";
-import { useView } from "../../playback/store/use.ts";
+import { mayNeedRecovery } from "../../playback/store/selectors.ts";
+import { useStarted, useView } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
@@ -14,15 +13,12 @@ import LatestEvents from "../../views/panels/latest-events.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { Transport } from "../../views/panels/transport.tsx";
 import { Header } from "./header.tsx";
-import { HintLine } from "./hint-line.tsx";
 import PageKeys from "./page-keys.ts";
 import css from "./pages.module.css";
-import type { Panel } from "./panel.ts";
-import { SidePanels } from "./side.tsx";
+import { type Panel, SidePanels } from "./side.tsx";
 import { useChoice } from "./use-choice.ts";
 import { usePanels } from "./use-panels.tsx";
 
-/** Parts that are not visible at first load on demand. */
 const Problems = lazyPanel(() => import("../../views/cluster/panics.tsx"));
 const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
 /** The timeline is empty until the first leader is elected. */
@@ -40,7 +36,6 @@ const NARROW = "(max-width: 56rem)";
 interface Props {
   /** This page's own panels. `usePanels` adds the common ones. */
   readonly panels: readonly Panel[];
-  /** The panel that is open at first. */
   readonly first: string;
   /** The id of the panel in which the user writes values. */
   readonly writesIn?: string;
@@ -56,7 +51,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
   const [choice, choose] = useChoice();
   const started = useStarted();
   const needsRecovery = useView(mayNeedRecovery);
-  const hasDisabledRules = useView((view) => settings(view).broken.length > 0);
+  const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
   const openHelp = useCallback(() => setHelp(true), []);
   const show = useCallback((id: string) => choose(id, "page"), [choose]);
   const toWriting = useCallback(() => choose(writesIn, "page"), [choose, writesIn]);
@@ -112,4 +107,10 @@ export function Frame({ panels: own, first, writesIn }: Props) {
       ) : null}
     </div>
   );
+}
+
+function HintLine() {
+  const text = useText();
+  const coarse = useMedia("(pointer: coarse)");
+  return <p className={css["hint"]}>{text(coarse ? "stage.hint.touch" : "stage.hint")}</p>;
 }

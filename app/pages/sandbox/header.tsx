@@ -5,10 +5,9 @@ import { otherLang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
 import { chooseLang } from "../../i18n/store.ts";
-import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { useWorld } from "../../playback/store/use.ts";
-import { writtenStory } from "../../playback/store/written-story.ts";
+import { useLanguage, useText } from "../../i18n/use-text.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { type SandboxKind, subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
@@ -16,8 +15,9 @@ import { chooseTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { SiteLink } from "../../views/panels/site-link.tsx";
+import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "../../playback/live/subjects.ts";
+import { setRunQuery } from "../../shared/url/location.ts";
 import css from "./pages.module.css";
-import { Subjects } from "./subjects.tsx";
 
 const ShareDialog = lazyPanel(() => import("../../features/share/share-dialog.tsx"));
 
@@ -113,5 +113,44 @@ export function Header({ onHelp }: Props) {
         </Suspense>
       )}
     </header>
+  );
+}
+
+const SUBJECTS: readonly SandboxKind[] = ["raft", "etcd", "labs"];
+
+/** The header's Raft, etcd and Locks buttons. Each starts a new run. */
+function Subjects() {
+  const text = useText();
+  const player = usePlayer();
+  const subject = useWorld(subjectOf);
+  const isAuto = useWorld(({ speed }) => speed === "auto");
+  const [loading, setLoading] = useState<SandboxKind | null>(null);
+  const start = async (to: SandboxKind): Promise<boolean> => {
+    if (to === "labs") return await player.openStory(FIRST_LOCK_STORY);
+    if (!isAuto) player.setSpeed(SUBJECT_SPEEDS[to]);
+    const opened = await player.restart(SUBJECT_SPECS[to]);
+    if (opened) player.play();
+    return opened;
+  };
+  const open = async (to: SandboxKind): Promise<void> => {
+    if (to === subject) return;
+    setLoading(to);
+    if (await start(to)) setRunQuery({ sandbox: to === "labs" ? "locks" : to });
+    setLoading(null);
+  };
+  return (
+    <nav className={css["subjects"]} aria-label={text("app.subject")}>
+      {SUBJECTS.map((id) => (
+        <button
+          key={id}
+          type="button"
+          aria-current={id === subject ? "page" : undefined}
+          aria-busy={id === loading}
+          onClick={() => void open(id)}
+        >
+          {text(`app.subject.${id}`)}
+        </button>
+      ))}
+    </nav>
   );
 }

@@ -2,11 +2,10 @@
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { specOf } from "../../playback/store/selectors.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { useWorld } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
-import type { Panel } from "./panel.ts";
+import type { Panel } from "./side.tsx";
 
 const LockPanel = lazyPanel(() => import("../../views/panels/lock/lock-panel.tsx"));
 const CodePanel = lazyPanel(() => import("../../views/panels/lab/code-panel.tsx"));
@@ -17,7 +16,7 @@ const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-pane
 
 export default function LabPage() {
   const text = useText();
-  const { lab } = useWorld(specOf).config;
+  const { lab } = useWorld((world) => world.spec).config;
   const tool = lab && consoleOf(lab);
   const panels = useMemo(
     (): readonly Panel[] => [

@@ -1,11 +1,23 @@
 /** The sandbox's tabs and collapsible panels. Only expanded panels are rendered, and each loads when first opened. */
-import { type RefObject, Suspense, useEffect, useRef } from "react";
+import { type ReactNode, type RefObject, Suspense, useEffect, useRef } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Tabs } from "../../shared/ui/tabs.tsx";
-import { type Panel, TABS } from "./panel.ts";
 import css from "./side.module.css";
-import type { PanelChoice, Choose } from "./use-choice.ts";
+import type { Choose, PanelChoice } from "./use-choice.ts";
+
+/** Every sandbox page has these four tabs, and each tab holds panels. */
+const TABS = ["story", "state", "code", "setup"] as const;
+
+export interface Panel {
+  /** Links store the open panel's id, so it must never change. */
+  readonly id: string;
+  readonly tab: (typeof TABS)[number];
+  /** A panel without a title is its tab's main content, and cannot be collapsed. */
+  readonly title?: ReactNode;
+  readonly open?: boolean;
+  readonly content: ReactNode;
+}
 
 interface Props {
   readonly panels: readonly Panel[];

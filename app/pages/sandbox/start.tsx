@@ -1,12 +1,10 @@
-/** Renders the sandbox and starts its run. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
 import { followLinks, startRun } from "../../playback/live/start.ts";
-import { hasStarted } from "../../playback/store/selectors.ts";
-import { subjectOf } from "../../playback/store/subject.ts";
-import { useView, useWorld, WorldContext } from "../../playback/store/use.ts";
+import { hasStarted, subjectOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld, WorldContext } from "../../playback/live/use.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
@@ -14,7 +12,8 @@ import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { RaftPage } from "./raft-page.tsx";
+import { Frame } from "./frame.tsx";
+import type { Panel } from "./side.tsx";
 
 export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_WORLD), beside?: ReactNode): void {
   currentTheme();
@@ -60,5 +59,20 @@ function SubjectPage() {
     <Suspense fallback={null}>
       {subject === "raft" ? <RaftPage /> : subject === "labs" ? <LabPage /> : <EtcdPage />}
     </Suspense>
+  );
+}
+
+const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
+
+const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
+
+/** The Raft sandbox, whose state machine is a single register. */
+function RaftPage() {
+  return (
+    <Frame
+      panels={PANELS}
+      first={"present" in document.documentElement.dataset ? "write" : "scenes"}
+      writesIn="write"
+    />
   );
 }

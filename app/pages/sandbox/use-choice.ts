@@ -1,7 +1,7 @@
 import { useCallback, useLayoutEffect } from "react";
 import { create } from "zustand";
-import { type SandboxKind, subjectOf } from "../../playback/store/subject.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { type SandboxKind, subjectOf } from "../../playback/store/selectors.ts";
+import { useWorld } from "../../playback/live/use.ts";
 import type { RunState } from "../../playback/store/worlds.ts";
 
 /** The most recently chosen panel. Its tab is the open one. */
@@ -17,9 +17,7 @@ export type Choose = (id: string | undefined, by: PanelChoice["by"], open?: Pane
 
 const NONE: PanelChoice = { id: undefined, by: "hand", open: {} };
 
-/**
- * This is global state, because a page loads shortly after its run starts and the user may choose a panel meanwhile.
- */
+/** This is global, because a page loads shortly after its run starts and the user may choose a panel meanwhile. */
 const useChoices = create<Partial<Record<SandboxKind, PanelChoice>> & { appliedLinkTab?: RunState["linkTab"] }>(
   () => ({}),
 );

@@ -1,12 +1,14 @@
 /** Adds the panels that all sandbox pages share. In each tab they follow the page's own panels. */
+import { useEffect, useRef } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { runsRaft } from "../../playback/store/leader.ts";
-import { subjectOf } from "../../playback/store/subject.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { RulesLight } from "../../views/panels/rules-light.tsx";
-import { FlightCount } from "./flight-count.tsx";
-import type { Panel } from "./panel.ts";
+import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
+import { writeText } from "../../shared/ui/write-text.ts";
+import type { Panel } from "./side.tsx";
+import css from "./pages.module.css";
 
 const ClusterPanel = lazyPanel(() => import("../../views/panels/cluster-panel.tsx"));
 const EventsPanel = lazyPanel(() => import("../../views/panels/events-panel.tsx"));
@@ -45,4 +47,25 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
     { id: "cluster", tab: "setup", title: text("tab.cluster"), open: subject !== "labs", content: <ClusterPanel /> },
   ];
   return panels.filter(({ id }) => raft || !OF_RAFT.has(id));
+}
+
+/** The number of messages in flight. It bypasses React, because it changes with every message. */
+function FlightCount() {
+  const player = usePlayer();
+  const shown = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    let last = "";
+    const write = throttle(READABLE_MS, (count: number) => {
+      const label = String(count);
+      if (shown.current === null || label === last) return;
+      last = label;
+      writeText(shown.current, label);
+    });
+    const off = player.onFrame((view) => write.call(view.flights.size));
+    return () => {
+      off();
+      write.cancel();
+    };
+  }, [player]);
+  return <span ref={shown} className={css["count"]} />;
 }

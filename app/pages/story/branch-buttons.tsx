@@ -1,9 +1,9 @@
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type Alternative, alternativesOf } from "../../features/branches/alternatives.ts";
 import css from "../../features/branches/branches.module.css";
-import { MESSAGES } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/messages.ts";
 
 interface Props {
   readonly isAtEnd: boolean;

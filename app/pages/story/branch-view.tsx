@@ -5,15 +5,15 @@ import type { Alternative } from "../../features/branches/alternatives.ts";
 import css from "../../features/branches/branches.module.css";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
 import { nameOf } from "../../features/branches/names.ts";
-import { MESSAGES } from "../../features/branches/words.ts";
+import { MESSAGES } from "../../features/branches/messages.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { useAsync } from "../../shared/ui/use-answer.ts";
+import { useAsync } from "../../shared/ui/use-async.ts";
 import { siteUrl } from "../../shared/url/site.ts";
-import { useStoryStrings, type StoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings, type StoryStrings } from "../../views/story/messages.ts";
 
 interface Props {
   readonly alternative: Alternative;

@@ -1,7 +1,6 @@
-/** Starts the story page. */
 import { flushSync } from "react-dom";
-import type { Compute } from "../../playback/playback.ts";
-import type { StoryBundle } from "../../playback/replay/bundle.ts";
+import { type Compute, crashLeader } from "../../playback/playback.ts";
+import type { ReplayPlayback, StoryBundle } from "../../playback/replay/controls.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
@@ -9,7 +8,6 @@ import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { listenForKeys } from "./keys.ts";
 import { StoryPage } from "./story-page.tsx";
 
 const compute: Compute = async (task) => await (await import("../../playback/engine/loader.ts")).computeOnWorker(task);
@@ -39,4 +37,21 @@ async function followLink(): Promise<void> {
   if (!(await import("../../shared/link/fragment.ts")).isLink(location.hash)) return;
   replaceUrl(siteUrl(location.hash));
   location.reload();
+}
+
+const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+
+/** The story page's keyboard shortcuts, including those of presentation clickers. */
+function listenForKeys(player: ReplayPlayback): void {
+  addEventListener("keydown", (event) => {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
+    if (ctrlKey || metaKey || altKey || isIn("dialog")) return;
+    const step = STEPS[key];
+    if (step !== undefined && !isIn("input")) void player.show(player.state.scene + step);
+    else if (key === " " && !isIn("button, summary")) player.toggle();
+    else if (key.toLowerCase() === "l") crashLeader(player);
+    else return;
+    event.preventDefault();
+  });
 }

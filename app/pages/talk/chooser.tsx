@@ -3,8 +3,8 @@ import { COURSE } from "virtual:course";
 import { useState } from "react";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { useStoryStrings } from "../../views/story/strings.ts";
-import { KeyList } from "./key-list.tsx";
+import { useStoryStrings } from "../../views/story/messages.ts";
+import { KeyList } from "./speaker.tsx";
 import { useTalkStrings } from "./messages.ts";
 import css from "./speaker.module.css";
 

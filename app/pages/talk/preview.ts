@@ -2,7 +2,7 @@
 import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
-import type { StoryStrings } from "../../views/story/strings.ts";
+import type { StoryStrings } from "../../views/story/messages.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 
@@ -17,7 +17,7 @@ function eventsOf(name: string, { from, to, kind, label }: Band, strings: StoryS
   const talkStrings = TALK_MESSAGES[strings.lang];
   const text = kind === "lost" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
   return [
-    ...(label === "" ? [] : [{ at: from, says: text, isAnomaly: kind === "wrong" || kind === "lost" }]),
+    ...(label === "" ? [] : [{ at: from, text, isAnomaly: kind === "wrong" || kind === "lost" }]),
     ...(kind === "frozen" || kind === "down" ? [{ at: to, text: talkStrings.goesOn(name), isAnomaly: false }] : []),
   ];
 }

@@ -3,7 +3,7 @@ import { lengthOf } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
 import { useReplayState } from "../../playback/replay/use.ts";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import "../../shared/ui/css.ts";
 import css from "./slide.module.css";
 

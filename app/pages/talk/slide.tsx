@@ -6,7 +6,7 @@ import { PlaybackContext } from "../../playback/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 import { useTalkStrings } from "./messages.ts";
 import { RunLanes } from "./run-lanes.tsx";

@@ -4,9 +4,8 @@ import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
-import { SceneNumber } from "../../views/story/disc.tsx";
-import { useStoryStrings } from "../../views/story/strings.ts";
-import { KeyList } from "./key-list.tsx";
+import { SceneNumber } from "../../views/story/scene-number.tsx";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
@@ -114,5 +113,17 @@ function Clocks({ minutes }: Pick<Props, "minutes">) {
       <time>{new Date(now).toTimeString().slice(0, 5)}</time>
       {minutes > 0 ? <progress value={seconds} max={minutes * 60} aria-label={talkStrings.of(minutes)} /> : null}
     </header>
+  );
+}
+
+export function KeyList() {
+  return (
+    <ul className={css["keys"]}>
+      {useTalkStrings().keys.map(([key, does]) => (
+        <li key={key}>
+          <b>{key}</b> {does}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -9,7 +9,7 @@ import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { useStoryStrings } from "../../views/story/strings.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { Chooser } from "./chooser.tsx";
 import { useTalkStrings } from "./messages.ts";

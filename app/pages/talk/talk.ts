@@ -1,4 +1,3 @@
-/** A talk's state and keyboard handling. */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { present } from "../../../engine/index.ts";
 import { crashLeader, type Playback } from "../../playback/playback.ts";

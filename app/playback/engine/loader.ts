@@ -3,7 +3,6 @@ import type { Coordinator } from "../../../engine/index.ts";
 import type { Compute } from "../playback.ts";
 import { type Connect, type Engine, EngineFailure, type ProgramName, withTimeout } from "./engine.ts";
 
-/** Starts a new engine that can run every system. */
 export async function startEngine(): Promise<Engine> {
   const [{ connectProgram }, program] = await Promise.all([
     import("./connect-program.ts"),

@@ -27,7 +27,6 @@ export class EngineConnection {
   engine: Engine | null = null;
   /** The coordinator's key for the current run, or null if there is none. */
   key: WorldId | null = null;
-  /** The number of unanswered calls. */
   pending = 0;
   readonly #player: Pick<LivePlayback, "world" | "report">;
   readonly #connect: Connect;
@@ -74,7 +73,6 @@ export class EngineConnection {
     return before;
   }
 
-  /** Closes a run that has been replaced. */
   retire({ engine, key }: ActiveRun): void {
     if (engine === null || key === null) return;
     withTimeout(engine.coordinator.close(key), engine.lastError).catch((error: unknown) => this.fail(error));

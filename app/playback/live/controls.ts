@@ -22,11 +22,9 @@ export interface LivePlayback extends Playback {
   runTo(at: Micros): Promise<void>;
   /** Moves all members into the coordinator's thread, until a change of speed moves them again. */
   placeInline(): Promise<void>;
-  /** Pauses the run at these steps of the lock programs. */
   setBreakpoints(labels: readonly string[]): Promise<void>;
   /** The files on each member's disk. Members without files, and those of the Raft sandbox, are left out. */
   disks(): Promise<readonly DiskView[]>;
-  /** Renames, adds or deletes branches. */
   setBranches(branches: Branches): Promise<void>;
   /** Shows another branch beside this one, or none. */
   compare(branch: number | undefined): void;

@@ -1,9 +1,13 @@
-/** Creates live players in a browser. */
+import registerProgram from "virtual:worker-program";
 import type { WorldId } from "../../../engine/index.ts";
-import { connectEngine } from "../engine/connect.ts";
-import { cacheEngines } from "../engine/loader.ts";
+import { cacheEngines, startEngine } from "../engine/loader.ts";
+import { connectProgram } from "../engine/connect-program.ts";
+import type { Connect } from "../engine/engine.ts";
 import type { LivePlayback } from "./controls.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
+
+/** The sandbox's engine. The small Raft-only program is bundled here, so that the first election needs no second download. */
+const connectEngine: Connect = (name) => (name === "register" ? connectProgram(name, registerProgram) : startEngine());
 
 export const browser: Environment = {
   connect: cacheEngines(connectEngine),

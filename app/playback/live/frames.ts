@@ -19,7 +19,6 @@ export interface FrameSource {
 interface FrameTarget {
   readonly world: WorldId;
   readonly autoSpeed: AutoSpeed;
-  /** Whether the engine has answered every call. */
   readonly isIdle: () => boolean;
   readonly advance: (to: Micros) => Promise<void>;
 }
@@ -34,9 +33,7 @@ export class FrameLoop {
   readonly #paced: FrameTarget;
   readonly #listeners = new Set<FrameListener>();
   readonly #offVisibility: () => void;
-  /** Cancels the requested frame. */
   #frame: (() => void) | null = null;
-  /** The delay of the requested frame. */
   #delayMs = 0;
   #lastFrameMs: number | null = null;
   /** The simulated time that the wall clock calls for. It is fractional, and less than a frame ahead of the view. */

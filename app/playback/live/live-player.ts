@@ -23,16 +23,16 @@ import {
 import type { Replay, Span } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
-import { type Connect, messageOf, PROGRESS_INTERVAL_MS, programFor } from "../engine/engine.ts";
+import { type Connect, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
 import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
-import { originOf } from "../store/origin.ts";
+import { originOf } from "../store/selectors.ts";
 import { forgetWorld, patchWorld, readWorld, worldsStore } from "../store/worlds.ts";
 import { AutoSpeed } from "./auto-speed.ts";
 import { type EngineCall, EngineConnection } from "./connection.ts";
 import type { FrameListener } from "./controls.ts";
 import { FrameLoop, type FrameSource } from "./frames.ts";
-import type { PlayerInternals, OpenedRun, RunMetadata } from "./host.ts";
+import type { OpenedRun, PlayerInternals, RunMetadata } from "./host.ts";
 import { changeTimesOf, topicOf, viewOf } from "./view.ts";
 
 /** The browser APIs that the player uses. Tests replace them. */

@@ -4,8 +4,7 @@ import { parseParams } from "../../shared/url/location.ts";
 import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
 import type { LivePlayback } from "./controls.ts";
-import { FIRST_SPEC } from "./first-spec.ts";
-import { FIRST_LOCK_STORY, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
+import { FIRST_LOCK_STORY, FIRST_SPEC, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
 
 export interface UrlParts {
   readonly search: string;

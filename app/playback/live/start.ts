@@ -1,6 +1,6 @@
 /** Starts the sandbox's first run. Most URLs have no parameters, so the code that parses them loads on demand. */
 import type { LivePlayback } from "./controls.ts";
-import { FIRST_SPEC } from "./first-spec.ts";
+import { FIRST_SPEC } from "./subjects.ts";
 import type { UrlParts } from "./open-url.ts";
 
 /** @param plays whether a new run plays, if the URL has no `autoplay` */

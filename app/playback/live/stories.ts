@@ -12,9 +12,7 @@ export function loadStory(story: Story, branch?: string): LoadedStory {
   return { plot: plotOf(story, branch), futures: Object.keys(story.futures), title: story.script?.title };
 }
 
-/**
- * The story's current steps with the link's spec, which may come from a release in which the story had another seed.
- */
+/** The story's current steps with the link's spec, whose seed may be the one that an earlier release used. */
 export function storyForLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): LoadedStory {
   return loadStory({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, branchIn(story, commands));
 }

@@ -1,8 +1,10 @@
 /** The initial run and speed of each sandbox. */
 import { DEFAULT_CONFIG, type RunSpec } from "../../../engine/index.ts";
 import { DEFAULT_SPEED } from "../../shared/speed.ts";
-import type { SandboxKind } from "../store/subject.ts";
-import { FIRST_SPEC } from "./first-spec.ts";
+import type { SandboxKind } from "../store/selectors.ts";
+
+/** The default run. Its seed is fixed, so that every new visitor sees a run that is known to be a good example. */
+export const FIRST_SPEC: RunSpec = { seed: 7, config: DEFAULT_CONFIG };
 
 const ETCD: RunSpec = {
   seed: FIRST_SPEC.seed,

@@ -1,7 +1,7 @@
 /** Reads the view model from the mirrored state of a live run. */
 import type { Micros } from "../../../engine/index.ts";
 import { committedOf, type RunView, type Topic } from "../playback.ts";
-import { leaderOrPrimary, runsRaft } from "../store/leader.ts";
+import { leaderOrPrimary, runsRaft } from "../store/selectors.ts";
 import type { Mirror } from "../store/mirror.ts";
 
 /** How many of the latest notes can raise a topic. */

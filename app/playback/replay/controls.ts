@@ -25,7 +25,6 @@ export interface ReplayPlayback extends Playback {
   /** Undoes a wrong answer and returns to the question. Answers to earlier turns stay. */
   retry(): Promise<void>;
   hint(): Promise<void>;
-  /** Answers the open turn for the user. */
   showMe(): Promise<void>;
   /** Plays the segments that start at these times at normal speed. An empty list restores all of them. */
   straighten(segments: readonly Micros[]): void;
@@ -60,11 +59,16 @@ export interface PresentationPlayback extends ReplayPlayback {
 export interface ReplayOptions {
   /** Whether playback may start without the play button. False if the user prefers reduced motion. */
   readonly autoplay: boolean;
-  /** Called for each command that was accepted. */
   readonly onDispatch?: (command: RecordedAction["command"]) => void;
 }
 
 export interface PresentationOptions extends ReplayOptions {
   /** A playback time that ends an excerpt, and what to do on reaching it. */
   readonly until?: { readonly time: () => number; readonly reached: () => void };
+}
+
+/** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */
+export interface StoryBundle {
+  readonly story: ScriptedStory;
+  readonly replay: Replay;
 }

@@ -1,7 +1,6 @@
 import type { Compute } from "../playback.ts";
-import type { StoryBundle } from "./bundle.ts";
-import { defaultOptions, withClock } from "./clock.ts";
-import type { PresentationOptions, PresentationPlayback } from "./controls.ts";
+import type { PresentationOptions, PresentationPlayback, StoryBundle } from "./controls.ts";
+import { defaultOptions, withClock } from "./create.ts";
 import { Presentation } from "./presentation.ts";
 
 export function createPresentation(

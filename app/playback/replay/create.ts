@@ -1,9 +1,32 @@
 import type { Compute } from "../playback.ts";
-import type { StoryBundle } from "./bundle.ts";
-import { defaultOptions, withClock } from "./clock.ts";
-import type { ReplayPlayback } from "./controls.ts";
+import type { ReplayOptions, ReplayPlayback, StoryBundle } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 
 export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
   return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));
+}
+
+/** Limits the jump after a slow frame or a hidden tab, so that no caption is skipped. */
+const FRAME_SECONDS_MAX = 0.25;
+
+export function defaultOptions(): ReplayOptions {
+  return { autoplay: !matchMedia("(prefers-reduced-motion: reduce)").matches };
+}
+
+/** Drives a player from animation frames, which are requested only while it plays. */
+export function withClock<Player extends ReplayPlayer>(player: Player): Player {
+  let last: number | null = null;
+  const frame = (now: number): void => {
+    player.pass(Math.min(FRAME_SECONDS_MAX, Math.max(0, now - (last ?? now)) / 1_000));
+    last = player.state.playing ? now : null;
+    if (last !== null) requestAnimationFrame(frame);
+  };
+  const start = (): void => {
+    if (last !== null || !player.state.playing) return;
+    last = performance.now();
+    requestAnimationFrame(frame);
+  };
+  player.subscribe(start);
+  start();
+  return player;
 }

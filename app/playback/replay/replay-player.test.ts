@@ -6,7 +6,7 @@ import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";
 import { EN } from "../../views/story/en.ts";
-import { cardText } from "../../views/story/stage/card-words.ts";
+import { cardText } from "../../views/story/stage/card-text.ts";
 import { computeInPage } from "../testing.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { isOver } from "./state.ts";

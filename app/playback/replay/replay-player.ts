@@ -33,8 +33,7 @@ import {
 } from "../../../engine/replay.ts";
 import type { Speed } from "../../shared/speed.ts";
 import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
-import type { StoryBundle } from "./bundle.ts";
-import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
+import type { ReplayOptions, ReplayPlayback, StoryBundle } from "./controls.ts";
 import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex } from "./state.ts";
 import { stepTimes, topicOf, viewOf } from "./view.ts";
 

@@ -13,7 +13,7 @@ import {
   solutionOf,
   stillOf,
 } from "../../../engine/replay.ts";
-import type { StoryBundle } from "./bundle.ts";
+import type { StoryBundle } from "./controls.ts";
 import type { ReplayState } from "./state.ts";
 
 export type RecordReplay = (plot: Plot, actions: readonly RecordedAction[]) => Promise<Replay>;
@@ -53,10 +53,7 @@ export async function replayAtStop(
   return await replayAtStop(story, recordReplay, stop, [...own, { at: open.from + 1, command }]);
 }
 
-/**
- * The playback interval that leads to a stop. A scene plays to its `still` frame or its end. A turn stops at its
- * question.
- */
+/** The playback interval before a stop. A scene plays to its `still` frame or its end, and a turn to its question. */
 export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<ReplayState, "chapter" | "timeScale">) {
   const scene = chapter.scenes.findLastIndex((one) => one.index !== null && one.index <= index);
   const startOf = (place: number) => timeScale.find((stretch) => stretch.scene === place)?.starts;

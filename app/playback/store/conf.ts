@@ -5,9 +5,7 @@ export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
 }
 
-/**
- * The voter sets: one, or two in a joint configuration, the new one first. Each needs its own majority (thesis §4.3).
- */
+/** The voter sets. A joint configuration has two, the new one first, and each needs a majority (thesis §4.3). */
 export function halvesOf({ voters, votersOutgoing }: ConfView): readonly (readonly ProcessId[])[] {
   return votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
 }

@@ -12,6 +12,7 @@ import {
   FAULTS_KEPT,
   type Flight,
   isProcessId,
+  type LeadershipInterval,
   type LogChange,
   type LogView,
   type MemberView,
@@ -22,12 +23,10 @@ import {
   type PartId,
   type PartsShown,
   type ProcessId,
-  type LeadershipInterval,
   SCENES_KEPT,
   share,
   type View,
 } from "../../../engine/index.ts";
-import { isClientId } from "./ids.ts";
 
 /** The engine's view, plus sorted id lists that change only when a process is added or removed. */
 export interface Mirror extends View {
@@ -159,4 +158,9 @@ function applyNotes<Kind extends Note>(
   if (whole) return share(before, notes ?? []);
   if (notes === undefined || notes.length === 0) return before;
   return [...before, ...notes].slice(-retained);
+}
+
+/** False for other processes outside the cluster, such as a resource (r1) or a sentinel (s1). */
+function isClientId(id: ProcessId): boolean {
+  return id.startsWith("c");
 }

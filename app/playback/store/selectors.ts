@@ -7,18 +7,15 @@ import {
   type ConfView,
   type Flight,
   isDown,
-  type LinkQuality,
   type Liveness,
   type LogView,
   type MemberView,
   type MessageId,
-  type Note,
+  type Micros,
   type ProcessId,
-  type LeadershipInterval,
   type Role,
   type ServerView,
-  type Settings,
-  type ViolationView,
+  type StepKind,
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
@@ -68,9 +65,6 @@ export const flightOf =
   (view: Mirror): Flight | null =>
     view.flights.get(id) ?? null;
 
-export const cuts = (view: Mirror): ReadonlySet<string> => view.cuts;
-export const network = (view: Mirror): LinkQuality => view.network;
-export const leaderships = (view: Mirror): readonly LeadershipInterval[] => view.leaderships;
 /** The role of a server that holds no elections. Null for a Raft member. */
 export const serverOf =
   (id: ProcessId) =>
@@ -86,10 +80,6 @@ export const mayNeedRecovery = (view: Mirror): boolean => {
   for (const { liveness } of view.members.values()) if (liveness === "panicked") return true;
   return false;
 };
-export const settings = (view: Mirror): Settings => view.settings;
-export const violation = (view: Mirror): ViolationView | null => view.violation;
-export const faults = (view: Mirror): readonly Note[] => view.faults;
-export const notes = (view: Mirror): readonly Note[] => view.notes;
 
 /** The leader's configuration, or else that of the most up-to-date member. Null until one is known. */
 export const confOf = (view: Mirror): ConfView | null => currentConf(view.members);
@@ -121,14 +111,46 @@ export const leaderId = (view: Mirror): ProcessId | null => {
   return leader?.id ?? null;
 };
 
-export const statusOf = (world: RunState): RunState["status"] => world.status;
-export const specOf = (world: RunState): RunState["spec"] => world.spec;
 /** Whether the run is playing, or replaying to a link's position. */
 export const playingOf = (world: RunState): boolean => world.playing || world.goal !== null;
-export const speedOf = (world: RunState): RunState["speed"] => world.speed;
-export const placementOf = (world: RunState): RunState["placement"] => world.placement;
 /** The last refused command, or else the position that a link is replaying to. Any command ends such a replay. */
 export const refusalOrGoalOf = (world: RunState): RunState["refused"] | RunState["goal"] => world.refused ?? world.goal;
-export const problemsOf = (world: RunState): RunState["problems"] => world.problems;
 /** Whether the playhead is before the furthest point simulated. */
 export const inPast = (world: RunState): boolean => world.view.n < world.headN || world.view.at < world.headAt;
+
+/** The simulated time that the page's clocks show as 0: the story's start. Commands and links do not use it. */
+export const originOf = ({ loadedStory }: RunState): Micros => loadedStory?.plot.startsAt ?? 0;
+
+/** Which sandbox page shows a run. */
+export type SandboxKind = "raft" | "etcd" | "labs";
+
+export function subjectOf({ spec: { config } }: RunState): SandboxKind {
+  if (config.lab !== undefined) return "labs";
+  return (config.system ?? "register") === "register" ? "raft" : "etcd";
+}
+
+/** The id of the story whose title and description are true of this run. */
+export const writtenStory = ({ story, isEdited }: RunState): string | undefined =>
+  isEdited === true ? undefined : story;
+
+/** `none` is for independent servers, such as Redlock's. */
+type LeaderKind = "leader" | "primary" | "none";
+
+export const leaderKind = ({ lab }: Mirror): LeaderKind => {
+  if (lab === null || lab.servers.length === 0) return "leader";
+  return lab.independent ? "none" : "primary";
+};
+
+/** Whether the servers run Raft, so that its invariants are checked. */
+export const runsRaft = (view: Mirror): boolean => leaderKind(view) === "leader";
+
+export const leaderOrPrimary = (view: Mirror): ProcessId | null => {
+  const kind = leaderKind(view);
+  if (kind === "leader") return leaderId(view);
+  return kind === "none" ? null : (view.lab?.primaries.findLast(({ to }) => to === null)?.server ?? null);
+};
+
+/** The dictionary key of a step kind. All `step:LABEL` kinds share one. */
+export function stepKey(kind: StepKind): "event" | "message" | "role" | "lock" | "client" {
+  return kind === "event" || kind === "message" || kind === "role" || kind === "lock" ? kind : "client";
+}

@@ -40,7 +40,6 @@ export interface RunState {
   /** `opening` until the first keyframe, and `failed` once the engine has stopped. */
   readonly status: "opening" | "open" | "failed";
   readonly spec: RunSpec;
-  /** The story's id. */
   readonly story?: string | undefined;
   readonly loadedStory?: LoadedStory | undefined;
   /** The run differs from the story as written, so the story's title and description may be false of it. */
@@ -59,9 +58,7 @@ export interface RunState {
   readonly recordEndsAt?: Micros | undefined;
   readonly hash: string;
   readonly placement: Placement;
-  /** Whether Web Workers are available. */
   readonly workers: boolean;
-  /** The number of other branches. */
   readonly branches: number;
   /** The index of the branch that is being compared with this one. */
   readonly compared?: number | undefined;

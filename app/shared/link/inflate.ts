@@ -9,7 +9,6 @@ export interface Inflated {
   readonly end: "whole" | "cut" | "damaged" | "too-large";
   /** The output, which is partial after an error. */
   readonly bytes: Uint8Array;
-  /** The number of input bytes consumed. */
   readonly read: number;
 }
 

@@ -23,13 +23,11 @@ const Id = processId();
 const Version = integer(1, 1_000_000);
 const Name = v.optional(v.pipe(v.string(), v.maxLength(BRANCH_NAME_MAX)));
 
-/** The page's state when the run was shared. */
 export interface SharedView {
   readonly speed?: Speed | undefined;
   readonly selected?: ProcessId | undefined;
   /** The id of the open panel. */
   readonly tab?: string | undefined;
-  /** The story's id. */
   readonly story?: string | undefined;
   /** The index of the branch that was being compared. */
   readonly compared?: number | undefined;
@@ -38,7 +36,6 @@ export interface SharedView {
 export interface LinkBody {
   /** The version of the engine that made the run. */
   readonly v: number;
-  /** The hash recipe. */
   readonly recipe: number;
   readonly seed: number;
   readonly config: RunConfig;
@@ -86,7 +83,6 @@ export function bodySchema(limits: RunLimits): v.GenericSchema<unknown, LinkBody
   });
 }
 
-/** Whether the commands are ordered by event number and time. */
 export function inSequence(commands: readonly Marked[]): boolean {
   return commands.every((command, i) => {
     const before = commands[i - 1];

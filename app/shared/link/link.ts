@@ -6,8 +6,9 @@
 import * as v from "valibot";
 import {
   bodyOf,
-  ENGINE_VERSION,
   type Branches,
+  ENGINE_VERSION,
+  HASH_RECIPE,
   LINK_LIMITS,
   type Marked,
   type Micros,
@@ -15,11 +16,11 @@ import {
   replaysExactly,
   type RunLimits,
   type RunSpec,
+  SECOND,
 } from "../../../engine/index.ts";
 import type { LinkProblem } from "../problem.ts";
 import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment } from "./fragment.ts";
 import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
-import { problemOf } from "./link-problem.ts";
 
 export type LinkResult<T> =
   | { readonly ok: true; readonly value: T }
@@ -33,7 +34,6 @@ export interface SharedRun extends Branches {
   readonly hash: string;
   /** The version of the engine that made the run. */
   readonly version: number;
-  /** The hash recipe. */
   readonly recipe: number;
   readonly view: SharedView;
 }
@@ -79,4 +79,35 @@ export function tooLarge(limit: number): LinkResult<never> {
 
 export function refuse(problem: LinkProblem): LinkResult<never> {
   return { ok: false, problem };
+}
+
+const Versions = v.object({ v: v.number(), recipe: v.optional(v.number(), 0) });
+
+/** Classifies a validation error for the user: over a limit, from a newer release, or invalid. */
+function problemOf(body: unknown, issue: v.BaseIssue<unknown>): LinkProblem {
+  const versions = v.safeParse(Versions, body);
+  if (
+    versions.success &&
+    (versions.output.v > ENGINE_VERSION || versions.output.recipe > HASH_RECIPE || isUnknownName(issue))
+  )
+    return { why: "newer" };
+  // Truncated, because the keys are untrusted input.
+  const path = (v.getDotPath(issue) ?? "/").slice(0, 80);
+  if (issue.type !== "max_value" && issue.type !== "max_length") return { why: "not-valid", path };
+  const limit = Number(issue.requirement);
+  switch (path.replace(/^commands\.\d+\./, "")) {
+    case "commands":
+      return { why: "too-large", of: "commands", limit };
+    case "n":
+      return { why: "too-large", of: "events", limit };
+    case "at":
+      return { why: "too-large", of: "seconds", limit: limit / SECOND };
+    default:
+      return { why: "not-valid", path, limit };
+  }
+}
+
+/** Releases may add fields, commands and values without changing the engine version. */
+function isUnknownName({ type, expected, input }: v.BaseIssue<unknown>): boolean {
+  return expected === "never" || ((type === "variant" || type === "picklist") && typeof input === "string");
 }

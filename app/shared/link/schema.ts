@@ -1,6 +1,4 @@
-/**
- * The schema of a link's run configuration. Unknown fields are rejected, and numbers, strings and arrays are bounded.
- */
+/** The schema of a link's run configuration. It rejects unknown fields, and bounds numbers, strings and arrays. */
 import * as v from "valibot";
 import {
   checkLab,
@@ -15,7 +13,6 @@ import {
   SECOND,
   SYSTEM_NAMES,
 } from "../../../engine/index.ts";
-import type { Complete } from "./complete.ts";
 import { MembersSchema, TimingSchema } from "../url/ranges.ts";
 
 export const CLIENTS_MAX = 3;
@@ -153,3 +150,21 @@ const AnyConfig = v.strictObject({
 });
 
 export const ConfigSchema: Complete<RunConfig, typeof AnyConfig> = AnyConfig;
+
+/** Every nested field and string literal of `T`, such as `.etcd.quotaBytes` and `.timing=paper`. */
+type Paths<T> = T extends string
+  ? `=${T}`
+  : T extends readonly (infer Item)[]
+    ? Paths<Item>
+    : T extends object
+      ? { [Key in keyof T & string]-?: `.${Key}${"" | Paths<T[Key]>}` }[keyof T & string]
+      : T extends null
+        ? "=null"
+        : never;
+
+type Missing<T, Schema extends v.GenericSchema> = Exclude<Paths<T>, Paths<v.InferOutput<Schema>>>;
+
+/** A schema of `T` if `Schema` covers all its fields, even optional ones. Otherwise the error names what is missing. */
+type Complete<T, Schema extends v.GenericSchema> = [Missing<T, Schema>] extends [never]
+  ? v.GenericSchema<unknown, T>
+  : { readonly forgotten: Missing<T, Schema> };

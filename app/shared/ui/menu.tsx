@@ -7,9 +7,7 @@ export interface MenuEntry {
   readonly title: string;
   readonly danger?: boolean;
   readonly disabled?: boolean;
-  /** Draws a separator above the entry. */
   readonly separated?: boolean;
-  /** Why the entry is disabled. */
   readonly why?: string;
   readonly onSelect: () => void;
 }

@@ -1,6 +1,6 @@
-/**
- * Resolves the CSS colour tokens for canvas drawing. They are cached until the theme, contrast or font size changes.
- */
+import { useSyncExternalStore } from "react";
+
+/** Resolves the CSS colour tokens for canvases. They are cached until the theme, contrast or font size changes. */
 const TOKENS = [
   "paper",
   "raised",
@@ -99,4 +99,8 @@ export function onPaletteChange(listener: () => void): () => void {
   watch();
   listeners.add(listener);
   return () => listeners.delete(listener);
+}
+
+export function usePalette(): Palette {
+  return useSyncExternalStore(onPaletteChange, palette);
 }

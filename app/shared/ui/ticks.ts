@@ -1,4 +1,3 @@
-/** Tick positions for an axis. */
 import { range, tickStep } from "d3-array";
 
 /** The smallest of 1, 2, 5, 10, 20… that is at least `least`. d3 rounds to the nearest, so labels could collide. */

@@ -51,24 +51,13 @@ export function readParameters(given: Params): {
   readonly problems: readonly Problem[];
 } {
   const problems: Problem[] = [];
-  function read<Name extends keyof Parameters>(name: Name): Pick<Parameters, Name> | object {
+  const values = Object.entries(SCHEMAS).flatMap(([name, schema]) => {
     const value = given.get(name);
-    if (value === null) return {};
-    const checked = v.safeParse(SCHEMAS[name], value);
-    if (checked.success) return { [name]: checked.output };
+    if (value === null) return [];
+    const checked = v.safeParse(schema, value);
+    if (checked.success) return [[name, checked.output]];
     problems.push({ kind: "parameter", name, value: value.slice(0, SHOWN_MAX) });
-    return {};
-  }
-  const values: Parameters = {
-    ...read("sandbox"),
-    ...read("story"),
-    ...read("members"),
-    ...read("timing"),
-    ...read("seed"),
-    ...read("speed"),
-    ...read("lang"),
-    ...read("theme"),
-    ...read("autoplay"),
-  };
-  return { values, problems };
+    return [];
+  });
+  return { values: Object.fromEntries(values), problems };
 }

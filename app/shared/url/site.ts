@@ -35,5 +35,9 @@ export function storyPath(id: string, lang: string): string {
   return `story/${id}/${lang === "en" ? "" : "zh.html"}`;
 }
 
-/** The valid values of the `lang` parameter. */
 export const LANG_PARAMETER = /^(?:auto$|(?:en|zh)(?:-|$))/i;
+
+/** Whether the URL points to this computer, so that nobody else can open it. */
+export function isLocal(url: string): boolean {
+  return /^(?:localhost|127\.|\[::1])/.test(new URL(url).hostname);
+}

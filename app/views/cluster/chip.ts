@@ -1,6 +1,6 @@
 /** Draws a log entry as a labelled chip on a canvas, both under a member and as a message in flight. */
 import type { Palette } from "../../shared/ui/palette.ts";
-import { shorten } from "./words.ts";
+import { shorten } from "./labels.ts";
 
 export interface Chip {
   readonly label: string;

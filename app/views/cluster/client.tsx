@@ -2,10 +2,10 @@ import { type KeyboardEvent, memo } from "react";
 import type { ProcessId, RequestView, WriteView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { clientOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
-import { shorten } from "./words.ts";
+import { shorten } from "./labels.ts";
 
 /** `else`: a transaction whose failure branch ran. */
 type ClientRequest = Omit<WriteView, "outcome"> & { readonly outcome: WriteView["outcome"] | "else" };

@@ -7,11 +7,9 @@ interface Props {
   readonly scale: number;
   /** The direction that still works: `forth` is from `a` to `b`. */
   readonly open: "forth" | "back" | null;
-  /** Draws a cross in the gap. It is left out when many links are cut. */
   readonly crossed: boolean;
 }
 
-/** Draws a link that is cut in one or both directions. */
 export default function CutLink({ a, b, scale, open, crossed }: Props) {
   const at = (t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
   const mid = at(0.5);

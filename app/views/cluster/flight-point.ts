@@ -1,6 +1,4 @@
-/**
- * Computes a message's position from the time alone, so that any moment can be drawn in either direction of playback.
- */
+/** Computes a message's position from the time alone, so that playback can go forwards or backwards. */
 import type { Flight } from "../../../engine/index.ts";
 import { lane, type NodePosition, type Point } from "./geometry.ts";
 

@@ -1,14 +1,12 @@
 import { useState } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { flightOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { flightOf, originOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../playback/live/use.ts";
 import { PopoverAt } from "../../shared/ui/popover.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
-import { arrivalText } from "./arrival.ts";
-import { FlightActions } from "./flight-acts.tsx";
-import { flightTitle } from "./flight-words.ts";
+import { arrivalText, flightTitle } from "./flight-labels.ts";
+import { FlightActions } from "./flight-actions.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
 

@@ -1,15 +1,13 @@
 import { useEffect, useRef } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
 import { flightOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
-import { flightTitle } from "./flight-words.ts";
+import { flightTitle } from "./flight-labels.ts";
 
-/** The tooltip that follows the hovered message. */
 export default function FlightTip({ id, layout }: { readonly id: MessageId; readonly layout: StageLayout }) {
   const language = useLanguage();
   const player = usePlayer();

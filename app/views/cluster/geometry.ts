@@ -289,7 +289,6 @@ export interface Pair {
   readonly b: string;
 }
 
-/** Every pair of the given ids, each once. */
 export function pairsOf(ids: readonly string[]): readonly Pair[] {
   return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => ({ a, b })));
 }

@@ -4,7 +4,6 @@ import css from "./stage.module.css";
 
 const SHAPES = { ...GLYPHS, lost: LOST, "response-refused": RESPONSE_REFUSED };
 
-/** A message's icon, for use in text. */
 export function GlyphIcon({ kind }: { readonly kind: keyof typeof SHAPES }) {
   const id = useId();
   return (

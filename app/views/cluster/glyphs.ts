@@ -73,13 +73,11 @@ export const GLYPHS: Readonly<Record<FlightKind, readonly GlyphStroke[]>> = {
   ],
 };
 
-/** A response that carries an error. */
 export const RESPONSE_REFUSED: readonly GlyphStroke[] = [
   { d: LETTER, paint: "hollow", ink: "accent" },
   { d: "M-3-3 3 3M3-3-3 3", paint: "line", ink: "harm" },
 ];
 
-/** A lost message. */
 export const LOST: readonly GlyphStroke[] = [
   { d: BOX, paint: "dashed", ink: "ink-3" },
   { d: CROSS, paint: "line", ink: "harm" },

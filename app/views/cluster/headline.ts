@@ -12,7 +12,6 @@ import {
 import { currentConf, isQuorum, majority } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { groupsOf } from "../../playback/store/sides.ts";
-import { memoLast } from "./memo-last.ts";
 
 export type ClusterStatus =
   | { readonly is: "leads" | "alone"; readonly leader: ProcessId; readonly term: number }
@@ -150,5 +149,16 @@ export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts
     foundings = upkeep.foundings;
     last = share(last, { ...next, commit: Math.max(next.commit, known) });
     return last;
+  };
+}
+
+/** Caches a function's last result while its arguments are identical. */
+function memoLast<In extends readonly unknown[], Out>(make: (...from: In) => Out): (...from: In) => Out {
+  let last: { readonly from: In; readonly out: Out } | null = null;
+  return (...from) => {
+    if (last !== null && last.from.length === from.length && last.from.every((part, i) => part === from[i]))
+      return last.out;
+    last = { from, out: make(...from) };
+    return last.out;
   };
 }

@@ -7,7 +7,7 @@ import type { ProcessId } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
 import {
   holderOf,
   letterOf,
@@ -16,14 +16,14 @@ import {
   standsForClient,
   verdictOf,
 } from "../../playback/store/lock-facts.ts";
-import { interactionOf } from "../../playback/store/attention.ts";
-import { useView, useWorldId } from "../../playback/store/use.ts";
+import { interactionOf } from "../../playback/store/interaction.ts";
+import { SpanRing } from "../../shared/ui/span-ring.tsx";
+import { useMessages } from "../../i18n/store.ts";
+import { describeSession, SESSION_MESSAGES } from "../../playback/store/messages.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./lab-marks.module.css";
-import { SpanRing } from "../../shared/ui/span-ring.tsx";
 import { splitInTwo } from "./in-two.ts";
-import { SessionMarks } from "./session-marks.tsx";
-import { shorten } from "./words.ts";
+import { shorten } from "./labels.ts";
 
 const NO_ROWS: readonly LockRow[] = [];
 
@@ -254,6 +254,38 @@ function Resource({ layout, writer }: { readonly layout: StageLayout; readonly w
           </text>
         )}
       </g>
+    </g>
+  );
+}
+
+const [WIDTH, HEIGHT, STEP] = [210, 36, 41];
+
+/** Draws the database sessions that fit under a single server. The Lock panel lists them all, and is accessible. */
+function SessionMarks({ layout }: { readonly layout: StageLayout }) {
+  const strings = useMessages(SESSION_MESSAGES);
+  const sessions = useView(({ lab }) => (lab?.servers.length === 1 ? lab.sessions : undefined)) ?? [];
+  const { center, disc, scale, height, clientsBelow, clientBox } = layout;
+  const top = center.y + disc + 18 * scale;
+  const room = Math.max(0, height - top - (clientsBelow ? clientBox.height : 0));
+  return (
+    <g transform={`translate(${center.x} ${top}) scale(${scale})`} aria-hidden>
+      {sessions.slice(0, Math.floor(room / (STEP * scale))).map((session, i) => {
+        const { whose, lock } = describeSession(strings, session);
+        return (
+          <g
+            key={session.id}
+            className={css["resource"]}
+            transform={`translate(${-WIDTH / 2} ${i * STEP})`}
+            data-harm={new Set(session.takenBy).size > 1 ? "" : undefined}
+          >
+            <rect width={WIDTH} height={HEIGHT} rx={6} />
+            <text x={10} y={14} fontSize={11}>{`${strings.session(session.id)} · ${whose}`}</text>
+            <text x={10} y={29} fontSize={12} fontWeight={600}>
+              {shorten(lock, 24)}
+            </text>
+          </g>
+        );
+      })}
     </g>
   );
 }

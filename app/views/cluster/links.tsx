@@ -1,9 +1,9 @@
 import { lazy, memo, Suspense } from "react";
 import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { cuts as cutsOf, memberIds } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
-import { lane, type Pair, pairsOf, type NodePosition, type StageLayout } from "./geometry.ts";
+import { memberIds } from "../../playback/store/selectors.ts";
+import { useView } from "../../playback/live/use.ts";
+import { lane, type NodePosition, type Pair, pairsOf, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
 
 /** The ids of the members that are down, as a string so that the selector's result is stable. */
@@ -32,14 +32,12 @@ const CROSSED_MAX = 12;
 
 interface Props {
   readonly layout: StageLayout;
-  /** Links that the path being drawn crosses. */
   readonly marked: readonly Pair[];
 }
 
-/** The links between members. A cut link has a gap in the middle. */
 export const Links = memo(function Links({ layout, marked }: Props) {
   const ids = useView(memberIds);
-  const cuts = useView(cutsOf);
+  const cuts = useView((view) => view.cuts);
   const down = useView(downList).split(" ");
   const clients = useView(connections);
   const anySlow = useView(({ slow }) => slow.disks.length + slow.links.length > 0);
@@ -88,7 +86,6 @@ interface LinkProps {
   readonly back: boolean;
   readonly down: boolean;
   readonly marked: boolean;
-  /** Draws a cross in the gap. It is left out when many links are cut. */
   readonly crossed: boolean;
 }
 

@@ -6,12 +6,11 @@ import { useEffect, useMemo } from "react";
 import { lockNamed } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useWorld, useWorldId } from "../../playback/live/use.ts";
 import { letterOf } from "../../playback/store/lock-facts.ts";
-import { useWorld, useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { type LockSummary, lockSummarySelector } from "./lock-said.ts";
+import { type LockSummary, lockSummarySelector } from "./lock-summary.ts";
 import css from "./stage.module.css";
 
 /** A story in which two holders both write to the resource, and the same story with fencing. */

@@ -1,12 +1,11 @@
 import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { confPlaceOf, cuts as cutsOf, leaderId, livenessOf, memberIds } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf, memberIds } from "../../playback/store/selectors.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
+import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";
 import { linksOf } from "./gesture.ts";
-import { useSlowEntries } from "./use-slow-entries.ts";
 
 type LeaderActionKey = "command.transfer" | "member.menu.promote" | "member.menu.remove";
 type Why = "member.menu.why.leads" | "member.menu.why.down" | "member.menu.why.no-voter" | "membership.no-leader";
@@ -20,14 +19,13 @@ interface Props {
   readonly onWrite: ((id: ProcessId) => void) | null;
 }
 
-/** The context menu of a cluster member. */
 export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const text = useText();
   const player = usePlayer();
   const whyEntry = useWhyEntry(id);
   const liveness = useView(livenessOf(id));
   const members = useView(memberIds);
-  const cuts = useView(cutsOf);
+  const cuts = useView((view) => view.cuts);
   const leader = useView(leaderId);
   const place = useView(confPlaceOf(id));
   const compacted = useView((view) => {
@@ -135,4 +133,35 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
   );
+}
+
+/** The menu entries that slow or restore a member's disk and one link: the slow one, or else that to the leader. */
+function useSlowEntries(id: ProcessId): MenuEntry[] {
+  const text = useText();
+  const player = usePlayer();
+  const disk = useWorld(({ spec }) => spec.config.disk);
+  const network = useView((view) => view.network);
+  const { disks, links } = useView(({ slow }) => slow);
+  const primaryId = useView(leaderOrPrimary);
+  const others = useView(memberIds).filter((member) => member !== id);
+  const slowTo = others.find((member) => links.some((link) => joins(link, id, member)));
+  const other = slowTo ?? others.find((member) => member === primaryId) ?? others[0];
+  const entry = (name: string, title: string, ...commands: Command[]): MenuEntry => ({
+    id: name,
+    title,
+    onSelect: () => {
+      for (const command of commands) void player.dispatch(command);
+    },
+  });
+  const ofDisk = disks.some((slow) => slow.id === id)
+    ? entry("disk", text("member.menu.disk-usual"), slowDiskCommand(null, id, disk))
+    : entry("disk", text("member.menu.disk-slow"), slowDiskCommand(SLOW_FSYNC, id, disk));
+  if (other === undefined) return [ofDisk];
+  const link = { from: id, to: other };
+  return [
+    ofDisk,
+    slowTo === undefined
+      ? entry("link", text("member.menu.link-slow", { other }), ...slowLinkCommands(SLOW_LATENCY, link, network))
+      : entry("link", text("member.menu.link-usual", { other }), ...slowLinkCommands(null, link, network)),
+  ];
 }

@@ -1,33 +1,31 @@
 import { type KeyboardEvent, lazy, memo, type MouseEvent, Suspense } from "react";
 import { type Ballot, isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { leaderOrPrimary } from "../../playback/store/leader.ts";
-import { majority } from "../../playback/store/conf.ts";
 import {
   ballotsOf,
   confPlaceOf,
+  leaderOrPrimary,
   livenessOf,
   panicOf,
   roleOf,
   serverOf,
+  subjectOf,
   termOf,
   valueOf,
   votersCount,
 } from "../../playback/store/selectors.ts";
-import { subjectOf } from "../../playback/store/subject.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { majority } from "../../playback/store/conf.ts";
+import { useView, useWorld } from "../../playback/live/use.ts";
 import { classes } from "../../shared/ui/css.ts";
-import type { StageLayout } from "./geometry.ts";
-import { memberName, shorten, displayRole, roleLabel } from "./words.ts";
+import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
+import { displayRole, memberName, roleLabel, shorten } from "./labels.ts";
 import css from "./stage.module.css";
 
 /** Loaded on demand, because all members start out running. */
 const LivenessMark = lazy(() => import("./liveness-mark.tsx"));
 
 export interface MemberActions {
-  /** Crashes or restarts the member. */
   readonly toggle: (id: ProcessId) => void;
-  /** Opens the member's menu at a position in the window. */
   readonly menu: (id: ProcessId, x: number, y: number, byKey: boolean) => void;
   /** Called on focus, to prefetch the menu. */
   readonly near: () => void;
@@ -39,13 +37,13 @@ export interface MemberActions {
 interface Props {
   readonly id: ProcessId;
   readonly layout: StageLayout;
-  readonly acts: MemberActions;
+  readonly actions: MemberActions;
   /** Whether the member is inside the lasso that is being drawn. */
   readonly caught: boolean;
 }
 
 /** One member on the ring. Its label and outline show its role. Its timer and log are drawn on canvas. */
-export const Member = memo(function Member({ id, layout, acts: actions, caught }: Props) {
+export const Member = memo(function Member({ id, layout, actions, caught }: Props) {
   const language = useLanguage();
   const role = useView(roleOf(id));
   const term = useView(termOf(id));
@@ -202,5 +200,23 @@ const Ballots = memo(function Ballots({ id, layout }: { readonly id: ProcessId; 
       })}
       <line className={classes(css["needed"])} x1={bar} x2={bar} y1={-pitch * 0.75} y2={pitch * 0.75} />
     </g>
+  );
+});
+
+/** The static ring behind a member's timer. It is SVG, so that it is not redrawn on each frame. */
+export const Track = memo(function Track({ id, layout }: { readonly id: ProcessId; readonly layout: StageLayout }) {
+  const liveness = useView(livenessOf(id));
+  const place = layout.places.get(id);
+  if (place === undefined) return null;
+  const down = isDown(liveness);
+  return (
+    <circle
+      className={css["track"]}
+      data-down={down ? "" : undefined}
+      cx={place.x}
+      cy={place.y}
+      r={layout.disc + TRACK_GAP * layout.scale}
+      strokeWidth={TRACK_WIDTH * layout.scale}
+    />
   );
 });

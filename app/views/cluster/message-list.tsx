@@ -1,13 +1,12 @@
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { interactionOf } from "../../playback/store/attention.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { useView, useWorldId, useWorld } from "../../playback/store/use.ts";
-import { arrivalText } from "./arrival.ts";
-import { FlightActions } from "./flight-acts.tsx";
+import { interactionOf } from "../../playback/store/interaction.ts";
+import { originOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { arrivalText, flightName } from "./flight-labels.ts";
+import { FlightActions } from "./flight-actions.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
-import { flightName } from "./flight-words.ts";
 
 const LISTED = 40;
 

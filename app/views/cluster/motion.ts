@@ -78,7 +78,6 @@ export function clientFlights({ flights, members }: Pick<View, "flights" | "memb
   return found;
 }
 
-/** What the last frame showed. */
 export interface Drawn extends Pick<View, "flights" | "members"> {
   readonly now: number;
   readonly pointedAt: MessageId | null;
@@ -253,7 +252,6 @@ function drawLabel(
   context.fillText(label, at, y);
 }
 
-/** The remaining fraction of a timer. */
 export function timerLeft(timer: { readonly setAt: number; readonly firesAt: number }, now: number): number {
   const span = timer.firesAt - timer.setAt;
   return span <= 0 ? 0 : Math.min(1, Math.max(0, (timer.firesAt - now) / span));

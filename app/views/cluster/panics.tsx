@@ -2,9 +2,9 @@ import type { MemberView } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { panicOf } from "../../playback/store/selectors.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import css from "./stage.module.css";
-import { RecoveryActions } from "./ways-out/ways-out.tsx";
+import { RecoveryActions } from "./recovery/recovery-actions.tsx";
 
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");

@@ -1,10 +1,9 @@
 import { useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
 import { majority } from "../../playback/store/conf.ts";
 import { leaderId, memberIds, roleOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";

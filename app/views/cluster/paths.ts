@@ -11,7 +11,6 @@ export function pathLength(path: readonly Point[]): number {
   return sum;
 }
 
-/** Whether the segments ab and cd cross or touch. */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
   const side = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
   const abc = side(a, b, c);
@@ -66,7 +65,6 @@ export function closedLoop(path: readonly Point[], reach: number): readonly Poin
   return gap < Math.max(reach, pathLength(path) * 0.18) && isLoop(path) ? path : null;
 }
 
-/** The links that a path crosses, each once. */
 export function crossedLinks(
   path: readonly Point[],
   pairs: readonly Pair[],

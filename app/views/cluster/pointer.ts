@@ -1,21 +1,15 @@
-/**
- * A gesture recogniser for hover, tap, long press and drawn paths. It is independent of the DOM and the cluster: it
- * takes `Contact`s and calls `PointerActs`.
- */
+/** A gesture recogniser for hover, tap, long press and drawn paths. It is independent of the DOM and the cluster. */
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Point } from "./geometry.ts";
 import { pathLength } from "./paths.ts";
 
-/** One pointer event. */
 export interface Contact {
   readonly pointer: number;
-  /** `mouse`, `pen` or `touch`. */
   readonly device: string;
   /** The first finger, or the left button. */
   readonly main: boolean;
   readonly onStage: Point;
   readonly inWindow: Point;
-  /** The member under the pointer. */
   readonly member: ProcessId | null;
 }
 

@@ -1,10 +1,65 @@
 import type { ComponentProps } from "react";
-import { useView } from "../../playback/store/use.ts";
-import { ClientMenu } from "./client-menu.tsx";
+import { type Command, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { letterOf } from "../../playback/store/lock-facts.ts";
+import { memberIds } from "../../playback/store/selectors.ts";
+import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
+import { useWhyEntry } from "../why-button/why-button.tsx";
 import { MemberMenu } from "./member-menu.tsx";
+import { linksOf } from "./gesture.ts";
 
-/** The context menu of a cluster member or a lock client. */
 export default function ProcessMenu(props: ComponentProps<typeof MemberMenu>) {
   const isClient = useView(({ clientIds }) => clientIds.includes(props.id));
   return isClient ? <ClientMenu {...props} /> : <MemberMenu {...props} />;
+}
+
+interface Props {
+  readonly id: ProcessId;
+  readonly x: number;
+  readonly y: number;
+  readonly byKey: boolean;
+  readonly onClose: () => void;
+}
+
+/** The context menu of a lock client, with the most instructive faults first. */
+function ClientMenu({ id, ...at }: Props) {
+  const text = useText();
+  const player = usePlayer();
+  const whyEntry = useWhyEntry(id);
+  const client = useView(({ lab }) => lab?.clients.find((one) => one.id === id) ?? null);
+  const members = useView(memberIds);
+  const cuts = useView((view) => view.cuts);
+  if (client === null) return null;
+  const { liveness, held } = client;
+  const down = isDown(liveness);
+  const links = linksOf(id, members);
+  const cut = links.filter((link) => cuts.has(linkKey(link)));
+  const entry = (title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
+    id: command.type,
+    title,
+    onSelect: () => void player.dispatch(command),
+    ...more,
+  });
+  const entries = down
+    ? [entry(text("command.restart"), { type: "restart", process: id })]
+    : [
+        liveness === "paused"
+          ? entry(text("command.resume"), { type: "resume", process: id })
+          : entry(text("command.pause"), { type: "pause", process: id }),
+        entry(text("command.crash"), { type: "crash", process: id }, { danger: true }),
+        cut.length > 0
+          ? entry(text("member.menu.reconnect"), { type: "mend", links: cut }, { separated: true })
+          : entry(text("member.menu.cut-off"), { type: "cut", links }, { separated: true }),
+        entry(text(held ? "lab.let-go" : "lab.hold"), { type: "hold-back", client: id, on: !held }),
+      ];
+  return (
+    <MenuAt
+      {...at}
+      label={text("member.menu.label", { id: letterOf(id) })}
+      title={letterOf(id)}
+      entries={[...entries, whyEntry]}
+      returnTo={document.querySelector<SVGElement>(`[data-client="${id}"]`)}
+    />
+  );
 }

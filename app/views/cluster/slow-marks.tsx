@@ -1,9 +1,8 @@
 import { linkKey } from "../../../engine/index.ts";
 import { formatSpan } from "../../i18n/span.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { cuts as cutsOf } from "../../playback/store/selectors.ts";
 import { joins } from "../../playback/store/slowing.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import { lane, type StageLayout } from "./geometry.ts";
 import css from "./slow-marks.module.css";
 
@@ -11,7 +10,7 @@ import css from "./slow-marks.module.css";
 export default function SlowMarks({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
   const { disks, links } = useView(({ slow }) => slow);
-  const cuts = useView(cutsOf);
+  const cuts = useView((view) => view.cuts);
   const { places, disc, scale } = layout;
   const carrying = links.filter((link) => !cuts.has(linkKey(link)));
   const once = carrying.filter((link) => carrying.find((other) => joins(other, link.from, link.to)) === link);

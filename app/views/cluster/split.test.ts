@@ -9,7 +9,7 @@ import { bandsOf } from "../panels/timeline-scale.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { layoutStage } from "./geometry.ts";
-import { quorumOf } from "./grounds.tsx";
+import { quorumOf } from "./partition-areas.tsx";
 import { layoutSplit } from "./split-layout.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];

@@ -1,12 +1,13 @@
 /** Connects the gesture recogniser to the stage: DOM events in, and menus, drawn paths and commands out. */
-import { isProcessId, type MessageId, type ProcessId } from "../../../engine/index.ts";
+import { isProcessId, type MessageId, type ProcessId, type View } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { interactionOf } from "../../playback/store/attention.ts";
+import { interactionOf } from "../../playback/store/interaction.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import { flightAt } from "./flight-at.ts";
 import type { Point, StageLayout } from "./geometry.ts";
 import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
 import { type Contact, Pointer, type PointerHandlers } from "./pointer.ts";
+import { flightPoint } from "./flight-point.ts";
+import { laneAside } from "./motion.ts";
 
 export interface DrawnPath {
   readonly path: readonly Point[];
@@ -101,4 +102,30 @@ function contactOf(event: PointerEvent, stage: Element): Contact {
     inWindow: { x, y },
     member: isProcessId(id) ? id : null,
   };
+}
+
+const HIT_RADIUS = 14;
+
+/** Finds the message nearest to a point, within `reach` pixels. */
+function flightAt(
+  point: Point,
+  view: Pick<View, "flights">,
+  now: number,
+  layout: StageLayout,
+  reach = HIT_RADIUS,
+): MessageId | null {
+  let best: MessageId | null = null;
+  let nearest = reach * layout.scale;
+  for (const flight of view.flights.values()) {
+    const from = layout.places.get(flight.from);
+    const to = layout.places.get(flight.to);
+    if (from === undefined || to === undefined) continue;
+    const at = flightPoint(flight, now, from, to, laneAside(layout));
+    const distance = Math.hypot(at.x - point.x, at.y - point.y);
+    if (distance < nearest) {
+      nearest = distance;
+      best = flight.id;
+    }
+  }
+  return best;
 }

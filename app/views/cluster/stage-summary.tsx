@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from "react";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { everLed, memberIds } from "../../playback/store/selectors.ts";
-import { useView, useWorldId } from "../../playback/store/use.ts";
+import { useView, useWorldId } from "../../playback/live/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import { flightName } from "./flight-words.ts";
+import { flightName } from "./flight-labels.ts";
 
 const EVERY_MS = 3_000;
 const LISTED = 6;

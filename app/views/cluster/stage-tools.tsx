@@ -1,22 +1,19 @@
 import { Suspense, useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { leaderKind, leaderOrPrimary } from "../../playback/store/leader.ts";
-import { cuts } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
+import { leaderKind, leaderOrPrimary } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import css from "./stage.module.css";
 
 const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
-/** The fault buttons under the stage. */
 export default function StageTools() {
   const text = useText();
   const player = usePlayer();
   const kind = useView(leaderKind);
   const primaryId = useView(leaderOrPrimary);
-  const whole = useView((view) => cuts(view).size === 0);
+  const whole = useView((view) => view.cuts.size === 0);
   const [splitting, setSplitting] = useState(false);
   return (
     <div className={css["tools"]} role="group" aria-label={text("stage.tools")}>

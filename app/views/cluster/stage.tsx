@@ -2,40 +2,50 @@
  * The sandbox's animated cluster. Members and clients are focusable SVG. Messages and timers are on a canvas that is
  * drawn each frame outside React, and logs are on a canvas that is drawn when they change.
  */
-import { Suspense, useCallback, useContext, useId, useMemo } from "react";
+import {
+  type PointerEvent,
+  type ReactNode,
+  Suspense,
+  useCallback,
+  useContext,
+  useEffect,
+  useId,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { interactionOf, useInteraction } from "../../playback/store/attention.ts";
-import { clientIds, hasStarted, memberIds } from "../../playback/store/selectors.ts";
+import { usePlayer, useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { interactionOf, useInteraction } from "../../playback/store/interaction.ts";
+import { clientIds, hasStarted, inPast, memberIds } from "../../playback/store/selectors.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
-import { useView, useWorldId } from "../../playback/store/use.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { classes } from "../../shared/ui/css.ts";
-import { usePalette } from "../../shared/ui/use-palette.ts";
+import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
+import { useMedia } from "../../shared/ui/use-media.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { Canvases } from "./canvases.tsx";
 import { Client } from "./client.tsx";
 import { StageExtension } from "./extension.ts";
-import { layoutStage } from "./geometry.ts";
+import { layoutStage, type StageLayout } from "./geometry.ts";
 import type { Gesture } from "./gesture.ts";
-import { ClusterHeadline } from "./headline-words.tsx";
 import { Links } from "./links.tsx";
-import { Member, type MemberActions } from "./member.tsx";
+import { Member, type MemberActions, Track } from "./member.tsx";
 import { layoutSplit } from "./split-layout.ts";
 import css from "./stage.module.css";
-import { Track } from "./track.tsx";
-import { useMoving } from "./use-moving.ts";
-import { usePointer } from "./use-pointer.ts";
+import type { default as StagePointer, DrawnPath } from "./stage-pointer.ts";
+import { headlineSelector } from "./headline.ts";
+import { describeStatus, headlineDetails, statusText } from "./labels.ts";
 
 const loadMenu = () => import("./process-menu.tsx");
 const loadPopover = () => import("./flight-popover.tsx");
 const ProcessMenu = lazyPanel(loadMenu);
 const StageSummary = lazyPanel(() => import("./stage-summary.tsx"));
 const FlightPopover = lazyPanel(loadPopover);
-const PartitionAreas = lazyPanel(() => import("./grounds.tsx"));
-const RequestMarks = lazyPanel(() => import("./life-marks.tsx"));
+const PartitionAreas = lazyPanel(() => import("./partition-areas.tsx"));
+const RequestMarks = lazyPanel(() => import("./request-marks.tsx"));
 const LabMarks = lazyPanel(() => import("./lab-marks.tsx"));
 const LockHeadline = lazyPanel(() => import("./lock-headline.tsx"));
 
@@ -151,7 +161,7 @@ export function Stage({ onWrite }: Props) {
                 key={id}
                 id={id}
                 layout={layout}
-                acts={actions}
+                actions={actions}
                 caught={caughtBy(stroke?.meaning ?? NOTHING, id)}
               />
             ))}
@@ -202,4 +212,91 @@ export function Stage({ onWrite }: Props) {
       </Suspense>
     </section>
   );
+}
+
+let fetching: Promise<{ readonly default: typeof StagePointer }> | undefined;
+
+/** Loads the stage's pointer handling on the first event. Events queue in order meanwhile, so no gesture is lost. */
+function usePointer(layout: StageLayout | null) {
+  const player = usePlayer();
+  const [stroke, setStroke] = useState<DrawnPath | null>(null);
+  const made = useRef<StagePointer>(null);
+  const take = async ({ nativeEvent, currentTarget }: PointerEvent): Promise<void> => {
+    if (layout === null) return;
+    const late = made.current === null;
+    if (late) {
+      fetching ??= import("./stage-pointer.ts");
+      const { default: Made } = await fetching;
+      made.current ??= new Made(player, layout, setStroke);
+    }
+    made.current?.take(nativeEvent, currentTarget, layout, late);
+  };
+  const swallowsClick = useCallback(() => made.current?.pointer.swallowsClick() === true, []);
+  return [stroke, (event: PointerEvent): void => void take(event), swallowsClick] as const;
+}
+
+const Unstarted = lazyPanel(() => import("./recovery/unstarted.tsx"));
+
+/** The stage's headline: which member leads, or why none does. */
+function ClusterHeadline({ children }: { readonly children: ReactNode }) {
+  const language = useLanguage();
+  const head = useView(useMemo(() => headlineSelector(), []));
+  const past = useWorld(inPast);
+  const { status } = head;
+  const news = useWorld(({ view, playing, speed }) =>
+    status.is === "leads"
+      ? statusText(language, view, status.leader, !playing || speed === "auto" || Number(speed) < 0.1)
+      : null,
+  );
+  return (
+    <div className={css["headline"]} data-standing={status.is} data-second={children === null ? undefined : ""}>
+      {children}
+      <h2>{news || describeStatus(language, status)}</h2>
+      <p>
+        {status.is === "starting" ? language.text("app.opening") : headlineDetails(language, head)}
+        {past ? <span className={css["past"]}>{language.text("head.past")}</span> : null}
+      </p>
+      <Suspense>{head.absent ? <Unstarted /> : null}</Suspense>
+    </div>
+  );
+}
+
+const MOVE_MS = 400;
+
+const sidesIn = (layout: StageLayout): string => layout.grounds.map(({ ids }) => ids.join()).join("|");
+
+/** Animates members to their new positions when the sides of a partition change. */
+function useMoving(to: StageLayout | null): StageLayout | null {
+  const still = useMedia("(prefers-reduced-motion: reduce)");
+  const [last, setLast] = useState(to);
+  const [from, setFrom] = useState<StageLayout | null>(null);
+  const [part, setPart] = useState(1);
+  if (last !== to) {
+    setLast(to);
+    if (last !== null && to !== null && !still && sidesIn(last) !== sidesIn(to)) {
+      setFrom(from === null ? last : between(from, last, part));
+      setPart(0);
+    }
+  }
+  useEffect(() => {
+    if (from === null) return undefined;
+    const began = performance.now();
+    let frame = requestAnimationFrame(function move() {
+      const gone = Math.min(1, (performance.now() - began) / MOVE_MS);
+      setPart(gone * gone * (3 - 2 * gone));
+      if (gone < 1) frame = requestAnimationFrame(move);
+      else setFrom(null);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [from]);
+  return useMemo(() => (from === null || to === null ? to : between(from, to, part)), [from, to, part]);
+}
+
+function between(from: StageLayout, to: StageLayout, part: number): StageLayout {
+  const mix = (a: number, b: number): number => a + (b - a) * part;
+  const places = Array.from(to.places, ([id, place]) => {
+    const { x, y, rim } = from.places.get(id) ?? place;
+    return [id, { x: mix(x, place.x), y: mix(y, place.y), rim: mix(rim, place.rim) }] as const;
+  });
+  return { ...to, disc: mix(from.disc, to.disc), places: new Map(places), moving: true };
 }

@@ -45,7 +45,6 @@ function drawTail(context: CanvasRenderingContext2D, member: MemberView, input: 
   context.globalAlpha = 1;
 }
 
-/** The newest entries that fit. */
 function lastChips(
   context: CanvasRenderingContext2D,
   member: MemberView,

@@ -2,15 +2,13 @@
 import type { CSSProperties } from "react";
 import { MS, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useInheritedFault } from "./gateway-status.ts";
 import { type ExternalClient, languageOf } from "./clients.ts";
-import { ExternalIcon } from "./mark.tsx";
 import css from "./outside.module.css";
-import { useExternalStrings } from "./words.ts";
+import { useExternalStrings } from "./messages.ts";
 
 const SLOW = 800 * MS;
 
@@ -87,5 +85,13 @@ function Faults({ externalClient: { id, name, isCut, isSlow }, view: { memberIds
         {slow}
       </Button>
     </div>
+  );
+}
+
+export function ExternalIcon() {
+  return (
+    <svg className={css["mark"]} viewBox="0 0 16 16" aria-hidden>
+      <path d="M1 8h9M6.5 4l4 4-4 4M14 2v12" />
+    </svg>
   );
 }

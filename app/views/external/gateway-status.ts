@@ -1,10 +1,8 @@
-/**
- * Whether the gateway accepts external clients. Only the gateway page writes this store. Other pages replay clients.
- */
+/** Whether the gateway accepts external clients. Only the gateway page writes this. Other pages replay clients. */
 import { create } from "zustand";
 import type { ProcessId, RunSpec } from "../../../engine/index.ts";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { useWorld } from "../../playback/live/use.ts";
 
 export interface GatewayState extends GatewayStatus {
   /** Identifies the run that clients connect to. */

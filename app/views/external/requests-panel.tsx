@@ -2,12 +2,12 @@
 import { Fragment } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useThrottledView } from "../panels/use-paced-view.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { useWorld } from "../../playback/live/use.ts";
+import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { externalClientsOf } from "./clients.ts";
-import { ExternalIcon } from "./mark.tsx";
+import { ExternalIcon } from "./card.tsx";
 import css from "./outside.module.css";
-import { useExternalStrings } from "./words.ts";
+import { useExternalStrings } from "./messages.ts";
 
 export function ExternalRequestsPanel() {
   const strings = useExternalStrings();

@@ -1,6 +1,9 @@
 import { type FormEvent, useState } from "react";
 import {
   MEMBERS_MAX,
+  NEWEST,
+  type Release,
+  RELEASES,
   type RunConfig,
   type RunSpec,
   type Settings,
@@ -10,14 +13,11 @@ import {
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { placementOf, settings as settingsOf, specOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Check, Range, TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
-import { quotaOf, quotaText } from "./etcd/quota.ts";
-import { EtcdRunFields } from "./etcd/run-fields.tsx";
+import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
 import css from "./panels.module.css";
 
@@ -37,7 +37,7 @@ function describeTiming(
 
 /** The Cluster panel: the current members and settings, and the form that starts a new run. */
 export default function ClusterPanel() {
-  const spec = useWorld(specOf);
+  const spec = useWorld((world) => world.spec);
   return (
     <div className={css["pad"]}>
       <MembersSection />
@@ -52,7 +52,7 @@ export default function ClusterPanel() {
 function LiveSettings() {
   const { text } = useLanguage();
   const player = usePlayer();
-  const settings = useView(settingsOf);
+  const settings = useView((view) => view.settings);
   const set = (part: Partial<Settings>): void =>
     void player.dispatch({ type: "settings", settings: { ...settings, ...part } });
   return (
@@ -95,10 +95,10 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
-  const placement = useWorld(placementOf);
+  const placement = useWorld((world) => world.placement);
   // A new run keeps the current pre-vote and check-quorum settings. Reads and rules return to their defaults.
-  const preVote = useView((view) => settingsOf(view).preVote);
-  const checkQuorum = useView((view) => settingsOf(view).checkQuorum);
+  const preVote = useView((view) => view.settings.preVote);
+  const checkQuorum = useView((view) => view.settings.checkQuorum);
   const [chosen, setConfig] = useState<RunConfig>(spec.config);
   const [quota, setQuota] = useState(quotaText(spec.config.etcd?.quotaBytes));
   const isEtcd = chosen.system === "etcd" && chosen.lab === undefined;
@@ -176,5 +176,37 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         {text(`cluster.placement.${placement === "workers" ? "workers" : "inline"}`)}
       </p>
     </form>
+  );
+}
+
+interface EtcdRunFieldsProps {
+  readonly release: Release | undefined;
+  /** The raw input. */
+  readonly quota: string;
+  readonly onRelease: (release: Release) => void;
+  readonly onQuota: (quota: string) => void;
+}
+
+/** The etcd-only fields of the new-run form: release and quota. */
+function EtcdRunFields({ release = NEWEST, quota, onRelease, onQuota }: EtcdRunFieldsProps) {
+  const { text, number } = useLanguage();
+  const range = { min: number(QUOTA_KB.min), max: number(QUOTA_KB.max) };
+  return (
+    <>
+      <Select
+        label={text("cluster.release")}
+        value={release}
+        options={RELEASES.map((value) => ({ value, text: `etcd ${value}` }))}
+        what={text("cluster.release.what")}
+        onChange={(value) => onRelease(RELEASES.find((known) => known === value) ?? release)}
+      />
+      <TextField
+        label={text("cluster.quota")}
+        value={quota}
+        problem={quotaOf(quota) === null ? text("cluster.quota.invalid", range) : null}
+        what={text("cluster.quota.what")}
+        onChange={onQuota}
+      />
+    </>
   );
 }

@@ -1,10 +1,8 @@
 import { memo } from "react";
 import { type Note, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { notes as notesOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { usePauseAt, useView, useWorld } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
@@ -14,7 +12,7 @@ const LISTED = 80;
 /** The event log, newest first. Clicking an event seeks to it. */
 export default function EventsPanel() {
   const { text } = useLanguage();
-  const notes = useView(notesOf);
+  const notes = useView((view) => view.notes);
   const listed = notes.slice(-LISTED).reverse();
   return (
     <div className={css["pad"]}>
@@ -31,15 +29,11 @@ export default function EventsPanel() {
 const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
   const { text, number } = useLanguage();
   const origin = useWorld(originOf);
-  const player = usePlayer();
+  const pauseAt = usePauseAt();
   const time = number((note.at - origin) / SECOND, 3);
-  const go = (): void => {
-    player.pause();
-    void player.seek(note.at);
-  };
   return (
     <li>
-      <button type="button" aria-label={text("events.go", { time: `${time} s` })} onClick={go}>
+      <button type="button" aria-label={text("events.go", { time: `${time} s` })} onClick={() => pauseAt(note.at)}>
         {time}
       </button>
       <span>

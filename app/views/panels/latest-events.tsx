@@ -1,10 +1,9 @@
 import { Suspense, useMemo } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { notes as notesOf, playingOf, violation as violationOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
-import { useThrottled } from "../../shared/ui/use-paced.ts";
+import { originOf, playingOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../playback/live/use.ts";
+import { useThrottled } from "../../shared/ui/throttle.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNotes, noteKey, NoteLine } from "./note-line.tsx";
@@ -20,9 +19,12 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 export default function LatestEvents() {
   const { text, number } = useLanguage();
   const origin = useWorld(originOf);
-  const notes = useThrottled(useView(notesOf), READABLE_MS);
+  const notes = useThrottled(
+    useView((view) => view.notes),
+    READABLE_MS,
+  );
   const playing = useWorld(playingOf);
-  const violation = useView(violationOf);
+  const violation = useView((view) => view.violation);
   // During playback the line shows new events instead. The invariants indicator stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);

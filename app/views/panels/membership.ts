@@ -1,8 +1,6 @@
-/** Builds membership-change commands. */
 import type { Command, ConfView, MembershipStep, ProcessId } from "../../../engine/index.ts";
 import { type ConfPlace, placeIn } from "../../playback/store/selectors.ts";
 
-/** The role that the user wants a machine to have. */
 export type Wish = "voter" | "learner" | "outside";
 export const WISHES: readonly Wish[] = ["voter", "learner", "outside"];
 

@@ -1,10 +1,9 @@
-import { memo } from "react";
-import { clientName, type Note } from "../../../engine/index.ts";
-import type { Language } from "../../i18n/language.ts";
-import { Sentence } from "../../i18n/sentence.tsx";
+import { Fragment, memo, type ReactNode } from "react";
+import { clientName, type Note, type ProcessId, type WorldId } from "../../../engine/index.ts";
+import type { Language, SentencePart } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { withProgramNames } from "./program-names.ts";
-import { useView, useWorldId } from "../../playback/store/use.ts";
+import { useView, useWorldId } from "../../playback/live/use.ts";
+import { readWorld } from "../../playback/store/worlds.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
 
@@ -36,3 +35,28 @@ export function latestNotes(notes: readonly Note[], count: number, inLab: boolea
 
 export const noteKey = (note: Note): string =>
   `${note.event} ${note.what} ${note.process ?? ""} ${note.figures["to"] ?? ""}`;
+
+/** Renders a translated sentence, with the parameters named in `strong` in bold. */
+function Sentence({
+  parts,
+  strong,
+}: {
+  readonly parts: readonly SentencePart[];
+  readonly strong: ReadonlySet<string>;
+}) {
+  const pieces: ReactNode[] = parts.map((part, i) => {
+    const key = `${i} ${typeof part === "string" ? "" : part.name}`;
+    if (typeof part === "string") return <Fragment key={key}>{part}</Fragment>;
+    return strong.has(part.name) ? <b key={key}>{part.value}</b> : <Fragment key={key}>{part.value}</Fragment>;
+  });
+  return <>{pieces}</>;
+}
+
+/** Replaces the process ids of external clients in a note with their program names. */
+export function withProgramNames<Some extends Note>(note: Some, world: WorldId): Some {
+  const programs = readWorld(world).furthest.etcd?.programs;
+  if (programs === undefined) return note;
+  const named = <Id,>(id: Id) => programs.get(id as ProcessId)?.name ?? id;
+  const ends = Object.entries(note.figures).map(([key, id]) => [key, key === "from" || key === "to" ? named(id) : id]);
+  return { ...note, process: named(note.process), figures: Object.fromEntries(ends) as Note["figures"] };
+}

@@ -1,21 +1,19 @@
 /** The contents of the notices over the stage. Loaded with the first notice. */
-import { originOf } from "../../playback/store/origin.ts";
-import { stepKey } from "../../playback/store/step-name.ts";
 import { type ReactNode, useEffect } from "react";
+import { type Goal, type LeftOut, mainCommand, SECOND, type SkippedFault } from "../../../engine/index.ts";
+import { originOf, stepKey } from "../../playback/store/selectors.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import type { Goal } from "../../../engine/index.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import type { RefusedCommand } from "../../playback/store/worlds.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { describeFileProblem } from "./file-words.ts";
-import { SkippedFaultsNotice } from "./left-out-words.tsx";
+import { describeFileProblem } from "./messages.ts";
 import css from "./panels.module.css";
-import { ReinterpretedNotice } from "./retold-words.tsx";
 import { SiteLink } from "./site-link.tsx";
+import { processName } from "./note-line.tsx";
+import skippedCss from "./retold-words.module.css";
 
 const SHOWN_MS = 8_000;
 /** The messages for parameters that name an unknown story or language. */
@@ -147,4 +145,68 @@ function describeLinkProblem({ text, number }: Pick<Language, "text" | "number">
     default:
       return text(`problem.link.${link.why}`);
   }
+}
+
+/** Says which faults of the story will not be injected, and why. */
+function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
+  const language = useLanguage();
+  const origin = useWorld(originOf);
+  const inLab = useView(({ lab }) => lab !== null);
+  const lines = new Set(faults.map((skipped) => lineOf(language, { ...skipped, at: skipped.at - origin }, inLab)));
+  return (
+    <>
+      {language.text("problem.left-out")}
+      <ul>
+        {Array.from(lines, (line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function lineOf({ text, translateText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
+  const { type, process: id = null } = mainCommand(fault.action);
+  const process = id === null ? null : processName(id, inLab);
+  const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
+  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.left-out.no-cue", { command });
+  return text("problem.retold.line", {
+    time: seconds(at, at % SECOND === 0 ? 0 : 3),
+    command,
+    why: translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+      ...why,
+      ...(process !== null && { process }),
+    }),
+  });
+}
+
+interface ReinterpretedProps {
+  readonly by: "older" | "newer";
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
+function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
+  const language = useLanguage();
+  const origin = useWorld(originOf);
+  return (
+    <>
+      {language.text(`problem.retold.${by}`)}
+      {leftOut.length === 0 ? null : (
+        <details className={skippedCss["leftOut"]}>
+          <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
+          {leftOut.map((told) => skippedLine(language, { ...told, at: told.at - origin })).join("\n")}
+        </details>
+      )}
+    </>
+  );
+}
+
+function skippedLine({ text, translateText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
+  const title = text(`command.${command.type}`);
+  return text("problem.retold.line", {
+    time: seconds(at),
+    command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
+    why: why === null ? text("problem.retold.not-found") : translateText("refusal", why.rule, { ...why }),
+  });
 }

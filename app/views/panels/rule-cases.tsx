@@ -1,10 +1,9 @@
 /** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
-import type { Story, StoryId, SceneText } from "../../../engine/index.ts";
+import type { Story, StoryId, Telling } from "../../../engine/index.ts";
 import { STORIES } from "../../../engine/stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "./rules.module.css";
 
@@ -29,7 +28,7 @@ function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } 
   useEffect(() => {
     if (told) shown.current?.scrollIntoView({ block: "nearest" });
   }, [told]);
-  const tell = (telling: SceneText) => {
+  const tell = (telling: Telling) => {
     const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
     return (
       <Button

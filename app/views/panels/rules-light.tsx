@@ -1,6 +1,6 @@
 import { invariantsOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { useView, useWorld } from "../../playback/live/use.ts";
 import css from "./rules.module.css";
 
 /** A one-line indicator of whether all invariants hold, and how many rules are disabled. */

@@ -1,12 +1,11 @@
 import { useLanguage } from "../../i18n/use-text.ts";
-import { settings as settingsOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import css from "./rules.module.css";
 
 /** A banner that warns that the run is not Raft while a rule is disabled. */
 export default function RulesOff() {
   const { text, list } = useLanguage();
-  const { broken } = useView(settingsOf);
+  const { broken } = useView((view) => view.settings);
   if (broken.length === 0) return null;
   return (
     <p className={css["off"]} role="note">

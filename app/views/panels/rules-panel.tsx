@@ -2,10 +2,10 @@ import { useEffect, useRef } from "react";
 import { invariantsOf, type RuleName, RULES, type ViolationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { violation as violationOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { originOf } from "../../playback/store/selectors.ts";
+import { usePauseAt, useView, useWorld } from "../../playback/live/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
 import { describeViolation } from "./violation.ts";
-import { ViolationJump } from "./violation-jump.tsx";
 import css from "./rules.module.css";
 
 const NAMES = Object.keys(RULES) as readonly RuleName[];
@@ -14,7 +14,7 @@ const NAMES = Object.keys(RULES) as readonly RuleName[];
 export default function RulesPanel() {
   const language = useLanguage();
   const { text } = language;
-  const violation = useView(violationOf);
+  const violation = useView((view) => view.violation);
   const config = useWorld(({ spec }) => spec.config);
   const kept = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
@@ -63,5 +63,16 @@ function Broken({ violation }: { readonly violation: ViolationView }) {
       <p>{describeViolation(language, violation)}</p>
       <ViolationJump violation={violation} />
     </div>
+  );
+}
+
+function ViolationJump({ violation }: { readonly violation: ViolationView }) {
+  const { text, seconds } = useLanguage();
+  const origin = useWorld(originOf);
+  const pauseAt = usePauseAt();
+  return (
+    <Button onClick={() => pauseAt(violation.at)}>
+      {text("rules.jump", { event: violation.event, time: seconds(violation.at - origin) })}
+    </Button>
   );
 }

@@ -1,4 +1,3 @@
-/** The timeline's span, ticks and leadership bands. */
 import { type LeadershipInterval, SECOND } from "../../../engine/index.ts";
 import { roundUp, ticksApart } from "../../shared/ui/ticks.ts";
 

@@ -1,4 +1,3 @@
-import "../../shared/ui/css.ts";
 import { scaleLinear } from "d3-scale";
 import {
   type ComponentType,
@@ -11,25 +10,23 @@ import {
   useMemo,
   useRef,
 } from "react";
-import { type LeadershipInterval, type Micros, MS, type PrimarySpan } from "../../../engine/index.ts";
+import { type LeadershipInterval, type Micros, MS, type PrimarySpan, type RunScene } from "../../../engine/index.ts";
+import "../../shared/ui/css.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { leaderKind } from "../../playback/store/leader.ts";
-import { originOf } from "../../playback/store/origin.ts";
-import { inPast } from "../../playback/store/selectors.ts";
-import { useView, useWorld, useWorldId } from "../../playback/store/use.ts";
+import { usePlayer, useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { inPast, leaderKind, originOf } from "../../playback/store/selectors.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
-import { throttle } from "../../shared/ui/paced.ts";
-import { usePalette } from "../../shared/ui/use-palette.ts";
+import { throttle } from "../../shared/ui/throttle.ts";
+import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { LockLane } from "./lock/lock-lane.tsx";
 import { OwnLane } from "./own-lane.ts";
-import { withProgramNames } from "./program-names.ts";
+import { withProgramNames } from "./note-line.tsx";
 import { forksOf, piecesOf } from "./timeline-forks.ts";
 import { marksOf, placeMarks } from "./timeline-marks.ts";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
-import { TimelineScenes } from "./timeline-scenes.tsx";
 import css from "./timeline.module.css";
+import { useScenes, useSceneText } from "./scenes/use-scenes.ts";
 
 /** The number of times that the lanes are redrawn while playback crosses the whole span. */
 const COARSE = 50;
@@ -283,4 +280,28 @@ export interface TimelineRowProps {
   readonly x: (at: Micros) => number;
   readonly left: number;
   readonly width: number;
+}
+
+/** In pixels, at a 16 px root font. */
+const DISC_ROOM = 22;
+
+/** Scene numbers on the timeline. If they overlap, the current scene wins, then faults, then the latest. */
+function TimelineScenes({ x, scale }: { readonly x: (at: number) => number; readonly scale: number }) {
+  const { shown, all } = useScenes();
+  const tell = useSceneText();
+  const drawn: RunScene[] = [];
+  for (const scene of [...shown.slice(-1), ...all.filter(({ means }) => means === "harm"), ...all.toReversed()])
+    if (drawn.every(({ at }) => Math.abs(x(at) - x(scene.at)) >= DISC_ROOM * scale)) drawn.push(scene);
+  return drawn.map((scene) => (
+    <span
+      key={scene.n}
+      className={css["scene"]}
+      data-at={scene.at}
+      data-now={scene === shown.at(-1) ? "" : undefined}
+      title={tell(scene).title}
+      style={{ left: x(scene.at) }}
+    >
+      {scene.n}
+    </span>
+  ));
 }

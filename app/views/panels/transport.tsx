@@ -1,15 +1,14 @@
-import { useState } from "react";
-import type { StepKind } from "../../../engine/index.ts";
+import { useEffect, useRef, useState } from "react";
+import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { inPast, playingOf, specOf, speedOf, statusOf } from "../../playback/store/selectors.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { inPast, originOf, playingOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
-import { stepKey } from "../../playback/store/step-name.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { Clock } from "./clock.tsx";
+import { throttle } from "../../shared/ui/throttle.ts";
+import { writeText } from "../../shared/ui/write-text.ts";
 import css from "./transport.module.css";
 
 const STEPS: readonly StepKind[] = ["event", "message", "role"];
@@ -22,11 +21,11 @@ export function Transport() {
   const { text } = useLanguage();
   const player = usePlayer();
   const playing = useWorld(playingOf);
-  const speed = useWorld(speedOf);
-  const open = useWorld((world) => statusOf(world) === "open");
+  const speed = useWorld((world) => world.speed);
+  const open = useWorld((world) => world.status === "open");
   const bend = useWorld((world) => (world.playing ? world.speedChange : null));
   const past = useWorld(inPast);
-  const seed = useWorld((world) => specOf(world).seed);
+  const seed = useWorld((world) => world.spec.seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
   const [kind, setKind] = useState<StepKind>("event");
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
@@ -110,5 +109,36 @@ function PresentButton() {
     <button type="button" className={css["present"]} onClick={() => void player.seek(head)}>
       {text("transport.present")}
     </button>
+  );
+}
+
+/** Faster updates are unreadable, and each one costs a layout. */
+const READABLE_MS = 110;
+
+function Clock() {
+  const language = useLanguage();
+  const origin = useWorld(originOf);
+  const player = usePlayer();
+  const shown = useRef<HTMLOutputElement>(null);
+  useEffect(() => {
+    const write = throttle(READABLE_MS, (now: number) => {
+      if (shown.current !== null) writeText(shown.current, language.number((now - origin) / SECOND, 3));
+    });
+    let asked = -1;
+    const off = player.onFrame((_view, now) => {
+      // Skip an unchanged time, so that the throttle does not delay the next change.
+      if (now === asked) return;
+      asked = now;
+      write.call(now);
+    });
+    return () => {
+      off();
+      write.cancel();
+    };
+  }, [player, language, origin]);
+  return (
+    <output ref={shown} className={css["now"]} aria-label={language.text("transport.time")} aria-live="off">
+      {language.number(0, 3)}
+    </output>
   );
 }

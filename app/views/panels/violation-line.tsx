@@ -2,7 +2,6 @@ import type { ViolationView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { describeViolation } from "./violation.ts";
 
-/** Shows an invariant violation in place of the latest event. */
 export default function ViolationLine({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   return (

@@ -1,8 +1,6 @@
-/** Describes an invariant violation in a sentence. */
 import type { ViolationView } from "../../../engine/index.ts";
 import type { Language, UntypedParams } from "../../i18n/language.ts";
 
-/** Joins list values into strings. */
 export function violationParams({ process, figures }: Pick<ViolationView, "process" | "figures">): UntypedParams {
   const flat: Record<string, string | number | null> = { process };
   for (const [name, value] of Object.entries(figures))

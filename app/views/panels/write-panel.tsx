@@ -1,11 +1,10 @@
 import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { interactionOf, useInteraction } from "../../playback/store/attention.ts";
+import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
+import { interactionOf, useInteraction } from "../../playback/store/interaction.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clientIds, leaderId, memberIds } from "../../playback/store/selectors.ts";
-import { useView, useWorldId } from "../../playback/store/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";

@@ -2,7 +2,7 @@ import type { ProcessId, ReadView, WriteView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { clientOf, logOf, memberOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import "../../shared/ui/css.ts";
 import css from "./panels.module.css";
 import { writeStage } from "./write-stage.ts";

@@ -1,4 +1,3 @@
-/** Chinese strings for the story views. */
 import type { EN } from "./en.ts";
 import { CLUSTER_ZH } from "./stage/cluster/zh.ts";
 import { LAB_ZH } from "./stage/zh.ts";

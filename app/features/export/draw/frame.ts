@@ -1,6 +1,6 @@
 /** The frame of every exported image: title, caption and the Lockstep name. */
 import { type Rect, path, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { type DrawStyle, svgDocument } from "./pen.ts";
+import { type DrawStyle, svgDocument } from "./style.ts";
 import { text, twoLines } from "./text.ts";
 
 export interface ImageFrame {

@@ -1,9 +1,11 @@
-/** Draws lanes as SVG. */
 import { ticks } from "d3-array";
 import { SECOND } from "../../../../engine/index.ts";
+import type { Replay } from "../../../../engine/replay.ts";
 import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
-import { type Rect, circle, cross, path, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { type Color, HATCHING, type DrawStyle } from "./pen.ts";
+import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { lanesOf } from "../../../views/story/timeline/bands.ts";
+import type { StoryLane } from "../../../views/story/timeline/lane.ts";
+import { type Color, type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 type LabelledBand = LaneBand & { readonly label: string };
@@ -144,4 +146,13 @@ export function drawTicks(style: DrawStyle, { from, to, xOf }: TimeAxis, y: numb
 
 export function drawPlayhead(style: DrawStyle, x: number, { y, height }: Pick<Rect, "y" | "height">): Shapes {
   return [path(`M${x} ${y}v${height}`, stroke(style.ink)), circle(x, y, 3.5, style.ink)];
+}
+
+const kept = { en: new WeakMap<Replay, StoryLane[]>(), "zh-CN": new WeakMap<Replay, StoryLane[]>() };
+
+/** Cached, because lanes take longer than the rest of an image and the build draws each replay ten times. */
+export function cachedLanes(replay: Replay, { lang, strings }: DrawStyle): readonly StoryLane[] {
+  const lanes = kept[lang].get(replay) ?? lanesOf(replay, strings);
+  kept[lang].set(replay, lanes);
+  return lanes;
 }

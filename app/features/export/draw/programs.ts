@@ -10,12 +10,11 @@ import {
   rowAt,
   wakeUpsAt,
 } from "../../../../engine/replay.ts";
-import { type Rect, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { levelOf } from "../../../views/story/level.ts";
-import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-words.ts";
-import { fileAt } from "../../../views/story/stage/file-state.ts";
+import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { fileAt, levelOf } from "../../../views/story/stage/file-state.ts";
+import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
-import { HATCHING, type DrawStyle } from "./pen.ts";
+import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
 
 const FACTS_HEIGHT = 44;

@@ -11,7 +11,7 @@ import {
   visibleMessages,
   type ReplayFrame,
 } from "../../../views/story/stage/server-state.ts";
-import { type Color, HATCHING, type DrawStyle } from "./pen.ts";
+import { type Color, HATCHING, type DrawStyle } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 /** With more messages than this, there is no room for labels. */
@@ -68,7 +68,7 @@ const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: C
 };
 
 function disc(style: DrawStyle, server: Server, ring: Ring, moment: ReplayFrame): Shapes {
-  const { stand, look, remark } = displayStateOf(server, moment, style.strings);
+  const { displayState, look, remark } = displayStateOf(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
   const r = ring.radius * ([4, 5].includes(moment.replay.servers.length) ? 1.2 : 1);
@@ -82,7 +82,7 @@ function disc(style: DrawStyle, server: Server, ring: Ring, moment: ReplayFrame)
     }),
     circle(x, y, r - 3.5, look === "unheard" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
     text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: style.ink, bold: true }),
-    text(style.strings.roles[stand], x, y + r * 0.05, { ...type, bold: true }),
+    text(style.strings.roles[displayState], x, y + r * 0.05, { ...type, bold: true }),
     text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
     look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.harm),
     remark !== null && pill(remark, x, y + r + 3, style[word], style.paper),

@@ -1,13 +1,12 @@
 /** The Embed dialog: options and the snippet on one side, a live preview on the other. */
-import "../../../sdk/element.ts";
 import { createElement, type ReactNode, useId, useState } from "react";
+import "../../../sdk/element.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
-import { isLocal } from "../../../shared/ui/is-local.ts";
-import { siteUrl } from "../../../shared/url/site.ts";
+import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
-import { type Embedded, KINDS, snippetFor, policyFor } from "./lines.ts";
+import { type Embedded, KINDS, policyFor, snippetFor } from "./snippets.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 
 export interface EmbedSubject {

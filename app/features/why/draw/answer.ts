@@ -4,42 +4,42 @@ import { covers } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { LOST } from "../../../views/cluster/glyphs.ts";
 import { drawPayload, drawGlyph, endpointsOf } from "./messages.ts";
-import { around, disc, overlap, type Renderer, type XY, type CanvasTextStyle } from "./pen.ts";
-import { pointOf, type DrawContext } from "./sheet.ts";
+import { around, disc, overlap, type Renderer, type XY, type CanvasTextStyle } from "./renderer.ts";
+import { pointOf, type DrawContext } from "./context.ts";
 import { drawWedge } from "./wedges.ts";
 
 const [DISC, LEADING] = [11, 18];
 
 /** Oldest first. A message adds its departure and arrival points, because it may have waited at either end. */
-function lineOf(drawing: DrawContext, chain: readonly number[]): XY[] {
-  const { reader } = drawing;
+function lineOf(ctx: DrawContext, chain: readonly number[]): XY[] {
+  const { reader } = ctx;
   return chain.toReversed().flatMap((link) => {
     const type = reader.type(link);
     if (reader.lane(link) < 0 || type === "lost") return [];
     const message = type === "sent" ? reader.messageOf(link) : undefined;
-    return [pointOf(drawing, reader.spot(link)), ...(message ? Object.values(endpointsOf(drawing, message)) : [])];
+    return [pointOf(ctx, reader.spot(link)), ...(message ? Object.values(endpointsOf(ctx, message)) : [])];
   });
 }
 
 /** @returns the boxes that the line runs through */
-export function drawChain(drawing: DrawContext, chain: readonly number[]): Rect[] {
-  const { reader, renderer, colors, shown, plot, x } = drawing;
-  const line = lineOf(drawing, chain).filter(
+export function drawChain(ctx: DrawContext, chain: readonly number[]): Rect[] {
+  const { reader, gfx, colors, shown, plot, x } = ctx;
+  const line = lineOf(ctx, chain).filter(
     (point, i, all) => point[1] !== all[i - 1]?.[1] || point[1] !== all[i + 1]?.[1],
   );
   const seen = chain.filter((link) => covers(shown, reader.at(link)));
   for (const link of seen.filter((one) => reader.type(one) === "woke")) {
     const [from, { at: to, lane }] = [reader.at(reader.cause(link)), reader.spot(link)];
     const isClients = reader.chart.lanes[lane]?.kind === "client";
-    if (isClients && x(to) - x(from) > 30 && drawing.showsEntries) drawWedge(drawing, lane, { from, to }, to, true);
+    if (isClients && x(to) - x(from) > 30 && ctx.showsEntries) drawWedge(ctx, lane, { from, to }, to, true);
   }
-  renderer.line(line, { stroke: colors.ink, width: 2.4 });
+  gfx.line(line, { stroke: colors.ink, width: 2.4 });
   for (const message of seen.flatMap((link) => (reader.type(link) === "sent" && reader.messageOf(link)) || [])) {
-    const { from, to } = endpointsOf(drawing, message);
-    if (message.lost !== "") drawGlyph(drawing, LOST, to, 1.1, 1);
-    else disc(renderer, to, 3.5, { fill: colors.ink });
-    if (to[0] - from[0] >= 10) drawing.taken.push(around(drawPayload(drawing, message, 1.1, 1), 20));
-    drawing.targets.push({ from, to, event: message.ended || message.sent, rank: 0 });
+    const { from, to } = endpointsOf(ctx, message);
+    if (message.lost !== "") drawGlyph(ctx, LOST, to, 1.1, 1);
+    else disc(gfx, to, 3.5, { fill: colors.ink });
+    if (to[0] - from[0] >= 10) ctx.taken.push(around(drawPayload(ctx, message, 1.1, 1), 20));
+    ctx.targets.push({ from, to, event: message.ended || message.sent, rank: 0 });
   }
   return pairs(line).flatMap(([[x1, y1], [x2, y2]]) => {
     const count = Math.ceil(Math.abs(y2 - y1) / 12) || 1;
@@ -52,17 +52,12 @@ export function drawChain(drawing: DrawContext, chain: readonly number[]): Rect[
 }
 
 /** Wraps at spaces, and between Chinese characters unless punctuation follows. */
-export function wrapped(
-  renderer: Pick<Renderer, "measure">,
-  text: string,
-  room: number,
-  type: CanvasTextStyle,
-): string[] {
+export function wrapped(gfx: Pick<Renderer, "measure">, text: string, room: number, type: CanvasTextStyle): string[] {
   const lines = [""];
   for (const word of text.split(/(?<= )|(?<=[\p{sc=Han}，。：；、])(?![，。：；、？”])/u)) {
     const line = lines.pop() ?? "";
     lines.push(
-      ...(line !== "" && renderer.measure((line + word).trim(), type) > room ? [line.trim(), word] : [line + word]),
+      ...(line !== "" && gfx.measure((line + word).trim(), type) > room ? [line.trim(), word] : [line + word]),
     );
   }
   return lines;
@@ -76,18 +71,18 @@ interface Caption {
   readonly left: number;
 }
 
-export function drawSteps(drawing: DrawContext, avoided: readonly Rect[]): void {
-  const { answer, renderer, colors, narrator, shown, plot, hasCaptions } = drawing;
+export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
+  const { answer, gfx, colors, narrator, shown, plot, hasCaptions } = ctx;
   const type = { fill: colors.ink, size: 14 };
   const steps = (answer?.steps ?? []).flatMap((step, i) => {
-    const spot = pointOf(drawing, step);
+    const spot = pointOf(ctx, step);
     return covers(shown, step.at)
       ? [
           {
             count: i + 1,
             hasMark: step.phrase.says === "crashes",
             spot,
-            places: placesFor(drawing, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
+            places: placesFor(ctx, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
           },
         ]
       : [];
@@ -98,10 +93,7 @@ export function drawSteps(drawing: DrawContext, avoided: readonly Rect[]): void 
   // A second pass lets earlier captions move out of the way of later ones.
   for (const [i, { spot, places }] of [...steps.entries(), ...steps.entries()]) {
     const captions = placed.flatMap((other, j) => (other && j !== i ? [other.box] : []));
-    const [others, marks] = [
-      [...spots, ...captions],
-      drawing.taken.filter((box) => overlap(box, around(spot, 2)) === 0),
-    ];
+    const [others, marks] = [[...spots, ...captions], ctx.taken.filter((box) => overlap(box, around(spot, 2)) === 0)];
     placed[i] = least(places, ({ box, number, lines }) => {
       const outside = box.width * box.height - overlap(box, plot);
       const leader = around(
@@ -115,7 +107,7 @@ export function drawSteps(drawing: DrawContext, avoided: readonly Rect[]): void 
         12 * covered(box, others) +
         4 * covered(leader, captions) +
         3 * covered(leader, marks) +
-        4 * covered(box, drawing.taken) +
+        4 * covered(box, ctx.taken) +
         covered(box, avoided) +
         5 * far +
         30 * lines.length +
@@ -124,16 +116,16 @@ export function drawSteps(drawing: DrawContext, avoided: readonly Rect[]): void 
     });
   }
   for (const [i, { spot, hasMark }] of steps.entries()) {
-    renderer.line([spot, placed[i]?.number ?? spot], { stroke: colors.ink, dash: [2, 2] });
-    if (!hasMark) disc(renderer, spot, 4, { fill: colors.paper, stroke: colors.ink, width: 2 });
+    gfx.line([spot, placed[i]?.number ?? spot], { stroke: colors.ink, dash: [2, 2] });
+    if (!hasMark) disc(gfx, spot, 4, { fill: colors.paper, stroke: colors.ink, width: 2 });
   }
-  for (const [i, caption] of placed.entries()) if (caption) drawCaption(drawing, caption, steps[i]?.count ?? 0, type);
+  for (const [i, caption] of placed.entries()) if (caption) drawCaption(ctx, caption, steps[i]?.count ?? 0, type);
 }
 
-function placesFor({ renderer, band }: DrawContext, [x, y]: XY, text: string, type: CanvasTextStyle): Caption[] {
+function placesFor({ gfx, band }: DrawContext, [x, y]: XY, text: string, type: CanvasTextStyle): Caption[] {
   return (text === "" ? [0] : [400, 280, 170]).flatMap((room) => {
-    const lines = wrapped(renderer, text, room, type);
-    const words = Math.max(...lines.map((line) => renderer.measure(line, type)));
+    const lines = wrapped(gfx, text, room, type);
+    const words = Math.max(...lines.map((line) => gfx.measure(line, type)));
     const [width, height] = [2 * DISC + (words && words + 12), lines.length * LEADING + 4];
     const tops = [4, 22, 46, 72, 100, 135].flatMap((gap) => [y - band / 2 - gap - height, y + band / 2 + gap]);
     return tops.flatMap((top) =>
@@ -156,13 +148,13 @@ function placesFor({ renderer, band }: DrawContext, [x, y]: XY, text: string, ty
 }
 
 function drawCaption(
-  { renderer, colors }: DrawContext,
+  { gfx, colors }: DrawContext,
   { box, lines, number, left }: Caption,
   count: number,
   type: CanvasTextStyle,
 ): void {
-  renderer.box(box, { fill: colors.paper, alpha: 0.88 }, DISC);
-  disc(renderer, number, DISC, { fill: colors.ink });
-  renderer.text(String(count), number, { fill: colors.paper, size: 13, bold: true, centred: true });
-  for (const [row, line] of lines.entries()) renderer.text(line, [left, number[1] + row * LEADING], type);
+  gfx.box(box, { fill: colors.paper, alpha: 0.88 }, DISC);
+  disc(gfx, number, DISC, { fill: colors.ink });
+  gfx.text(String(count), number, { fill: colors.paper, size: 13, bold: true, centred: true });
+  for (const [row, line] of lines.entries()) gfx.text(line, [left, number[1] + row * LEADING], type);
 }

@@ -5,8 +5,8 @@ import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { ColorToken } from "../../../shared/ui/palette.ts";
 import type { Ribbon } from "../ribbons.ts";
-import type { Paint } from "./pen.ts";
-import { isFree, type DrawContext } from "./sheet.ts";
+import { type Paint, segment } from "./renderer.ts";
+import { isFree, type DrawContext } from "./context.ts";
 
 export interface Placed {
   readonly ribbon: Ribbon;
@@ -49,19 +49,12 @@ const BAND_STYLES: Readonly<Record<Ribbon["kind"], readonly [ColorToken, side: n
   refused: ["keeping", 0.6],
 };
 
-export function drawBand(drawing: DrawContext, { ribbon, left, right }: Placed): void {
-  const { renderer, colors, band } = drawing;
-  const [y, [token, side]] = [drawing.y(ribbon.lane), BAND_STYLES[ribbon.kind]];
+export function drawBand(ctx: DrawContext, { ribbon, left, right }: Placed): void {
+  const { gfx, colors, band } = ctx;
+  const [y, [token, side]] = [ctx.y(ribbon.lane), BAND_STYLES[ribbon.kind]];
   const level = y + Math.trunc(side) * (band / 2 + 3);
-  const rule = (paint: Paint): void =>
-    renderer.line(
-      [
-        [left, level],
-        [right, level],
-      ],
-      { stroke: colors[token], ...paint },
-    );
-  drawing.targets.push({
+  const rule = (paint: Paint): void => segment(gfx, [left, level], [right, level], { stroke: colors[token], ...paint });
+  ctx.targets.push({
     from: [left, level],
     to: [ribbon.kind === "refused" ? left : right, level],
     event: ribbon.began,
@@ -71,7 +64,7 @@ export function drawBand(drawing: DrawContext, { ribbon, left, right }: Placed):
     case "down":
       rule({ stroke: colors.paper, width: 3 });
       rule({ dash: [2, 5] });
-      return renderer.shape(CROSS, [left, y], 1, { stroke: colors.harm, width: 2.5 });
+      return gfx.shape(CROSS, [left, y], 1, { stroke: colors.harm, width: 2.5 });
     case "paused":
     case "waits":
       return rule({ dash: [2, 4], width: 2 });
@@ -79,60 +72,53 @@ export function drawBand(drawing: DrawContext, { ribbon, left, right }: Placed):
       return rule({ dash: [7, 4], width: 1.5 });
     case "written":
     case "overwritten":
-      renderer.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: colors[token] });
+      gfx.box({ x: left - 1, y: y - 5, width: 2, height: 10 }, { fill: colors[token] });
       return rule({ width: 3 });
     case "refused":
-      return renderer.shape(CROSS, [left, y], 0.9, { stroke: colors[token], width: 2.5 });
+      return gfx.shape(CROSS, [left, y], 0.9, { stroke: colors[token], width: 2.5 });
     default:
-      drawBar(drawing, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
+      drawBar(ctx, ribbon, { x: left, y: y - band / 2, width: right - left, height: band });
   }
 }
 
-export function drawBar({ renderer, colors }: DrawContext, { kind, term = 1 }: Ribbon, box: Rect): void {
+export function drawBar({ gfx, colors }: DrawContext, { kind, term = 1 }: Ribbon, box: Rect): void {
   const leads = kind === "leads" || kind === "primary";
   const colour = leads
     ? colors.series(term)
     : colors[kind === "asks" ? "asking" : kind === "wrong" ? "harm" : "keeping"];
   // In forced-colours mode a term has no colour, so it needs an outline.
   const stroke = colour === colors.paper ? colors.ink : colour;
-  if (box.width < 6) return renderer.boxes([box], { fill: stroke });
-  if (leads) return renderer.box(box, { fill: colour, stroke }, 4);
-  if (kind === "asks") return renderer.box(box, { fill: colors["asking-wash"], stroke, dash: [4, 3] }, 4);
-  renderer.box(box, { stroke, width: 1.5 }, 4);
+  if (box.width < 6) return gfx.boxes([box], { fill: stroke });
+  if (leads) return gfx.box(box, { fill: colour, stroke }, 4);
+  if (kind === "asks") return gfx.box(box, { fill: colors["asking-wash"], stroke, dash: [4, 3] }, 4);
+  gfx.box(box, { stroke, width: 1.5 }, 4);
   if (kind !== "wrong") return;
-  renderer.clipped(box, () => {
+  gfx.clipped(box, () => {
     for (let x = box.x - box.height; x < box.x + box.width; x += 8)
-      renderer.line(
-        [
-          [x, box.y + box.height],
-          [x + box.height, box.y],
-        ],
-        { stroke, alpha: 0.3 },
-      );
+      segment(gfx, [x, box.y + box.height], [x + box.height, box.y], { stroke, alpha: 0.3 });
   });
 }
 
 /** Puts the label at the first free position in the band, or beside the band if the causal chain covers it. */
-export function nameBand(drawing: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
-  const { renderer, colors, band, plot, pitch, taken } = drawing;
+export function nameBand(ctx: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
+  const { gfx, colors, band, plot, pitch, taken } = ctx;
   const [token, side] = BAND_STYLES[ribbon.kind];
   const [start, end] = [Math.max(left, plot.x) + (side === 0 ? 2 : 7), Math.min(right, plot.x + plot.width)];
   if (band < 12 || end - start < 30 || (side !== 0 && pitch < 36)) return;
   const type = { fill: colors[token], size: band < 20 ? 11 : 13, bold: side === 0 || ribbon.kind === "overwritten" };
   const levels = side === 0 && ribbon.kind !== "lease" && pitch >= 36 ? [0, -1, 1] : [side];
-  for (const [text, level] of cross(namesOf(drawing, ribbon), levels)) {
-    const [y, width] = [drawing.y(ribbon.lane) + level * (band / 2 + 12), renderer.measure(text, type) + 6];
+  for (const [text, level] of cross(namesOf(ctx, ribbon), levels)) {
+    const [y, width] = [ctx.y(ribbon.lane) + level * (band / 2 + 12), gfx.measure(text, type) + 6];
     for (let x = start; x + width <= end; x += 12) {
       const box = { x, y: y - 6, width, height: 12 };
       if (!isFree(box, taken) || !isFree(box, highlighted)) continue;
       taken.push(box);
-      if (level !== 0) renderer.box({ ...box, y: y - 8, height: 16 }, { fill: colors.paper, alpha: 0.9 }, 4);
-      return renderer.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: colors.ink } : type);
+      if (level !== 0) gfx.box({ ...box, y: y - 8, height: 16 }, { fill: colors.paper, alpha: 0.9 }, 4);
+      return gfx.text(text, [x + 3, y], level !== 0 && token === "on-term" ? { ...type, fill: colors.ink } : type);
     }
   }
 }
 
-/** Candidate labels, the longest first. */
 function namesOf({ narrator: { strings } }: DrawContext, { kind, label, term = 0 }: Ribbon): string[] {
   if (kind === "leads") return [label, strings.term(term)];
   return kind in strings.short ? [label, strings.short[kind as keyof typeof strings.short]] : [label];
@@ -140,9 +126,9 @@ function namesOf({ narrator: { strings } }: DrawContext, { kind, label, term = 0
 
 /** Erases the lane's line inside an outlined band, whose fill shows the actual lease. */
 export function clearBand(
-  { renderer, colors, y, band }: DrawContext,
+  { gfx, colors, y, band }: DrawContext,
   { ribbon: { kind, lane }, left, right }: Placed,
 ): void {
   if (kind === "believes" || kind === "wrong" || kind === "lease")
-    renderer.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: colors.paper });
+    gfx.boxes([{ x: left, y: y(lane) - band / 2, width: right - left, height: band }], { fill: colors.paper });
 }

@@ -2,8 +2,8 @@
 import { cell, OPEN, type Passage } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { GLYPHS, LOST, type GlyphStroke } from "../../../views/cluster/glyphs.ts";
-import { around, type XY } from "./pen.ts";
-import { isFree, type DrawContext, shortened, within } from "./sheet.ts";
+import { around, type XY } from "./renderer.ts";
+import { isFree, type DrawContext, shortened, within } from "./context.ts";
 
 /** In pixels: the minimum width of a message in each style, and the share of the diagram's width that it needs. */
 const SLANT = { width: 3, room: 3.5 };
@@ -13,10 +13,10 @@ const SHORT = 13;
 /** A static request icon needs a flap to be recognisable as an envelope. */
 const LETTER: readonly GlyphStroke[] = [...GLYPHS.request, { d: "M-7-4.5 0 1.5 7-4.5", paint: "line", ink: "paper" }];
 
-export function drawMessages(drawing: DrawContext): void {
-  const { reader, plot, renderer, colors, answer, x, shown } = drawing;
+export function drawMessages(ctx: DrawContext): void {
+  const { reader, plot, gfx, colors, answer, x, shown } = ctx;
   const { size, sentAt, endsAt } = reader.chart.messages;
-  const [wide, grain] = [[] as number[], new DensityColumns(drawing)];
+  const [wide, grain] = [[] as number[], new DensityColumns(ctx)];
   for (let row = 0; row < size && cell(sentAt, row) <= shown.to; row += 1) {
     if (cell(endsAt, row) < shown.from) continue;
     const left = x(cell(sentAt, row));
@@ -27,45 +27,42 @@ export function drawMessages(drawing: DrawContext): void {
   grain.draw(answer ? 0.16 : 0.3);
   const slanted = wide
     .flatMap((row) => reader.message(row) ?? [])
-    .map((message) => ({ message, ...endpointsOf(drawing, message) }));
+    .map((message) => ({ message, ...endpointsOf(ctx, message) }));
   for (const { message, from, to } of slanted) {
-    renderer.line([from, to], {
-      stroke: colors.mark,
-      alpha: answer || message.kind.startsWith("heartbeat") ? 0.3 : 0.7,
-    });
-    drawing.targets.push({ from, to, event: message.ended || message.sent, rank: 4 });
+    gfx.line([from, to], { stroke: colors.mark, alpha: answer || message.kind.startsWith("heartbeat") ? 0.3 : 0.7 });
+    ctx.targets.push({ from, to, event: message.ended || message.sent, rank: 4 });
   }
   const isRoomy = ({ sentAt, endsAt }: Passage): boolean => !(x(endsAt) - x(sentAt) < GLYPH.width);
   const hasGlyphs = slanted.filter(({ message }) => isRoomy(message)).length * GLYPH.room <= plot.width;
   const alpha = answer ? 0.4 : 1;
   for (const { message, to } of slanted) {
     const isFull = hasGlyphs && isRoomy(message);
-    if (isFull) drawPayload(drawing, message, 0.72, alpha);
-    if (message.lost !== "") drawGlyph(drawing, isFull ? LOST : LOST.slice(1), to, 0.72, answer ? 0.6 : 1);
+    if (isFull) drawPayload(ctx, message, 0.72, alpha);
+    if (message.lost !== "") drawGlyph(ctx, isFull ? LOST : LOST.slice(1), to, 0.72, answer ? 0.6 : 1);
   }
 }
 
 /** From the departure to the arrival, or to the message's current position. */
 export function endpointsOf(
-  drawing: DrawContext,
+  ctx: DrawContext,
   { from, to, sentAt, leftAt, endsAt, lost }: Passage,
 ): { from: XY; to: XY } {
-  const { x, y, reader } = drawing;
+  const { x, y, reader } = ctx;
   const rise = y(to) - y(from);
   if (leftAt === OPEN)
     return {
-      from: [within(drawing, sentAt), y(from)],
-      to: [within(drawing, sentAt) + 6, y(from) + Math.sign(rise) * 2 * SHORT],
+      from: [within(ctx, sentAt), y(from)],
+      to: [within(ctx, sentAt) + 6, y(from) + Math.sign(rise) * 2 * SHORT],
     };
   const come = endsAt > reader.chart.endsAt ? (reader.chart.endsAt - leftAt) / (endsAt - leftAt) : 1;
-  const part = Math.min(come, lost === "" ? 1 : Math.max(0.5, 1 - (SHORT + drawing.band / 4) / Math.abs(rise)));
+  const part = Math.min(come, lost === "" ? 1 : Math.max(0.5, 1 - (SHORT + ctx.band / 4) / Math.abs(rise)));
   return { from: [x(leftAt), y(from)], to: [x(leftAt) + (x(endsAt) - x(leftAt)) * part, y(from) + rise * part] };
 }
 
 /** Draws a message's icon between two lanes. An append shows its entries instead. */
-export function drawPayload(drawing: DrawContext, message: Passage, scale: number, alpha: number): XY {
-  const { renderer, colors, pitch, showsEntries } = drawing;
-  const { from, to } = endpointsOf(drawing, message);
+export function drawPayload(ctx: DrawContext, message: Passage, scale: number, alpha: number): XY {
+  const { gfx, colors, pitch, showsEntries } = ctx;
+  const { from, to } = endpointsOf(ctx, message);
   const rise = Math.abs(to[1] - from[1]) || 1;
   const part = Math.min(0.5, (pitch * (Math.max(0, Math.ceil(Math.round(rise / pitch) / 2) - 1) + 0.5)) / rise);
   const at: XY = [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
@@ -73,20 +70,20 @@ export function drawPayload(drawing: DrawContext, message: Passage, scale: numbe
     message.kind === "append" &&
     message.label !== "" &&
     showsEntries &&
-    (scale > 1 || isFree(around(at, 50, 16), drawing.taken))
+    (scale > 1 || isFree(around(at, 50, 16), ctx.taken))
   ) {
     const type = { fill: alpha < 1 ? colors["ink-2"] : colors["on-term"], size: 12, bold: true, centred: true };
-    const text = shortened(drawing, message.label, 70, type);
-    const box = around(at, renderer.measure(text, type) + 10, 18);
-    drawing.taken.push(box);
-    renderer.box(box, { fill: colors.series(message.term), alpha }, 4);
-    renderer.text(text, at, type);
-  } else drawGlyph(drawing, message.kind === "request" ? LETTER : GLYPHS[message.kind], at, scale, alpha);
+    const text = shortened(ctx, message.label, 70, type);
+    const box = around(at, gfx.measure(text, type) + 10, 18);
+    ctx.taken.push(box);
+    gfx.box(box, { fill: colors.series(message.term), alpha }, 4);
+    gfx.text(text, at, type);
+  } else drawGlyph(ctx, message.kind === "request" ? LETTER : GLYPHS[message.kind], at, scale, alpha);
   return at;
 }
 
 export function drawGlyph(
-  { renderer, colors }: DrawContext,
+  { gfx, colors }: DrawContext,
   strokes: readonly GlyphStroke[],
   at: XY,
   scale: number,
@@ -99,7 +96,7 @@ export function drawGlyph(
       ...(paint !== "line" && { fill: colors.paper }),
       ...(paint === "dashed" && { dash: [2.4, 2.4] }),
     };
-    renderer.shape(d, at, scale, { ...(paint === "solid" ? { fill: colors[token] } : outline), alpha });
+    gfx.shape(d, at, scale, { ...(paint === "solid" ? { fill: colors[token] } : outline), alpha });
   }
 }
 
@@ -107,20 +104,20 @@ const COLUMN = 2;
 
 /** Summarises dense traffic. Each narrow column records which lanes exchanged messages, and where any were lost. */
 class DensityColumns {
-  readonly #drawing: DrawContext;
+  readonly #ctx: DrawContext;
   readonly #tops: Float64Array;
   readonly #bottoms: Float64Array;
   readonly #lost = new Map<number, Rect>();
   #burst = -Infinity;
 
-  constructor(drawing: DrawContext) {
-    this.#drawing = drawing;
-    this.#tops = new Float64Array(Math.max(0, Math.ceil(drawing.plot.width / COLUMN))).fill(Infinity);
+  constructor(ctx: DrawContext) {
+    this.#ctx = ctx;
+    this.#tops = new Float64Array(Math.max(0, Math.ceil(ctx.plot.width / COLUMN))).fill(Infinity);
     this.#bottoms = new Float64Array(this.#tops.length);
   }
 
   add(row: number, left: number): void {
-    const { reader, y, plot, pitch } = this.#drawing;
+    const { reader, y, plot, pitch } = this.#ctx;
     const { from, to, lost } = reader.chart.messages;
     // Keep a heartbeat and its replies in one column, or regular heartbeats would alias into waves.
     if (Math.abs(left - this.#burst) > COLUMN / 2) this.#burst = left;
@@ -137,7 +134,7 @@ class DensityColumns {
   }
 
   draw(alpha: number): void {
-    const { renderer, colors, plot } = this.#drawing;
+    const { gfx, colors, plot } = this.#ctx;
     // Identical neighbouring columns merge into one shaded area.
     const [strokes, tones] = [[] as Rect[], [] as Rect[]];
     for (let column = 0, end = 1; column < this.#tops.length; column = end++) {
@@ -153,8 +150,8 @@ class DensityColumns {
       if (end - column > 1) tones.push(box);
       else strokes.push({ ...box, width: 1 });
     }
-    renderer.boxes(strokes, { fill: colors.mark, alpha });
-    renderer.boxes(tones, { fill: colors.mark, alpha: alpha / COLUMN });
-    renderer.boxes([...this.#lost.values()], { fill: colors.harm, alpha: 2.5 * alpha });
+    gfx.boxes(strokes, { fill: colors.mark, alpha });
+    gfx.boxes(tones, { fill: colors.mark, alpha: alpha / COLUMN });
+    gfx.boxes([...this.#lost.values()], { fill: colors.harm, alpha: 2.5 * alpha });
   }
 }

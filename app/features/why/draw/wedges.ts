@@ -2,8 +2,8 @@
 import { cell, type Grant, meet, type Stretch } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import type { XY } from "./pen.ts";
-import { label, type DrawContext, within } from "./sheet.ts";
+import type { XY } from "./renderer.ts";
+import { label, type DrawContext, within } from "./context.ts";
 
 /** The minimum widths that are drawn, in pixels. */
 const [TIMER_MIN, SYNC_MIN, TOOTH_MIN] = [14, 1.5, 3];
@@ -24,87 +24,78 @@ function closed(edge: readonly XY[], floor: number): XY[] {
   return [[edge[0]?.[0] ?? 0, floor], ...edge, [edge.at(-1)?.[0] ?? 0, floor]];
 }
 
-export function drawWedge(
-  drawing: DrawContext,
-  lane: number,
-  stretch: Stretch,
-  firesAt: Micros,
-  isLoud: boolean,
-): void {
-  const { renderer, colors, y, band } = drawing;
-  const edge = edgeOf(drawing, stretch, y(lane), (at) => (0.7 * band * (firesAt - at)) / (firesAt - stretch.from));
-  renderer.line(
+export function drawWedge(ctx: DrawContext, lane: number, stretch: Stretch, firesAt: Micros, isLoud: boolean): void {
+  const { gfx, colors, y, band } = ctx;
+  const edge = edgeOf(ctx, stretch, y(lane), (at) => (0.7 * band * (firesAt - at)) / (firesAt - stretch.from));
+  gfx.line(
     closed(edge, y(lane)),
     isLoud ? { fill: colors.asking, alpha: 0.28 } : { fill: colors.following, alpha: 0.14 },
   );
 }
 
-export function drawTimers(drawing: DrawContext): void {
-  const { reader, shown, x } = drawing;
+export function drawTimers(ctx: DrawContext): void {
+  const { reader, shown, x } = ctx;
   const { size, lane, from, to, firesAt } = reader.chart.timers;
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
     if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < TIMER_MIN) continue;
     // Skip a timer that a heartbeat reset early.
     if (2 * (cell(to, row) - cell(from, row)) < cell(firesAt, row) - cell(from, row)) continue;
     const ranOut = to[row] === firesAt[row] && cell(to, row) <= reader.chart.endsAt;
-    drawWedge(drawing, cell(lane, row), { from: cell(from, row), to: cell(to, row) }, cell(firesAt, row), ranOut);
-    const [left, right] = [within(drawing, cell(from, row)) + 10, within(drawing, cell(to, row))];
-    const above = drawing.y(cell(lane, row)) - drawing.band + 2;
-    if (ranOut && drawing.pitch >= 44)
-      label(drawing, [drawing.narrator.strings.timer], [left, above], right - left, {
-        fill: drawing.colors.asking,
-        size: 11,
-      });
+    drawWedge(ctx, cell(lane, row), { from: cell(from, row), to: cell(to, row) }, cell(firesAt, row), ranOut);
+    const [left, right] = [within(ctx, cell(from, row)) + 10, within(ctx, cell(to, row))];
+    const above = ctx.y(cell(lane, row)) - ctx.band + 2;
+    if (ranOut && ctx.pitch >= 44)
+      label(ctx, [ctx.narrator.strings.timer], [left, above], right - left, { fill: ctx.colors.asking, size: 11 });
   }
 }
 
-export function drawSyncs(drawing: DrawContext): void {
-  const { reader, shown, x, y, band, renderer, colors, answer } = drawing;
+export function drawSyncs(ctx: DrawContext): void {
+  const { reader, shown, x, y, band, gfx, colors, answer } = ctx;
   const { size, lane, from, to, began } = reader.chart.syncs;
   const bars: Rect[] = [];
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
     if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < SYNC_MIN) continue;
     const [left, right, top] = [
-      within(drawing, cell(from, row)),
-      within(drawing, cell(to, row)),
+      within(ctx, cell(from, row)),
+      within(ctx, cell(to, row)),
       y(cell(lane, row)) + band / 4,
     ];
     bars.push({ x: left, y: top, width: right - left, height: 4 });
-    if (right - left > 12 && drawing.pitch >= 44)
-      label(drawing, [drawing.narrator.strings.disk], [(left + right) / 2, top + 13], 60, {
+    if (right - left > 12 && ctx.pitch >= 44)
+      label(ctx, [ctx.narrator.strings.disk], [(left + right) / 2, top + 13], 60, {
         fill: colors["ink-3"],
         size: 10,
         centred: true,
       });
-    drawing.targets.push({ from: [left, top + 2], to: [right, top + 2], event: cell(began, row), rank: 3 });
+    ctx.targets.push({ from: [left, top + 2], to: [right, top + 2], event: cell(began, row), rank: 3 });
   }
-  renderer.boxes(bars, { fill: colors["ink-2"], alpha: answer ? 0.45 : 0.8 });
+  gfx.boxes(bars, { fill: colors["ink-2"], alpha: answer ? 0.45 : 0.8 });
 }
 
 /** Fills the time in which a client actually held the lock. Lease renewals make a sawtooth. */
-export function drawGrants(drawing: DrawContext): void {
-  const { reader, shown, renderer, colors, y, band } = drawing;
+export function drawGrants(ctx: DrawContext): void {
+  const { reader, shown, gfx, colors, y, band } = ctx;
   const reached: number[] = [];
   for (const grant of reader.chart.grants) {
-    if (!meet(grant, shown) || !drawing.lanes.includes(grant.lane)) continue;
-    const right = within(drawing, grant.to);
-    if (right - within(drawing, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
+    if (!meet(grant, shown) || !ctx.lanes.includes(grant.lane)) continue;
+    const right = within(ctx, grant.to);
+    if (right - within(ctx, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
     reached[grant.lane] = right + TOOTH_MIN;
     const floor = y(grant.lane) + band / 2;
-    renderer.line(closed(sawOf(drawing, grant, floor), floor), { fill: colors.keeping, alpha: 0.3 });
+    gfx.line(closed(sawOf(ctx, grant, floor), floor), { fill: colors.keeping, alpha: 0.3 });
   }
 }
 
-function sawOf(drawing: DrawContext, grant: Grant, floor: number): XY[] {
-  const { band, x } = drawing;
-  if (grant.leases.length === 0) return edgeOf(drawing, grant, floor, () => band);
+function sawOf(ctx: DrawContext, grant: Grant, floor: number): XY[] {
+  const { band, x } = ctx;
+  if (grant.leases.length === 0) return edgeOf(ctx, grant, floor, () => band);
   let reached = -Infinity;
   return grant.leases.flatMap(({ from, expiresAt, span }, i) => {
-    const to = Math.min(grant.leases[i + 1]?.from ?? grant.to, drawing.reader.chart.endsAt);
+    const to = Math.min(grant.leases[i + 1]?.from ?? grant.to, ctx.reader.chart.endsAt);
     if (x(to) < reached) return [];
     reached = x(to) + TOOTH_MIN;
-    if (expiresAt === null) return edgeOf(drawing, { from, to }, floor, () => band);
+    if (expiresAt === null) return edgeOf(ctx, { from, to }, floor, () => band);
     const full = Math.max(1, span ?? 0, expiresAt - from);
-    return edgeOf(drawing, { from, to: Math.min(to, expiresAt) }, floor, (at) => (band * (expiresAt - at)) / full);
+    return edgeOf(ctx, { from, to: Math.min(to, expiresAt) }, floor, (at) => (band * (expiresAt - at)) / full);
   });
 }

@@ -2,7 +2,6 @@
 
 export interface Searchable {
   readonly id: string;
-  /** The entry's titles and topic. */
   readonly name: string;
   readonly text: string;
 }

@@ -1,10 +1,13 @@
 /** The script of the static pages. It runs in the head, so language and theme are set before the first paint. */
-import { currentTheme } from "../../../shared/ui/theme.ts";
-import { all, queryValue } from "./document.ts";
-import { propagateAppearance, initLanguageSwitch, showLanguage } from "./looks.ts";
-import { adaptToUrl } from "./missing.ts";
+import { currentTheme, resolvedTheme } from "../../../shared/ui/theme.ts";
+import { parseParams, setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { pickLang } from "../../../i18n/lang.ts";
+import { LANG_PARAMETER } from "../../../shared/url/site.ts";
+import { imageBlob } from "../../../features/export/canvas.ts";
+import { snapshotOf } from "../../../features/export/snapshot.ts";
+import { saveFile } from "../../../shared/ui/save-file.ts";
+import { all, one, queryValue } from "./document.ts";
 import { initSearch } from "./results.ts";
-import { addSaveButtons } from "./save-chart.ts";
 
 currentTheme();
 showLanguage();
@@ -18,3 +21,61 @@ addEventListener("DOMContentLoaded", () => {
   propagateAppearance();
   for (const group of all<HTMLDetailsElement>("details")) if (location.hash === `#${group.id}`) group.open = true;
 });
+
+/** The 404 page is built for `story/ID/` but served at any URL, so this derives its links from the actual URL. */
+function adaptToUrl(): void {
+  const known = one(".missing").dataset["root"] ?? "/";
+  const [, root = known, id = ""] = /^(.*\/)(?:story|stories|compare)(?:\/([^/]*)|$)/.exec(location.pathname) ?? [];
+  for (const link of all<HTMLAnchorElement>("a:not([lang])"))
+    link.href = new URL(link.getAttribute("href") ?? "", `${location.origin}${root}story/id/`).href;
+  if (id === "") return;
+  for (const element of all("[data-swap]")) element.toggleAttribute("hidden");
+  const search = one("a[data-swap]") as HTMLAnchorElement;
+  search.search = `q=${id}`;
+  one("q").textContent = parseParams(search.search).get("q");
+}
+
+function showLanguage(): void {
+  const lang = pickLang([queryValue("lang"), location.hash.slice(1), ...navigator.languages]);
+  document.documentElement.lang = lang;
+  document.title = one("title").getAttribute(`data-${lang}`) ?? document.title;
+}
+
+/** Applies the URL's language, and copies its language and theme into every link. */
+function initLanguageSwitch(): void {
+  const links = all("a[lang]");
+  for (const link of links)
+    link.addEventListener("click", (event) => {
+      event.preventDefault();
+      setQuery({ lang: link.lang });
+      showLanguage();
+      propagateAppearance();
+      links.find((other) => other !== link)?.focus();
+    });
+  one(".no-language").hidden = LANG_PARAMETER.test(queryValue("lang") || "auto");
+  for (const sentence of all(".no-language span"))
+    sentence.textContent = sentence.textContent.replace("…", () => queryValue("lang").slice(0, 20));
+}
+
+function propagateAppearance(): void {
+  for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withAppearance(link.href);
+}
+
+/** Adds the buttons that save a comparison as an image. They need JavaScript, so they are not in the HTML. */
+function addSaveButtons(chart: HTMLElement): void {
+  const buttons = (["svg", "png"] as const).map((as) =>
+    Object.assign(document.createElement("button"), {
+      textContent: `↓ ${as.toUpperCase()}`,
+      onclick: async () =>
+        saveFile(await imageBlob(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
+    }),
+  );
+  const row = Object.assign(document.createElement("p"), { className: "saves" });
+  row.append(...buttons);
+  chart.after(row);
+}
+
+function withHeading(chart: HTMLElement): DOMRect {
+  const { x, y, width } = one("main").getBoundingClientRect();
+  return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
+}

@@ -2,9 +2,9 @@
 import type { Span } from "../../../../engine/replay.ts";
 import { seconds } from "../axis.ts";
 import { termOf, textOf, titleOf } from "../entry.ts";
-import { Axis, Legend } from "../picture.tsx";
+import { Axis, Legend } from "../thumbnail.tsx";
 import { Verdict } from "../rows.tsx";
-import { Bilingual, ENGLISH, type CatalogStrings } from "../words.tsx";
+import { Bilingual, ENGLISH, type CatalogStrings } from "../messages.tsx";
 import { type ComparisonResult, type LabCase, loses, type ComparisonRow } from "./compared.ts";
 import { Lanes, programsOf } from "./lanes.tsx";
 import { describeDurability, describeExpiry } from "./settings.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../../engine/index.ts";
 import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
 import type { Outcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
-import { Bilingual, ENGLISH, type Translate, type CatalogStrings } from "../words.tsx";
+import { Bilingual, ENGLISH, type Translate, type CatalogStrings } from "../messages.tsx";
 import { Chart, lockName, Verdicts } from "./chart.tsx";
 import { type ComparisonResult, comparedOf, goesWrong, systemsOf, summaryOf } from "./compared.ts";
 import { describeCell } from "./settings.ts";

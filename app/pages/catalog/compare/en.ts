@@ -1,4 +1,3 @@
-/** English strings for the comparison pages. */
 import { seconds } from "../axis.ts";
 
 const all = (of: number): string => (of === 2 ? "Both" : `All ${of}`);

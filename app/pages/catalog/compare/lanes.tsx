@@ -5,8 +5,8 @@ import type { LabCourse, ProgramLane } from "../../../../engine/outcomes.ts";
 import { part } from "../../../../engine/replay.ts";
 import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
-import { Marks, RunThumbnail } from "../picture.tsx";
-import { Bilingual, CHINESE, ENGLISH, type Translate } from "../words.tsx";
+import { Marks, RunThumbnail } from "../thumbnail.tsx";
+import { Bilingual, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
 import { type LabCase, loses, type ComparisonRow } from "./compared.ts";
 
 const LANES_MAX = 5;

@@ -1,4 +1,3 @@
-/** Chinese strings for the comparison pages. */
 import { seconds } from "../axis.ts";
 import type { COMPARE_EN } from "./en.ts";
 

@@ -1,18 +1,18 @@
 import { lazy, Suspense } from "react";
 import { lanesOfCase } from "../../../features/export/case.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
-import { useWorld, WorldContext } from "../../../playback/store/use.ts";
+import { useWorld, WorldContext } from "../../../playback/live/use.ts";
 import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useStoryStrings } from "../../../views/story/strings.ts";
+import { useStoryStrings } from "../../../views/story/messages.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
 import css from "../frame.module.css";
-import { Card, PlayButton, StageViewport, Stopped, FullPageLink } from "../frame.tsx";
+import { Card, FullPageLink, PlayButton, StageViewport, Stopped } from "../frame.tsx";
 import { useEmbedStrings } from "../messages.ts";
-import type { EmbedContent } from "../show.ts";
+import type { EmbedContent } from "../content.ts";
 import { useFrame, useShows } from "../state.ts";
-import { type EmbedRun, describeRun } from "./subject.ts";
+import { describeRun, type EmbedRun } from "./run.ts";
 
 // These load lazily, so that a poster does not unpack them.
 const Running = lazy(() => import("./running.tsx"));
@@ -66,7 +66,6 @@ function Poster({ subject }: Pick<Props, "subject">) {
   );
 }
 
-/** The run's description, and the reason that it stopped. */
 function Caption({ subject, show }: Omit<Props, "player">) {
   const embedStrings = useEmbedStrings();
   const isEdited = useWorld((world) => world.isEdited);

@@ -1,11 +1,10 @@
-/** The protocol's named positions in a story with scenes. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { chapterOf, firstAt, lengthOf } from "../../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { exactlyAt } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
-import { RequestError } from "../show.ts";
+import { RequestError } from "../content.ts";
 
 export class Marks {
   readonly steps: readonly Mark[];

@@ -1,4 +1,3 @@
-/** An embedded story's stage, timeline, caption and controls. */
 import { lengthOf } from "../../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import {
@@ -14,7 +13,7 @@ import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.
 import { PlaybackContext } from "../../../playback/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import { Stage } from "../../../views/story/stage/stage.tsx";
-import { formatInstant, useStoryStrings } from "../../../views/story/strings.ts";
+import { formatInstant, useStoryStrings } from "../../../views/story/messages.ts";
 import { TurnControls } from "../../../views/story/turn-controls.tsx";
 import { useTalkStrings } from "../../talk/messages.ts";
 import { RunLanes } from "../../talk/run-lanes.tsx";
@@ -22,7 +21,7 @@ import { Slide } from "../../talk/slide.tsx";
 import css from "../frame.module.css";
 import { Card, PlayButton, StageViewport, Stopped, FullPageLink } from "../frame.tsx";
 import { useEmbedStrings } from "../messages.ts";
-import type { PauseReason } from "../show.ts";
+import type { PauseReason } from "../content.ts";
 import { useFrame, useShows } from "../state.ts";
 
 interface Props {

@@ -14,7 +14,6 @@ export interface CodeLine {
   readonly steps: readonly string[];
   /** The line differs between the published and the fixed program. */
   readonly differs: boolean;
-  /** Explanations of the line's bug or fix. */
   readonly notes: readonly string[];
 }
 

@@ -18,7 +18,6 @@ const VARIANTS = variantsIn(LISTING_FILES);
 
 export const languagesFor = (program: string): readonly ListingLanguage[] => languagesOf(VARIANTS.get(program));
 
-/** Empty when the program has none. */
 export function listingOf(program: string, language: ListingLanguage): readonly ListingLine[] {
   return listingIn(LISTING_FILES, program, language);
 }

@@ -17,20 +17,19 @@ import {
   EMPTY_HISTORY,
   entered,
   type History,
-  shownLine,
   type ShellRule,
+  shownLine,
   walked,
 } from "../../../../engine/console.ts";
 import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { memberIds, playingOf, speedOf } from "../../../playback/store/selectors.ts";
+import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { memberIds, playingOf } from "../../../playback/store/selectors.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
-import { useView, useWorld } from "../../../playback/store/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { RequestScenes } from "../scenes/life.tsx";
+import { RequestScenes } from "../scenes/request-scenes.tsx";
 import css from "./console.module.css";
 import { SHELL_ZH } from "./shell-zh.ts";
 import { TryCommands } from "./try-commands.tsx";
@@ -225,7 +224,7 @@ function Prompt({ console, field }: PromptProps) {
 /** Runs a long queue of lines at maximum speed, and then restores the previous speed. */
 function useFullSpeed(waiting: number): void {
   const player = usePlayer();
-  const speed = useWorld(speedOf);
+  const speed = useWorld((world) => world.speed);
   const before = useRef<Speed | null>(null);
   useEffect(() => {
     if (waiting >= MANY && before.current === null && !isFastSpeed(speed)) {

@@ -2,11 +2,11 @@
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { EtcdView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { useView } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
 import { Range } from "../../../shared/ui/field.tsx";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import css from "./etcd.module.css";
 import { changeAt, keysInOrder } from "./keyspace.ts";

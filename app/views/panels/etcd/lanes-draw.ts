@@ -8,7 +8,6 @@ import { generationsOf } from "./keyspace.ts";
 export interface Lanes {
   readonly view: EtcdView;
   readonly keys: readonly KeyView[];
-  /** The selected revision. */
   readonly revision: number;
   readonly width: number;
   readonly palette: Palette;

@@ -2,9 +2,8 @@
 import { memo } from "react";
 import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { SpanRing } from "../../../shared/ui/span-ring.tsx";
-import { useView } from "../../../playback/store/use.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 

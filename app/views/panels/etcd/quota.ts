@@ -1,5 +1,3 @@
-/** Parses and formats the storage quota field. */
-
 /** An empty database has 20 kB; etcd advises no more than 8 GiB. */
 export const QUOTA_KB = { min: 32, max: 8_600_000 } as const;
 

@@ -1,11 +1,8 @@
-/**
- * The Requests panel. It traces one request through the API, the log, the disks and the other members, with timings.
- */
+/** The Requests panel. It times one request through the API, the log, the disks and the other members. */
 import { memo, useState } from "react";
 import { type RequestStep, type RequestView, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { usePauseAt, useView } from "../../../playback/live/use.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
@@ -81,19 +78,12 @@ function Journey({ request }: { readonly request: RequestView }) {
 
 function Step({ step, since, start }: { readonly step: RequestStep; readonly since: number; readonly start: number }) {
   const { text, millis, seconds } = useLanguage();
-  const player = usePlayer();
+  const pauseAt = usePauseAt();
   const { stage, at, process } = step;
   const gap = Math.min(4, Math.max(1, Math.log2(1 + (at - since) / 1_000)));
   return (
     <li data-stage={stage} style={{ "--gap": gap }}>
-      <button
-        type="button"
-        aria-label={text("events.go", { time: seconds(at) })}
-        onClick={() => {
-          player.pause();
-          void player.seek(at);
-        }}
-      >
+      <button type="button" aria-label={text("events.go", { time: seconds(at) })} onClick={() => pauseAt(at)}>
         +{millis(at - start)}
       </button>
       <span>

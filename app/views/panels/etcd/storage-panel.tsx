@@ -1,14 +1,16 @@
 /** The Storage panel: each member's write-ahead log, its durable part, its snapshot and its files. */
-import { memo } from "react";
-import { type DiskFileView, isDown, type ProcessId } from "../../../../engine/index.ts";
+import { memo, useEffect, useState } from "react";
+import { type DiskFileView, type DiskView, isDown, NEWEST, type ProcessId, share } from "../../../../engine/index.ts";
+import { FILLED_BYTES_MAX, fillLine } from "../../../../engine/console.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { logOf, memberIds, memberOf } from "../../../playback/store/selectors.ts";
-import { useView } from "../../../playback/store/use.ts";
-import { DiskFiles } from "./disk-files.tsx";
+import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { throttle } from "../../../shared/ui/throttle.ts";
+import type { Language } from "../../../i18n/language.ts";
 import { LOG_FIGURES, type MemberFigure, STORE_FIGURES } from "./member-figures.ts";
-import { QuotaLine } from "./quota-line.tsx";
-import { useDisks } from "./use-disks.ts";
 import css from "./etcd.module.css";
+import { useConsole } from "./use-console.ts";
 
 const NO_FILES: readonly DiskFileView[] = [];
 
@@ -74,3 +76,115 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
     </li>
   );
 });
+
+/** Shows the etcd release and its storage quota, with a button that fills a small quota. */
+function QuotaLine() {
+  const { text, number } = useLanguage();
+  const { release = NEWEST, quotaBytes } = useWorld(({ spec }) => spec.config.etcd) ?? {};
+  const console = useConsole();
+  if (quotaBytes === undefined) return <p className={css["quiet"]}>{text("storage.quota.default", { release })}</p>;
+  return (
+    <p className={css["quiet"]}>
+      {text("storage.quota", { release, kilobytes: number(quotaBytes / 1_000) })}{" "}
+      {console === null || quotaBytes > FILLED_BYTES_MAX ? null : (
+        <Button onClick={() => console.run(fillLine(quotaBytes))}>{text("storage.fill")}</Button>
+      )}
+    </p>
+  );
+}
+
+/** Often enough to see a segment grow. Each poll makes the engine walk all files. */
+const EVERY_MS = 500;
+
+/** The files on each member's disk, polled while the run changes. Null until the first result. */
+function useDisks(): readonly DiskView[] | null {
+  const player = usePlayer();
+  const [disks, setDisks] = useState<readonly DiskView[] | null>(null);
+  useEffect(() => {
+    let left = false;
+    let asking = false;
+    let missed = false;
+    const ask = throttle(EVERY_MS, () => {
+      missed = asking;
+      if (asking) return;
+      asking = true;
+      void player.disks().then((told) => {
+        asking = false;
+        if (left) return;
+        setDisks((before) => share(before, told));
+        if (missed) ask.call();
+      });
+    });
+    const off = player.onFrame(() => ask.call());
+    return () => {
+      left = true;
+      off();
+      ask.cancel();
+    };
+  }, [player]);
+  return disks;
+}
+
+interface DiskFilesProps {
+  readonly files: readonly DiskFileView[];
+  /** The size of the largest file on any disk, so that all bars share one scale. */
+  readonly bytesMax: number;
+}
+
+/** The files on one disk, with their contents and how much of each an fsync has made durable. */
+const DiskFiles = memo(function DiskFiles({ files, bytesMax }: DiskFilesProps) {
+  const { text } = useLanguage();
+  return (
+    <ol className={css["files"]} aria-label={text("storage.files")}>
+      {files.map((file) => (
+        <File key={file.name} file={file} bytesMax={bytesMax} />
+      ))}
+    </ol>
+  );
+});
+
+const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileView; readonly bytesMax: number }) {
+  const language = useLanguage();
+  const { text, number } = language;
+  const { name, bytes, durableBytes, badBytes } = file;
+  const [first = "", last = ""] = name.split("-");
+  const part = (of: number): string => `${(of / Math.max(1, bytes)) * 100}%`;
+  return (
+    <li className={css["file"]}>
+      <p className={css["headline"]}>
+        <code>
+          {first}-<wbr />
+          {last}
+        </code>
+        <span>{text("storage.file.bytes", { bytes: number(bytes) })}</span>
+      </p>
+      <div className={css["extent"]} style={{ width: `max(0.75rem, ${(bytes / bytesMax) * 100}%)` }} aria-hidden>
+        <span className={css["durable"]} style={{ width: part(durableBytes) }} />
+        <span className={css["bad"]} style={{ width: part(badBytes) }} />
+      </div>
+      <p className={css["line"]}>
+        {contents(language, file)} ·{" "}
+        <b data-synced={durableBytes >= bytes ? "" : undefined}>{durability(language, file)}</b>
+        {badBytes === 0 ? null : (
+          <b className={css["harm"]}> {text("storage.file.bad", { bytes: number(badBytes) })}</b>
+        )}
+      </p>
+      {file.kind === "wal" ? <p className={css["line"]}>{text("storage.file.records", { ...file.records })}</p> : null}
+    </li>
+  );
+});
+
+function contents({ text }: Language, file: DiskFileView): string {
+  if (file.kind === "snapshot") return text("storage.file.snapshot", { index: file.index, term: file.term });
+  if (file.firstIndex === 0) return text("storage.file.empty");
+  return text("storage.file.wal", { first: file.firstIndex, last: file.lastIndex });
+}
+
+function durability({ text, number }: Language, file: DiskFileView): string {
+  const { bytes, durableBytes } = file;
+  if (durableBytes >= bytes) return text("storage.file.synced");
+  if (durableBytes === 0) return text("storage.file.unsynced");
+  return file.kind === "snapshot" || file.durableIndex === 0
+    ? text("storage.file.partly", { bytes: number(durableBytes) })
+    : text("storage.file.partly.index", { bytes: number(durableBytes), index: file.durableIndex });
+}

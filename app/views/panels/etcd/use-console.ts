@@ -1,7 +1,5 @@
-/** The actions of the run's etcdctl console. */
 import type { ConsoleView } from "../../../../engine/index.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
 
 export interface ConsoleControls {
   readonly view: ConsoleView;

@@ -2,7 +2,7 @@
 import { memo } from "react";
 import type { WatchView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { useView } from "../../../playback/live/use.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 

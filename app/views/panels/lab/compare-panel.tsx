@@ -1,9 +1,7 @@
-/**
- * Links to the comparisons that include the current case, or else its lock. They open in a new tab, to keep the run.
- */
+/** Links to the comparisons of the current case, or else of its lock. They open in a new tab, to keep the run. */
 import { COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView, useWorld } from "../../../playback/store/use.ts";
+import { useView, useWorld } from "../../../playback/live/use.ts";
 import { currentTheme } from "../../../shared/ui/theme.ts";
 import css from "./lab.module.css";
 

@@ -1,4 +1,3 @@
-/** The display names of lock programs. */
 import type { Language } from "../../../i18n/language.ts";
 
 /** A lock's own name for a variant, or else the shared name. */

@@ -3,43 +3,45 @@ import { type FormEvent, Fragment, useMemo, useState } from "react";
 import {
   checkLab,
   DECLARED,
+  type Exception,
+  exceptionsOf,
   familyOf,
   fieldsOf,
   figure,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
+  type LabClientSpec,
   type LabConfig,
   type LabProblem,
   labProblem,
   labRunConfig,
   optionsOf,
-  serverOptionsOf,
+  type OptionValues,
   releaseOf,
+  serverOptionsOf,
   SERVERS_OF,
   withClients,
   withOptions,
+  without,
   withParams,
   withProgram,
   withServers,
 } from "../../../../engine/lab-stories.ts";
+import { SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { specOf } from "../../../playback/store/selectors.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { ClientForm } from "./client-form.tsx";
-import { FaultForm } from "./disturb.tsx";
-import { Exceptions } from "./exceptions.tsx";
-import { Field } from "./fields.tsx";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
+import { FaultForm } from "./fault-form.tsx";
+import { Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
 import css from "./lab.module.css";
-import { programName } from "./names.ts";
-import { OptionFields } from "./options.tsx";
+import { programName, variantName } from "./names.ts";
 
 export default function SetupPanel() {
-  const spec = useWorld(specOf);
+  const spec = useWorld((world) => world.spec);
   // The key resets the form for each new run.
   return spec.config.lab === undefined ? null : (
     <>
@@ -195,4 +197,112 @@ function problemOf({ text }: Language, bad: LabProblem): string {
     min: figure(min, unit),
     max: figure(max, unit),
   });
+}
+
+const OWN = ["work", "limit", "twice"] as const;
+
+interface ClientFormProps {
+  readonly lab: LabConfig;
+  readonly onChange: (lab: LabConfig) => void;
+}
+
+/** One lock client's overrides: its start time, work time, wait limit and whether it locks twice. */
+function ClientForm({ lab, onChange }: ClientFormProps) {
+  const language = useLanguage();
+  const { text } = language;
+  const [chosen, setChosen] = useState(0);
+  const at = Math.min(chosen, lab.clients.length - 1);
+  const client = lab.clients[at] as LabClientSpec;
+  const name = letterOf(`c${at + 1}`);
+  const change = (part: Partial<LabClientSpec>): void =>
+    onChange({ ...lab, clients: lab.clients.with(at, { ...client, ...part }) });
+  const heeded = fieldsOf({ ...lab, clients: [client] });
+  return (
+    <fieldset className={css["one"]}>
+      <legend>{text("lab.one")}</legend>
+      <Select
+        label={text("lab.one.which")}
+        value={String(at)}
+        options={lab.clients.map((_, i) => ({ value: String(i), text: letterOf(`c${i + 1}`) }))}
+        onChange={(value) => setChosen(Number(value))}
+      />
+      <Range
+        label={text("lab.one.starts", { id: name })}
+        value={client.startAt / SECOND}
+        min={0}
+        max={60}
+        step={0.1}
+        valueText={inSeconds(language, client.startAt)}
+        onChange={(value) => change({ startAt: Math.round(value * SECOND) })}
+      />
+      {OWN.filter((field) => heeded.includes(field)).map((field) => (
+        <Field
+          key={field}
+          field={field}
+          label={text(`lab.one.${field}`, { id: name })}
+          params={{ ...lab.params, ...client.params }}
+          onChange={(part) => change({ params: { ...client.params, ...part } })}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+interface ExceptionsProps {
+  readonly lab: LabConfig;
+  readonly onChange: (lab: LabConfig) => void;
+}
+
+/** Lists the lock run's overrides that the main form does not show, each with a button to remove it. */
+function Exceptions({ lab, onChange }: ExceptionsProps) {
+  const language = useLanguage();
+  const { text } = language;
+  const exceptions = exceptionsOf(lab);
+  if (exceptions.length === 0) return null;
+  return (
+    <fieldset className={css["one"]}>
+      <legend>{text("lab.exceptions")}</legend>
+      {exceptions.map((one) => {
+        const what = sentenceOf(language, lab, one);
+        return (
+          <p key={what} className={css["exception"]}>
+            {what}
+            <Button aria-label={text("lab.exception.drop.label", { what })} onClick={() => onChange(without(lab, one))}>
+              {text("lab.exception.drop")}
+            </Button>
+          </p>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+function sentenceOf(language: Language, lab: LabConfig, one: Exception): string {
+  const { text, list } = language;
+  const who =
+    one.clients.length === 0 ? text("lab.exception.all") : list(one.clients.map((i) => letterOf(`c${i + 1}`)));
+  if (one.name === "options") {
+    const own = Object.entries(one.value as OptionValues);
+    const values = own.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));
+    return text("lab.exception", {
+      who,
+      name: list(own.map(([name]) => optionName(language, name))),
+      value: list(values),
+    });
+  }
+  return text("lab.exception", { who, name: text(`lab.field.${one.name}`), value: valueOf(language, one) });
+}
+
+function valueOf(language: Language, { name, value }: Exception): string {
+  const { text, list } = language;
+  if (name === "server") return `n${Number(value) + 1}`;
+  if (name === "program") {
+    const program = DECLARED.find(({ id }) => id === value);
+    return program === undefined ? text("lab.by-hand") : variantName(language, program.lock.id, program.variant);
+  }
+  if (typeof value === "string") return value;
+  if (typeof value === "boolean") return text(value ? "lab.yes" : "lab.no");
+  if (typeof value === "number" || value === null) return formatField(language, name, value);
+  const writes = value as readonly number[];
+  return writes.length === 0 ? text("lab.never") : list(writes.map((at) => inSeconds(language, at)));
 }

@@ -2,8 +2,7 @@
 import type { MouseEvent } from "react";
 import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../../playback/live/use.ts";
 import { setRunQuery } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 

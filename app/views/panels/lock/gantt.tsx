@@ -1,16 +1,15 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { LabView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { originOf } from "../../../playback/store/origin.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { originOf } from "../../../playback/store/selectors.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { spanFor } from "../timeline-scale.ts";
 import { drawGantt, type GanttFacts, ganttHeight, instantAt, lanesOf } from "./gantt-draw.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import css from "./lock.module.css";
 
 /** The chart's maximum height, at a 16 px root font. */

@@ -2,9 +2,9 @@ import { useEffect, useRef } from "react";
 import type { Micros } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { useWorld } from "../../../playback/live/use.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import css from "../timeline.module.css";
 import { drawHolds } from "./holds-draw.ts";
 

@@ -3,22 +3,20 @@ import { memo } from "react";
 import { type LabView, serversNamed } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { specOf } from "../../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../../playback/store/use.ts";
-import { writtenStory } from "../../../playback/store/written-story.ts";
-import { useThrottled } from "../../../shared/ui/use-paced.ts";
+import { writtenStory } from "../../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../../playback/live/use.ts";
+import { useThrottled } from "../../../shared/ui/throttle.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
 import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
 import { Queue } from "./queue.tsx";
 import { Resource } from "./resource.tsx";
-import { Sessions } from "./sessions.tsx";
-
-/** Faster updates are unreadable, and each one costs a layout. */
-const READABLE_MS = 200;
+import sessionCss from "./sessions.module.css";
 
 export default function LockPanel() {
   const lab = useView((view) => view.lab);
-  const figures = useThrottled(lab, READABLE_MS);
+  const figures = useThrottled(lab);
   const { find } = useLanguage();
   if (lab === null) return null;
   const hasLock = find(`lock.none.${lab.lab}`) === null;
@@ -35,7 +33,6 @@ export default function LockPanel() {
   );
 }
 
-/** The story's title and description. */
 function StoryDescription() {
   const { find } = useLanguage();
   const story = useWorld(writtenStory);
@@ -69,7 +66,7 @@ const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
 
 const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
   const { text, find } = useLanguage();
-  const { lab } = useWorld(specOf).config;
+  const { lab } = useWorld((world) => world.spec).config;
   const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
   return (
     <section role="group" aria-label={text("lock.queue")}>
@@ -102,3 +99,25 @@ const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
     </dl>
   );
 });
+
+/** For session-level locks: the client that uses each session, and the client for which it took the lock. */
+function Sessions() {
+  const strings = useMessages(SESSION_MESSAGES);
+  const sessions = useView(({ lab }) => lab?.sessions);
+  if (sessions === undefined || sessions.length === 0) return null;
+  return (
+    <section role="group" aria-label={strings.title}>
+      <h3>{strings.title}</h3>
+      <ul className={sessionCss["sessions"]}>
+        {sessions.map((session) => {
+          const { whose, lock } = describeSession(strings, session);
+          return (
+            <li key={session.id} data-holds={session.takenBy.length > 0 ? "" : undefined}>
+              <code>{session.id}</code> <span>{whose}</span> <b>{lock}</b> <small lang="en">{session.state}</small>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -5,13 +5,12 @@
 import { memo } from "react";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useLevel } from "../../../playback/live/use-level.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { SpanRing } from "../../../shared/ui/span-ring.tsx";
 import { classes } from "../../../shared/ui/css.ts";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
-import { Badge } from "./badge.tsx";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import { keyOf, letterOf, type LockRow, rowsOf, standsForClient } from "../../../playback/store/lock-facts.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
 
 /** With more rows than this, each has a single line. */

@@ -1,10 +1,9 @@
 import { memo } from "react";
 import { type ResourceView, type ResourceWrite, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
+import { usePauseAt, usePlayer, useWorld } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { originOf } from "../../../playback/store/origin.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { originOf } from "../../../playback/store/selectors.ts";
 import { Check } from "../../../shared/ui/field.tsx";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
@@ -56,7 +55,7 @@ export const Resource = memo(function Resource({ resource }: { readonly resource
 const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) {
   const { text, number } = useLanguage();
   const origin = useWorld(originOf);
-  const player = usePlayer();
+  const pauseAt = usePauseAt();
   const { client, value, token, at, taken, greatest, lostUpdate } = write;
   const outcome = !taken
     ? text("lock.write.refused", { greatest: greatest ?? "?" })
@@ -68,10 +67,7 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
       <button
         type="button"
         aria-label={text("events.go", { time: `${number((at - origin) / SECOND, 3)} s` })}
-        onClick={() => {
-          player.pause();
-          void player.seek(at);
-        }}
+        onClick={() => pauseAt(at)}
       >
         {number((at - origin) / SECOND, 2)}
       </button>

@@ -4,7 +4,6 @@ import type { Localized } from "../../../../engine/replay.ts";
 
 export interface PseudoCodeLine {
   readonly code: Localized;
-  /** The rule that disabling this line breaks. */
   readonly rule?: BrokenRule;
   /** The notes that show that a member ran this line: a note's name, optionally with its reason. */
   readonly notes?: readonly string[];

@@ -3,10 +3,9 @@ import { BROKEN_RULES, type BrokenRule } from "../../../../engine/index.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { useThrottledView } from "../use-paced-view.ts";
-import { useView } from "../../../playback/store/use.ts";
-import { LISTING, lastLines } from "./listing.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
+import { useThrottledView } from "../use-throttled-view.ts";
+import { lastLines, LISTING } from "./listing.ts";
 import css from "./raft-code.module.css";
 
 export default function RaftCode() {

@@ -1,4 +1,4 @@
-import { useThrottled } from "../../../shared/ui/use-paced.ts";
+import { useThrottled } from "../../../shared/ui/throttle.ts";
 import { useScenes, useSceneText } from "./use-scenes.ts";
 
 /** Roughly the time that a screen reader needs for one scene. */

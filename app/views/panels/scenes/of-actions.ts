@@ -1,7 +1,7 @@
 /** Scenes for faults and repairs: the action, and whether the cluster has a quorum after it. */
 import type { Fact } from "../../../../engine/replay.ts";
 import type { SceneMessages } from "./messages.ts";
-import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
 type Faults = SceneMessages["faults"];
 

@@ -1,5 +1,5 @@
 /** Scenes for client requests: writes and reads of the Raft register, and commands typed at the etcd console. */
-import type { SceneContext, SceneDescribers } from "./telling.ts";
+import type { SceneContext, SceneDescribers } from "./scene-text.ts";
 
 const LIKE: Readonly<Record<string, readonly string[]>> = {
   put: ["one-put", "revisions"],

@@ -1,7 +1,7 @@
 /** Scenes for acquiring and losing the lock, and for writes to the resource. */
 import { clientName } from "../../../../engine/index.ts";
 import type { SceneMessages } from "./messages.ts";
-import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
 export const OF_LOCKS: SceneDescribers = {
   "lock-taken": ({ name, who, figures: { token } }, { locks, why }) => ({

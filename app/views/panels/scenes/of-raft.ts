@@ -1,6 +1,5 @@
-/** Scenes for elections and log repair. */
 import type { SceneMessages } from "./messages.ts";
-import type { SceneContext, SceneDescribers, SceneText } from "./telling.ts";
+import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
 export const OF_RAFT: SceneDescribers = {
   "election-started": (scene, messages) => ({

@@ -1,9 +1,8 @@
 import type { KeyboardEvent, ReactNode } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { originOf } from "../../../playback/store/origin.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { usePauseAt, useWorld } from "../../../playback/live/use.ts";
+import { originOf } from "../../../playback/store/selectors.ts";
 import css from "./scenes.module.css";
 import { useSceneText } from "./use-scenes.ts";
 
@@ -19,13 +18,9 @@ interface Props {
 /** A list of scenes, each of which seeks to its time. It is one tab stop, and the arrow keys move within it. */
 export function SceneList({ label, scenes, present, children }: Props) {
   const { seconds } = useLanguage();
-  const player = usePlayer();
+  const pauseAt = usePauseAt();
   const origin = useWorld(originOf);
   const describeScene = useSceneText();
-  const go = (at: number): void => {
-    player.pause();
-    void player.seek(at);
-  };
   return (
     <ol className={css["scenes"]} aria-label={label}>
       {scenes.map((scene) => {
@@ -37,7 +32,7 @@ export function SceneList({ label, scenes, present, children }: Props) {
               type="button"
               aria-current={n === present ? "step" : undefined}
               tabIndex={n === (present ?? scenes[0]?.n) ? 0 : -1}
-              onClick={() => go(at)}
+              onClick={() => pauseAt(at)}
               onKeyDown={toNeighbour}
             >
               <span className={css["disc"]}>{n}</span> <span>{title}</span> <time>{seconds(at - origin)}</time>

@@ -1,15 +1,19 @@
 /** The Story tab, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { COURSE } from "virtual:course";
-import { useState } from "react";
-import type { RunScene } from "../../../../engine/index.ts";
+import { useContext, useState } from "react";
+import { clientName, type Command, type RunScene } from "../../../../engine/index.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
+import type { Mirror } from "../../../playback/store/mirror.ts";
+import { leaderId } from "../../../playback/store/selectors.ts";
+import { ShowPanel } from "../../../shared/ui/show-panel.ts";
+import { WhyButton } from "../../why-button/why-button.tsx";
 import { SiteLink } from "../site-link.tsx";
-import { NextActions } from "./next-actions.tsx";
-import { Questions } from "./questions.tsx";
+import { processName } from "../note-line.tsx";
+import { useThrottledView } from "../use-throttled-view.ts";
 import { SceneList } from "./scene-list.tsx";
-import { MESSAGES } from "./messages.ts";
+import { MESSAGES, type SceneMessages } from "./messages.ts";
 import css from "./scenes.module.css";
 import { useScenes, useSceneText } from "./use-scenes.ts";
 
@@ -68,4 +72,80 @@ function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
       </div>
     </div>
   );
+}
+
+/** How many scenes back a fault still gets a "What if" button. */
+const RECENT = 12;
+
+/** The "Why?" button for the current scene, and the "What if" button for the last fault. */
+function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
+  const player = usePlayer();
+  const describeScene = useSceneText();
+  const recent = scenes.slice(-RECENT).map((scene) => ({ ...scene, ...describeScene(scene) }));
+  const fault = recent.findLast(({ whatIf }) => whatIf !== undefined);
+  const last = recent.at(-1);
+  return (
+    <div className={css["links"]}>
+      {last?.why === undefined ? null : (
+        <WhyButton question={{ about: "event", event: last.event, at: last.at }}>{last.why}</WhyButton>
+      )}
+      {fault?.whatIf === undefined ? null : (
+        <button type="button" onClick={() => void player.whatIf(fault.at)}>
+          {fault.whatIf}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The action is a command, or the id of a panel to open. */
+type Offer = readonly [label: string, action: Command | string];
+type Labels = SceneMessages["next"];
+
+/** Suggests actions to try next, based on the run's state. */
+function NextActions() {
+  const labels = useMessages(MESSAGES).next;
+  const player = usePlayer();
+  const show = useContext(ShowPanel);
+  const view = useThrottledView();
+  const act = async (action: Offer[1]): Promise<void> => {
+    if (typeof action === "string") show(action);
+    else if ((await player.dispatch(action)) === null) player.play();
+  };
+  const offer = (one: Offer | null) =>
+    one && (
+      <button type="button" onClick={() => void act(one[1])}>
+        {one[0]}
+      </button>
+    );
+  return (
+    <div className={css["part"]}>
+      <h2>{labels.heading}</h2>
+      <div className={css["links"]}>
+        {offer(request(view, labels))}
+        {offer(repair(view, labels) ?? fault(view, labels))}
+      </div>
+    </div>
+  );
+}
+
+function request({ lab, etcd }: Mirror, labels: Labels): Offer {
+  if (lab !== null) return [labels.otherLock, "setup"];
+  return etcd === null ? [labels.write, "write"] : [labels.put, "console"];
+}
+
+function repair({ members, clients, cuts, lab }: Mirror, labels: Labels): Offer | null {
+  const still = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
+  if (still === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
+  const name = processName(still.id, lab !== null);
+  return [labels.bringBack(name), { type: still.liveness === "paused" ? "resume" : "restart", process: still.id }];
+}
+
+function fault(view: Mirror, labels: Labels): Offer | null {
+  const holder = view.lab?.clients.find(({ believes }) => believes)?.id;
+  if (holder !== undefined) return [labels.pauseHolder(clientName(holder)), { type: "pause", process: holder }];
+  const leader = leaderId(view);
+  const others = view.memberIds.filter((id) => id !== leader);
+  if (leader === null || others.length === 0) return null;
+  return [labels.isolateLeader, { type: "partition", groups: [[leader], others] }];
 }

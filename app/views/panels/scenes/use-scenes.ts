@@ -1,10 +1,10 @@
 import { useCallback, useMemo } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { withProgramNames } from "../program-names.ts";
-import { useView, useWorld, useWorldId } from "../../../playback/store/use.ts";
-import { useThrottled } from "../../../shared/ui/use-paced.ts";
-import { type DescribedScene, describeScene } from "./tell.ts";
+import { useView, useWorld, useWorldId } from "../../../playback/live/use.ts";
+import { useThrottled } from "../../../shared/ui/throttle.ts";
+import { withProgramNames } from "../note-line.tsx";
+import { type DescribedScene, describeScene } from "./describe.ts";
 
 /** Faster updates are unreadable. */
 const READABLE_MS = 150;

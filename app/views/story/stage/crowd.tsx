@@ -3,8 +3,8 @@ import { memo } from "react";
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { hasBelieved, type ProgramSample, valueAt, wakeUpsAt, playbackTimeAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
-import { cardText } from "./card-words.ts";
+import { useStoryStrings } from "../messages.ts";
+import { cardText } from "./card-text.ts";
 import css from "./crowd.module.css";
 
 /** In playback time. Faster notifications merge into a steady light, so nothing flashes. */

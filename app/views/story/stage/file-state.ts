@@ -1,5 +1,5 @@
 import type { Micros } from "../../../../engine/index.ts";
-import type { Replay } from "../../../../engine/replay.ts";
+import { part, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
 
 /** The shared file's last accepted write, the update that it overwrote, and any write refused since. */
 export function fileAt({ writes }: Replay, at: Micros) {
@@ -10,4 +10,10 @@ export function fileAt({ writes }: Replay, at: Micros) {
     lost: last?.lostUpdate === true ? before : undefined,
     refused: sofar.at(-1) === last ? undefined : sofar.at(-1),
   };
+}
+
+/** The remaining fraction of the holder's lease, from 1 to 0. It is 0 for a client that does not hold the lock. */
+export function levelOf({ place, lease }: ProgramSample, at: Micros): number {
+  if (place !== 0) return 0;
+  return lease === null ? 1 : part(lease.endsAt - at, lease.span);
 }

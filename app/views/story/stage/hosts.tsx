@@ -1,10 +1,12 @@
-import { clientName, isDown } from "../../../../engine/index.ts";
+import { clientName, isDown, type SessionView } from "../../../../engine/index.ts";
 import { hostsAt, isSo } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
+import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
 import css from "./hosts.module.css";
-import { Sessions } from "./sessions.tsx";
+import sessionCss from "./sessions.module.css";
 
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
 export function Hosts() {
@@ -45,5 +47,29 @@ export function Hosts() {
       })}
       {sessions && <Sessions sessions={sessions} />}
     </div>
+  );
+}
+
+const PLACES = [0, 1];
+
+/** Two database sessions. An empty slot is kept for a missing one, so that nothing moves when it opens. */
+function Sessions({ sessions }: { readonly sessions: readonly SessionView[] }) {
+  const strings = useMessages(SESSION_MESSAGES);
+  return (
+    <ul className={sessionCss["sessions"]} aria-label={strings.title}>
+      {PLACES.map((place) => {
+        const session = sessions[place];
+        if (session === undefined) return <li key={place} aria-hidden />;
+        const { whose, lock } = describeSession(strings, session);
+        return (
+          <li key={place} data-takers={Math.min(2, new Set(session.takenBy).size)}>
+            <span>
+              {strings.session(session.id)} · {whose}
+            </span>{" "}
+            <b>{lock}</b>
+          </li>
+        );
+      })}
+    </ul>
   );
 }

@@ -2,8 +2,8 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { serversAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
-import { holderNames, stringsFor } from "./card-words.ts";
+import { useStoryStrings } from "../messages.ts";
+import { holderNames, stringsFor } from "./card-text.ts";
 import css from "./lists.module.css";
 
 const ROWS_MAX = 4;

@@ -1,14 +1,21 @@
 /** One client's card: its belief, whether that is true, its current step, and its links to the lock and the file. */
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { hasFile, isSo, knownAt, part, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
+import {
+  hasFile,
+  isSo,
+  knownAt,
+  part,
+  playbackTimeAt,
+  type ProgramReplay,
+  valueAt,
+} from "../../../../engine/replay.ts";
 import "../../../shared/ui/css.ts";
-import { levelOf } from "../level.ts";
-import { useReplayFrame } from "../../../playback/replay/use.ts";
-import { useStoryStrings } from "../strings.ts";
-import { cardText } from "./card-words.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { useStoryStrings } from "../messages.ts";
+import { levelOf } from "./file-state.ts";
+import { cardText } from "./card-text.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
-import { Wire } from "./wire.tsx";
 
 interface Props {
   readonly program: ProgramReplay;
@@ -73,6 +80,41 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
           <b>
             {token === null ? strings.update(clientName(id)) : strings.ticket(token)} {refused ? strings.refused : null}
           </b>
+        </span>
+      ) : null}
+    </div>
+  );
+}
+
+/** In playback seconds: faster messages would flicker, and a lost message's marker stays this long. */
+const SEEN_MIN = 0.15;
+const LOST_STAYS = 5;
+
+/** A client's connection to the servers, with the message that is on it. */
+function Wire({ program: { id, samples, wire } }: { readonly program: ProgramReplay }) {
+  const strings = useStoryStrings();
+  const { replay, at, timeScale, playbackTime } = useReplayFrame();
+  // Requests are labelled if the story shows the program's own lines.
+  const named = useReplayPlayback().story.script.staging?.lines !== undefined;
+  const isCut = isSo({ is: "unreachable", who: id }, replay, at);
+  const isLost = wire.some(
+    (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_STAYS,
+  );
+  const signal = wire.find((one) => one.at <= at && at < one.at + one.takes);
+  const isVisible =
+    signal && playbackTimeAt(timeScale, signal.at + signal.takes) - playbackTimeAt(timeScale, signal.at) >= SEEN_MIN;
+  const gone = signal ? part(at - signal.at, signal.takes) : 0;
+  return (
+    <div
+      className={css["toLock"]}
+      data-holds={valueAt(samples, at).place === 0 && !isCut ? "" : undefined}
+      data-broken={isCut || isLost ? "" : undefined}
+    >
+      {isCut || isLost ? (
+        <b className={css["break"]}>✕ {isCut ? strings.split : strings.lost}</b>
+      ) : isVisible === true ? (
+        <span className={css["signal"]} style={{ "--way": signal?.asks === null ? 1 - gone : gone }} aria-hidden>
+          {named ? signal?.asks : null}
         </span>
       ) : null}
     </div>

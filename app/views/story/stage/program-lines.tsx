@@ -8,8 +8,8 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { useStoryStrings, type StoryStrings } from "../strings.ts";
-import { stringsFor } from "./card-words.ts";
+import { useStoryStrings, type StoryStrings } from "../messages.ts";
+import { stringsFor } from "./card-text.ts";
 import css from "./programs.module.css";
 
 interface Line {

@@ -10,10 +10,7 @@ export interface Ring {
   readonly radius: number;
   readonly middle: number;
   placeOf(id: string): Point;
-  /**
-   * A point at a fraction of the link between two servers. Clients are beyond the top right. Null if neither is a
-   * server.
-   */
+  /** A point at a fraction of a link. Clients are beyond the top right corner. Null if neither end is a server. */
   between(from: string, to: string, way: number): (Point & { readonly angle: number }) | null;
 }
 

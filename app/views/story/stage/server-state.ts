@@ -55,7 +55,7 @@ export function displayStateOf(server: Server, { replay, at }: ReplayFrame, stri
   const unheard = displayState === "leader" && heardLeader(replay, at)?.id !== id;
   const counted = displayState === "candidate" && votes > 0 ? strings.votes(votes, replay.servers.length) : null;
   return {
-    stand: displayState,
+    displayState,
     look: unheard ? "unheard" : asks(server) ? "asks" : isDown(liveness) ? "down" : displayState,
     remark: unheard ? strings.unheard : counted,
   };

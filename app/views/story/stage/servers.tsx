@@ -2,6 +2,7 @@
 import type { ProcessId } from "../../../../engine/index.ts";
 import {
   hearersOf,
+  majorityOf,
   part,
   type ReplayMessage,
   type Server,
@@ -11,12 +12,12 @@ import {
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
-import { Sides } from "./cluster/sides.tsx";
 import { type Ring, ringOf } from "./ring.ts";
-import { entryIn, isVisible, linkBetween, displayStateOf, timerLeft, visibleMessages } from "./server-state.ts";
+import { displayStateOf, entryIn, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
 import css from "./servers.module.css";
+import sidesCss from "./cluster/sides.module.css";
 
 /** With more messages than this, labels would overlap. */
 const LABELLED_MAX = 8;
@@ -126,7 +127,7 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
   const { id, liveness, term } = server;
   const { x, y } = ring.placeOf(id);
   const runs = liveness === "running";
-  const { stand: displayState, look, remark } = displayStateOf(server, moment, strings);
+  const { displayState, look, remark } = displayStateOf(server, moment, strings);
   return (
     <button
       type="button"
@@ -149,5 +150,45 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
       <b>{id}</b> <span>{strings.roles[displayState]}</span> <small>{strings.term(term)}</small>
       {remark === null ? null : <em>{remark}</em>}
     </button>
+  );
+}
+
+/** The width of a side's background, relative to a server. */
+const GROUND = 1.16;
+
+/** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
+function Sides({ ring }: { readonly ring: Ring }) {
+  const strings = useStoryStrings();
+  const { replay, at } = useReplayFrame();
+  const sides = sidesOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
+  if (sides.length < 2) return null;
+  const grounds = sides.map((side) => {
+    const running = side.filter(({ liveness }) => liveness === "running").length;
+    const points = side.map(({ id }) => ring.placeOf(id)).map(({ x, y }) => `${x} ${y}`);
+    const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
+    // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
+    const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
+    const corner = isHigh ? (x < ring.placeOf(replay.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
+    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(replay) };
+  });
+  return (
+    <>
+      <svg className={sidesCss["grounds"]} strokeWidth={2 * GROUND * ring.radius} aria-hidden>
+        {grounds.map(({ path, decides }) => (
+          <path key={path} d={path} data-decides={decides} />
+        ))}
+      </svg>
+      <p className={sidesCss["says"]}>
+        {grounds
+          .filter(({ running }) => running > 0)
+          .slice(0, 2)
+          .toSorted((a, b) => a.x - b.x)
+          .map(({ path, corner, running, decides }) => (
+            <b key={path} data-decides={decides} data-corner={corner}>
+              {strings.cluster.side(running, replay.servers.length, decides)}
+            </b>
+          ))}
+      </p>
+    </>
   );
 }

@@ -1,4 +1,3 @@
-/** Chinese strings for lock stories. */
 import type { LAB_EN } from "./en.ts";
 
 const quoted = (text: string): string => `“${text}。”`;

@@ -14,8 +14,8 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
-import { levelOf } from "../level.ts";
-import { observedText, stringsFor } from "../stage/card-words.ts";
+import { levelOf } from "../stage/file-state.ts";
+import { observedText, stringsFor } from "../stage/card-text.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
 type StoryStrings = typeof EN;

@@ -1,4 +1,3 @@
-/** The lanes of a story's timeline. */
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 
 type BandKind =

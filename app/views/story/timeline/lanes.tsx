@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { layoutLane, playbackAxis } from "../../../shared/draw/lanes.ts";
-import { useStoryStrings } from "../strings.ts";
+import { useStoryStrings } from "../messages.ts";
 import { lanesOf } from "./bands.ts";
 import css from "./lanes.module.css";
 

@@ -2,7 +2,7 @@
 import { SECOND } from "../../../../../engine/index.ts";
 import { leaseLeft, logOf, part, type Server, serversAt, storeAt } from "../../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
-import { useStoryStrings } from "../../strings.ts";
+import { useStoryStrings } from "../../messages.ts";
 import css from "./kept.module.css";
 
 const STAGES = ["proposed", "durable", "applied"] as const;

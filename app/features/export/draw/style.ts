@@ -1,0 +1,113 @@
+/** The language and colours of an exported image. The colours are the page's CSS tokens, converted to RGB. */
+import { convertOklabToRgb, serializeHex } from "culori/fn";
+import { present } from "../../../../engine/index.ts";
+import type { Localized } from "../../../../engine/replay.ts";
+import type { Lang } from "../../../i18n/lang.ts";
+import { localize, oneLine } from "../../../i18n/messages.ts";
+import type { EN } from "../../../views/story/en.ts";
+import { STORY_MESSAGES } from "../../../views/story/messages.ts";
+import tokens from "../../../shared/styles/tokens.css?raw";
+import { escaped, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+
+export interface Appearance {
+  readonly lang: Lang;
+  readonly theme: "light" | "dark";
+}
+
+const COLORS = [
+  "paper",
+  "raised",
+  "sunk",
+  "line",
+  "line-strong",
+  "mark",
+  "ink",
+  "ink-2",
+  "on-term",
+  "following",
+  "leading",
+  "leading-ink",
+  "leading-wash",
+  "asking",
+  "asking-wash",
+  "keeping",
+  "keeping-wash",
+  "harm",
+  "harm-wash",
+  "accent",
+  "accent-wash",
+] as const;
+
+export type Color = (typeof COLORS)[number];
+
+export interface DrawStyle extends Readonly<Record<Color, string>> {
+  readonly lang: Lang;
+  readonly strings: typeof EN;
+  /** Picks this language's text, without line breaks. */
+  readonly of: (both: Localized) => string;
+  readonly term: (term: number) => string;
+}
+
+/** The fill for a false belief, such as a client that wrongly thinks it holds the lock. */
+export const HATCHING = "url(#hatching)";
+
+export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
+  const colors = Object.fromEntries(COLORS.map((name) => [name, rgbOf(declared(name), theme)]));
+  const [step = 0, first = 0] = (declared("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
+  return {
+    ...(colors as Record<Color, string>),
+    lang,
+    strings: STORY_MESSAGES[lang],
+    of: (text) => oneLine(localize(text, lang)),
+    term: (term) => rgbOf(declared("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
+  };
+}
+
+const TOKENS = new Map(
+  Array.from(tokens.matchAll(/--([\w-]+):\s*([^;]+)/g), ([, name, value]) => [name, value] as const).toReversed(),
+);
+
+/** Reads a token's first declaration. Later ones are for forced colours. */
+function declared(name: string): string {
+  const value = present(TOKENS.get(name), `the token --${name}`);
+  const other = /^var\(--([\w-]+)\)$/.exec(value)?.[1];
+  return other === undefined ? value : declared(other);
+}
+
+function rgbOf(lightDark: string, theme: Appearance["theme"]): string {
+  const numbers = (lightDark.match(/[\d.]+/g) ?? []).map(Number);
+  const [percent = 0, chroma = 0, degrees = 0] = numbers.slice(theme === "light" ? 0 : 3);
+  const hue = (degrees * Math.PI) / 180;
+  return serializeHex(convertOklabToRgb({ l: percent / 100, a: chroma * Math.cos(hue), b: chroma * Math.sin(hue) }));
+}
+
+/** resvg does not know `system-ui`, misreads quoted names, and falls back to any font that has a missing glyph. */
+const FACES: Readonly<Record<Lang, string>> = {
+  en: "system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
+  "zh-CN": "system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
+};
+
+export function svgDocument(style: DrawStyle, width: number, height: number, title: string, shapes: Shapes): string {
+  const tile = { x: 0, y: 0, width: 8, height: 8 };
+  const hatching = tag(
+    "pattern",
+    { id: "hatching", ...tile, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
+    rect(tile, 0, style["harm-wash"]),
+    path("M4 0v8", { ...stroke(style.harm, 1), opacity: 0.2 }),
+  );
+  const size = { width, height, viewBox: `0 0 ${width} ${height}` };
+  return tag(
+    "svg",
+    {
+      xmlns: "http://www.w3.org/2000/svg",
+      ...size,
+      role: "img",
+      "xml:lang": style.lang,
+      "font-family": FACES[style.lang],
+    },
+    tag("title", {}, escaped(title)),
+    tag("defs", {}, hatching),
+    rect({ ...tile, width, height }, 0, style.paper),
+    shapes,
+  );
+}

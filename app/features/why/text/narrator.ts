@@ -1,0 +1,139 @@
+/** Describes a chart's events, faults and answers in the page's language. */
+import type { Phrase, Reader } from "../../../../engine/explain.ts";
+import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { describeViolation } from "../../../views/panels/violation.ts";
+import type { FaultCheck } from "../dependencies.ts";
+import { EN } from "./en.ts";
+import { ZH } from "./zh.ts";
+
+export type WhyStrings = typeof EN;
+export const MESSAGES = defineMessages({ en: EN, zh: ZH });
+
+const NAMES_MAX = 5;
+const OF_MESSAGES = new Set(["sent", "delivered", "buffered", "lost"]);
+
+export class Narrator {
+  readonly strings: WhyStrings;
+  readonly origin: Micros;
+  readonly #reader: Reader;
+  readonly #language: Language;
+
+  constructor(reader: Reader, language: Language, origin: Micros) {
+    this.strings = MESSAGES[language.lang];
+    this.origin = origin;
+    this.#reader = reader;
+    this.#language = language;
+  }
+
+  name(lane: number): string {
+    const { kind, name = "" } = this.#reader.chart.lanes[lane] ?? {};
+    return kind === "resource" || kind === "leases" ? this.strings[kind] : name;
+  }
+
+  names(lanes: readonly number[]): string {
+    const names = lanes.map((lane) => this.name(lane) || this.strings.stranger);
+    if (names.length > NAMES_MAX) return this.strings.many(names.length);
+    return this.strings === ZH ? names.join("、") : this.#language.list(names);
+  }
+
+  instant(at: Micros, digits = 3): string {
+    return this.#language.seconds(at - this.origin, digits);
+  }
+
+  span(span: Micros): string {
+    const [value, unit] = span < SECOND ? [span / MS, "ms"] : [span / SECOND, "s"];
+    return `${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)}\u00a0${unit}`;
+  }
+
+  phrase(phrase: Phrase): string {
+    const { find } = this.#language;
+    if (phrase.says === "event") return this.event(phrase.event);
+    if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
+    if (phrase.says === "rule") return this.#rule(phrase.note);
+    if (phrase.says === "breach") return describeViolation(this.#language, phrase.violation);
+    const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
+    return (this.strings.says[phrase.says] as (figures: object) => string)({
+      ...phrase,
+      ...("rules" in phrase && {
+        rules: phrase.rules
+          .split(" ")
+          .map((rule) => find(`broken.${rule}`) ?? rule)
+          .join(" · "),
+      }),
+      ...("who" in phrase && { who: named(phrase.who) }),
+      ...("other" in phrase && { other: named(phrase.other) }),
+      ...("span" in phrase && { span: this.span(phrase.span) }),
+      ...("entry" in phrase && { entry: this.strings.entry(phrase.entry) }),
+    });
+  }
+
+  /** Whether the event has a description. At every time at which anything happens, at least one event does. */
+  hasText(event: number): boolean {
+    const type = this.#reader.type(event);
+    return OF_MESSAGES.has(type) || type in this.strings.events || this.#reader.note(event) !== undefined;
+  }
+
+  event(event: number): string {
+    const [note, type] = [this.#reader.note(event), this.#reader.type(event)];
+    if (note !== undefined) return this.#note(note);
+    const who = this.name(this.#reader.lane(event));
+    if (type in this.strings.events) return this.strings.events[type as keyof WhyStrings["events"]](who);
+    return this.#message(event, type) ?? `${who}: ${type}`;
+  }
+
+  /** A label of one or two words. */
+  fault({ what, process }: Note): string {
+    return `${this.name(this.#reader.laneOf(process))} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
+  }
+
+  faults(checked: FaultCheck): string {
+    const { faults } = this.strings;
+    if (typeof checked === "string") return faults[checked];
+    const { needed, redundant, isComplete, commands } = checked;
+    const list = (indexes: readonly number[]): string =>
+      indexes.map((index) => this.#injected(index, present(commands[index], "a command"))).join(faults.separator);
+    const sentences = [
+      needed.length > 0 && faults.needed(list(needed), needed.length),
+      redundant.length > 0 && faults.redundant(list(redundant), needed.length > 0),
+      !isComplete && faults.incomplete,
+    ];
+    return sentences.filter(Boolean).join(" ") || faults.none;
+  }
+
+  #injected(index: number, { at, command }: Recorded): string {
+    const [from = 0, to = Infinity] = this.#reader.chart.commands.slice(index, index + 2);
+    const note = this.#reader.faults.find((one) => one.at === at && from <= one.event && one.event < to);
+    const who = "client" in command ? command.client : "process" in command ? command.process : null;
+    const title = `${this.name(this.#reader.laneOf(who))} ${this.#language.text(`command.${command.type}`)}`.trim();
+    const isNamed = note !== undefined && this.#language.find(`fault.${note.what}`) != null;
+    return this.strings.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1).replace(" ", "\u00a0"));
+  }
+
+  #rule({ figures }: Note): string {
+    const [rule, { rules, because }] = [String(figures["rule"]), this.strings];
+    return rule in rules
+      ? rules[rule as keyof typeof rules]
+      : because(this.#language.translateText("rule", rule, figures));
+  }
+
+  #note({ what, figures, process }: Note): string {
+    const named = (id: Note["figures"][string] | undefined) => this.name(this.#reader.laneOf(id)) || id;
+    const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
+    return this.#language.translateText("note", what, { ...figures, ...names });
+  }
+
+  #message(event: number, type: string): string | undefined {
+    const message = this.#reader.messageOf(event);
+    if (message === undefined) return undefined;
+    const [{ strings }, { find }, { kind, label, lost }] = [this, this.#language, message];
+    const [from, to] = [this.name(message.from), this.name(message.to)];
+    const name = label !== "" && (kind === "request" || kind === "response") ? "" : (find(`flight.${kind}`) ?? kind);
+    const what = `${name} ${label}`.trim();
+    if (type === "delivered") return strings.gets(to, what, from);
+    if (type === "buffered") return strings.buffers(to, what, from);
+    const isEnd = type === "lost" || (lost !== "" && message.ended === 0);
+    return isEnd ? strings.loses(from, what, to, find(`flight.lost.${lost}`) ?? lost) : strings.sends(from, what, to);
+  }
+}

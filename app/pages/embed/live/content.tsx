@@ -1,0 +1,146 @@
+/** Embeds a run without scenes, such as a link or a plain cluster. It shows the sandbox's stage on a running engine. */
+import type { ReactNode } from "react";
+import { type Micros, SECOND, type StepKind } from "../../../../engine/index.ts";
+import type { CaseOutcome } from "../../../../engine/outcomes.ts";
+import { languageOf, loadLang } from "../../../i18n/language.ts";
+import { currentLang } from "../../../i18n/store.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
+import { createLivePlayback } from "../../../playback/live/create.ts";
+import { openParameters } from "../../../playback/live/open-url.ts";
+import { verdictOf } from "../../../playback/store/lock-facts.ts";
+import { readWorld } from "../../../playback/store/worlds.ts";
+import type { Mark } from "../../../sdk/protocol.ts";
+import { describeViolation } from "../../../views/panels/violation.ts";
+import { STORY_MESSAGES } from "../../../views/story/messages.ts";
+import { engine } from "../engine.ts";
+import { MESSAGES } from "../messages.ts";
+import type { EmbedOptions } from "../options.ts";
+import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
+import { hold, reportAction, useFrame } from "../state.ts";
+import { type EmbedRun, embedRunOf, describeRun } from "./run.ts";
+import { LiveView } from "./view.tsx";
+
+/** Replaces the whole embed by another story, with its own title. */
+type SwitchStory = (story: string) => Promise<void>;
+
+let worlds = 0;
+
+/** @returns null if the options name an unknown story */
+export async function liveContent(options: EmbedOptions, switchStory: SwitchStory): Promise<EmbedContent | null> {
+  const [subject] = await Promise.all([embedRunOf(options), loadLang("en"), loadLang("zh-CN")]);
+  return subject && new LiveContent(subject, switchStory);
+}
+
+class LiveContent implements EmbedContent {
+  readonly playback: LivePlayback;
+  readonly view: ReactNode;
+  readonly acceptsCommands = true;
+  readonly #subject: EmbedRun;
+  /** Counted from the origin. */
+  readonly #marks = new Map<Mark, Micros>([["start", 0]]);
+  readonly #unsubscribe: () => void;
+  #opened: Promise<void> | null = null;
+  #previousAt: Micros = 0;
+
+  constructor(subject: EmbedRun, switchStory: SwitchStory) {
+    const { coordinator, lastError, dispose } = engine;
+    worlds += 1;
+    this.playback = createLivePlayback(`frame-${worlds}`, {
+      connect: async (name) => ({ name, coordinator, lastError, dispose, inPageBecause: null }),
+      onDispatch: reportAction,
+      switchStory,
+    });
+    this.#subject = subject;
+    const overlap = subject.outcome && firstOverlap(subject.outcome);
+    if (typeof overlap === "number") this.#marks.set("overlap", overlap);
+    if (subject.outcome !== null) this.#marks.set("verdict", subject.outcome.endsAt);
+    this.view = <LiveView key={this.playback.world} player={this.playback} subject={subject} show={this} />;
+    this.#unsubscribe = this.playback.subscribe(() => this.#stopAtMarks());
+  }
+
+  get #at(): Micros {
+    const { at, origin } = this.playback.position();
+    return at - origin;
+  }
+
+  get #landmark(): StepKind {
+    return this.playback.view().lock === null ? "role" : "lock";
+  }
+
+  about() {
+    const { outcome } = this.#subject;
+    const { title } = describeRun(this.#subject, STORY_MESSAGES[currentLang()], this.playback.info().isEdited);
+    return { title, steps: [], marks: [...this.#marks.keys()], endsAt: outcome && outcome.endsAt / SECOND };
+  }
+
+  status(): ContentStatus {
+    const [{ view, status, problems, isEdited }, lang] = [readWorld(this.playback.world), currentLang()];
+    const isOver =
+      (view.lab !== null && verdictOf(view.lab).is === "over") ||
+      this.#at >= (this.#marks.get("verdict") ?? Number.POSITIVE_INFINITY);
+    const verdict = () =>
+      isEdited === true ? MESSAGES[lang].changed : describeRun(this.#subject, STORY_MESSAGES[lang]).verdict;
+    return {
+      step: null,
+      stopped: view.violation !== null ? "rule" : isOver ? "end" : null,
+      verdict: isOver ? verdict() : null,
+      violation: view.violation && describeViolation(languageOf(lang), view.violation),
+      failed: problems.findLast(({ kind }) => status === "failed" || kind === "link")?.kind ?? null,
+    };
+  }
+
+  showPoster = async () => undefined;
+  load = () => (this.#opened ??= this.#open());
+  begin = this.load;
+  play = () => this.playback.play();
+  next = () => this.playback.step(this.#landmark);
+  back = () => this.playback.stepBack(this.#landmark);
+
+  async seek(to: Mark): Promise<void> {
+    const at = this.#timeOf(to);
+    if (at === undefined) throw new RequestError({ rule: "unknown-mark", allowed: [...this.#marks.keys()] });
+    this.playback.pause();
+    await this.playback.runTo(this.playback.position().origin + at);
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    void this.playback.close();
+  }
+
+  async #open(): Promise<void> {
+    const { link = "", at, autoplay: _, ...parameters } = useFrame.getState().options;
+    await openParameters(this.playback, parameters, link, false);
+    if (at !== undefined) await this.seek(at);
+  }
+
+  #timeOf(mark: Mark | undefined): Micros | undefined {
+    return typeof mark === "number" ? Math.round(mark * SECOND) : mark && this.#marks.get(mark);
+  }
+
+  /** Playback stops only when it crosses a mark, so the user can play on from there. */
+  #stopAtMarks(): void {
+    const [before, at] = [this.#previousAt, this.#at];
+    this.#previousAt = at;
+    const [{ playing, origin }, { started, options }] = [this.playback.position(), useFrame.getState()];
+    if (!playing || !started) return;
+    const ends = [this.#timeOf(options.until), this.#timeOf("verdict")];
+    const end = ends.find((time) => time !== undefined && before < time && time <= at);
+    if (end === undefined) return;
+    if (end === ends[1]) this.playback.pause();
+    else hold("until");
+    void this.playback.seek(origin + end);
+  }
+}
+
+/** The first time that two clients both think they hold the lock. */
+function firstOverlap({ seen }: CaseOutcome): Micros | undefined {
+  const holds = ("lanes" in seen ? seen.lanes : []).flatMap(({ bands }) =>
+    bands.filter(({ kind }) => kind === "holds" || kind === "wrong"),
+  );
+  const isShared = (at: Micros): boolean => holds.filter(({ from, to }) => from <= at && at < to).length > 1;
+  return holds
+    .map(({ from }) => from)
+    .toSorted((a, b) => a - b)
+    .find(isShared);
+}

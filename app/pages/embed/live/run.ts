@@ -1,0 +1,63 @@
+/** Finds the run that an embed's options name, and its title, without starting an engine. */
+import { CASES } from "virtual:cases";
+import { COURSE } from "virtual:course";
+import type { RunSpec } from "../../../../engine/index.ts";
+import type { CaseOutcome } from "../../../../engine/outcomes.ts";
+import { languageOf } from "../../../i18n/language.ts";
+import { defineMessages, oneLine } from "../../../i18n/messages.ts";
+import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../../playback/live/subjects.ts";
+import { specOf } from "../../../playback/live/open-url.ts";
+import type { SharedRun } from "../../../shared/link/link.ts";
+import type { StoryStrings } from "../../../views/story/messages.ts";
+import { EN } from "../../catalog/en.ts";
+import { describeEnding } from "../../catalog/entry.ts";
+import { ZH } from "../../catalog/zh.ts";
+import { MESSAGES } from "../messages.ts";
+import type { EmbedOptions } from "../options.ts";
+
+const CATALOG_MESSAGES = defineMessages({ en: EN, zh: ZH });
+
+export interface EmbedRun {
+  readonly story: string | undefined;
+  /** Used if there is no story. */
+  readonly spec: RunSpec;
+  readonly outcome: CaseOutcome | null;
+}
+
+/** @returns null if the options name an unknown story */
+export async function embedRunOf(options: EmbedOptions): Promise<EmbedRun | null> {
+  const linked =
+    options.link === undefined ? null : (await import("../../../shared/link/link.ts")).decodeLink(options.link);
+  if (linked?.ok) return { story: await writtenStoryIn(linked.value), spec: linked.value.spec, outcome: null };
+  const { story = options.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = options;
+  if (story !== undefined && !CASES.has(story) && COURSE.every(({ id }) => id !== story)) return null;
+  return { story, spec: specOf(options, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
+}
+
+async function writtenStoryIn({ view, spec, commands }: SharedRun): Promise<string | undefined> {
+  if (view.story === undefined) return undefined;
+  const { isAsWritten, storyNamed } = await import("../../../playback/live/stories.ts");
+  const story = storyNamed(view.story);
+  return story !== undefined && isAsWritten(story, spec, commands) ? story.id : undefined;
+}
+
+/** @param isEdited the user has changed the run since it was opened */
+export function describeRun(
+  { spec: { seed, config }, outcome, ...subject }: EmbedRun,
+  strings: StoryStrings,
+  isEdited = false,
+) {
+  const story = isEdited ? undefined : subject.story;
+  const { find } = languageOf(strings.lang);
+  const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
+  const scriptTitle = COURSE.find(({ id }) => id === story)?.title;
+  const system = find(`lab.system.${config.lab?.system}`) ?? (config.system === "etcd" ? "etcd" : "Raft");
+  const ending = outcome && describeEnding(outcome.ending, CATALOG_MESSAGES[strings.lang]);
+  return {
+    title: scriptTitle
+      ? oneLine(strings.of(scriptTitle))
+      : (ofCase("") ?? MESSAGES[strings.lang].cluster(system, config.lab?.servers ?? config.members, seed)),
+    about: ofCase(".about") ?? "",
+    verdict: ending && [ending.verdict, ending.more].filter(Boolean).join(" · "),
+  };
+}

@@ -1,0 +1,97 @@
+/** Embeds a story with scenes. It plays a replay, and needs the engine only for an action, another chapter or a link. */
+import type { ReactNode } from "react";
+import { localize, oneLine } from "../../../i18n/messages.ts";
+import { currentLang } from "../../../i18n/store.ts";
+import type { PresentationPlayback, StoryBundle } from "../../../playback/replay/controls.ts";
+import { createPresentation } from "../../../playback/replay/create-presentation.ts";
+import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
+import { legTo } from "../../../playback/replay/stops.ts";
+import type { Mark } from "../../../sdk/protocol.ts";
+import { engine } from "../engine.ts";
+import type { EmbedOptions } from "../options.ts";
+import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
+import { hold, reportAction, useFrame } from "../state.ts";
+import { Marks } from "./marks.ts";
+import { StoryView, whyStopped } from "./view.tsx";
+
+export class StoryContent implements EmbedContent {
+  readonly playback: PresentationPlayback;
+  readonly view: ReactNode;
+  readonly #marks: Marks;
+  readonly #at: Mark | undefined;
+  /** The playback time of the poster. A scene that the options name is shown at its end until it is played. */
+  #posterTime: number | null = null;
+
+  constructor(bundle: StoryBundle, { at, until }: EmbedOptions) {
+    this.playback = createPresentation(bundle, (task) => task(engine.coordinator), {
+      onDispatch: reportAction,
+      ...(until !== undefined && {
+        until: { time: () => this.#marks.playbackTime(until), reached: () => hold("until") },
+      }),
+    });
+    this.#marks = new Marks(this.playback);
+    this.#at = at;
+    this.view = <StoryView key={bundle.story.id} presentation={this.playback} />;
+  }
+
+  get acceptsCommands(): boolean {
+    const { replay, at } = this.playback.state;
+    return replay.own.filter((action) => action.at <= at).length < COMMANDS_MAX;
+  }
+
+  about() {
+    const { story, state } = this.playback;
+    return {
+      title: oneLine(localize(state.chapter.title, currentLang())),
+      steps: this.#marks.steps,
+      marks: this.#marks.all,
+      endsAt: story.endsAt,
+    };
+  }
+
+  status(): ContentStatus {
+    const [{ state, story, isWaiting }, lang] = [this.playback, currentLang()];
+    const { scenes } = state.chapter;
+    const scene = scenes[state.scene];
+    const [title, caption] =
+      scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.words, lang)];
+    const violatedIn = scenes.findLast(({ from }) => from <= (state.replay.broken?.at ?? -1));
+    return {
+      step: { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption },
+      stopped: whyStopped(state) ?? (isWaiting ? "scene" : null),
+      verdict: isFinished(state) ? `${title} ${caption}` : null,
+      violation: violatedIn === undefined ? null : localize(violatedIn.words, lang),
+      failed: state.failed ? "engine-failed" : null,
+    };
+  }
+
+  load = async () => undefined;
+  close = () => this.playback.pause();
+  next = () => this.playback.next();
+  back = () => this.playback.back();
+
+  async showPoster(): Promise<void> {
+    if (this.#at === undefined) return;
+    await this.#marks.goTo(this.#at, false);
+    this.#posterTime = this.playback.state.playbackTime;
+  }
+
+  async begin(): Promise<void> {
+    if (this.#at === undefined) this.playback.scrub(0);
+    else await this.showPoster();
+  }
+
+  play(): void {
+    const { state, stops, progress, isWaiting } = this.playback;
+    const stop = stops[progress.getState().stop];
+    if (this.#posterTime === state.playbackTime && this.#at !== "verdict" && isWaiting && stop !== undefined)
+      this.playback.scrub(legTo(stop, state).from);
+    this.#posterTime = null;
+    this.playback.play();
+  }
+
+  async seek(to: Mark, plays: boolean): Promise<void> {
+    await this.#marks.goTo(to, plays);
+    if (useFrame.getState().options.size === "talk") this.playback.prepare();
+  }
+}

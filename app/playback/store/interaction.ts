@@ -1,0 +1,41 @@
+/** UI state shared by the stage and the panels: the hovered or opened message, the open menu and the write target. */
+import { useStore } from "zustand";
+import { createStore, type StoreApi } from "zustand/vanilla";
+import type { MessageId, ProcessId, WorldId } from "../../../engine/index.ts";
+import { useWorldId } from "../live/use.ts";
+
+/** A position in the window, in CSS pixels. */
+interface At {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface StageInteraction {
+  readonly pointedAt: MessageId | null;
+  readonly opened: (At & { readonly message: MessageId }) | null;
+  readonly menu: (At & { readonly member: ProcessId; readonly byKey: boolean }) | null;
+  /** The member that the write field sends to. Null means the leader. */
+  readonly writeThrough: ProcessId | null;
+  /** Incremented to make the write field take the focus. */
+  readonly writeFocusCount: number;
+}
+
+const stores = new Map<WorldId, StoreApi<StageInteraction>>();
+
+export function interactionOf(world: WorldId): StoreApi<StageInteraction> {
+  const known = stores.get(world);
+  if (known !== undefined) return known;
+  const made = createStore<StageInteraction>(() => ({
+    pointedAt: null,
+    opened: null,
+    menu: null,
+    writeThrough: null,
+    writeFocusCount: 0,
+  }));
+  stores.set(world, made);
+  return made;
+}
+
+export function useInteraction<T>(selector: (interaction: StageInteraction) => T): T {
+  return useStore(interactionOf(useWorldId()), selector);
+}

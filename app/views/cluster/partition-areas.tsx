@@ -1,0 +1,61 @@
+/** Draws the sides of a partition. Each says whether it has a quorum, and the Heal button sits between them. */
+import type { ProcessId } from "../../../engine/index.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
+import { isQuorum } from "../../playback/store/conf.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { confOf } from "../../playback/store/selectors.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import type { PartitionArea, StageLayout } from "./geometry.ts";
+import css from "./grounds.module.css";
+
+export default function PartitionAreas({ layout: { grounds, clientsBelow, scale } }: { readonly layout: StageLayout }) {
+  const text = useText();
+  const player = usePlayer();
+  const [first, second] = grounds;
+  if (first === undefined || second === undefined) return null;
+  const gap = {
+    left: (first.x + first.width + second.x) / 2,
+    top: first.y + 68 * scale,
+  };
+  return (
+    <div data-narrow={clientsBelow ? "" : undefined}>
+      {grounds.map((ground) => (
+        <Side key={ground.ids.join()} ground={ground} />
+      ))}
+      <span className={css["gap"]} style={gap}>
+        <Button onClick={() => void player.dispatch({ type: "heal" })}>{text("member.menu.reconnect")}</Button>
+      </span>
+    </div>
+  );
+}
+
+function Side({ ground: { ids, x, y, width, height } }: { readonly ground: PartitionArea }) {
+  const text = useText();
+  const can = useView((view) => quorumOf(view, ids).can);
+  const label = useView((view) => text(`side.${can}`, quorumOf(view, ids)));
+  return (
+    <div
+      className={css["ground"]}
+      data-can={can}
+      style={{ left: x, top: y, width, height }}
+      role="group"
+      aria-label={ids.join(" ")}
+    >
+      {label}
+    </div>
+  );
+}
+
+/** Whether a side has a quorum. Only running voters count, and systems without elections have none. */
+export function quorumOf(view: Mirror, ids: readonly string[]) {
+  const conf = confOf(view);
+  if (conf === null) return { can: "apart", count: ids.length, all: view.memberIds.length } as const;
+  const isHere = (id: ProcessId): boolean => ids.includes(id) && view.members.get(id)?.liveness === "running";
+  const voters = [...new Set([...conf.voters, ...conf.votersOutgoing])];
+  return {
+    can: isQuorum(conf, isHere) ? "decide" : "nothing",
+    count: voters.filter(isHere).length,
+    all: voters.length,
+  } as const;
+}

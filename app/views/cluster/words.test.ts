@@ -1,6 +1,0 @@
-import { expect, it } from "vitest";
-import { shorten } from "./words.ts";
-
-it("a word that is shortened keeps its characters whole", () => {
-  expect([shorten("pears", 4), shorten("🍐🍐🍐", 4)]).toEqual(["pea…", "🍐…"]);
-});

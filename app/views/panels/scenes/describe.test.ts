@@ -1,0 +1,206 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { type Command, DEFAULT_CONFIG, type ProcessId, type RunScene, type RunSpec } from "../../../../engine/index.ts";
+import { Live } from "../../../../engine/scenario/live.ts";
+import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import { ALL_STORIES, COURSE } from "../../../../engine/story/catalog.ts";
+import { perform } from "../../../../engine/story/perform.ts";
+import { recordReplay } from "../../../../engine/story/record-replay.ts";
+import { isSo, type Plot } from "../../../../engine/replay.ts";
+import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
+import { languageOf, loadLang } from "../../../i18n/language.ts";
+import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../playback/store/mirror.ts";
+import { lastLines } from "../raft/listing.ts";
+import { describeScene } from "./describe.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+const id = (name: string) => name as ProcessId;
+const ids = (names: string) => names.split(" ").map(id);
+const RAFT: RunSpec = { seed: 7, config: DEFAULT_CONFIG };
+
+function plot(spec: RunSpec, endsAt: number, ...deeds: readonly (readonly [number, Command])[]): Plot {
+  return {
+    spec,
+    startsAt: 0,
+    endsAt,
+    steps: deeds.map(([at, command]) => ({ when: { at }, deed: { do: "command", command } })),
+  };
+}
+const story = (name: string) => ALL_STORIES.find((one) => one.id === name) as Plot;
+const crash = (name: string): Command => ({ type: "crash", process: id(name) });
+const write = (value: string): Command => ({ type: "write", client: id("c1"), member: id("n5"), value });
+const typed = (text: string): Command => ({ type: "console", client: id("c2"), input: { do: "line", text } });
+const txn = (value: string) => typed(`txn\nvalue("a") = "${value}"\n\nput b 1\n\nput c 1\n`);
+
+function endOf(run: Plot): Mirror {
+  const { commands, endsAt } = perform(ALL_SYSTEMS, run, []);
+  const live = new Live(run.spec, null, ALL_SYSTEMS);
+  while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
+  return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
+}
+const told = (scene: RunScene, run: Plot, own = true) =>
+  describeScene(scene, languageOf("en"), own, run.spec.config.lab !== undefined);
+const titles = (run: Plot, own = true): string[] => endOf(run).scenes.map((scene) => told(scene, run, own).title);
+
+const RUNS = {
+  crash: plot(RAFT, 2, [1, crash("n5")], [1.5, { type: "restart", process: id("n5") }]),
+  split: plot(
+    RAFT,
+    4,
+    [0.4, write("pear")],
+    [0.8, { type: "partition", groups: [ids("n1 n5"), ids("n2 n3 n4")] }],
+    [0.81, write("fig")],
+    [3, { type: "heal" }],
+  ),
+  minority: plot(RAFT, 5, [0.5, crash("n1")], [0.6, crash("n2")], [0.7, crash("n5")]),
+  put: plot(SUBJECT_SPECS.etcd, 4, [3, typed("put a 1")]),
+  txn: plot(
+    SUBJECT_SPECS.etcd,
+    9,
+    [2, typed("put a 1")],
+    [3, txn("1")],
+    [4, txn("2")],
+    [5, typed("get a; lease grant 2")],
+  ),
+  unanswered: plot(SUBJECT_SPECS.etcd, 12, [3, crash("n1")], [3.01, crash("n3")], [3.02, typed("put a 1")]),
+  pause: story("pause-open-write"),
+  fence: story("pause-fenced-write"),
+  failover: story("failover-forgets"),
+  figure8: story("figure-8"),
+  refused: story("vote-refused"),
+};
+
+beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
+
+describe("a run that nobody scripted", () => {
+  it.each(Object.entries(RUNS))("says only what is so on its film, in both languages: %s", (_name, run) => {
+    const replay = recordReplay(ALL_SYSTEMS, run);
+    const { scenes } = endOf(run);
+    expect(scenes.length).toBeGreaterThan(3);
+    for (const [i, scene] of scenes.entries()) {
+      const { title, words, says = [], like = [] } = told(scene, run);
+      const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
+      expect(chinese.title).toMatch(/\p{Script=Han}/u);
+      expect(title + words + chinese.title + chinese.words).not.toMatch(/undefined|null|NaN|–|\{/);
+      expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
+      // A film has one picture of an instant: after the last deed in it.
+      if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
+      expect([title, says.filter((fact) => !isSo(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
+    }
+  });
+
+  it("tells a crash, the election and the return, and how long the candidate waited", () => {
+    expect(titles(RUNS.crash)).toMatchInlineSnapshot(`
+      [
+        "n5 asks for votes.",
+        "n5 leads.",
+        "You crashed n5.",
+        "n2 asks for votes.",
+        "n2 leads.",
+        "You restarted n5.",
+      ]
+    `);
+    expect(told(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).words).toMatchInlineSnapshot(
+      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5."`,
+    );
+  });
+  it("tells a write that the minority loses", () =>
+    expect(titles(RUNS.split)).toMatchInlineSnapshot(`
+      [
+        "n5 asks for votes.",
+        "n5 leads.",
+        "You write “pear”.",
+        "“pear” is committed.",
+        "You partitioned the cluster: n1 n5 | n2 n3 n4.",
+        "You write “fig”.",
+        "n2 asks for votes.",
+        "n5 steps down.",
+        "n2 leads.",
+        "n1 cannot reach a quorum.",
+        "n5 cannot reach a quorum.",
+        "No answer for “fig”.",
+        "You healed the partition.",
+        "n2 steps down.",
+        "n5 asks for votes.",
+        "n2 refuses to vote for n5.",
+        "n4 asks for votes.",
+        "n5 asks again.",
+        "n2 asks for votes.",
+        "n2 leads.",
+        "n1 drops an entry.",
+        "n5 drops an entry.",
+      ]
+    `));
+  it("tells once of each that asks for votes in vain", () =>
+    expect(titles(RUNS.minority).slice(5).sort()).toEqual(["n3 cannot reach a quorum.", "n4 cannot reach a quorum."]));
+  it("tells the console's put in four scenes, and nothing of other clients", () =>
+    expect(titles(RUNS.put).slice(3)).toMatchInlineSnapshot(`
+      [
+        "You ask n3: put a=1",
+        "n3 forwards it to n2, the leader.",
+        "3 disks have it: committed.",
+        "n3 answers: OK.",
+      ]
+    `));
+  it("tells that a put without a majority gets no answer", () =>
+    expect(titles(RUNS.unanswered).slice(5)).toMatchInlineSnapshot(`
+      [
+        "You ask n2: put a=1",
+        "n2 appends it to the log.",
+        "n2 steps down.",
+        "n2 cannot reach a quorum.",
+        "etcdctl stops waiting.",
+      ]
+    `));
+  it("tells a lock story from its start, and lays none of its deeds on the reader", () =>
+    expect(titles(RUNS.pause, false)).toMatchInlineSnapshot(`
+      [
+        "A gets the lock.",
+        "A is paused.",
+        "A's lock expires.",
+        "B and A both think they hold the lock.",
+        "B writes to the resource.",
+        "A resumes.",
+        "A no longer claims the lock.",
+        "A writes, and an update is lost.",
+        "B no longer claims the lock.",
+      ]
+    `));
+
+  it("says that a waiter's lease expires, if it was dead when the lock came to it", () => {
+    const { spec, startsAt } = story("three-clients-mended");
+    const run = { ...plot(spec, 30, [2, crash("c1")], [9, crash("c2")]), startsAt };
+    expect(titles(run).filter((title) => title.endsWith("expires."))).toEqual([
+      "A's lock expires.",
+      "B's lease expires.",
+    ]);
+  });
+
+  it("knows which branch of a transaction ran, and when the console's lease ends", () => {
+    const own = [...(endOf(RUNS.txn).etcd?.requests.values() ?? [])].filter(
+      ({ client, method }) => client === "c2" && method === "KV/Txn",
+    );
+    expect(own.map(({ otherwise }) => otherwise)).toEqual([undefined, true]);
+    expect(titles(RUNS.txn).filter((title) => /FAILURE|Your lease/.test(title))).toHaveLength(2);
+  });
+
+  it("has the same scenes when it is played in pieces, and gone back in", async () => {
+    const coordinator = createCoordinator(ALL_SYSTEMS, null);
+    const { commands } = perform(ALL_SYSTEMS, RUNS.split, []);
+    const moments = [await coordinator.open("run", RAFT, commands, null)];
+    moments.push(await coordinator.advance("run", 3_500_000, ALL), await coordinator.seek("run", 1_300_000));
+    moments.push(await coordinator.advance("run", 2_000_000, ALL), await coordinator.advance("run", 4_000_000, ALL));
+    expect(moments.reduce((view, { delta }) => applyDelta(view, delta), EMPTY_MIRROR).scenes).toEqual(
+      endOf(RUNS.split).scenes,
+    );
+  });
+
+  it("puts each member that runs at its line of Raft's code", () => {
+    const lines = lastLines(endOf(plot(RAFT, 1.5, [1, crash("n5")])));
+    expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code[0])).toEqual([
+      "apply what is committed",
+      "commit it and all before; apply",
+      undefined,
+    ]);
+  });
+});

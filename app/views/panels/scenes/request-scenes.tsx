@@ -1,0 +1,51 @@
+/** The scenes of the console's latest request, numbered as in the Story tab, on the stage and on the timeline. */
+import type { Micros } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
+import { usePlayer } from "../../../playback/live/use.ts";
+import { isOver, requestScenes } from "../../../playback/store/request-scenes.ts";
+import { readWorld } from "../../../playback/store/worlds.ts";
+import { SceneList } from "./scene-list.tsx";
+import { MESSAGES } from "./messages.ts";
+import css from "./scenes.module.css";
+import { useScenes } from "./use-scenes.ts";
+
+const SLOW = 0.01;
+/** A request that took longer than this was mostly waiting. */
+const SLOWED_MAX: Micros = 300_000;
+
+export function RequestScenes() {
+  const { panel } = useMessages(MESSAGES);
+  const player = usePlayer();
+  const { shown, all } = useScenes();
+  const life = requestScenes(shown, all);
+  const [first, last] = [life[0], life.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  return (
+    <div className={css["life"]}>
+      <SceneList label={panel.lastRequest} scenes={life} present={requestScenes(shown).at(-1)?.n} />
+      {isOver(life) && last.at - first.at < SLOWED_MAX ? (
+        <div className={css["links"]}>
+          <button type="button" onClick={() => void watchSlowly(player, first.at, last.at)}>
+            {panel.slowMotion}
+          </button>
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+/** Replays an interval in slow motion, then restores the speed unless the user has changed it. */
+async function watchSlowly(player: LivePlayback, from: Micros, to: Micros): Promise<void> {
+  const { speed, spec } = readWorld(player.world);
+  player.pause();
+  await player.seek(from);
+  document.querySelector("main")?.scrollIntoView({ block: "nearest" });
+  player.setSpeed(SLOW);
+  player.play();
+  const off = player.onFrame(({ at }) => {
+    if (readWorld(player.world).spec === spec && at >= from && at <= to + spec.config.network.latencyMax) return;
+    off();
+    if (readWorld(player.world).speed === SLOW) player.setSpeed(speed);
+  });
+}
