@@ -1,4 +1,5 @@
 /** No promise of the SDK waits for ever, whatever happens to its frame. */
+import type { StoryElement } from "../../app/sdk/element.ts";
 import { expect, test } from "./host.ts";
 
 const STORY = "crash-the-leader";
@@ -36,7 +37,7 @@ for (const change of ["removed", "given another story"] as const)
     const element = `<lockstep-story story="${STORY}"></lockstep-story>`;
     await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script>${element}`));
     const rule = await page.evaluate(async (how) => {
-      const story = document.querySelector("lockstep-story");
+      const story = document.querySelector<StoryElement>("lockstep-story");
       const stage = await story?.ready;
       await stage?.set({ speed: 0.001 });
       const waiting = stage?.until("overlap").catch((error: { rule: string }) => error.rule);

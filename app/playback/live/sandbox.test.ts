@@ -5,7 +5,7 @@ import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { beliefsOf, levelsOf } from "../../views/panels/lock/beliefs.ts";
+import { beliefsOf, levelsOf } from "../../views/panels/lock/holds-draw.ts";
 import { marksOf } from "../../views/panels/timeline-marks.ts";
 import { linkFragment } from "../link.ts";
 import { rowsOf } from "../store/lock-facts.ts";

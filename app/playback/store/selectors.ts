@@ -3,18 +3,13 @@
  * components render only on real changes.
  */
 import {
-  type ClientView,
   type ConfView,
-  type Flight,
   isDown,
   type Liveness,
-  type LogView,
   type MemberView,
-  type MessageId,
   type Micros,
   type ProcessId,
   type Role,
-  type ServerView,
   type StepKind,
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
@@ -24,10 +19,6 @@ import type { RunState } from "./worlds.ts";
 export const memberIds = (view: Mirror): readonly ProcessId[] => view.memberIds;
 export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
 
-export const memberOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView | null =>
-    view.members.get(id) ?? null;
 export const livenessOf =
   (id: ProcessId) =>
   (view: Mirror): Liveness =>
@@ -36,40 +27,7 @@ export const roleOf =
   (id: ProcessId) =>
   (view: Mirror): Role =>
     view.members.get(id)?.role ?? "follower";
-export const termOf =
-  (id: ProcessId) =>
-  (view: Mirror): number =>
-    view.members.get(id)?.term ?? 0;
-export const ballotsOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView["ballots"] =>
-    view.members.get(id)?.ballots ?? null;
-export const valueOf =
-  (id: ProcessId) =>
-  (view: Mirror): string | null =>
-    view.members.get(id)?.value ?? null;
-export const panicOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView["panic"] =>
-    view.members.get(id)?.panic ?? null;
-export const logOf =
-  (id: ProcessId) =>
-  (view: Mirror): LogView | null =>
-    view.logs.get(id) ?? null;
-export const clientOf =
-  (id: ProcessId) =>
-  (view: Mirror): ClientView | null =>
-    view.clients.get(id) ?? null;
-export const flightOf =
-  (id: MessageId) =>
-  (view: Mirror): Flight | null =>
-    view.flights.get(id) ?? null;
 
-/** The role of a server that holds no elections. Null for a Raft member. */
-export const serverOf =
-  (id: ProcessId) =>
-  (view: Mirror): ServerView["role"] | null =>
-    view.lab?.servers.find((server) => server.id === id)?.role ?? null;
 /** Whether a leader has ever been elected. Some views load only then. */
 export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
 /** Whether clients can be served: a leader has been elected, or the system needs none. */

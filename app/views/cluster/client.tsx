@@ -1,7 +1,6 @@
 import { type KeyboardEvent, memo } from "react";
 import type { ProcessId, RequestView, WriteView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { clientOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/live/use.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
@@ -20,7 +19,7 @@ interface Props {
 /** A client beside the ring, with its current step, the member that it talks to, and its last writes. */
 export const Client = memo(function Client({ id, layout, onWrite }: Props) {
   const { text } = useLanguage();
-  const client = useView(clientOf(id));
+  const client = useView((view) => view.clients.get(id) ?? null);
   const requests = useView((view) => view.etcd?.requests ?? null);
   const isConsole = useView((view) => view.etcd?.console?.id === id);
   const place = layout.places.get(id);

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { flightOf, originOf } from "../../playback/store/selectors.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld } from "../../playback/live/use.ts";
 import { PopoverAt } from "../../shared/ui/popover.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
@@ -21,7 +21,7 @@ interface Props {
 export default function FlightPopover({ message, x, y, onClose }: Props) {
   const language = useLanguage();
   const { text } = language;
-  const flight = useView(flightOf(message));
+  const flight = useView((view) => view.flights.get(message) ?? null);
   const [last, setLast] = useState<Flight | null>(flight);
   if (flight !== null && flight !== last) setLast(flight);
   const shown = flight ?? last;

@@ -2,7 +2,6 @@ import { useEffect, useRef } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
-import { flightOf } from "../../playback/store/selectors.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
@@ -12,7 +11,7 @@ export default function FlightTip({ id, layout }: { readonly id: MessageId; read
   const language = useLanguage();
   const player = usePlayer();
   const tip = useRef<HTMLParagraphElement>(null);
-  const flight = useView(flightOf(id));
+  const flight = useView((view) => view.flights.get(id) ?? null);
   useEffect(
     () =>
       player.onFrame((view, now) => {

@@ -2,16 +2,11 @@ import { type KeyboardEvent, lazy, memo, type MouseEvent, Suspense } from "react
 import { type Ballot, isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import {
-  ballotsOf,
   confPlaceOf,
   leaderOrPrimary,
   livenessOf,
-  panicOf,
   roleOf,
-  serverOf,
   subjectOf,
-  termOf,
-  valueOf,
   votersCount,
 } from "../../playback/store/selectors.ts";
 import { majority } from "../../playback/store/conf.ts";
@@ -46,13 +41,13 @@ interface Props {
 export const Member = memo(function Member({ id, layout, actions, caught }: Props) {
   const language = useLanguage();
   const role = useView(roleOf(id));
-  const term = useView(termOf(id));
-  const server = useView(serverOf(id));
+  const term = useView((view) => view.members.get(id)?.term ?? 0);
+  const server = useView((view) => view.lab?.servers.find((one) => one.id === id)?.role ?? null);
   const liveness = useView(livenessOf(id));
-  const value = useView(valueOf(id));
+  const value = useView((view) => view.members.get(id)?.value ?? null);
   // Only the Raft sandbox's register has a single value to show.
   const plain = useWorld((world) => subjectOf(world) !== "raft");
-  const panic = useView(panicOf(id));
+  const panic = useView((view) => view.members.get(id)?.panic ?? null);
   const primaryId = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
   const stand = useView(confPlaceOf(id));
   const place = layout.places.get(id);
@@ -165,7 +160,7 @@ const RANK: Readonly<Record<Ballot, number>> = { granted: 0, asked: 1, refused: 
 /** The votes that a candidate has counted, with a bar at the quorum. */
 const Ballots = memo(function Ballots({ id, layout }: { readonly id: ProcessId; readonly layout: StageLayout }) {
   const { text } = useLanguage();
-  const ballots = useView(ballotsOf(id));
+  const ballots = useView((view) => view.members.get(id)?.ballots ?? null);
   const liveness = useView(livenessOf(id));
   const role = useView(roleOf(id));
   const members = useView(votersCount);

@@ -1,6 +1,5 @@
 import type { MemberView } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { panicOf } from "../../playback/store/selectors.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { useView } from "../../playback/live/use.ts";
 import css from "./stage.module.css";
@@ -34,7 +33,7 @@ function Panics() {
 
 function Panic({ id }: { readonly id: MemberView["id"] }) {
   const text = useText();
-  const panic = useView(panicOf(id));
+  const panic = useView((view) => view.members.get(id)?.panic ?? null);
   if (panic === null) return null;
   return (
     <details>

@@ -14,13 +14,7 @@ export default function ProcessMenu(props: ComponentProps<typeof MemberMenu>) {
   return isClient ? <ClientMenu {...props} /> : <MemberMenu {...props} />;
 }
 
-interface Props {
-  readonly id: ProcessId;
-  readonly x: number;
-  readonly y: number;
-  readonly byKey: boolean;
-  readonly onClose: () => void;
-}
+type Props = Omit<ComponentProps<typeof MemberMenu>, "onWrite">;
 
 /** The context menu of a lock client, with the most instructive faults first. */
 function ClientMenu({ id, ...at }: Props) {

@@ -146,7 +146,7 @@ function headlineFor(
     externalClient.claims.map(({ status, lock, isStuck }) => ({ ...externalClient, status, lock, isStuck })),
   );
   const first = (status: ClaimStatus, lock?: string) =>
-    claims.find((one) => one.standing === status && one.lock === (lock ?? one.lock));
+    claims.find((one) => one.status === status && one.lock === (lock ?? one.lock));
   const [lost, dropped] = [first("lost"), first("dropped")];
   const holder = first("holds", lost?.lock);
   if (lost !== undefined)

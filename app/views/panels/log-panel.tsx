@@ -6,7 +6,6 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { Range } from "../../shared/ui/field.tsx";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { logOf, memberOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/live/use.ts";
 import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
 import { describeEntry, describeUncommitted, type LogBox, rowOf } from "./log-rows.ts";
@@ -175,9 +174,9 @@ const anyCompacted = (view: Mirror): boolean => {
 
 function LogRow({ id, compacted }: { readonly id: ProcessId; readonly compacted: boolean }) {
   const { text } = useLanguage();
-  const member = useView(memberOf(id));
-  const lastTerm = useView((view) => logOf(id)(view)?.cells.at(-1)?.term ?? 0);
-  const before = useView((view) => (logOf(id)(view)?.firstIndex ?? 1) - 1);
+  const member = useView((view) => view.members.get(id) ?? null);
+  const lastTerm = useView((view) => view.logs.get(id)?.cells.at(-1)?.term ?? 0);
+  const before = useView((view) => (view.logs.get(id)?.firstIndex ?? 1) - 1);
   if (member === null) return null;
   return (
     <tr>

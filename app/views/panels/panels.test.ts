@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import {
+  type LeadershipInterval,
   type LogView,
   type Note,
   type ProcessId,
-  type LeadershipInterval,
   RULES,
   type ViolationView,
 } from "../../../engine/index.ts";
@@ -12,7 +12,7 @@ import { describeViolation } from "./violation.ts";
 import { cellState } from "./log-rows.ts";
 import { latestNotes } from "./note-line.tsx";
 import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
-import { writeStage } from "./write-stage.ts";
+import { writeStage } from "./write-results.tsx";
 
 const S = 1_000_000;
 const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({

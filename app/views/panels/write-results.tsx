@@ -1,11 +1,9 @@
-import type { ProcessId, ReadView, WriteView } from "../../../engine/index.ts";
+import type { LogView, MemberView, ProcessId, ReadView, WriteView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { clientOf, logOf, memberOf } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/live/use.ts";
 import "../../shared/ui/css.ts";
 import css from "./panels.module.css";
-import { writeStage } from "./write-stage.ts";
 
 const LISTED = 6;
 const READS_LISTED = 4;
@@ -17,8 +15,8 @@ interface WritesProps {
 
 /** Lists each write with its progress through the logs, and each read with its result. */
 export default function WriteResults({ clients, members }: WritesProps) {
-  const writes = useView((view) => clients.some((id) => (clientOf(id)(view)?.writes.length ?? 0) > 0));
-  const reads = useView((view) => clients.some((id) => (clientOf(id)(view)?.reads.length ?? 0) > 0));
+  const writes = useView((view) => clients.some((id) => (view.clients.get(id)?.writes.length ?? 0) > 0));
+  const reads = useView((view) => clients.some((id) => (view.clients.get(id)?.reads.length ?? 0) > 0));
   return (
     <>
       {reads ? <Reads clients={clients} /> : null}
@@ -41,7 +39,7 @@ function Reads({ clients }: Pick<WritesProps, "clients">) {
 function ClientReads({ id, named }: { readonly id: ProcessId; readonly named: boolean }) {
   const language = useLanguage();
   const { text } = language;
-  const client = useView(clientOf(id));
+  const client = useView((view) => view.clients.get(id) ?? null);
   return client?.reads
     .slice(-READS_LISTED)
     .reverse()
@@ -96,7 +94,7 @@ function ClientWrites({
 }) {
   const language = useLanguage();
   const { text } = language;
-  const client = useView(clientOf(id));
+  const client = useView((view) => view.clients.get(id) ?? null);
   const writes = client?.writes.slice(-LISTED).reverse() ?? [];
   return (
     <tbody>
@@ -125,8 +123,8 @@ function ClientWrites({
 function Mark({ member, entry }: { readonly member: ProcessId; readonly entry: WriteView["entry"] }) {
   const { text } = useLanguage();
   const stage = useView((view) => {
-    const facts = memberOf(member)(view);
-    return facts === null ? "none" : writeStage(entry, facts, logOf(member)(view));
+    const facts = view.members.get(member) ?? null;
+    return facts === null ? "none" : writeStage(entry, facts, view.logs.get(member) ?? null);
   });
   const words = text("write.at", { member, stage: text(`write.stage.${stage}`) });
   return (
@@ -134,4 +132,21 @@ function Mark({ member, entry }: { readonly member: ProcessId; readonly entry: W
       <span className="heard">{words}</span>
     </span>
   );
+}
+
+type WriteStage = "none" | "appended" | "committed" | "applied" | "lost";
+
+/** Derives how far a write has progressed on one member. */
+export function writeStage(
+  entry: WriteView["entry"],
+  member: Pick<MemberView, "commit" | "applied">,
+  log: LogView | null,
+): WriteStage {
+  if (entry === null) return "none";
+  const compacted = log !== null && entry.index < log.firstIndex;
+  const cell = compacted ? undefined : log?.cells[entry.index - log.firstIndex];
+  const holds = compacted ? entry.index <= member.applied : cell?.term === entry.term;
+  if (!holds) return cell === undefined ? "none" : "lost";
+  if (entry.index <= member.applied) return "applied";
+  return entry.index <= member.commit ? "committed" : "appended";
 }

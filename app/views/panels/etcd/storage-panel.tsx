@@ -3,7 +3,7 @@ import { memo, useEffect, useState } from "react";
 import { type DiskFileView, type DiskView, isDown, NEWEST, type ProcessId, share } from "../../../../engine/index.ts";
 import { FILLED_BYTES_MAX, fillLine } from "../../../../engine/console.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { logOf, memberIds, memberOf } from "../../../playback/store/selectors.ts";
+import { memberIds } from "../../../playback/store/selectors.ts";
 import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { throttle } from "../../../shared/ui/throttle.ts";
@@ -45,8 +45,8 @@ interface DiskProps {
 
 const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) {
   const { lang, text, number } = useLanguage();
-  const member = useView(memberOf(id));
-  const log = useView(logOf(id));
+  const member = useView((view) => view.members.get(id) ?? null);
+  const log = useView((view) => view.logs.get(id) ?? null);
   const store = useView(({ etcd }) => etcd?.members.get(id));
   if (member === null) return null;
   const { diskBytes, durable, lastIndex, fsyncs, liveness } = member;
