@@ -77,8 +77,8 @@ describe("URL parameters", () => {
   it.each(Object.entries(EMBED))("of an embed: %s", (name, values) => {
     for (const url of words(values).flatMap((value) => [`?${name}=${value}`, `#anew&${name}=${value}`]))
       expect(readOptions(new URL(url, "https://a.example"), false)).toEqual({
-        asked: { [name]: expect.anything() },
-        mistakes: [],
+        options: { [name]: expect.anything() },
+        invalidOptions: [],
       });
   });
 });

@@ -41,7 +41,7 @@ function click(id: string, label: string, deeds: readonly RecordedAction[] = [])
 }
 
 describe("a fence", () => {
-  const comparison = click("pause-open-write", "Add a fence");
+  const comparison = click("pause-open-write", "Add fencing");
 
   it("changes one message, so only the file's lane forks", () => {
     const { fork, difference, forked, names, ends } = comparison;

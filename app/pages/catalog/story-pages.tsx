@@ -67,7 +67,7 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
   );
 }
 
-/** `browser/missing.ts` adapts it to the URL at which it is served. */
+/** `browser/start.ts` adapts it to the URL at which it is served. */
 export function MissingPage({ root }: { readonly root: string | undefined }) {
   return (
     <main className="single missing" data-root={root}>

@@ -1,5 +1,5 @@
 import type { ComponentProps } from "react";
-import { type Command, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import { type Command, isDown, linkKey } from "../../../engine/index.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { letterOf } from "../../playback/store/lock-facts.ts";

@@ -13,7 +13,6 @@ interface Belief {
 }
 
 /** Splits each belief where it becomes true or false. */
-/** Converts the intervals in which clients believed or actually held the lock into shapes to draw. */
 export function beliefsOf({ believed, held }: Holds, end: Micros): readonly Belief[] {
   return believed.flatMap(({ client, from, to, otherLock = false }) => {
     const parts: Belief[] = [];
