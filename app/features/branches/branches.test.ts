@@ -49,7 +49,7 @@ describe("a fence", () => {
     expect([difference.headline, forked, names]).toEqual([
       "One answer differs.",
       ["file"],
-      ["Without a fence", "With a fence"],
+      ["Without fencing", "With fencing"],
     ]);
     expect(ends).toMatchObject([
       { is: "A’s update", remark: "B’s update lost" },
@@ -80,14 +80,14 @@ it("a leader that is cut off is, to the others, one that has crashed", () => {
 
 it.each([
   ["crash-the-leader", "Without the crash", "The elections go differently."],
-  ["pause-open-write", "Without the freeze", "Only one loses an update."],
-  ["figure-8", "Keep the rule", "Only one keeps the rules."],
+  ["pause-open-write", "Without the pause", "Only one loses an update."],
+  ["figure-8", "Turn the rule on", "Only one keeps all invariants."],
 ])("%s, “%s”, comes to: %s", (id, label, headline) => {
   expect(click(id, label).difference.headline).toBe(headline);
 });
 
 it("a rule names both futures, whatever else is set with it", () => {
-  expect(click("figure-8", "Keep the rule").names).toEqual(["Without the rule", "With the rule"]);
+  expect(click("figure-8", "Turn the rule on").names).toEqual(["Without the rule", "With the rule"]);
 });
 
 it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {

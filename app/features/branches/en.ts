@@ -1,4 +1,4 @@
-const count = (figure: number): string => figure.toLocaleString("en");
+const count = (value: number): string => value.toLocaleString("en");
 
 export const EN = {
   heading: "Two branches",
@@ -28,7 +28,7 @@ export const EN = {
     `${count(same)} of ${count(all)} messages are the same, to the microsecond. The first that differs is sent at ${from}.`,
 
   inBoth: "In both",
-  until: (formatTime: string) => `In both, until ${formatTime}`,
+  until: (time: string) => `In both, until ${time}`,
   rules: "invariants",
   hold: "all hold",
   broken: "one is violated",
@@ -65,7 +65,7 @@ export const EN = {
   },
   withoutFirst: "Without the first crash",
   sameActions: "The same actions",
-  deed: (what: string, formatTime: string) => `${what} at ${formatTime}`,
+  deed: (what: string, time: string) => `${what} at ${time}`,
   /** For each kind of action, the names of the branches with and without it. */
   deeds: {
     crash: ["{} crashes", "Without the crash"],

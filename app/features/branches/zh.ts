@@ -27,7 +27,7 @@ export const ZH: typeof EN = {
   someSame: (same, all, from) => `${all} 条消息中有 ${same} 条相同，一微秒不差。第一条不同的在 ${from}发出。`,
 
   inBoth: "两边相同",
-  until: (formatTime) => `${formatTime}之前，两边相同`,
+  until: (time) => `${time}之前，两边相同`,
   rules: "不变式",
   hold: "全部成立",
   broken: "有一条被违反",
@@ -59,7 +59,7 @@ export const ZH: typeof EN = {
   goBack: { crash: "回去让它宕机", pause: "回去让它停顿", "cut-off": "回去把它隔离", other: "回去按提示做" },
   withoutFirst: "没有第一次宕机",
   sameActions: "相同的操作",
-  deed: (what, formatTime) => `${what}（${formatTime}）`,
+  deed: (what, time) => `${what}（${time}）`,
   deeds: {
     crash: ["{} 宕机", "没有宕机"],
     pause: ["{} 停顿", "没有停顿"],
