@@ -102,7 +102,7 @@ export async function logRows(page: Page): Promise<readonly string[]> {
 export async function shareLink(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog", { name: "Share" });
-  const link = await dialog.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+  const link = await dialog.getByRole("textbox", { name: "Link", exact: true }).inputValue();
   await dialog.getByRole("button", { name: "Close" }).click();
   return link;
 }

@@ -37,7 +37,7 @@ async function decoded(page: Page, file: Buffer, type: string) {
 test("a story is saved as pictures, a video and a file, which opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("button", { name: "Share" }).click();
-  const hash = hashIn(await page.getByRole("textbox", { name: "Link to this moment" }).inputValue());
+  const hash = hashIn(await page.getByRole("textbox", { name: "Link", exact: true }).inputValue());
   expect(await decoded(page, await saved(page, "Image of this moment", "PNG"), "image/png")).toEqual({
     frames: 1,
     width: 1_600,

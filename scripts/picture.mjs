@@ -82,15 +82,15 @@ async function make(request) {
   const { kind, still, width, seconds } = request;
   /** @type {typeof import("./picture/source.ts")} */
   const pictures = await importSource("scripts/picture/source.ts");
-  const { scenery, span } = await pictures.find({ ...request, seconds: still ? pictures.STILL_SECONDS : seconds });
-  const last = pictures.pictureAt(scenery, span.to, request);
+  const { clip, span } = await pictures.find({ ...request, seconds: still ? pictures.STILL_SECONDS : seconds });
+  const last = pictures.imageAt(clip, span.to, request);
   if (kind === ".svg")
     return last.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   const { needFont, raster } = await import("./picture/raster.mjs");
   await needFont(request.lang, last);
   if (kind === ".png") return (await raster(last, width)).asPng();
   const perSecond = kind === ".gif" ? pictures.GIF_FRAMES_A_SECOND : pictures.VIDEO_FRAMES_A_SECOND;
-  const frames = pictures.framesOf(scenery, span, request, perSecond * (seconds ?? pictures.secondsOf(scenery, span)));
+  const frames = pictures.framesOf(clip, span, request, perSecond * (seconds ?? pictures.secondsOf(clip, span)));
   if (kind === ".webm") return await webm({ frames, perSecond, width });
   return await pictures.gifOf(frames, async (svg) => {
     const { height, pixels } = await raster(svg, width);

@@ -1,6 +1,6 @@
-/** The rest of English: dialogs, panels behind tabs, faults, refusals, stories. See `en-first.ts`. */
+/** The English strings that load on demand: dialogs, panels, faults, refusals and stories. See `en-first.ts`. */
 export const enRest = {
-  // Before the first leader nobody writes, and by the first settings nobody asks for a pre-vote.
+  // Not needed at startup: nothing is written before the first election, and pre-vote is off by default.
   "head.call-committed": "Your {call} is committed. {member} has yet to answer",
   "head.call-proposed": "Your {call} is being replicated",
   "head.call-sent": "Your {call} goes to {member}",
@@ -280,8 +280,6 @@ export const enRest = {
   "rule.higher-term.plain": "it saw a higher term (§5.1)",
   "rule.log-matching": "the previous entry should be {prev}, but there its log has {ours} (§5.3)",
   "rule.log-matching.plain": "its log lacks the previous entry (§5.3)",
-  "rule.log-mismatch": "its log has no entry of term {prevTerm} at index {prevIndex} (§5.3)",
-  "rule.log-mismatch.plain": "its log lacks the previous entry (§5.3)",
   "rule.already-in-log": "it already has everything up to index {commit}",
   "rule.already-in-log.plain": "its log already has this",
   "rule.behind-commit": "index {index} is below its commit index, {commit}",
@@ -327,8 +325,6 @@ export const enRest = {
   "rule.snapshot-unavailable": "no snapshot is available",
   "rule.forwarding-off": "forwarding writes to the leader is disabled",
   "rule.uncommitted-limit": "the limit on uncommitted entries is reached",
-  "rule.too-many-writes": "more than {limit} writes are waiting",
-  "rule.too-many-writes.plain": "too many writes are waiting",
   "rule.too-many-requests": "more than {limit} requests are waiting",
   "rule.too-many-requests.plain": "too many requests are waiting",
   "rule.write-overtaken": "another entry replaced it in the log",

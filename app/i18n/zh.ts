@@ -1,4 +1,4 @@
-/** Simplified Chinese, in the words of the field: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
+/** The Simplified Chinese dictionary. It uses the standard terms: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
 import { commandWords } from "../../engine/strings.ts";
 import { zhSystems } from "../../engine/systems/all/zh.ts";
 import type { Dictionary } from "./dictionary.ts";
@@ -473,8 +473,6 @@ const zhRaft = {
   "rule.higher-term.plain": "它得知了更高的任期（§5.1）",
   "rule.log-matching": "前一个条目应是{prev}，而它的日志在那里是{ours}（§5.3）",
   "rule.log-matching.plain": "它的日志中没有前一个条目（§5.3）",
-  "rule.log-mismatch": "它的日志在索引 {prevIndex} 处没有任期 {prevTerm} 的条目（§5.3）",
-  "rule.log-mismatch.plain": "它的日志中没有前一个条目（§5.3）",
   "rule.already-in-log": "它已经持有索引 {commit} 及之前的全部条目",
   "rule.already-in-log.plain": "它已经持有这些条目",
   "rule.behind-commit": "索引 {index} 落后于它已知的提交索引 {commit}",
@@ -523,8 +521,6 @@ const zhRaft = {
   "rule.snapshot-unavailable": "没有可用的快照",
   "rule.forwarding-off": "它不把写入转发给领导者",
   "rule.uncommitted-limit": "未提交的内容过多",
-  "rule.too-many-writes": "等待中的写入超过 {limit} 个",
-  "rule.too-many-writes.plain": "等待中的写入过多",
   "rule.too-many-requests": "等待中的请求超过 {limit} 个",
   "rule.too-many-requests.plain": "等待中的请求过多",
   "rule.write-overtaken": "日志中的这个位置被另一个条目取代",

@@ -72,7 +72,7 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
 
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog");
-  const field = dialog.getByRole("textbox", { name: "Link to this moment" });
+  const field = dialog.getByRole("textbox", { name: "Link", exact: true });
   await expect(dialog).toContainText("including passwords");
   expect(bodyOf(await field.inputValue())).toContain("hunter2");
   await dialog.getByRole("checkbox", { name: "Mask values and passwords" }).check();

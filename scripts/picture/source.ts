@@ -1,14 +1,14 @@
 /** Resolves the arguments of `npm run picture` (a story id, link or run file, and a time range) to drawable scenery. */
 import { existsSync, openAsBlob } from "node:fs";
 import { runTitle } from "../../app/features/export/run-title.ts";
-import { plainScenery, type Scenery, sceneryOf } from "../../app/features/export/scenery.ts";
+import { plainClip, type Clip, clipOf } from "../../app/features/export/clip.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
 import { isLink } from "../../app/shared/link/fragment.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
-import { fileWords } from "../../app/views/panels/file-words.ts";
+import { describeFileProblem } from "../../app/views/panels/messages.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
 import { retell } from "../../engine/scenario/retell.ts";
@@ -18,7 +18,7 @@ import { perform } from "../../engine/story/perform.ts";
 import { solved } from "../../engine/story/solved.ts";
 
 export * from "../../app/features/export/gif.ts";
-export * from "../../app/features/export/scenery.ts";
+export * from "../../app/features/export/clip.ts";
 
 export interface PictureRequest {
   readonly source: string;
@@ -32,7 +32,7 @@ export interface PictureRequest {
 }
 
 interface Found {
-  readonly scenery: Scenery;
+  readonly clip: Clip;
   readonly span: Span;
 }
 
@@ -64,7 +64,7 @@ function ofScript(story: ScriptedStory, request: PictureRequest): Found {
     if (index !== null)
       marks.set(`scene:${index + 1}`, { from, to: request.still && hasStill ? soAt : Math.max(from, to - 1) });
   const to = request.to ?? (request.still ? "poster" : undefined);
-  return { scenery: sceneryOf(script, replay, chapter), span: spanOf({ ...request, to }, chapter, marks) };
+  return { clip: clipOf(script, replay, chapter), span: spanOf({ ...request, to }, chapter, marks) };
 }
 
 async function ofRun(run: Plain, request: PictureRequest): Promise<Found> {
@@ -73,7 +73,7 @@ async function ofRun(run: Plain, request: PictureRequest): Promise<Found> {
   const span = spanOf(request, { from: 0, to: endsAt - origin }, new Map());
   const named = run.isEdited === true ? undefined : story;
   const title = named?.script?.title ?? (await runTitle(spec, named?.id, request.lang));
-  return { scenery: plainScenery(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, request.seconds), span };
+  return { clip: plainClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, request.seconds), span };
 }
 
 async function read(source: string): Promise<Plain> {
@@ -83,7 +83,7 @@ async function read(source: string): Promise<Plain> {
   await loadLang("en");
   if (!run.ok)
     throw new Error(
-      isFile ? fileWords(languageOf("en"), run.problem) : `The link cannot be read (${run.problem.why}).`,
+      isFile ? describeFileProblem(languageOf("en"), run.problem) : `The link cannot be read (${run.problem.why}).`,
     );
   const { spec, at, version, view } = run.value;
   const replayed = replaysExactly(version)

@@ -1,5 +1,4 @@
-/** English strings for comparing two branches. */
-const count = (figure: number): string => figure.toLocaleString("en");
+const count = (value: number): string => value.toLocaleString("en");
 
 export const EN = {
   heading: "Two branches",
@@ -29,7 +28,7 @@ export const EN = {
     `${count(same)} of ${count(all)} messages are the same, to the microsecond. The first that differs is sent at ${from}.`,
 
   inBoth: "In both",
-  until: (when: string) => `In both, until ${when}`,
+  until: (time: string) => `In both, until ${time}`,
   rules: "invariants",
   hold: "all hold",
   broken: "one is violated",
@@ -66,8 +65,8 @@ export const EN = {
   },
   withoutFirst: "Without the first crash",
   sameActions: "The same actions",
-  deed: (what: string, when: string) => `${what} at ${when}`,
-  /** With it, and without. */
+  deed: (what: string, time: string) => `${what} at ${time}`,
+  /** For each kind of action, the names of the branches with and without it. */
   deeds: {
     crash: ["{} crashes", "Without the crash"],
     pause: ["{} pauses", "Without the pause"],

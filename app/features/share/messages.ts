@@ -6,7 +6,7 @@ export const MESSAGES = defineMessages({
     close: "Close",
     contents:
       "The link contains the seed, the settings, every action and the current time. It opens the same run in the sandbox.",
-    link: "Link to this moment",
+    link: "Link",
     story: "This story, from its start",
     local: "This URL points to your computer. The part from # onward also works on any other Lockstep site.",
     preparing: "Preparing the link…",
@@ -48,7 +48,7 @@ export const MESSAGES = defineMessages({
     heading: "分享",
     close: "关闭",
     contents: "链接包含种子、设置、每一个操作以及当前时刻，会在沙盒中打开完全相同的运行。",
-    link: "指向此刻的链接",
+    link: "链接",
     story: "这个场景，从头开始",
     local: "这是本机的地址。把从 # 开始的部分接在任何一个 Lockstep 的地址后面，都能打开。",
     preparing: "正在生成链接…",

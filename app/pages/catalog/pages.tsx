@@ -4,36 +4,35 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { storyPath } from "../../shared/url/site.ts";
+import { Brand } from "../../shared/ui/brand.tsx";
 import { comparePages } from "./compare/compare-pages.tsx";
 import { isStory } from "./entry.ts";
-import { Head } from "./head.tsx";
 import { ListPage } from "./list-page.tsx";
-import { Shapes } from "./picture.tsx";
+import { Shapes } from "./thumbnail.tsx";
 import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
-import { metas, pictureTags, tags, tagsOf } from "./tags.tsx";
-import { CHINESE, ENGLISH, type Words } from "./words.tsx";
+import { imageTags, metas, tags, tagsOf } from "./tags.tsx";
+import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 
-export interface Site {
-  /** The text of its index.html. */
+export interface SiteInput {
   readonly index: string;
   readonly script: string;
-  /** How a policy names an inline source. */
+  /** Returns the Content-Security-Policy hash of an inline script or style. */
   readonly hash: (source: string) => string;
-  /** Its address, where that is known. The files named `.png` then hold the SVG that they are to be made of. */
+  /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
 }
 
 const STYLE_FILE = "stories/plain.css";
 const SCRIPT_FILE = "stories/plain.js";
 
-export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<string, string> {
+export function pagesOf(outcomes: readonly Outcome[], site: SiteInput): ReadonlyMap<string, string> {
   const list = body(<ListPage outcomes={outcomes} />, "../", true);
   return new Map([
     [
       "/stories/index.html",
-      lightPage(
+      staticPage(
         site,
         tags(({ view }) => view.stories, ENGLISH.about),
         list,
@@ -41,7 +40,7 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
     ],
     [
       "/404.html",
-      lightPage(
+      staticPage(
         site,
         tags(({ noPage }) => noPage, ENGLISH.wayOn),
         body(<MissingPage root={site.url && new URL(site.url).pathname} />),
@@ -51,7 +50,7 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
     [`/${SCRIPT_FILE}`, site.script],
     ...comparePages(outcomes).map(({ path, root, title, description, main }): [string, string] => [
       `${path}index.html`,
-      lightPage(site, tags(title, description), body(main, root), root),
+      staticPage(site, tags(title, description), body(main, root), root),
     ]),
     ...outcomes.flatMap((outcome) => [
       pageOf(site, outcome, ENGLISH),
@@ -63,23 +62,23 @@ export function pagesOf(outcomes: readonly Outcome[], site: Site): ReadonlyMap<s
   ]);
 }
 
-/** A chat runs no script and names no language, so each language has a page of its own. */
-function pageOf(site: Site, outcome: Outcome, words: Words): [string, string] {
-  const named = tagsOf(outcome, words, site.url);
+/** Link previews run no script and request no language, so each language has its own page. */
+function pageOf(site: SiteInput, outcome: Outcome, strings: CatalogStrings): [string, string] {
+  const named = tagsOf(outcome, strings, site.url);
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
-    : lightPage(site, named, body(<CasePage outcome={outcome} />), UP);
+    : staticPage(site, named, body(<CasePage outcome={outcome} />), UP);
   return [
-    `/${storyPath(outcome.id, words.sandbox.lang).replace(/\/$/, "/index.html")}`,
-    page.replace('lang="en"', `lang="${words.sandbox.lang}"`),
+    `/${storyPath(outcome.id, strings.sandbox.lang).replace(/\/$/, "/index.html")}`,
+    page.replace('lang="en"', `lang="${strings.sandbox.lang}"`),
   ];
 }
 
-/** The site's own address shows the first story. Links of runs lead there too, so it has no `og:url` to cut them short. */
-function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, string][] {
+/** The home page previews the first story. It has no `og:url`, which would strip the fragment from links to runs. */
+function homeOf({ index, url }: SiteInput, outcomes: readonly Outcome[]): [string, string][] {
   const first = outcomes.find(isStory);
   if (url === undefined || first === undefined) return [];
-  const preview = metas({ "og:title": "Lockstep", ...pictureTags(first, ENGLISH, url) });
+  const preview = metas({ "og:title": "Lockstep", ...imageTags(first, ENGLISH, url) });
   return [["/index.html", index.replace("</head>", () => `${preview}</head>`)]];
 }
 
@@ -87,7 +86,7 @@ function homeOf({ index, url }: Site, outcomes: readonly Outcome[]): [string, st
  * @param root the relative path to the shared style and script. Without it they are inlined: the list renders from a
  * single response, and the 404 page is served at any depth.
  */
-function lightPage({ index, script, hash }: Site, named: string, content: string, root?: string): string {
+function staticPage({ index, script, hash }: SiteInput, named: string, content: string, root?: string): string {
   const source = (inline: string): string => (root === undefined ? hash(inline) : "'self'");
   const assets =
     root === undefined
@@ -103,7 +102,7 @@ ${assets}
 `;
 }
 
-function storyPage({ index }: Site, story: StoryOutcome, named: string): string {
+function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): string {
   const changes: readonly (readonly [RegExp, string])[] = [
     [/<html/, `<html data-story="${story.id}"`],
     [/<title>[^<]*<\/title>/, named],
@@ -126,5 +125,36 @@ function body(main: ReactNode, root = UP, isList = false): string {
       <Shapes />
       {main}
     </>,
+  );
+}
+
+/** The story page's header, as plain links. Without JavaScript, the URL fragment selects the language. */
+function Head({ root, isList }: { readonly root: string; readonly isList: boolean }) {
+  return (
+    <header className="head" id="zh">
+      <a className="brand" href={root}>
+        <Brand />
+        <span>Lockstep</span>
+      </a>
+      <nav>
+        <a href={`${root}?sandbox=raft`}>Raft</a>
+        <a href={`${root}?sandbox=etcd`}>etcd</a>
+        <a href={`${root}?sandbox=locks`}>
+          <Bilingual render={({ view }) => view.locks} />
+        </a>
+      </nav>
+      <a href={`${root}stories/`} aria-current={isList && "page"}>
+        <Bilingual render={({ view }) => view.stories} />
+      </a>
+      <a href="#zh" lang="zh-CN">
+        {ENGLISH.view.other}
+      </a>
+      <a href="#top" lang="en">
+        {CHINESE.view.other}
+      </a>
+      <p className="no-language" hidden>
+        <Bilingual render={({ view }) => view.noLanguage("…")} />
+      </p>
+    </header>
   );
 }

@@ -1,4 +1,3 @@
-/** Chinese of the list of stories and of the pages beside it. */
 import { seconds } from "./axis.ts";
 import { COMPARE_ZH } from "./compare/zh.ts";
 import type { EN } from "./en.ts";

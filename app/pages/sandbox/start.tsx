@@ -1,12 +1,10 @@
-/** Puts the page into the document and starts its world. */
 import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
-import { followLinks, startWorld } from "../../playback/live/start.ts";
-import { hasStarted } from "../../playback/store/selectors.ts";
-import { subjectOf } from "../../playback/store/subject.ts";
-import { useView, useWorld, WorldContext } from "../../playback/store/use.ts";
+import { followLinks, startRun } from "../../playback/live/start.ts";
+import { hasStarted, subjectOf } from "../../playback/store/selectors.ts";
+import { useView, useWorld, WorldContext } from "../../playback/live/use.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
@@ -14,13 +12,14 @@ import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { RaftPage } from "./raft-page.tsx";
+import { Frame } from "./frame.tsx";
+import type { Panel } from "./side.tsx";
 
 export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_WORLD), beside?: ReactNode): void {
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
-  void startWorld(player, window.location);
+  void startRun(player, window.location);
   followLinks(player);
   onDroppedFile((file) => void player.loadLink(file));
   renderRoot(
@@ -50,15 +49,30 @@ function Page({ player }: { readonly player: LivePlayback }) {
   );
 }
 
-/** The page of what runs. The one before stays until the next is there. */
+/** Chooses the page for the current run. The previous page stays until the next one has loaded. */
 function SubjectPage() {
   const subject = useDeferredValue(useWorld(subjectOf));
   const started = useView(hasStarted);
-  // It is small, and would else come after its run, which the page before cannot show.
+  // Prefetch the small lock page. It would otherwise arrive after its run, which the previous page cannot show.
   useEffect(() => void (started && loadLabPage()), [started]);
   return (
     <Suspense fallback={null}>
       {subject === "raft" ? <RaftPage /> : subject === "labs" ? <LabPage /> : <EtcdPage />}
     </Suspense>
+  );
+}
+
+const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
+
+const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
+
+/** The Raft sandbox, whose state machine is a single register. */
+function RaftPage() {
+  return (
+    <Frame
+      panels={PANELS}
+      first={"present" in document.documentElement.dataset ? "write" : "scenes"}
+      writesIn="write"
+    />
   );
 }

@@ -11,7 +11,7 @@ export interface LivePlayback extends Playback {
   /** The key of this run's state in the store. */
   readonly world: WorldId;
   /** Counts the requests for a run, story or link, so that slow loading can tell that a later request has replaced it. */
-  readonly runsAsked: number;
+  readonly latestRequest: number;
   /** Starts a run. The previous one continues until the new one has opened. @returns whether it opened */
   restart(spec: RunSpec, commands?: readonly Recorded[]): Promise<boolean>;
   /** Starts and plays a story, or a named branch of it. Its faults stay scheduled whatever the user does. */
@@ -22,11 +22,9 @@ export interface LivePlayback extends Playback {
   runTo(at: Micros): Promise<void>;
   /** Moves all members into the coordinator's thread, until a change of speed moves them again. */
   placeInline(): Promise<void>;
-  /** Pauses the run at these steps of the lock programs. */
   setBreakpoints(labels: readonly string[]): Promise<void>;
   /** The files on each member's disk. Members without files, and those of the Raft sandbox, are left out. */
   disks(): Promise<readonly DiskView[]>;
-  /** Renames, adds or deletes branches. */
   setBranches(branches: Branches): Promise<void>;
   /** Shows another branch beside this one, or none. */
   compare(branch: number | undefined): void;

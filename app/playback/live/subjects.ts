@@ -1,8 +1,10 @@
-/** The run that each subject begins with. */
+/** The initial run and speed of each sandbox. */
 import { DEFAULT_CONFIG, type RunSpec } from "../../../engine/index.ts";
 import { DEFAULT_SPEED } from "../../shared/speed.ts";
-import type { Subject } from "../store/subject.ts";
-import { FIRST_SPEC } from "./first-spec.ts";
+import type { SandboxKind } from "../store/selectors.ts";
+
+/** The default run. Its seed is fixed, so that every new visitor sees a run that is known to be a good example. */
+export const FIRST_SPEC: RunSpec = { seed: 7, config: DEFAULT_CONFIG };
 
 const ETCD: RunSpec = {
   seed: FIRST_SPEC.seed,
@@ -17,8 +19,8 @@ const ETCD: RunSpec = {
   },
 };
 
-/** The labs begin with a story, not with a run of their own. */
-export const SUBJECT_SPECS: Readonly<Record<Exclude<Subject, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };
-/** etcd's timing is in seconds, the paper's in milliseconds. */
+/** The lock sandbox starts with a story instead. */
+export const SUBJECT_SPECS: Readonly<Record<Exclude<SandboxKind, "labs">, RunSpec>> = { raft: FIRST_SPEC, etcd: ETCD };
+/** etcd's timeouts are in seconds, and the Raft paper's are in milliseconds. */
 export const SUBJECT_SPEEDS = { raft: DEFAULT_SPEED, etcd: 1 } as const;
 export const FIRST_LOCK_STORY = "three-clients-mended";

@@ -1,36 +1,24 @@
 /**
- * Named questions to a view (`useView`) and to a world's state (`useWorld`). Each returns what the store holds or a
- * primitive, never something made on the spot, so that what did not change does not render.
+ * Selectors for `useView` and `useWorld`. Each returns a stored object or a primitive, never a new object, so that
+ * components render only on real changes.
  */
 import {
-  type ClientView,
   type ConfView,
-  type Flight,
   isDown,
-  type LinkQuality,
   type Liveness,
-  type LogView,
   type MemberView,
-  type MessageId,
-  type Note,
+  type Micros,
   type ProcessId,
-  type LeadershipInterval,
   type Role,
-  type ServerView,
-  type Settings,
-  type ViolationView,
+  type StepKind,
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
-import type { WorldState } from "./worlds.ts";
+import type { RunState } from "./worlds.ts";
 
 export const memberIds = (view: Mirror): readonly ProcessId[] => view.memberIds;
 export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
 
-export const memberOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView | null =>
-    view.members.get(id) ?? null;
 export const livenessOf =
   (id: ProcessId) =>
   (view: Mirror): Liveness =>
@@ -39,62 +27,22 @@ export const roleOf =
   (id: ProcessId) =>
   (view: Mirror): Role =>
     view.members.get(id)?.role ?? "follower";
-export const termOf =
-  (id: ProcessId) =>
-  (view: Mirror): number =>
-    view.members.get(id)?.term ?? 0;
-export const ballotsOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView["ballots"] =>
-    view.members.get(id)?.ballots ?? null;
-export const valueOf =
-  (id: ProcessId) =>
-  (view: Mirror): string | null =>
-    view.members.get(id)?.value ?? null;
-export const panicOf =
-  (id: ProcessId) =>
-  (view: Mirror): MemberView["panic"] =>
-    view.members.get(id)?.panic ?? null;
-export const logOf =
-  (id: ProcessId) =>
-  (view: Mirror): LogView | null =>
-    view.logs.get(id) ?? null;
-export const clientOf =
-  (id: ProcessId) =>
-  (view: Mirror): ClientView | null =>
-    view.clients.get(id) ?? null;
-export const flightOf =
-  (id: MessageId) =>
-  (view: Mirror): Flight | null =>
-    view.flights.get(id) ?? null;
 
-export const cuts = (view: Mirror): ReadonlySet<string> => view.cuts;
-export const network = (view: Mirror): LinkQuality => view.network;
-export const leaderships = (view: Mirror): readonly LeadershipInterval[] => view.leaderships;
-/** The role of a server that stands in no election; null for a member. */
-export const serverOf =
-  (id: ProcessId) =>
-  (view: Mirror): ServerView["role"] | null =>
-    view.lab?.servers.find((server) => server.id === id)?.role ?? null;
-/** Whether anybody has ever led: what is of use only then is fetched then. */
+/** Whether a leader has ever been elected. Some views load only then. */
 export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
-/** Whether there is somebody to serve: a leader was elected, or none is needed. */
+/** Whether clients can be served: a leader has been elected, or the system needs none. */
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
-/** Whether there may be something to offer a way out of. */
-export const mayBeTroubled = (view: Mirror): boolean => {
+/** A cheap test of whether the recovery actions may be needed. */
+export const mayNeedRecovery = (view: Mirror): boolean => {
   if (view.upkeep.lost.length > 0 || (view.etcd !== null && view.lab === null)) return true;
   for (const { liveness } of view.members.values()) if (liveness === "panicked") return true;
   return false;
 };
-export const settings = (view: Mirror): Settings => view.settings;
-export const violation = (view: Mirror): ViolationView | null => view.violation;
-export const faults = (view: Mirror): readonly Note[] => view.faults;
-export const notes = (view: Mirror): readonly Note[] => view.notes;
 
-/** The membership that counts: the leader's, or else that of the one who has come furthest; null before any is known. */
+/** The leader's configuration, or else that of the most up-to-date member. Null until one is known. */
 export const confOf = (view: Mirror): ConfView | null => currentConf(view.members);
 
-/** What a member is to the configuration that counts. `old`, `new`: a voter of one half of a joint one only. */
+/** A member's place in the configuration. `old` and `new` are voters in only one half of a joint configuration. */
 export type ConfPlace = "voter" | "old" | "new" | "learner" | "outside";
 
 export const placeIn = (conf: ConfView | null, id: ProcessId): ConfPlace => {
@@ -111,7 +59,7 @@ export const confPlaceOf =
 
 export const votersCount = (view: Mirror): number => confOf(view)?.voters.length ?? view.memberIds.length;
 
-/** The running member that leads in the highest term, as a person looking at all of them would say. */
+/** The running leader with the highest term. */
 export const leaderId = (view: Mirror): ProcessId | null => {
   let leader: MemberView | null = null;
   for (const member of view.members.values()) {
@@ -121,15 +69,46 @@ export const leaderId = (view: Mirror): ProcessId | null => {
   return leader?.id ?? null;
 };
 
-export const statusOf = (world: WorldState): WorldState["status"] => world.status;
-export const specOf = (world: WorldState): WorldState["spec"] => world.spec;
-/** Whether time passes: at the run's speed, or towards the moment of its link. */
-export const playingOf = (world: WorldState): boolean => world.playing || world.goal !== null;
-export const speedOf = (world: WorldState): WorldState["speed"] => world.speed;
-export const placementOf = (world: WorldState): WorldState["placement"] => world.placement;
-/** A command that was refused, or the moment of a link that is being replayed to: a command ends that, refused or not. */
-export const loadedStoryOf = (world: WorldState): WorldState["refused"] | WorldState["goal"] =>
-  world.refused ?? world.goal;
-export const problemsOf = (world: WorldState): WorldState["problems"] => world.problems;
-/** Whether the past is shown. */
-export const inPast = (world: WorldState): boolean => world.view.n < world.headN || world.view.at < world.headAt;
+/** Whether the run is playing, or replaying to a link's position. */
+export const playingOf = (world: RunState): boolean => world.playing || world.goal !== null;
+/** The last refused command, or else the position that a link is replaying to. Any command ends such a replay. */
+export const refusalOrGoalOf = (world: RunState): RunState["refused"] | RunState["goal"] => world.refused ?? world.goal;
+/** Whether the playhead is before the furthest point simulated. */
+export const inPast = (world: RunState): boolean => world.view.n < world.headN || world.view.at < world.headAt;
+
+/** The simulated time that the page's clocks show as 0: the story's start. Commands and links do not use it. */
+export const originOf = ({ loadedStory }: RunState): Micros => loadedStory?.plot.startsAt ?? 0;
+
+/** Which sandbox page shows a run. */
+export type SandboxKind = "raft" | "etcd" | "labs";
+
+export function subjectOf({ spec: { config } }: RunState): SandboxKind {
+  if (config.lab !== undefined) return "labs";
+  return (config.system ?? "register") === "register" ? "raft" : "etcd";
+}
+
+/** The id of the story whose title and description are true of this run. */
+export const writtenStory = ({ story, isEdited }: RunState): string | undefined =>
+  isEdited === true ? undefined : story;
+
+/** `none` is for independent servers, such as Redlock's. */
+type LeaderKind = "leader" | "primary" | "none";
+
+export const leaderKind = ({ lab }: Mirror): LeaderKind => {
+  if (lab === null || lab.servers.length === 0) return "leader";
+  return lab.independent ? "none" : "primary";
+};
+
+/** Whether the servers run Raft, so that its invariants are checked. */
+export const runsRaft = (view: Mirror): boolean => leaderKind(view) === "leader";
+
+export const leaderOrPrimary = (view: Mirror): ProcessId | null => {
+  const kind = leaderKind(view);
+  if (kind === "leader") return leaderId(view);
+  return kind === "none" ? null : (view.lab?.primaries.findLast(({ to }) => to === null)?.server ?? null);
+};
+
+/** The dictionary key of a step kind. All `step:LABEL` kinds share one. */
+export function stepKey(kind: StepKind): "event" | "message" | "role" | "lock" | "client" {
+  return kind === "event" || kind === "message" || kind === "role" || kind === "lock" ? kind : "client";
+}

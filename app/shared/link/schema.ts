@@ -1,7 +1,4 @@
-/**
- * The configs that a link may hold. Every object is closed, every figure has a range, every text and
- * list a greatest length. Fetched with the first link that is made or opened.
- */
+/** The schema of a link's run configuration. It rejects unknown fields, and bounds numbers, strings and arrays. */
 import * as v from "valibot";
 import {
   checkLab,
@@ -16,14 +13,13 @@ import {
   SECOND,
   SYSTEM_NAMES,
 } from "../../../engine/index.ts";
-import type { Complete } from "./complete.ts";
 import { MembersSchema, TimingSchema } from "../url/ranges.ts";
 
 export const CLIENTS_MAX = 3;
 
 const Positive = integer(1);
 
-/** Which etcd. Links of engine 7 call it `compat`, whose "3.5" is what is usual. */
+/** The etcd release. Engine 7's links call it `compat`, where "3.5" means the default. */
 const ReleaseEntries = {
   release: v.exactOptional(v.picklist(RELEASES)),
   compat: v.exactOptional(v.picklist(["3.4", "3.5"])),
@@ -36,13 +32,13 @@ function withRelease<T extends { readonly release?: string; readonly compat?: "3
   return compat === "3.4" ? { release: "3.4.23", ...rest } : rest;
 }
 
-/** Printable ASCII: a key of etcd has one character a byte. */
+/** Printable ASCII, because etcd keys are stored with one byte per character. */
 const LockName = v.pipe(v.string(), v.minLength(1), v.maxLength(100), v.regex(/^[ -~]+$/));
-/** How long anything of a lab may last, in microseconds. */
+/** A duration in a lock run, in microseconds. */
 const Span = integer(0, 3_600_000_000);
 const MaybeSpan = v.nullable(Span);
 
-/** What somebody at a terminal asks: the system's own client says whether it can be. */
+/** A scheduled request from a terminal. The system's own client validates its contents. */
 const OrderSchema = v.strictObject({
   at: Span,
   request: v.record(v.string(), v.unknown()),
@@ -50,7 +46,7 @@ const OrderSchema = v.strictObject({
 });
 
 const Word = v.pipe(v.string(), v.maxLength(40));
-/** Which there are, and their ranges, is for `checkLab` to say. */
+/** `checkLab` validates the names and ranges. */
 const OptionValues = v.exactOptional(v.record(Word, v.union([v.boolean(), v.number(), Word])));
 
 const ParamEntries = {
@@ -97,7 +93,7 @@ const ClientSchema = v.strictObject({
   server: v.exactOptional(integer(0, 8)),
 });
 
-/** Its figures have ranges of their own, which the lab names when one is outside (`checkLab`). */
+/** `checkLab` applies narrower ranges, and names the field that is out of range. */
 const LabSchema = v.pipe(
   v.strictObject({
     system: v.picklist(LAB_SYSTEMS),
@@ -154,3 +150,21 @@ const AnyConfig = v.strictObject({
 });
 
 export const ConfigSchema: Complete<RunConfig, typeof AnyConfig> = AnyConfig;
+
+/** Every nested field and string literal of `T`, such as `.etcd.quotaBytes` and `.timing=paper`. */
+type Paths<T> = T extends string
+  ? `=${T}`
+  : T extends readonly (infer Item)[]
+    ? Paths<Item>
+    : T extends object
+      ? { [Key in keyof T & string]-?: `.${Key}${"" | Paths<T[Key]>}` }[keyof T & string]
+      : T extends null
+        ? "=null"
+        : never;
+
+type Missing<T, Schema extends v.GenericSchema> = Exclude<Paths<T>, Paths<v.InferOutput<Schema>>>;
+
+/** A schema of `T` if `Schema` covers all its fields, even optional ones. Otherwise the error names what is missing. */
+type Complete<T, Schema extends v.GenericSchema> = [Missing<T, Schema>] extends [never]
+  ? v.GenericSchema<unknown, T>
+  : { readonly forgotten: Missing<T, Schema> };

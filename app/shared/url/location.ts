@@ -49,6 +49,6 @@ export function withQuery(href: string, values: Readonly<Record<string, string>>
 
 /** Adds the language and theme that this page's URL names. */
 export function withAppearance(href: string): string {
-  const named = [...parseParams(location.search).entries()].filter(([name]) => APPEARANCE.includes(name));
+  const named = APPEARANCE.flatMap((name) => (queryParam(name) === null ? [] : [[name, queryParam(name)]]));
   return withQuery(href, Object.fromEntries(named));
 }

@@ -1,20 +1,17 @@
 import { useEffect, useRef } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { flightOf } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
-import { flightTitle } from "./flight-words.ts";
+import { flightTitle } from "./flight-labels.ts";
 
-/** The words beside the message that is pointed at; they travel with it. */
 export default function FlightTip({ id, layout }: { readonly id: MessageId; readonly layout: StageLayout }) {
   const language = useLanguage();
   const player = usePlayer();
   const tip = useRef<HTMLParagraphElement>(null);
-  const flight = useView(flightOf(id));
+  const flight = useView((view) => view.flights.get(id) ?? null);
   useEffect(
     () =>
       player.onFrame((view, now) => {
@@ -34,7 +31,7 @@ export default function FlightTip({ id, layout }: { readonly id: MessageId; read
   );
 }
 
-/** Beside the message, on the side where there is room. */
+/** Places the tooltip on the side of the message that has room. */
 function placeTip(tip: HTMLElement, flight: Flight, now: number, layout: StageLayout): void {
   const from = layout.places.get(flight.from);
   const to = layout.places.get(flight.to);

@@ -1,20 +1,19 @@
 import type { MemberView } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { panicOf } from "../../playback/store/selectors.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { useView } from "../../playback/store/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import css from "./stage.module.css";
-import { WaysOut } from "./ways-out/ways-out.tsx";
+import { RecoveryActions } from "./recovery/recovery-actions.tsx";
 
 const panickedIds = (view: Mirror): string =>
   view.memberIds.filter((id) => view.members.get(id)?.liveness === "panicked").join(" ");
 
-/** What has gone wrong, and what can be done about it. */
-export default function Troubles({ onTab }: { readonly onTab: (tab: string) => void }) {
+/** The area under the stage for members' panics and recovery actions. */
+export default function Problems({ onTab }: { readonly onTab: (tab: string) => void }) {
   return (
     <div>
       <Panics />
-      <WaysOut onTab={onTab} />
+      <RecoveryActions onTab={onTab} />
     </div>
   );
 }
@@ -34,7 +33,7 @@ function Panics() {
 
 function Panic({ id }: { readonly id: MemberView["id"] }) {
   const text = useText();
-  const panic = useView(panicOf(id));
+  const panic = useView((view) => view.members.get(id)?.panic ?? null);
   if (panic === null) return null;
   return (
     <details>

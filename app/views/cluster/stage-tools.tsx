@@ -1,30 +1,27 @@
 import { Suspense, useState } from "react";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { leaderKind, leaderOrPrimary } from "../../playback/store/leader.ts";
-import { cuts } from "../../playback/store/selectors.ts";
-import { useView } from "../../playback/store/use.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
+import { leaderKind, leaderOrPrimary } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import css from "./stage.module.css";
 
 const PartitionDialog = lazyPanel(() => import("./partition-dialog.tsx"));
 
-/** The faults that a talk needs at hand. */
 export default function StageTools() {
   const text = useText();
   const player = usePlayer();
   const kind = useView(leaderKind);
-  const chief = useView(leaderOrPrimary);
-  const whole = useView((view) => cuts(view).size === 0);
+  const primaryId = useView(leaderOrPrimary);
+  const whole = useView((view) => view.cuts.size === 0);
   const [splitting, setSplitting] = useState(false);
   return (
     <div className={css["tools"]} role="group" aria-label={text("stage.tools")}>
       {kind === "none" ? null : (
         <Button
-          disabled={chief === null}
+          disabled={primaryId === null}
           aria-keyshortcuts="L"
-          onClick={() => (chief === null ? undefined : void player.dispatch({ type: "crash", process: chief }))}
+          onClick={() => (primaryId === null ? undefined : void player.dispatch({ type: "crash", process: primaryId }))}
         >
           {text(`stage.crash-${kind}`)}
         </Button>

@@ -1,6 +1,9 @@
 import { type FormEvent, useState } from "react";
 import {
   MEMBERS_MAX,
+  NEWEST,
+  type Release,
+  RELEASES,
   type RunConfig,
   type RunSpec,
   type Settings,
@@ -10,21 +13,18 @@ import {
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { placementOf, settings as settingsOf, specOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Check, Range, TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
-import { quotaOf, quotaText } from "./etcd/quota.ts";
-import { EtcdRunFields } from "./etcd/run-fields.tsx";
+import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
 import css from "./panels.module.css";
 
 const PROFILES: readonly TimingProfile[] = ["paper", "wide", "etcd"];
 const CLIENTS_MAX = 3;
 
-function timingFigures(
+function describeTiming(
   { text, millis }: Language,
   { tick, electionTicks, electionSpreadTicks, heartbeatTicks }: Timing,
 ): string {
@@ -35,24 +35,24 @@ function timingFigures(
   });
 }
 
-/** The cluster that runs: its members and how they are set, changed while it runs. Then what a new one starts from. */
+/** The Cluster panel: the current members and settings, and the form that starts a new run. */
 export default function ClusterPanel() {
-  const spec = useWorld(specOf);
+  const spec = useWorld((world) => world.spec);
   return (
     <div className={css["pad"]}>
       <MembersSection />
       <LiveSettings />
-      {/* A new run brings its own figures into the form. */}
+      {/* The key resets the form for each new run. */}
       <RunForm key={JSON.stringify(spec)} spec={spec} />
     </div>
   );
 }
 
-/** Taken over at once by all members, so that before and after can be compared. */
+/** These settings apply to all members at once, so that their effect can be compared within one run. */
 function LiveSettings() {
   const { text } = useLanguage();
   const player = usePlayer();
-  const settings = useView(settingsOf);
+  const settings = useView((view) => view.settings);
   const set = (part: Partial<Settings>): void =>
     void player.dispatch({ type: "settings", settings: { ...settings, ...part } });
   return (
@@ -95,10 +95,10 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
-  const placement = useWorld(placementOf);
-  // It goes on with what is switched on above; reads and rules start as they should be.
-  const preVote = useView((view) => settingsOf(view).preVote);
-  const checkQuorum = useView((view) => settingsOf(view).checkQuorum);
+  const placement = useWorld((world) => world.placement);
+  // A new run keeps the current pre-vote and check-quorum settings. Reads and rules return to their defaults.
+  const preVote = useView((view) => view.settings.preVote);
+  const checkQuorum = useView((view) => view.settings.checkQuorum);
   const [chosen, setConfig] = useState<RunConfig>(spec.config);
   const [quota, setQuota] = useState(quotaText(spec.config.etcd?.quotaBytes));
   const isEtcd = chosen.system === "etcd" && chosen.lab === undefined;
@@ -127,7 +127,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           min={1}
           max={MEMBERS_MAX}
           step={1}
-          figure={String(config.members)}
+          valueText={String(config.members)}
           onChange={(members) => set({ members })}
         />
         <Range
@@ -136,7 +136,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           min={0}
           max={CLIENTS_MAX}
           step={1}
-          figure={String(config.clients)}
+          valueText={String(config.clients)}
           onChange={(clients) => set({ clients })}
         />
       </div>
@@ -144,7 +144,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         label={text("cluster.timing")}
         value={config.timing}
         options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
-        what={timingFigures(language, TIMINGS[config.timing])}
+        what={describeTiming(language, TIMINGS[config.timing])}
         onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
       />
       {isEtcd ? (
@@ -176,5 +176,37 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
         {text(`cluster.placement.${placement === "workers" ? "workers" : "inline"}`)}
       </p>
     </form>
+  );
+}
+
+interface EtcdRunFieldsProps {
+  readonly release: Release | undefined;
+  /** The raw input. */
+  readonly quota: string;
+  readonly onRelease: (release: Release) => void;
+  readonly onQuota: (quota: string) => void;
+}
+
+/** The etcd-only fields of the new-run form: release and quota. */
+function EtcdRunFields({ release = NEWEST, quota, onRelease, onQuota }: EtcdRunFieldsProps) {
+  const { text, number } = useLanguage();
+  const range = { min: number(QUOTA_KB.min), max: number(QUOTA_KB.max) };
+  return (
+    <>
+      <Select
+        label={text("cluster.release")}
+        value={release}
+        options={RELEASES.map((value) => ({ value, text: `etcd ${value}` }))}
+        what={text("cluster.release.what")}
+        onChange={(value) => onRelease(RELEASES.find((known) => known === value) ?? release)}
+      />
+      <TextField
+        label={text("cluster.quota")}
+        value={quota}
+        problem={quotaOf(quota) === null ? text("cluster.quota.invalid", range) : null}
+        what={text("cluster.quota.what")}
+        onChange={onQuota}
+      />
+    </>
   );
 }

@@ -1,16 +1,17 @@
-/** Every member's log, entry by entry, with the words that each holds. Only a few rows are in the page at a time. */
-import "../../shared/ui/css.ts";
+/** The Log panel, which shows all members' logs side by side. Only a few rows are rendered at a time. */
 import { Fragment, type KeyboardEvent, type PointerEvent, useState } from "react";
-import { isDown } from "../../../engine/index.ts";
+import { isDown, type ProcessId } from "../../../engine/index.ts";
+import "../../shared/ui/css.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { Range } from "../../shared/ui/field.tsx";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { useView } from "../../playback/live/use.ts";
 import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
-import { type Box, cellWords, openWords, rowOf } from "./log-rows.ts";
-import { LogTable } from "./log-table.tsx";
+import { describeEntry, describeUncommitted, type LogBox, rowOf } from "./log-rows.ts";
 import grid from "./log.module.css";
 import css from "./panels.module.css";
-import { usePacedView } from "./use-paced-view.ts";
+import { useThrottledView } from "./use-throttled-view.ts";
 
 interface Cursor {
   readonly column: number;
@@ -34,7 +35,7 @@ const flag = (on: boolean): "" | undefined => (on ? "" : undefined);
 export default function LogPanel() {
   const language = useLanguage();
   const { text } = language;
-  const view = usePacedView();
+  const view = useThrottledView();
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [upTo, setUpTo] = useState(FAR);
   const [figures, setFigures] = useState(false);
@@ -50,13 +51,13 @@ export default function LogPanel() {
     cursor !== null && pointed !== undefined && cursor.index <= (view.members.get(pointed)?.lastIndex ?? 0);
   const question = isEntry ? ({ about: "entry", id: pointed, index: cursor.index } as const) : null;
 
-  /** At the end, it follows what is written. */
+  /** At the end of the log, the view follows new entries. */
   const show = (index: number): void => setUpTo(index >= last ? FAR : index);
   const apart = (id: string) => flag(sides.slice(1).some(([head]) => head === id));
-  const covers = ({ id, span }: Box, column: number): boolean =>
+  const covers = ({ id, span }: LogBox, column: number): boolean =>
     ids.indexOf(id) <= column && column < ids.indexOf(id) + span;
   const point =
-    ({ id, span }: Box, index: number) =>
+    ({ id, span }: LogBox, index: number) =>
     (event: PointerEvent<HTMLElement>) => {
       const across = Math.floor((event.nativeEvent.offsetX / event.currentTarget.offsetWidth) * span);
       setCursor({ column: ids.indexOf(id) + within(across, 0, span - 1), index });
@@ -73,7 +74,7 @@ export default function LogPanel() {
 
   return (
     <div className={css["pad"]} onPointerLeave={({ pointerType }) => pointerType === "mouse" && setCursor(null)}>
-      {/* Arrow keys walk over a log of any length: no native element is that, and the focus must come here. */}
+      {/* No native element lets arrow keys move through a log of any length, so this one takes the focus. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div
         className={grid["logs"]}
@@ -116,8 +117,8 @@ export default function LogPanel() {
       </div>
       <p className={css["entry"]} aria-live={cursor === null ? "off" : "polite"}>
         {cursor === null || pointed === undefined
-          ? (openWords(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
-          : cellWords(language, view, pointed, cursor.index)}
+          ? (describeUncommitted(language, rows) ?? text(last === 0 ? "log.empty" : "log.hint"))
+          : describeEntry(language, view, pointed, cursor.index)}
         {question === null ? null : <WhyButton question={question} />}
       </p>
       {last > ROWS ? (
@@ -127,7 +128,7 @@ export default function LogPanel() {
           max={last}
           step={1}
           value={end}
-          figure={`${first}–${end}`}
+          valueText={`${first}–${end}`}
           onChange={show}
         />
       ) : null}
@@ -136,5 +137,59 @@ export default function LogPanel() {
         {figures ? <LogTable members={view.memberIds} /> : null}
       </details>
     </div>
+  );
+}
+
+/** Each member's log indexes, as an accessible table. */
+function LogTable({ members }: { readonly members: readonly ProcessId[] }) {
+  const { text } = useLanguage();
+  const compacted = useView(anyCompacted);
+  return (
+    <table className={css["table"]}>
+      <caption className="heard">{text("log.table")}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{text("log.column.member")}</th>
+          {compacted ? <th scope="col">{text("log.column.snapshot")}</th> : null}
+          <th scope="col">{text("log.column.last")}</th>
+          <th scope="col">{text("log.column.durable")}</th>
+          <th scope="col">{text("log.column.commit")}</th>
+          <th scope="col">{text("log.column.applied")}</th>
+          <th scope="col">{text("log.column.value")}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {members.map((id) => (
+          <LogRow key={id} id={id} compacted={compacted} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const anyCompacted = (view: Mirror): boolean => {
+  for (const { firstIndex } of view.logs.values()) if (firstIndex > 1) return true;
+  return false;
+};
+
+function LogRow({ id, compacted }: { readonly id: ProcessId; readonly compacted: boolean }) {
+  const { text } = useLanguage();
+  const member = useView((view) => view.members.get(id) ?? null);
+  const lastTerm = useView((view) => view.logs.get(id)?.cells.at(-1)?.term ?? 0);
+  const before = useView((view) => (view.logs.get(id)?.firstIndex ?? 1) - 1);
+  if (member === null) return null;
+  return (
+    <tr>
+      <th scope="row">{id}</th>
+      {compacted ? <td>{before === 0 ? "–" : text("log.up-to", { index: before })}</td> : null}
+      <td>
+        {member.lastIndex}
+        {lastTerm > 0 ? <small> {text("member.term", { term: lastTerm })}</small> : null}
+      </td>
+      <td>{member.durable}</td>
+      <td>{member.commit}</td>
+      <td>{member.applied}</td>
+      <td className={css["valueCell"]}>{member.value ?? "–"}</td>
+    </tr>
   );
 }

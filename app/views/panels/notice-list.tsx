@@ -1,38 +1,36 @@
-/** What the notices say: fetched with the first of them. */
-import { originOf } from "../../playback/store/origin.ts";
-import { stepKey } from "../../playback/store/step-name.ts";
+/** The contents of the notices over the stage. Loaded with the first notice. */
 import { type ReactNode, useEffect } from "react";
+import { type Goal, type LeftOut, mainCommand, SECOND, type SkippedFault } from "../../../engine/index.ts";
+import { originOf, stepKey } from "../../playback/store/selectors.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import type { Goal } from "../../../engine/index.ts";
+import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
-import type { Refused } from "../../playback/store/worlds.ts";
-import { useView, useWorld } from "../../playback/store/use.ts";
+import type { RefusedCommand } from "../../playback/store/worlds.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
-import { fileWords } from "./file-words.ts";
-import { LeftOutWords } from "./left-out-words.tsx";
+import { describeFileProblem } from "./messages.ts";
 import css from "./panels.module.css";
-import { RetoldWords } from "./retold-words.tsx";
 import { SiteLink } from "./site-link.tsx";
+import { processName } from "./note-line.tsx";
+import skippedCss from "./retold-words.module.css";
 
 const SHOWN_MS = 8_000;
-/** Parameters that name something which may not be there. */
+/** The messages for parameters that name an unknown story or language. */
 const MISSING: Readonly<Record<string, "problem.no-story" | "problem.no-language">> = {
   story: "problem.no-story",
   lang: "problem.no-language",
 };
-/** From a disk, or from inside a frame, there is no way to the other pages. */
+/** The site's other pages cannot be linked from a local file or a frame. */
 const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
-/** One command that was refused, a moment that is being replayed to, or what went wrong. */
-export default function NoticeList({ shown }: { readonly shown: Refused | Goal | readonly Problem[] }) {
+/** Shows a refused command, the progress of a link's replay, or a list of problems. */
+export default function NoticeList({ shown }: { readonly shown: RefusedCommand | Goal | readonly Problem[] }) {
   if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
   return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
 }
 
-/** How far a link's run is on its way, by events: they are what takes the time. */
+/** Progress is measured in events, because they determine how long the replay takes. */
 function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);
@@ -48,7 +46,7 @@ function ReplayNotice({ goal }: { readonly goal: Goal }) {
   );
 }
 
-function RefusalNotice({ refused }: { readonly refused: Refused }) {
+function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
   const language = useLanguage();
   const player = usePlayer();
   const { why } = refused;
@@ -58,7 +56,7 @@ function RefusalNotice({ refused }: { readonly refused: Refused }) {
   }, [player]);
   return (
     <Notice onClose={() => player.dismissRefusal()}>
-      {language.sayText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
+      {language.translateText("refusal", why.rule, { ...why })} {language.text("refusal.unchanged")}
     </Notice>
   );
 }
@@ -70,10 +68,14 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
     if (problem.kind === "retold" || problem.kind === "left-out")
       return (
         <Notice key={problem.kind} onClose={() => player.dismissProblem(problem)}>
-          {problem.kind === "retold" ? <RetoldWords {...problem} /> : <LeftOutWords faults={problem.faults} />}
+          {problem.kind === "retold" ? (
+            <ReinterpretedNotice {...problem} />
+          ) : (
+            <SkippedFaultsNotice faults={problem.faults} />
+          )}
         </Notice>
       );
-    const words = problemWords(language, problem);
+    const words = describeProblem(language, problem);
     return (
       <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
         {words}{" "}
@@ -103,7 +105,7 @@ function Notice({ harm = false, onClose, children }: NoticeProps) {
   );
 }
 
-function problemWords(
+function describeProblem(
   { lang, text, number }: Language,
   problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
 ): string {
@@ -121,14 +123,16 @@ function problemWords(
       return text(MISSING[problem.name] ?? "problem.parameter", problem);
     case "link":
       return text(problem.kept ? "problem.link.kept" : "problem.link.new-run", {
-        why: problem.file ? fileWords({ lang, text, number }, problem.link) : linkWords({ text, number }, problem.link),
+        why: problem.file
+          ? describeFileProblem({ lang, text, number }, problem.link)
+          : describeLinkProblem({ text, number }, problem.link),
       });
     default:
       return text("problem.unknown", { detail: JSON.stringify(problem) });
   }
 }
 
-function linkWords({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
+function describeLinkProblem({ text, number }: Pick<Language, "text" | "number">, link: LinkProblem): string {
   switch (link.why) {
     case "too-large":
       return text("problem.link.too-large", { limit: text(`link.limit.${link.of}`, { limit: number(link.limit) }) });
@@ -141,4 +145,68 @@ function linkWords({ text, number }: Pick<Language, "text" | "number">, link: Li
     default:
       return text(`problem.link.${link.why}`);
   }
+}
+
+/** Says which faults of the story will not be injected, and why. */
+function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
+  const language = useLanguage();
+  const origin = useWorld(originOf);
+  const inLab = useView(({ lab }) => lab !== null);
+  const lines = new Set(faults.map((skipped) => lineOf(language, { ...skipped, at: skipped.at - origin }, inLab)));
+  return (
+    <>
+      {language.text("problem.left-out")}
+      <ul>
+        {Array.from(lines, (line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function lineOf({ text, translateText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
+  const { type, process: id = null } = mainCommand(fault.action);
+  const process = id === null ? null : processName(id, inLab);
+  const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
+  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.left-out.no-cue", { command });
+  return text("problem.retold.line", {
+    time: seconds(at, at % SECOND === 0 ? 0 : 3),
+    command,
+    why: translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
+      ...why,
+      ...(process !== null && { process }),
+    }),
+  });
+}
+
+interface ReinterpretedProps {
+  readonly by: "older" | "newer";
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
+function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
+  const language = useLanguage();
+  const origin = useWorld(originOf);
+  return (
+    <>
+      {language.text(`problem.retold.${by}`)}
+      {leftOut.length === 0 ? null : (
+        <details className={skippedCss["leftOut"]}>
+          <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
+          {leftOut.map((told) => skippedLine(language, { ...told, at: told.at - origin })).join("\n")}
+        </details>
+      )}
+    </>
+  );
+}
+
+function skippedLine({ text, translateText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
+  const title = text(`command.${command.type}`);
+  return text("problem.retold.line", {
+    time: seconds(at),
+    command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
+    why: why === null ? text("problem.retold.not-found") : translateText("refusal", why.rule, { ...why }),
+  });
 }

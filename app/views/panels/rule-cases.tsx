@@ -1,10 +1,9 @@
-/** What each rule of Raft is for: a small run, told with the rule and without it. */
+/** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
 import type { Story, StoryId, Telling } from "../../../engine/index.ts";
 import { STORIES } from "../../../engine/stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer } from "../../playback/live/use.ts";
-import { useWorld } from "../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "./rules.module.css";
 

@@ -2,7 +2,6 @@ import type { ViolationView } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { describeViolation } from "./violation.ts";
 
-/** What broke a rule, where the latest event is told. */
 export default function ViolationLine({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   return (

@@ -1,4 +1,3 @@
-/** Chinese of the story view. */
 import type { EN } from "./en.ts";
 import { CLUSTER_ZH } from "./stage/cluster/zh.ts";
 import { LAB_ZH } from "./stage/zh.ts";

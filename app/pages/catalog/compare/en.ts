@@ -1,4 +1,3 @@
-/** English of the comparisons. */
 import { seconds } from "../axis.ts";
 
 const all = (of: number): string => (of === 2 ? "Both" : `All ${of}`);

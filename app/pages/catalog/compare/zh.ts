@@ -1,4 +1,3 @@
-/** Chinese of the comparisons. */
 import { seconds } from "../axis.ts";
 import type { COMPARE_EN } from "./en.ts";
 

@@ -1,4 +1,4 @@
-/** The listings' files, found by their place. Only the Code panel imports this, so they are fetched with it. */
+/** The lock programs' code listings. Only the Code panel imports this, so they load with it. */
 import {
   languagesOf,
   type ListingFiles,
@@ -18,7 +18,6 @@ const VARIANTS = variantsIn(LISTING_FILES);
 
 export const languagesFor = (program: string): readonly ListingLanguage[] => languagesOf(VARIANTS.get(program));
 
-/** Empty when the program has none. */
 export function listingOf(program: string, language: ListingLanguage): readonly ListingLine[] {
   return listingIn(LISTING_FILES, program, language);
 }

@@ -1,12 +1,12 @@
-/** The keyspace, now and at any revision that is not compacted: a lane for each key, and what a read there would give. */
+/** The Keys panel: a lane for each key, and the result of a read at any revision that is not compacted. */
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { EtcdView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { useView } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
 import { Range } from "../../../shared/ui/field.tsx";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import css from "./etcd.module.css";
 import { changeAt, keysInOrder } from "./keyspace.ts";
@@ -24,7 +24,7 @@ function Keyspace({ etcd }: { readonly etcd: EtcdView }) {
   const { text } = useLanguage();
   const [chosen, setChosen] = useState<number | null>(null);
   const oldest = Math.max(1, etcd.compactRevision);
-  // Compaction may have taken the revision that was looked at.
+  // The selected revision may have been compacted.
   const revision = chosen === null || chosen >= etcd.revision ? etcd.revision : Math.max(oldest, chosen);
   const keys = useMemo(() => keysInOrder(etcd), [etcd]);
   const now = revision === etcd.revision;
@@ -37,7 +37,7 @@ function Keyspace({ etcd }: { readonly etcd: EtcdView }) {
           min={oldest}
           max={Math.max(oldest + 1, etcd.revision)}
           step={1}
-          figure={now ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
+          valueText={now ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
           onChange={(to) => setChosen(to >= etcd.revision ? null : to)}
         />
         <Button disabled={now} onClick={() => setChosen(null)}>

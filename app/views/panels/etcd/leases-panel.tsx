@@ -1,10 +1,9 @@
-/** Leases: what is left of each, which keys hang on it, who renews it, and what set its time last. */
+/** The Leases panel: each lease's remaining time, keys and client, and what last reset its TTL. */
 import { memo } from "react";
 import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { SpanRing } from "../../../shared/ui/span-ring.tsx";
-import { useView } from "../../../playback/store/use.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 

@@ -1,9 +1,8 @@
-/** One request followed: through the member's API, the log, the disks and the other members, to its answer, with its own times. */
+/** The Requests panel. It times one request through the API, the log, the disks and the other members. */
 import { memo, useState } from "react";
 import { type RequestStep, type RequestView, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { useView } from "../../../playback/store/use.ts";
+import { usePauseAt, useView } from "../../../playback/live/use.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
@@ -13,7 +12,7 @@ export default function RequestsPanel() {
   const [chosen, setChosen] = useState<string | null>(null);
   if (requests === null) return null;
   const listed = [...requests.values()].toReversed();
-  // Unless one is chosen, the newest that has come to its end is followed.
+  // Default to the newest finished request.
   const shown =
     (chosen === null ? undefined : requests.get(chosen)) ??
     listed.find(({ outcome }) => outcome !== "pending") ??
@@ -40,11 +39,11 @@ function Nothing() {
   );
 }
 
-/** Its steps from top to bottom, as far apart as their times, within reason. */
+/** Lists a request's steps, spaced roughly in proportion to their times. */
 function Journey({ request }: { readonly request: RequestView }) {
   const { text, millis } = useLanguage();
   const { steps, sentAt, client, member, label, method, entry, outcome, error, revision } = request;
-  // Members go on applying it when it has long been answered.
+  // Members may still be applying a request long after its response.
   const answer = steps.find(({ stage }) => stage === "answered" || stage === "refused");
   return (
     <section aria-label={text("requests.journey")}>
@@ -79,19 +78,12 @@ function Journey({ request }: { readonly request: RequestView }) {
 
 function Step({ step, since, start }: { readonly step: RequestStep; readonly since: number; readonly start: number }) {
   const { text, millis, seconds } = useLanguage();
-  const player = usePlayer();
+  const pauseAt = usePauseAt();
   const { stage, at, process } = step;
   const gap = Math.min(4, Math.max(1, Math.log2(1 + (at - since) / 1_000)));
   return (
     <li data-stage={stage} style={{ "--gap": gap }}>
-      <button
-        type="button"
-        aria-label={text("events.go", { time: seconds(at) })}
-        onClick={() => {
-          player.pause();
-          void player.seek(at);
-        }}
-      >
+      <button type="button" aria-label={text("events.go", { time: seconds(at) })} onClick={() => pauseAt(at)}>
         +{millis(at - start)}
       </button>
       <span>

@@ -1,26 +1,25 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { LabView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
-import { originOf } from "../../../playback/store/origin.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { originOf } from "../../../playback/store/selectors.ts";
 import { readWorld } from "../../../playback/store/worlds.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { spanFor } from "../timeline-scale.ts";
 import { drawGantt, type GanttFacts, ganttHeight, instantAt, lanesOf } from "./gantt-draw.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import css from "./lock.module.css";
 
-/** How high it may be, at 16 px root type, however many clients there are. */
+/** The chart's maximum height, at a 16 px root font. */
 const ROOM = 290;
 
 function sameHolds(a: LabView, b: LabView): boolean {
   return a.believed === b.believed && a.held === b.held && a.overlaps === b.overlaps;
 }
 
-/** Who believed that it held the lock, and who really did. */
+/** A Gantt chart of the clients that thought they held the lock, and those that did. */
 export const Gantt = memo(function Gantt(lab: GanttFacts) {
   const { text, seconds } = useLanguage();
   const origin = useWorld(originOf);

@@ -2,9 +2,9 @@ import { useEffect, useRef } from "react";
 import type { Micros } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { useWorld } from "../../../playback/store/use.ts";
+import { useWorld } from "../../../playback/live/use.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
-import { usePalette } from "../../../shared/ui/use-palette.ts";
+import { usePalette } from "../../../shared/ui/palette.ts";
 import css from "../timeline.module.css";
 import { drawHolds } from "./holds-draw.ts";
 
@@ -14,10 +14,10 @@ interface Props {
   readonly x: (at: Micros) => number;
 }
 
-/** At 16 px root type. */
+/** In pixels, at a 16 px root font. */
 const ROW = 16;
 
-/** The timeline's lane of the lock: who has it, and below that who only thinks so. */
+/** The timeline's lock lane: the actual holder, and below it the clients that wrongly think they hold the lock. */
 export function LockLane({ width, end, x }: Props) {
   const text = useText();
   const palette = usePalette();

@@ -1,33 +1,28 @@
-/**
- * The lock view: who waits for whom, what each believes over what is true, and what the lock protects. Who holds is the
- * stage's headline.
- */
+/** The Lock panel: the queue, each client's believed and actual holds, and the protected resource. */
 import { memo } from "react";
 import { type LabView, serversNamed } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { specOf } from "../../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../../playback/store/use.ts";
-import { writtenStory } from "../../../playback/store/written-story.ts";
-import { usePaced } from "../../../shared/ui/use-paced.ts";
+import { writtenStory } from "../../../playback/store/selectors.ts";
+import { useView, useWorld } from "../../../playback/live/use.ts";
+import { useThrottled } from "../../../shared/ui/throttle.ts";
+import { useMessages } from "../../../i18n/store.ts";
+import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
 import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
 import { Queue } from "./queue.tsx";
 import { Resource } from "./resource.tsx";
-import { Sessions } from "./sessions.tsx";
-
-/** Figures that change faster cannot be read, and each change costs a layout. */
-const READABLE_MS = 200;
+import sessionCss from "./sessions.module.css";
 
 export default function LockPanel() {
   const lab = useView((view) => view.lab);
-  const figures = usePaced(lab, READABLE_MS);
+  const figures = useThrottled(lab);
   const { find } = useLanguage();
   if (lab === null) return null;
   const hasLock = find(`lock.none.${lab.lab}`) === null;
   return (
     <div className={css["panel"]}>
-      <Told />
+      <StoryDescription />
       <Past overlaps={lab.overlaps} />
       <Waiting lock={lab.lock} system={lab.lab} />
       <Sessions />
@@ -38,12 +33,11 @@ export default function LockPanel() {
   );
 }
 
-/** Which story this is, and what to look at. */
-function Told() {
+function StoryDescription() {
   const { find } = useLanguage();
   const story = useWorld(writtenStory);
   const title = find(`labstory.${story}`);
-  // A link may name one that is not there any more.
+  // A link may name a story that no longer exists.
   return title === null ? null : (
     <p className={css["told"]}>
       <b>{title}</b>
@@ -52,7 +46,7 @@ function Told() {
   );
 }
 
-/** The last overlap for each reason, once it is over: a story is often looked at from its end. */
+/** The last finished overlap for each cause, because a story is often viewed from its end. */
 const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
   const { text, seconds, find } = useLanguage();
   const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
@@ -72,7 +66,7 @@ const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
 
 const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
   const { text, find } = useLanguage();
-  const { lab } = useWorld(specOf).config;
+  const { lab } = useWorld((world) => world.spec).config;
   const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
   return (
     <section role="group" aria-label={text("lock.queue")}>
@@ -105,3 +99,25 @@ const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
     </dl>
   );
 });
+
+/** For session-level locks: the client that uses each session, and the client for which it took the lock. */
+function Sessions() {
+  const strings = useMessages(SESSION_MESSAGES);
+  const sessions = useView(({ lab }) => lab?.sessions);
+  if (sessions === undefined || sessions.length === 0) return null;
+  return (
+    <section role="group" aria-label={strings.title}>
+      <h3>{strings.title}</h3>
+      <ul className={sessionCss["sessions"]}>
+        {sessions.map((session) => {
+          const { whose, lock } = describeSession(strings, session);
+          return (
+            <li key={session.id} data-holds={session.takenBy.length > 0 ? "" : undefined}>
+              <code>{session.id}</code> <span>{whose}</span> <b>{lock}</b> <small lang="en">{session.state}</small>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -1,7 +1,8 @@
-/** The servers, alive: small in the lock's capsule, or large. A click crashes one. */
+/** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
 import type { ProcessId } from "../../../../engine/index.ts";
 import {
   hearersOf,
+  majorityOf,
   part,
   type ReplayMessage,
   type Server,
@@ -11,15 +12,15 @@ import {
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import { useWords } from "../strings.ts";
+import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
-import { Sides } from "./cluster/sides.tsx";
 import { type Ring, ringOf } from "./ring.ts";
-import { entryIn, isSeen, linkBetween, standOf, timerLeft, visibleMessages } from "./server-state.ts";
+import { displayStateOf, entryIn, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
 import css from "./servers.module.css";
+import sidesCss from "./cluster/sides.module.css";
 
-/** The words of more messages would cover each other. */
-const WORDED_MAX = 8;
+/** With more messages than this, labels would overlap. */
+const LABELLED_MAX = 8;
 
 export function Servers({ open }: { readonly open: boolean }) {
   const [ref, size] = useSize();
@@ -34,21 +35,21 @@ export function Servers({ open }: { readonly open: boolean }) {
           size,
           open,
         );
-  const trips = visibleMessages(moment);
+  const messages = visibleMessages(moment);
   return (
     <div
       ref={ref}
       className={css["servers"]}
       data-small={open ? undefined : ""}
-      data-crowded={trips.length > WORDED_MAX ? "" : undefined}
+      data-crowded={messages.length > LABELLED_MAX ? "" : undefined}
       data-split={open && sidesOf(replay, at).length > 1 ? "" : undefined}
     >
       {ring === null ? null : (
         <>
           {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
-          {trips.map((trip) => (
-            <Message key={replay.trips.indexOf(trip)} trip={trip} ring={ring} />
+          {messages.map((sent) => (
+            <Message key={replay.trips.indexOf(sent)} trip={sent} ring={ring} />
           ))}
           {servers.map((server) => (
             <ServerButton key={server.id} server={server} ring={ring} />
@@ -66,7 +67,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
   };
-  const beating = isSeen(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
+  const beating = isVisible(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
       {servers.flatMap((a) =>
@@ -98,43 +99,43 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
   );
 }
 
-function Message({ trip, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
-  const says: Readonly<Record<string, string>> = useWords().trips;
+function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
+  const says: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const point = ring.between(trip.from, trip.to, part(at - trip.at, trip.takes));
-  if (point === null || (replay.programs.length > 0 && (trip.kind === "request" || trip.kind === "response")))
+  const point = ring.between(sent.from, sent.to, part(at - sent.at, sent.takes));
+  if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
-  const entry = entryIn(trip, replay);
+  const entry = entryIn(sent, replay);
   return (
     <span
       className={css["message"]}
-      data-kind={entry === undefined ? trip.kind : "entry"}
+      data-kind={entry === undefined ? sent.kind : "entry"}
       style={{ translate: `${point.x}px ${point.y}px` }}
       aria-hidden
     >
       <i style={{ rotate: `${point.angle}rad` }} />
-      <b>{entry ?? says[trip.kind]}</b>
+      <b>{entry ?? says[sent.kind]}</b>
     </span>
   );
 }
 
 function ServerButton({ server, ring }: { readonly server: Server; readonly ring: Ring }) {
-  const words = useWords();
+  const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
   const { at, pending } = moment;
   const { id, liveness, term } = server;
   const { x, y } = ring.placeOf(id);
   const runs = liveness === "running";
-  const { stand, look, remark } = standOf(server, moment, words);
+  const { displayState, look, remark } = displayStateOf(server, moment, strings);
   return (
     <button
       type="button"
       className={css["server"]}
       data-stand={look}
       data-low={y > ring.middle ? "" : undefined}
-      aria-label={`${id}: ${words.roles[stand]}, ${words.term(term)}`}
-      title={runs ? words.crash(id) : words.bringBack(id)}
+      aria-label={`${id}: ${strings.roles[displayState]}, ${strings.term(term)}`}
+      title={runs ? strings.crash(id) : strings.bringBack(id)}
       aria-busy={
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
@@ -146,8 +147,48 @@ function ServerButton({ server, ring }: { readonly server: Server; readonly ring
         <circle className={css["timer"]} r="47" pathLength="1" strokeDasharray={`${timerLeft(server, moment)} 1`} />
         <circle className={css["body"]} r="40" />
       </svg>
-      <b>{id}</b> <span>{words.roles[stand]}</span> <small>{words.term(term)}</small>
+      <b>{id}</b> <span>{strings.roles[displayState]}</span> <small>{strings.term(term)}</small>
       {remark === null ? null : <em>{remark}</em>}
     </button>
+  );
+}
+
+/** The width of a side's background, relative to a server. */
+const GROUND = 1.16;
+
+/** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
+function Sides({ ring }: { readonly ring: Ring }) {
+  const strings = useStoryStrings();
+  const { replay, at } = useReplayFrame();
+  const sides = sidesOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
+  if (sides.length < 2) return null;
+  const grounds = sides.map((side) => {
+    const running = side.filter(({ liveness }) => liveness === "running").length;
+    const points = side.map(({ id }) => ring.placeOf(id)).map(({ x, y }) => `${x} ${y}`);
+    const x = side.reduce((sum, { id }) => sum + ring.placeOf(id).x, 0) / side.length;
+    // Labels stand below the ring. A side without a server down there is labelled in an upper corner.
+    const isHigh = side.every(({ id }) => ring.placeOf(id).y < ring.middle);
+    const corner = isHigh ? (x < ring.placeOf(replay.servers[0]?.id ?? "").x - 1 ? "left" : "right") : undefined;
+    return { path: `M${points.join("L")}Z`, x, corner, running, decides: running >= majorityOf(replay) };
+  });
+  return (
+    <>
+      <svg className={sidesCss["grounds"]} strokeWidth={2 * GROUND * ring.radius} aria-hidden>
+        {grounds.map(({ path, decides }) => (
+          <path key={path} d={path} data-decides={decides} />
+        ))}
+      </svg>
+      <p className={sidesCss["says"]}>
+        {grounds
+          .filter(({ running }) => running > 0)
+          .slice(0, 2)
+          .toSorted((a, b) => a.x - b.x)
+          .map(({ path, corner, running, decides }) => (
+            <b key={path} data-decides={decides} data-corner={corner}>
+              {strings.cluster.side(running, replay.servers.length, decides)}
+            </b>
+          ))}
+      </p>
+    </>
   );
 }

@@ -1,4 +1,3 @@
-/** Chinese of a lab's stage. */
 import type { LAB_EN } from "./en.ts";
 
 const quoted = (text: string): string => `“${text}。”`;
