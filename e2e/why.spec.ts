@@ -12,7 +12,7 @@ test("a story's question opens its answer, which can be read as a list and saved
   const view = page.getByRole("dialog", { name: "Space-time" });
   await expect(view.getByRole("heading")).toHaveText("Why does B hold the lock?");
   await view.getByRole("button", { name: "Why was B’s update lost?" }).click();
-  await expect(view.getByRole("listitem")).toHaveText([/A freezes/, /TTL runs out/, /B has the lock/, /overwrites/]);
+  await expect(view.getByRole("listitem")).toHaveText([/A is paused/, /TTL runs out/, /B has the lock/, /overwrites/]);
   expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);
 
   await view.getByText("Save…").click();
