@@ -1,7 +1,7 @@
 /** `--gateway`: serves the site plus a page whose simulated cluster accepts real etcd clients. */
 import { loadEngine } from "./engine.mjs";
 import { UserError } from "./errors.mjs";
-import { answer, fileAt, filesIn, siteHandler } from "./server.mjs";
+import { respond, fileAt, filesIn, siteHandler } from "./server.mjs";
 
 const DEFAULT_PORTS = "2379,22379,32379";
 export const GATEWAY_HELP = `With --gateway, real etcd clients can connect to the page's cluster:
@@ -42,7 +42,7 @@ export async function gatewayHandler(artifacts, flags, server, host) {
       if (headers.host !== host || (headers.origin ?? `http://${host}`) !== `http://${host}`)
         response.writeHead(403).end(`Open the URL that lockstep printed: http://${host}/…\n`);
       else if (own.has(fileAt(url)))
-        answer((path) => own.get(path), url, response.setHeader("x-frame-options", "DENY"));
+        respond((path) => own.get(path), url, response.setHeader("x-frame-options", "DENY"));
       else serveSite(request, response);
     },
   };

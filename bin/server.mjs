@@ -56,7 +56,7 @@ export function folderSite(folder) {
 export function siteHandler(site) {
   return ({ url = "/" }, response) => {
     site(fileAt(url))
-      .then((files) => answer((path) => files.get(path), url, response))
+      .then((files) => respond((path) => files.get(path), url, response))
       .catch(({ message }) => response.writeHead(503, { "content-type": PLAIN }).end(`${message}\n`));
   };
 }
@@ -68,7 +68,7 @@ export function siteHandler(site) {
  * @param {string} url
  * @param {import("node:http").ServerResponse} response
  */
-export function answer(read, url, response) {
+export function respond(read, url, response) {
   const path = fileAt(url);
   const file = read(path);
   if (file !== undefined) {

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
-import { answer, filesIn } from "../bin/server.mjs";
+import { filesIn, respond } from "../bin/server.mjs";
 import { SITE } from "./site.ts";
 
 export { expect };
@@ -20,7 +20,7 @@ export const test = base.extend<{ readonly faultless: void }, { readonly prefixe
     async ({}, use) => {
       const files = filesIn(SITE);
       const read = (path: string) => (path.startsWith("/a/b/") ? files.get(path.slice("/a/b".length)) : undefined);
-      const server = createServer(({ url = "/" }, response) => answer(read, url, response));
+      const server = createServer(({ url = "/" }, response) => respond(read, url, response));
       await once(server.listen(0, "127.0.0.1"), "listening");
       await use(`${OWN_SERVERS}${(server.address() as AddressInfo).port}/a/b/`);
       server.close();

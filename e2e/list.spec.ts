@@ -67,7 +67,7 @@ withErrors("an id that is not there is said to be so, and can be searched for", 
   await expect(page.getByRole("heading", { name: "There is no such story." })).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.getByRole("link", { name: /Search for/ }).click();
-  await expect(page.locator(".rows .term").first()).toContainText("Redlock");
+  await expect(page.locator(".rows a").first()).toContainText("Redlock");
 });
 
 test.describe("without JavaScript", () => {

@@ -1,12 +1,12 @@
 /** Links of runs so long that their replay takes a while: the page shows the run on its way, and can be left there. */
-import { encodeLink } from "../app/shared/link/link.ts";
 import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
-import { type Recording, SECOND } from "../engine/index.ts";
+import { encodeLink } from "../app/shared/link/link.ts";
+import { type RunRecording, SECOND } from "../engine/index.ts";
 import { Run } from "../engine/scenario/run.ts";
 import { hashIn, leader, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-async function addressOf(recording: Recording): Promise<string> {
+async function addressOf(recording: RunRecording): Promise<string> {
   const link = await encodeLink(recording);
   if (!link.ok) throw new Error(link.problem.why);
   return `/#${link.value}`;

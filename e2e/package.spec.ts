@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
 import spawn from "cross-spawn";
-import { Client } from "../engine/harness/gateway/client.ts";
+import { TestGrpcClient } from "../engine/harness/gateway/client.ts";
 import { launch, WITH_PAGE } from "../engine/harness/gateway/launch.ts";
 import { remove, ROOT } from "../scripts/lib/files.mjs";
 import { leader } from "./cluster.ts";
@@ -99,7 +99,7 @@ async function putThroughGateway(page: Page, program: string): Promise<void> {
   try {
     await own.goto(address);
     await leader(own).waitFor();
-    expect((await new Client(endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
+    expect((await new TestGrpcClient(endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
   } finally {
     await own.close();
     child.kill();

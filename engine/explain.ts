@@ -6,5 +6,5 @@ export type * from "./why/answer.ts";
 export { SLACK } from "./why/claims.ts";
 export * from "./why/dependencies.ts";
 export * from "./why/explain.ts";
-export * from "./why/offers.ts";
+export * from "./why/suggestions.ts";
 export * from "./why/reader.ts";

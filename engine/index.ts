@@ -5,9 +5,9 @@ export type { Brand } from "./base/brand.ts";
 export { byLengthThenUnits } from "./base/compare.ts";
 export { share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
-export { type RuleName, RULES } from "./check/violation.ts";
+export { type InvariantName, RULES } from "./check/violation.ts";
 export { invariantsOf } from "./scenario/invariants.ts";
-export { NEWEST, type Release, RELEASES } from "./systems/etcd/core/releases.ts";
+export { NEWEST, type EtcdRelease, RELEASES } from "./systems/etcd/core/releases.ts";
 export {
   DEFAULT_CONFIG,
   type RunConfig,
@@ -16,7 +16,7 @@ export {
 export * from "./scenario/branches.ts";
 export * from "./scenario/run-file.ts";
 export type { Marked } from "./scenario/marks.ts";
-export type { LeftOut } from "./scenario/retell.ts";
+export type { SkippedCommand } from "./scenario/retell.ts";
 export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";
 export { type Timing, type TimingProfile, TIMINGS } from "./systems/contract/config.ts";
 export { ENGINE_VERSION, HASH_RECIPE, replaysExactly } from "./scenario/version.ts";
@@ -31,7 +31,7 @@ export {
 } from "./labs/config.ts";
 export { lockNamed } from "./labs/catalog.ts";
 export { clientName } from "./labs/names.ts";
-export type { Harm, Story, StoryCommand, StoryId, Telling } from "./scenario/stories.ts";
+export type { Anomaly, RuleStory, StoryCommand, StoryId, StoryVariant } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";
 export { mainCommand } from "./verify/fault.ts";
 export type { SkippedFault } from "./verify/injector.ts";
@@ -50,10 +50,10 @@ export {
   type MessageId,
   type ProcessId,
   type Recorded,
-  type Refusal,
-  type Settings,
+  type CommandRefusal,
+  type RaftSettings,
 } from "./sim/command.ts";
-export { isDown } from "./sim/cell.ts";
+export { isDown } from "./sim/sim-process.ts";
 export { CONSOLE_TEXT_MAX, CONSOLE_ARGS_MAX, VALUE_LENGTH_MAX } from "./sim/commands/clients.ts";
 export { DRIFT_PPM_MAX } from "./sim/commands/clocks.ts";
 export { diskQuality, FSYNC_MAX, integer, LATENCY_MAX, linkQuality, processId } from "./sim/commands/ranges.ts";
@@ -74,9 +74,9 @@ export {
   type MemberView,
   type Note,
   type LeadershipInterval,
-  type Role,
+  type MemberRole,
   type TimerView,
-  type View,
+  type SimulationView,
   type ReadView,
   type ConfView,
   type ViolationView,
@@ -87,7 +87,7 @@ export {
 export * from "./systems/all/views.ts";
 export { applyById, applyPart, type PartId, type PartsShown } from "./trace/part.ts";
 export type { DiskFileView, DiskView, RecordCounts } from "./trace/disk-view.ts";
-export type { Liveness } from "./trace/liveness.ts";
+export type { ProcessLiveness } from "./trace/liveness.ts";
 export type {
   Hold,
   LabClientView,
@@ -97,16 +97,16 @@ export type {
   ResourceView,
   ResourceWrite,
   PrimarySpan,
-  ServerView,
+  LabServerView,
   ThreadView,
 } from "./trace/lab-view.ts";
 export type {
   BreakpointHit,
   Coordinator,
   Goal,
-  Moment,
+  RunUpdate,
   Placement,
-  Recording,
+  RunRecording,
   StepKind,
   WorldId,
 } from "./worker/protocol.ts";

@@ -2,7 +2,7 @@
 export {
   checkLab,
   DEFAULT_PARAMS,
-  figure,
+  formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   LAB_SYSTEMS,
@@ -18,10 +18,10 @@ export {
   RESOURCE,
 } from "./labs/config.ts";
 export { COMPARISONS, type Comparison } from "./labs/compare.ts";
-export { DECLARED, familyOf } from "./labs/catalog.ts";
+export { DECLARED, backingSystemOf } from "./labs/catalog.ts";
 export {
-  type Exception,
-  exceptionsOf,
+  type LabOverride,
+  overridesOf,
   fieldsOf,
   withClients,
   withOptions,
@@ -31,8 +31,8 @@ export {
   withServers,
 } from "./labs/form.ts";
 export type { LabField } from "./labs/lock.ts";
-export type { Option, Options, OptionValue, OptionValues } from "./systems/contract/options.ts";
-export { SERVERS_OF } from "./systems/all/about.ts";
+export type { Option, OptionSpecs, OptionValue, OptionValues } from "./systems/contract/options.ts";
+export { SYSTEM_INFO } from "./systems/all/about.ts";
 export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/all-stories.ts";
 export { labRunConfig } from "./scenario/labs.ts";
@@ -45,4 +45,4 @@ export {
   variantsIn,
 } from "./labs/listings/listings.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
-export { declared } from "./labs/catalog.ts";
+export { declarationOf } from "./labs/catalog.ts";

@@ -1,12 +1,12 @@
 /** Engine entry point for playing a story from its precomputed replay. It includes no simulator code. */
 export { describeAction } from "./story/asides.ts";
 export * from "./story/chapter.ts";
-export type { Claim } from "./story/claims.ts";
+export type { SceneClaim } from "./story/claims.ts";
 export * from "./story/facts.ts";
 export * from "./story/replay.ts";
 export * from "./story/lab-replay.ts";
 export type { Excerpt } from "./story/excerpt.ts";
-export type { Fork } from "./story/fork.ts";
+export type { ForkComparison } from "./story/compare-branches.ts";
 export * from "./story/time-scale.ts";
 export * from "./story/story.ts";
 export * from "./story/turn.ts";

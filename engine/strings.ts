@@ -3,14 +3,14 @@
  */
 import type { LAB_NOTES } from "./labs/notes.ts";
 import type { CLUSTER_NOTES } from "./scenario/fold/cluster-notes.ts";
-import type { Refusal } from "./sim/command.ts";
+import type { CommandRefusal } from "./sim/command.ts";
 import type { CommandNoteKey } from "./sim/commands/strings.ts";
-import type { NoteKeys } from "./sim/meaning.ts";
+import type { NoteKeys } from "./sim/note-category.ts";
 
 export { FOUND as EN_OF_LOCKS } from "./labs/generated/en.ts";
 export { FOUND as ZH_OF_LOCKS } from "./labs/generated/zh.ts";
-export { commandWords } from "./sim/commands/strings.ts";
+export { commandStrings } from "./sim/commands/strings.ts";
 export type NeededKey =
   | CommandNoteKey
   | NoteKeys<typeof CLUSTER_NOTES & typeof LAB_NOTES>
-  | `refusal.${Refusal["rule"]}`;
+  | `refusal.${CommandRefusal["rule"]}`;

@@ -4,8 +4,8 @@
  * A new note, rule or refusal needs only its key: `note.<what>`, `rule.<rule>` or `refusal.<rule>`. A rule may add a
  * `.plain` key, which is used when its parameters are unknown.
  */
+import { commandStrings, type NeededKey } from "../../engine/strings.ts";
 import { enSystems } from "../../engine/systems/all/en.ts";
-import { commandWords, type NeededKey } from "../../engine/strings.ts";
 import { enFirst } from "./en-first.ts";
 import { enLabNotes } from "./en-lab-notes.ts";
 import { enLabs } from "./en-labs.ts";
@@ -14,7 +14,7 @@ import { enRest } from "./en-rest.ts";
 export const en = {
   ...enFirst,
   ...enRest,
-  ...commandWords("en"),
+  ...commandStrings("en"),
   ...enSystems,
   ...enLabs,
   ...enLabNotes,

@@ -1,5 +1,5 @@
 /** Makes links and run files from a playback. Loaded when a run is first shared. */
-import type { Recording } from "../../engine/index.ts";
+import type { RunRecording } from "../../engine/index.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import { encodeLink, type LinkResult } from "../shared/link/link.ts";
 import type { Playback } from "./playback.ts";
@@ -9,7 +9,7 @@ export interface ShareOptions {
   readonly masked?: boolean;
 }
 
-type SharedRecording = Recording & { readonly view: SharedView };
+type SharedRecording = RunRecording & { readonly view: SharedView };
 
 /** The URL fragment, without "#", that replays the run up to the current position. */
 export async function linkFragment(playback: Playback, options: ShareOptions = {}): Promise<LinkResult<string>> {

@@ -3,8 +3,16 @@
  * keyboard shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
  * Times are simulated microseconds since the run began. A page's clock shows them minus `PlaybackPosition.origin`.
  */
-import type { Command, Coordinator, Micros, ProcessId, Recording, Refusal, StepKind } from "../../engine/index.ts";
-import type { Localized, Replay, ShownScene, Span, TimeScale } from "../../engine/replay.ts";
+import type {
+  Command,
+  CommandRefusal,
+  Coordinator,
+  Micros,
+  ProcessId,
+  RunRecording,
+  StepKind,
+} from "../../engine/index.ts";
+import type { Localized, Replay, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 
@@ -28,11 +36,11 @@ export interface Playback {
   step(kind: StepKind): Promise<void>;
   stepBack(kind: StepKind): Promise<void>;
   /** Runs a command at the current position. @returns null, or why it was refused. A refusal changes nothing. */
-  dispatch(command: Command): Promise<Refusal | null>;
+  dispatch(command: Command): Promise<CommandRefusal | null>;
   /** Everything that is needed to reproduce the run up to the current position. Null until a run has opened. */
-  recording(): Promise<Recording | null>;
+  recording(): Promise<RunRecording | null>;
   /** A replay that covers at least this span. The span and the replay count from the origin. */
-  replay(span: Span): Promise<Replay>;
+  replay(span: TimeSpan): Promise<Replay>;
   /** Runs a computation on the engine. If it fails, the run is not affected. */
   compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result>;
   /** Tells the user that a feature could not be loaded or run. */
@@ -75,7 +83,7 @@ export interface RunInfo {
   /** The run differs from the story as written, so the story's title may be false of it. */
   readonly isEdited: boolean;
   /** The part of the run that can be exported, counted from the origin. */
-  readonly span: Span;
+  readonly span: TimeSpan;
   readonly narration?: Narration;
   /** `connected`: real clients are using the run, so it must not be paused. `recorded`: it holds their data. */
   readonly externalClients?: "connected" | "recorded" | undefined;

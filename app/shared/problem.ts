@@ -2,7 +2,7 @@
  * Errors and warnings from outside the simulation, such as an engine failure or an invalid URL. The dictionaries have a
  * message for each `kind` and each `link.why`.
  */
-import type { SkippedFault, LeftOut, StepKind } from "../../engine/index.ts";
+import type { SkippedCommand, SkippedFault, StepKind } from "../../engine/index.ts";
 
 export type LinkProblem =
   | { readonly why: "not-a-link" }
@@ -35,7 +35,7 @@ export type Problem =
       readonly actual: string;
     }
   /** The link is from another engine version, so its commands were applied by time and meaning. */
-  | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly LeftOut[] }
+  | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly SkippedCommand[] }
   /** The user's actions made these faults of the story impossible. */
   | { readonly kind: "left-out"; readonly faults: readonly SkippedFault[] }
   /** No such event occurs within a simulated minute, so the run did not move. */

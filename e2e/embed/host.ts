@@ -9,7 +9,7 @@ import type { AddressInfo } from "node:net";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
 import type { connect, mount, Options, Stage } from "../../app/sdk/embed.ts";
-import { answer } from "../../bin/server.mjs";
+import { respond } from "../../bin/server.mjs";
 import { test as base } from "../harness.ts";
 import { SITE } from "../site.ts";
 
@@ -45,12 +45,12 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
     const ours = await listen(({ url = "/" }, response) => {
       fetched.push(url);
       response.setHeaders(new Map(Object.entries({ "cache-control": "max-age=600", ...headers })));
-      answer((path) => built(path.slice("/lab".length)), url, response);
+      respond((path) => built(path.slice("/lab".length)), url, response);
     });
     const site = `${ours}/lab/`;
     const example = (path: string) => built(path)?.toString().replaceAll("../../", site);
     const theirs = await listen(({ url = "/" }, response) =>
-      answer((path) => pages.get(path) ?? example(path), url, response),
+      respond((path) => pages.get(path) ?? example(path), url, response),
     );
     const hosts: Hosts = {
       site,

@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { existsSync, mkdirSync } from "node:fs";
 import { delimiter, dirname } from "node:path";
 import { text } from "node:stream/consumers";
-import { Client } from "../../engine/harness/gateway/client.ts";
-import { startEtcd } from "../../engine/node/cluster.ts";
+import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
 import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
+import { startEtcd } from "../../engine/node/cluster.ts";
 import { expect } from "../harness.ts";
 import { installed, test } from "./fixtures.ts";
 
@@ -88,7 +88,7 @@ test("two etcd3 candidates are one holder and one waiter", async ({ start }) => 
 
 test("the page says who deleted a lock", async ({ page }) => {
   const etcd = await startEtcd();
-  const client = new Client(etcd.endpoints[0] ?? "");
+  const client = new TestGrpcClient(etcd.endpoints[0] ?? "");
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
   await client.call("Lock/Lock", { name: "job", lease });
   const script = `fetch("http://${etcd.endpoints[0]}/v3/kv/deleterange", { method: "POST", body: '{"key":"AA==","range_end":"AA=="}' })`;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import { filesIn } from "../../bin/server.mjs";
-import { Client } from "../../engine/harness/gateway/client.ts";
+import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
 import { ROOT } from "../../scripts/lib/files.mjs";
 import { hashIn, leader, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
@@ -21,7 +21,7 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   gateway,
 }) => {
   const [follower = ""] = gateway.endpoints;
-  const client = new Client(follower);
+  const client = new TestGrpcClient(follower);
   const hungUp = new Promise((resolve) => client.session.on("close", resolve));
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
   const { key } = await client.call("Lock/Lock", { name: "job", lease });
@@ -54,7 +54,9 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
 
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(page.getByText("real time", { exact: true })).toBeVisible();
-  await expect(async () => void (await new Client(follower).call("KV/Range", { key, serializable: true }))).toPass();
+  await expect(
+    async () => void (await new TestGrpcClient(follower).call("KV/Range", { key, serializable: true })),
+  ).toPass();
 });
 
 test("time goes on without frames; a shared run warns, masks, and replays without a socket", async ({
@@ -67,7 +69,7 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
       document.dispatchEvent(new Event("visibilitychange"));
     }, value);
   await hide(true);
-  await new Client(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
+  await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
   await hide(false);
 
   await page.getByRole("button", { name: "Share" }).first().click();
@@ -84,12 +86,12 @@ test("time goes on without frames; a shared run warns, masks, and replays withou
   // Even in the gateway's own tab, which has the token.
   await page.goto(link.replace("/#", "/gateway.html#"));
   await expect(page.getByText("From the recording")).toBeVisible();
-  await expect(new Client(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
+  await expect(new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Range", { key: "pin" })).rejects.toThrow();
   expect(hashIn(await shareLink(page))).toBe(hashIn(link));
 });
 
 test("the Embed dialog keeps its masking ticked, and its snippet has no values", async ({ page, gateway }) => {
-  await new Client(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
+  await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
   await page.getByRole("button", { name: "Embed", exact: true }).click();
   const dialog = page.getByRole("dialog");
   const body = async () => bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByRole("textbox").inputValue())?.[1]}`);
@@ -119,7 +121,7 @@ test("a full record is announced, keeps serving, asks before going back, and sav
   gateway,
 }) => {
   test.setTimeout(400_000);
-  const client = new Client(gateway.endpoints[0] ?? "");
+  const client = new TestGrpcClient(gateway.endpoints[0] ?? "");
   // In a run file each of these bytes takes six, so 32 puts exceed 256 MiB.
   const value = "\0".repeat(1_400_000);
   for (let i = 0; i < 33; i += 1) await client.call("KV/Put", { key: "large", value });
@@ -171,6 +173,6 @@ test("without workers, the page's own thread serves the clients", async ({ page,
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));
   await page.goto(served.address);
   await expect(leader(page)).toHaveCount(1, { timeout: 40_000 });
-  expect((await new Client(served.endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
+  expect((await new TestGrpcClient(served.endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
   expect(page.workers()).toEqual([]);
 });

@@ -3,16 +3,16 @@ import type { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly, type ReplayState } from "../../app/playback/replay/state.ts";
 import type { Micros } from "../../engine/index.ts";
 import {
-  type Claim,
   instantsOf,
   type Localized,
   type Replay,
-  type Script,
+  type SceneClaim,
   type ShownScene,
+  type StoryScript,
 } from "../../engine/replay.ts";
 import { unrecordedIn } from "../../engine/story/recorded.ts";
+import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./evaluate.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
-import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./truth.ts";
 
 type Test = (state: Snapshot, at: Micros) => boolean;
 
@@ -29,8 +29,8 @@ export function problemsOf({
   state: narration,
 }: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
   const { replay, chapter } = narration;
-  const snapshots = snapshotsOf(plot, replay.own, replay.endsAt);
-  const arrivals = replay.trips.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
+  const snapshots = snapshotsOf(plot, replay.userActions, replay.endsAt);
+  const arrivals = replay.messages.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
   const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(replay), ...arrivals])].sort(
     (a, b) => a - b,
   );
@@ -49,7 +49,7 @@ export function problemsOf({
     });
   });
   // The title of an unchanged run may announce the outcome of its turn.
-  const headings = (replay.own.length === 0 ? [] : [chapter.title, chapter.heading]).flatMap((text) =>
+  const headings = (replay.userActions.length === 0 ? [] : [chapter.title, chapter.heading]).flatMap((text) =>
     headingStatementsOf(text, story.script, replay).flatMap(({ name, is, test }) =>
       isMet(is, results(test, 0, chapter.to + 1)) ? [] : `The heading “${text[0]}”: not ${is} ${name}`,
     ),
@@ -58,7 +58,7 @@ export function problemsOf({
     const outcome = OUTCOMES[story.id];
     if (turn === undefined) return [];
     if (outcome === undefined) return "The test does not know this story's outcome.";
-    const hasActed = replay.own.some(({ at }) => at > from);
+    const hasActed = replay.userActions.some(({ at }) => at > from);
     if (turn.doneAt !== null)
       return turn.doneAt <= chapter.to && results(outcome, turn.doneAt, 0)[0]
         ? []
@@ -68,7 +68,7 @@ export function problemsOf({
     return hasActed === isAnsweredWrongly(narration) ? [] : "A wrong answer gets no retry.";
   });
   const isCovered =
-    replay.own.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
+    replay.userActions.every(({ at }) => chapter.from <= at && at <= chapter.to) &&
     narration.timeScale.every(({ from, to, lasts }) => lasts > 0 && to >= from);
   return [...sentences, ...headings, ...turns, ...(isCovered ? [] : ["The timeline does not cover the actions."])];
 }
@@ -78,7 +78,7 @@ function isMet(is: string, values: readonly boolean[]): boolean {
 }
 
 /** A claim about data that the replay omits is a problem too, whatever its value. */
-function declaredIn(claims: readonly Claim[], replay: Replay): Statement[] {
+function declaredIn(claims: readonly SceneClaim[], replay: Replay): Statement[] {
   return claims.map((claim) => {
     const { is, predicate } = "predicate" in claim ? claim : { is: "eventually", predicate: claim };
     const name = JSON.stringify(predicate);
@@ -96,14 +96,18 @@ function phrasesIn(text: string, phrases: typeof PHRASES): Statement[] {
   });
 }
 
-function headingStatementsOf([text]: Localized, { title, titleSays, scenes }: Script, replay: Replay): Statement[] {
+function headingStatementsOf(
+  [text]: Localized,
+  { title, titleSays, scenes }: StoryScript,
+  replay: Replay,
+): Statement[] {
   const offer = scenes.find((scene) => scene.offer?.heading[0] === text)?.offer;
   const claims = text === title[0] ? titleSays : (offer?.headingSays ?? []);
   return [...declaredIn(claims, replay), ...phrasesIn(text.replaceAll("\n", " "), HEADING_PHRASES)];
 }
 
-function statementsOf({ index, says, title, words }: ShownScene, { scenes }: Script, { replay }: ReplayState) {
-  const claims: readonly Claim[] = index === null ? says : (scenes[index]?.says ?? []);
+function statementsOf({ index, says, title, words }: ShownScene, { scenes }: StoryScript, { replay }: ReplayState) {
+  const claims: readonly SceneClaim[] = index === null ? says : (scenes[index]?.says ?? []);
   const [declared, read] = [declaredIn(claims, replay), phrasesIn(`${title[0]} ${words[0]}`, PHRASES)];
   const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...words].join(" "));
   return [...declared, ...read, ...(isWhole ? [] : [{ name: "complete", is: "always", test: () => false }])];

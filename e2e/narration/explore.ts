@@ -64,13 +64,13 @@ export class Explorer {
       return ["The retry does not return to the turn."];
     await player.showMe();
     return player.state.chapter.waits
-      ? [`Show me does not solve the turn after ${JSON.stringify(player.state.replay.own)}`]
+      ? [`Show me does not solve the turn after ${JSON.stringify(player.state.replay.userActions)}`]
       : [];
   }
 
   #problems(): string[] {
     const actions = JSON.stringify(
-      this.player.state.replay.own.map(({ at, command }) => [
+      this.player.state.replay.userActions.map(({ at, command }) => [
         at,
         command.type,
         "process" in command ? command.process : "",

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { rngFor } from "../../engine/base/rng.ts";
 import { type Command, present, type ProcessId } from "../../engine/index.ts";
-import { CARDS_MAX, cutOff, type Scene, type ScriptedStory } from "../../engine/replay.ts";
+import { CARDS_MAX, cutOff, type ScriptedStory, type StoryScene } from "../../engine/replay.ts";
 import { pick } from "../../engine/sim/commands/random-fault.ts";
 import { COURSE } from "../../engine/story/catalog.ts";
 import { problemsOf } from "./check.ts";
@@ -128,7 +128,7 @@ it("a later chapter's heading gives way too", async () => {
 });
 
 describe("the check fails", () => {
-  const edited = (id: string, edit: (scene: Scene) => Scene): ScriptedStory => {
+  const edited = (id: string, edit: (scene: StoryScene) => StoryScene): ScriptedStory => {
     const story = storyOf(id);
     return { ...story, script: { ...story.script, scenes: story.script.scenes.map(edit) } };
   };

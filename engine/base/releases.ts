@@ -9,11 +9,11 @@ type Version = `${number}.${number}.${number}`;
  * For each rule, the releases that introduced it, oldest first. A backported rule has one entry per release line, and
  * the last entry applies to all later lines.
  */
-export type BroughtBy<Rule extends string = string> = Readonly<Record<Rule, readonly Version[]>>;
+export type IntroducedIn<Rule extends string = string> = Readonly<Record<Rule, readonly Version[]>>;
 
 /** Returns a cached function from a release to its flags. */
 export function rulesFrom<Rule extends string>(
-  table: BroughtBy<Rule>,
+  table: IntroducedIn<Rule>,
 ): (release: string) => Readonly<Record<Rule, boolean>> {
   const cache = new Map<string, Record<Rule, boolean>>();
   return (release) => {

@@ -16,7 +16,7 @@ export interface Rng {
   /** A uniform integer in [min, max]. */
   between(min: number, max: number): number;
   /** True with probability `perMillion` / 1,000,000. At 0 it does not advance the stream. */
-  rng(perMillion: number): boolean;
+  withProbability(perMillion: number): boolean;
   state(): RngState;
 }
 
@@ -37,7 +37,7 @@ class Stream implements Rng {
     return max <= min ? min : min + this.below(max - min + 1);
   }
 
-  rng(perMillion: number): boolean {
+  withProbability(perMillion: number): boolean {
     return perMillion > 0 && this.below(1_000_000) < perMillion;
   }
 

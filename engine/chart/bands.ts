@@ -2,15 +2,15 @@
 import type { LinkEnds } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LockSystem } from "../systems/contract/system.ts";
-import { type Band, type Cut, OPEN } from "./chart.ts";
+import { type ChartBand, type Cut, OPEN } from "./chart.ts";
 import type { LaneIndex } from "./lanes.ts";
 
 /** A lane has at most one open band per slot. */
 type Slot = "role" | "life" | "wish" | "belief" | "reach";
-type Begun = Pick<Band, "kind" | "term" | "others">;
+type Begun = Pick<ChartBand, "kind" | "term" | "others">;
 
 export class Bands {
-  readonly all: Band[] = [];
+  readonly all: ChartBand[] = [];
   readonly cuts: Cut[] = [];
   readonly #lanes: LaneIndex;
   readonly #roleIn: LockSystem["roleIn"];

@@ -17,12 +17,12 @@ export const OPEN = Number.POSITIVE_INFINITY;
 /** The lane of events that belong to no single process. */
 export const NO_LANE = -1;
 
-export interface Stretch {
+export interface ChartInterval {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-export interface Wanted {
+export interface ChartRequest {
   readonly spec: RunSpec;
   readonly commands: readonly Recorded[];
   readonly until: Micros;
@@ -38,7 +38,7 @@ export interface ChartLane {
   readonly used: boolean;
 }
 
-export interface Band extends Stretch {
+export interface ChartBand extends ChartInterval {
   readonly lane: number;
   readonly kind: "leads" | "asks" | "primary" | "down" | "paused" | "cut" | "waits" | "believes";
   /** The ids of the events that began and ended the band. */
@@ -52,7 +52,7 @@ export interface Band extends Stretch {
 }
 
 /** An interval in which the servers granted a lock (on the holder's lane) or a lease. */
-export interface Grant extends Stretch {
+export interface Grant extends ChartInterval {
   readonly lane: number;
   readonly name: string;
   readonly began: number;
@@ -61,7 +61,7 @@ export interface Grant extends Stretch {
 }
 
 /** An interval in which one direction of a link was cut. */
-export interface Cut extends Stretch {
+export interface Cut extends ChartInterval {
   readonly sender: number;
   readonly receiver: number;
   readonly began: number;
@@ -84,7 +84,7 @@ export type Tables = { readonly [Name in keyof typeof COLUMNS]: ColumnTable<(typ
 export interface Chart extends Tables {
   readonly endsAt: Micros;
   readonly lanes: readonly ChartLane[];
-  readonly bands: readonly Band[];
+  readonly bands: readonly ChartBand[];
   readonly grants: readonly Grant[];
   readonly cuts: readonly Cut[];
   readonly writes: readonly ResourceWrite[];
@@ -94,17 +94,17 @@ export interface Chart extends Tables {
   /** The id of the trace event for each recorded command. */
   readonly commands: readonly number[];
   readonly violation: ViolationView | null;
-  readonly detail: Stretch;
+  readonly detail: ChartInterval;
   /** The id of the first row of `events`. */
   readonly first: number;
   readonly texts: readonly string[];
 }
 
-export function covers({ from, to }: Stretch, at: Micros): boolean {
+export function covers({ from, to }: ChartInterval, at: Micros): boolean {
   return from <= at && at < to;
 }
 
-export function meet(a: Stretch, b: Stretch): boolean {
+export function intersects(a: ChartInterval, b: ChartInterval): boolean {
   return a.from <= b.to && b.from < a.to;
 }
 

@@ -1,17 +1,17 @@
 /** Test helpers that produce a story's run, its chart and its raw trace. */
 import { assert, present } from "../base/assert.ts";
-import { Live } from "../scenario/live.ts";
+import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
-import type { RecordedAction } from "../story/replay.ts";
 import { perform } from "../story/perform.ts";
+import type { RecordedAction } from "../story/replay.ts";
 import { plotOf } from "../story/story.ts";
-import type { Chart, Wanted } from "./chart.ts";
-import { Charter } from "./charter.ts";
+import { ChartBuilder } from "./builder.ts";
+import type { Chart, ChartRequest } from "./chart.ts";
 
-export function runOf(id: string, future?: string, own: readonly RecordedAction[] = []): Wanted {
+export function runOf(id: string, future?: string, own: readonly RecordedAction[] = []): ChartRequest {
   const plot = plotOf(
     present(
       ALL_STORIES.find((story) => story.id === id),
@@ -23,14 +23,14 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 
-export function chartOf(request: Wanted, builder = new Charter()): Chart {
+export function chartOf(request: ChartRequest, builder = new ChartBuilder()): Chart {
   const chart = builder.chart(request);
   assert(typeof chart !== "number", "a chart without a time limit is complete");
   return chart;
 }
 
-export function traceOf({ spec, commands, until }: Wanted): TraceEvent[] {
-  const [live, trace] = [new Live(spec, null, ALL_SYSTEMS), [] as TraceEvent[]];
+export function traceOf({ spec, commands, until }: ChartRequest): TraceEvent[] {
+  const [live, trace] = [new RunExecution(spec, null, ALL_SYSTEMS), [] as TraceEvent[]];
   live.listener = (traced) => void trace.push({ ...traced });
   while (live.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT }));
   return trace;

@@ -1,10 +1,10 @@
 /** Exports the trace as JSON Lines or for ShiViz. It does not use the chart, so tests can check a chart against it. */
-import { Live } from "../scenario/live.ts";
+import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { DescribeData } from "../systems/contract/describe.ts";
-import type { Stretch, Wanted } from "./chart.ts";
+import type { ChartInterval, ChartRequest } from "./chart.ts";
 import { describeSent } from "./detail.ts";
 
 export type TraceFormat = "jsonl" | "shiviz";
@@ -14,13 +14,13 @@ const SHIVIZ_HEAD = String.raw`(?<host>\S+) (?<clock>\{[^}]*\}) (?<id>\d+) (?<mi
 
 /** The events in a time range, both ends included, one per line. */
 export function traceText(
-  { spec, commands }: Pick<Wanted, "spec" | "commands">,
-  { from, to }: Stretch,
+  { spec, commands }: Pick<ChartRequest, "spec" | "commands">,
+  { from, to }: ChartInterval,
   format: TraceFormat,
 ): string {
   const lines = format === "shiviz" ? [SHIVIZ_HEAD, ""] : [];
   const lineOf = format === "shiviz" ? shivizLines(ALL_SYSTEMS.parts(spec.config, null).describe) : jsonLine;
-  const live = new Live(spec, null, ALL_SYSTEMS);
+  const live = new RunExecution(spec, null, ALL_SYSTEMS);
   live.listener = (traced) => {
     if (traced.at >= from) lines.push(lineOf(traced));
   };

@@ -2,9 +2,9 @@
 import { markMessages } from "../scenario/marks.ts";
 import { retell } from "../scenario/retell.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import type { Chart, Wanted } from "./chart.ts";
-import { DETAIL_MAX } from "./charter.ts";
-import { ChartPass } from "./survey.ts";
+import { DETAIL_MAX } from "./builder.ts";
+import type { Chart, ChartRequest } from "./chart.ts";
+import { ChartPass } from "./pass.ts";
 
 /** The limit on events, because the user waits for each replay. */
 const EVENTS_MAX = 500_000;
@@ -14,7 +14,10 @@ const EVENTS_MAX = 500_000;
  * @param omitted the indexes in `commands` to omit
  * @returns null if the run is too long
  */
-export function chartWithout({ spec, commands, until, around }: Wanted, omitted: readonly number[]): Chart | null {
+export function chartWithout(
+  { spec, commands, until, around }: ChartRequest,
+  omitted: readonly number[],
+): Chart | null {
   const edited = markMessages(ALL_SYSTEMS, spec, commands)
     .map((marked, index) =>
       omitted.includes(index) ? { at: marked.at, command: marked.command, skipped: true } : marked,

@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import type { EntryShown } from "../replica/events.ts";
 import { Checks } from "./checks.ts";
 import { A, B, C, CONF, D, shown, TraceBuilder } from "./testing.ts";
-import { RULES, type RuleName } from "./violation.ts";
+import { type InvariantName, RULES } from "./violation.ts";
 
 const ONE = [shown(1, 1)];
 
 /** For each invariant, a trace that violates it first. */
-const BAD: Readonly<Record<RuleName, () => TraceBuilder>> = {
+const BAD: Readonly<Record<InvariantName, () => TraceBuilder>> = {
   "election-safety": () =>
     TraceBuilder.booted()
       .leadership(A, B, 1, ONE)
@@ -95,7 +95,7 @@ const BAD: Readonly<Record<RuleName, () => TraceBuilder>> = {
 };
 
 describe("a trace that violates an invariant", () => {
-  for (const rule of Object.keys(RULES) as RuleName[])
+  for (const rule of Object.keys(RULES) as InvariantName[])
     it(`${rule}: is found, by name and at its last event`, () => {
       const story = BAD[rule]();
       expect(story.broken).toBe(rule);

@@ -7,7 +7,7 @@
 import type { Message } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
 import type { AnyEvent, TraceEvent } from "../sim/events.ts";
-import { Cluster, type ClusterModelState } from "./cluster.ts";
+import { ClusterModel, type ClusterModelState } from "./cluster.ts";
 import {
   ackTooEarly,
   onOwnVote,
@@ -30,8 +30,8 @@ import {
   onReadConfirmed,
   onRequest,
 } from "./machines.ts";
-import type { Member } from "./member.ts";
-import { type ViolatedInvariant, violated, type RuleName, type Violation } from "./violation.ts";
+import type { MemberModel } from "./member.ts";
+import { type InvariantName, violated, type ViolatedInvariant, type Violation } from "./violation.ts";
 
 export interface ChecksState {
   readonly cluster: ClusterModelState;
@@ -40,24 +40,24 @@ export interface ChecksState {
 }
 
 /** Checks the events of a state machine that has its own, such as a key-value store. */
-export type MachineCheck = (cluster: Cluster, member: Member, event: AnyEvent) => ViolatedInvariant | null;
+export type MachineCheck = (cluster: ClusterModel, member: MemberModel, event: AnyEvent) => ViolatedInvariant | null;
 
 export class Checks {
-  #cluster: Cluster;
+  #cluster: ClusterModel;
   /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
-  #recent: Member | undefined;
+  #recent: MemberModel | undefined;
   #violation: Violation | null;
   /** The trace event of the last `panic` command, whose panic is not a violation. */
   #panicCommand: number;
 
   readonly #machine: MachineCheck | null;
-  readonly #only: RuleName | undefined;
+  readonly #only: InvariantName | undefined;
 
   /** @param only ignores the other invariants, to show that this one detects a bug by itself */
-  constructor(state: ChecksState | null = null, machine: MachineCheck | null = null, only?: RuleName) {
+  constructor(state: ChecksState | null = null, machine: MachineCheck | null = null, only?: InvariantName) {
     this.#machine = machine;
     this.#only = only;
-    this.#cluster = state === null ? new Cluster() : Cluster.from(state.cluster);
+    this.#cluster = state === null ? new ClusterModel() : ClusterModel.from(state.cluster);
     this.#violation = state?.violation ?? null;
     this.#panicCommand = state?.panicCommand ?? 0;
   }
@@ -81,7 +81,7 @@ export class Checks {
   #check(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
     if (traced.process === null) {
       if (event.type === "command" && event.command.type === "panic") this.#panicCommand = traced.id;
-      if (event.type === "founded") [this.#cluster, this.#recent] = [new Cluster(), undefined];
+      if (event.type === "founded") [this.#cluster, this.#recent] = [new ClusterModel(), undefined];
       return null;
     }
     const { process } = traced;
@@ -94,7 +94,7 @@ export class Checks {
   }
 
   /** The events of every write or heartbeat have their own switch, because dispatch on the type is the main cost. */
-  #checkMember(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkMember(traced: TraceEvent, member: MemberModel, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "delivered":
@@ -129,7 +129,7 @@ export class Checks {
     }
   }
 
-  #checkRare(traced: TraceEvent, member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkRare(traced: TraceEvent, member: MemberModel, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
@@ -167,7 +167,7 @@ export class Checks {
     }
   }
 
-  #checkMachine(member: Member, event: AnyEvent): ViolatedInvariant | null {
+  #checkMachine(member: MemberModel, event: AnyEvent): ViolatedInvariant | null {
     const cluster = this.#cluster;
     switch (event.type) {
       case "machine-restored":
@@ -199,7 +199,7 @@ export class Checks {
     }
   }
 
-  #recovered(member: Member, event: Extract<ReplicaEvent, { type: "recovered" }>): ViolatedInvariant | null {
+  #recovered(member: MemberModel, event: Extract<ReplicaEvent, { type: "recovered" }>): ViolatedInvariant | null {
     const cluster = this.#cluster;
     const { snapshot, entries, commit, summary } = event;
     if (cluster.confs.length === 0 && snapshot.index > 0) cluster.beginAt(snapshot);
@@ -214,7 +214,7 @@ export class Checks {
     );
   }
 
-  #panicked(member: Member, cause: number, message: string): ViolatedInvariant | null {
+  #panicked(member: MemberModel, cause: number, message: string): ViolatedInvariant | null {
     const excused = member.damaged || (cause !== 0 && cause === this.#panicCommand);
     member.goDown();
     return excused ? null : violated("no-panic", { message });

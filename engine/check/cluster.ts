@@ -5,11 +5,11 @@
  * Memory is bounded. Entries are dropped once every member has compacted past them, or when too many are kept for a
  * lagging member. Old terms are dropped too.
  */
-import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { type ChainLink, ROOT } from "./link.ts";
-import { Member, type MemberState } from "./member.ts";
 import { Tail, type TailState } from "../base/tail.ts";
+import type { ConfState, EntryId, LogIndex, NodeId, Term } from "../raft/types.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { type ChainLink, ROOT } from "./hash-chain.ts";
+import { MemberModel, type MemberState } from "./member.ts";
 
 const TERMS_KEPT = 256;
 /** Committed entries kept for a member that is far behind. */
@@ -24,7 +24,7 @@ export interface TermLeader {
 
 /** A configuration and the index of the entry that activated it. */
 export interface ConfAt {
-  readonly index: Index;
+  readonly index: LogIndex;
   readonly conf: ConfState;
 }
 
@@ -36,13 +36,13 @@ export interface ClusterModelState {
   readonly entriesByTerm: readonly (readonly [Term, TailState<ChainLink>])[];
   readonly leaders: readonly (readonly [Term, TermLeader])[];
   readonly votes: readonly (readonly [Term, readonly (readonly [ProcessId, NodeId])[]])[];
-  readonly commits: readonly (readonly [Term, Index])[];
+  readonly commits: readonly (readonly [Term, LogIndex])[];
   readonly confs: readonly ConfAt[];
   readonly sinceForget: number;
 }
 
-export class Cluster {
-  readonly members = new Map<ProcessId, Member>();
+export class ClusterModel {
+  readonly members = new Map<ProcessId, MemberModel>();
   /** The committed log. Committing a different entry at an existing index is a violation. */
   committed = new Tail<ChainLink>(1);
   /** A hash of the state machine after each entry, from the first member that applied it. */
@@ -54,16 +54,16 @@ export class Cluster {
   readonly leaders = new Map<Term, TermLeader>();
   readonly votes = new Map<Term, Map<ProcessId, NodeId>>();
   /** The highest index that each term's leader committed. */
-  readonly commits = new Map<Term, Index>();
+  readonly commits = new Map<Term, LogIndex>();
   /** The history of committed configurations, starting at index 0. */
   confs: ConfAt[] = [];
   #sinceForget = 0;
 
-  get commit(): Index {
+  get commit(): LogIndex {
     return this.committed.last;
   }
 
-  committedAt(index: Index): ChainLink | undefined {
+  committedAt(index: LogIndex): ChainLink | undefined {
     return index === 0 ? ROOT : this.committed.at(index);
   }
 
@@ -75,22 +75,22 @@ export class Cluster {
     this.changes.restart(snapshot.index);
   }
 
-  member(id: ProcessId): Member {
+  member(id: ProcessId): MemberModel {
     let member = this.members.get(id);
     if (member === undefined) {
-      member = new Member(id);
+      member = new MemberModel(id);
       this.members.set(id, member);
     }
     return member;
   }
 
   /** The configuration in effect after an entry, or null if unknown. */
-  confAt(index: Index): ConfState | null {
+  confAt(index: LogIndex): ConfState | null {
     return this.confs.findLast((known) => known.index <= index)?.conf ?? null;
   }
 
   /** The entry as its term's leader created it. */
-  createdAt(term: Term, index: Index): ChainLink | undefined {
+  createdAt(term: Term, index: LogIndex): ChainLink | undefined {
     return this.entriesByTerm.get(term)?.at(index);
   }
 
@@ -118,7 +118,7 @@ export class Cluster {
     this.#forget(Math.max(floor, this.commit - HISTORY_KEPT) - 1);
   }
 
-  #forget(index: Index): void {
+  #forget(index: LogIndex): void {
     this.committed.forget(index);
     this.changes.forget(Math.min(index, this.changes.last - 1));
     this.machines.forget(Math.min(index, this.machines.last - 1));
@@ -145,9 +145,9 @@ export class Cluster {
     };
   }
 
-  static from(state: ClusterModelState): Cluster {
-    const cluster = new Cluster();
-    for (const member of state.members) cluster.members.set(member.id, Member.from(member));
+  static from(state: ClusterModelState): ClusterModel {
+    const cluster = new ClusterModel();
+    for (const member of state.members) cluster.members.set(member.id, MemberModel.from(member));
     cluster.committed = Tail.from(state.committed);
     cluster.changes = Tail.from(state.changes);
     cluster.machines = Tail.from(state.machines);

@@ -5,15 +5,15 @@
 import { removeFirst } from "../base/lists.ts";
 import type { EntryId, Message, Term } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
-import type { Cluster } from "./cluster.ts";
+import type { ClusterModel } from "./cluster.ts";
 import { onVote } from "./elections.ts";
-import { bareLink, idText, type ChainLink, sameLink } from "./link.ts";
-import type { CheckedLog, Member, PendingWrite } from "./member.ts";
-import { type ViolatedInvariant, violated } from "./violation.ts";
+import { bareLink, type ChainLink, idText, sameLink } from "./hash-chain.ts";
+import type { CheckedLog, MemberModel, PendingWrite } from "./member.ts";
+import { violated, type ViolatedInvariant } from "./violation.ts";
 
 type EventOf<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
 
-export function onPersist({ log, writing }: Member, event: EventOf<"persist-begun">): void {
+export function onPersist({ log, writing }: MemberModel, event: EventOf<"persist-begun">): void {
   const { hardState, entries, snapshot } = event;
   const base = snapshot === null ? null : (log.at(snapshot.index) ?? bareLink(snapshot));
   writing.push({ token: null, hardState, links: linksOf(log, entries), snapshot: base, compact: 0 });
@@ -30,16 +30,16 @@ function linksOf(log: CheckedLog, entries: EventOf<"persist-begun">["entries"]):
 }
 
 /** The member took a snapshot. The sync that makes it durable has just begun. */
-export function onSnapshotTaken(member: Member, { last }: EventOf<"snapshot-taken">): void {
+export function onSnapshotTaken(member: MemberModel, { last }: EventOf<"snapshot-taken">): void {
   const token = member.writing.at(-1)?.token ?? null;
   member.writing.push({ token, hardState: null, links: NO_LINKS, snapshot: null, compact: last.index });
 }
 
-export function onSyncBegan(member: Member, token: number): void {
+export function onSyncBegan(member: MemberModel, token: number): void {
   for (const write of member.writing) write.token ??= token;
 }
 
-export function onSynced(member: Member, token: number): void {
+export function onSynced(member: MemberModel, token: number): void {
   let count = 0;
   for (const write of member.writing) {
     if (write.token === null || write.token > token) break;
@@ -49,7 +49,7 @@ export function onSynced(member: Member, token: number): void {
   removeFirst(member.writing, count);
 }
 
-function makeDurable(member: Member, { hardState, links, snapshot, compact }: PendingWrite): void {
+function makeDurable(member: MemberModel, { hardState, links, snapshot, compact }: PendingWrite): void {
   const { disk } = member;
   if (hardState !== null) {
     member.diskTerm = hardState.term;
@@ -65,7 +65,7 @@ function makeDurable(member: Member, { hardState, links, snapshot, compact }: Pe
 }
 
 /** Checks that a vote or acknowledgement is sent only after the state that it reports is durable. */
-export function onSent(cluster: Cluster, member: Member, message: Message): ViolatedInvariant | null {
+export function onSent(cluster: ClusterModel, member: MemberModel, message: Message): ViolatedInvariant | null {
   if (message.type === "AppendEntriesReply")
     return message.rejected ? null : ackTooEarly(member, message.term, message.index);
   if (isFromCandidateOrLeader(message)) return termTooEarly(member, message.term);
@@ -91,17 +91,17 @@ function isFromCandidateOrLeader(message: Message): boolean {
 }
 
 /** The term must be durable, or the member could campaign in it again after a crash and be elected twice. */
-function termTooEarly({ diskTerm }: Member, term: Term): ViolatedInvariant | null {
+function termTooEarly({ diskTerm }: MemberModel, term: Term): ViolatedInvariant | null {
   return diskTerm >= term ? null : violated("promise-before-fsync", { promise: "term", term, diskTerm });
 }
 
 /** A candidate's own vote also counts only once it is durable. */
-export function onOwnVote(cluster: Cluster, member: Member, term: Term): ViolatedInvariant | null {
+export function onOwnVote(cluster: ClusterModel, member: MemberModel, term: Term): ViolatedInvariant | null {
   return onVote(cluster, member.id, term, member.node) ?? voteTooEarly(member, term, member.node);
 }
 
 /** The vote must be durable, or the member could vote again in this term after a crash. */
-function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: string): ViolatedInvariant | null {
+function voteTooEarly({ diskTerm, diskVote }: MemberModel, term: Term, candidate: string): ViolatedInvariant | null {
   return diskTerm > term || (diskTerm === term && diskVote === candidate)
     ? null
     : violated("promise-before-fsync", { promise: "vote", term, candidate, diskTerm, diskVote });
@@ -111,7 +111,7 @@ function voteTooEarly({ diskTerm, diskVote }: Member, term: Term, candidate: str
  * The term and entry must be durable, or after a crash the member could lack the entry or follow an older leader. An
  * entry that a later leader replaced before it was written is fine, since the replacement is durable.
  */
-export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: number): ViolatedInvariant | null {
+export function ackTooEarly({ diskTerm, disk }: MemberModel, term: Term, index: number): ViolatedInvariant | null {
   return diskTerm >= term && (disk.last.index >= index || disk.last.term > term)
     ? null
     : violated("promise-before-fsync", { promise: "entries", term, index, diskTerm, diskLast: disk.last.index });
@@ -119,7 +119,7 @@ export function ackTooEarly({ diskTerm, disk }: Member, term: Term, index: numbe
 
 /** Checks that recovery found all durable data. It may also find some of the unsynced writes. */
 export function onRecoveredDisk(
-  member: Member,
+  member: MemberModel,
   event: EventOf<"recovered">,
   log: CheckedLog,
 ): ViolatedInvariant | null {
@@ -134,7 +134,7 @@ export function onRecoveredDisk(
 }
 
 function lostDurable(
-  { diskTerm, diskVote, disk, writing }: Member,
+  { diskTerm, diskVote, disk, writing }: MemberModel,
   event: EventOf<"recovered">,
   log: CheckedLog,
 ): ViolatedInvariant | null {

@@ -2,16 +2,16 @@
 import type { RaftEvent } from "../raft/events.ts";
 import type { NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Cluster, hasQuorum } from "./cluster.ts";
-import { idText, sameLink } from "./link.ts";
-import type { Member } from "./member.ts";
-import { type ViolatedInvariant, violated } from "./violation.ts";
+import { type ClusterModel, hasQuorum } from "./cluster.ts";
+import { idText, sameLink } from "./hash-chain.ts";
+import type { MemberModel } from "./member.ts";
+import { violated, type ViolatedInvariant } from "./violation.ts";
 
 type EventOf<Type extends RaftEvent["type"]> = Extract<RaftEvent, { type: Type }>;
 
 export function onRole(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   incarnation: number,
   { role, term }: EventOf<"role-changed">,
 ): ViolatedInvariant | null {
@@ -40,7 +40,12 @@ export function onHigherTerm({ message, term }: EventOf<"higher-term-seen">): Vi
  * Records a vote that was sent, or a candidate's own vote once counted. A candidate that crashes before its vote is
  * durable has not voted, and may vote for another member after restarting.
  */
-export function onVote(cluster: Cluster, voter: ProcessId, term: Term, candidate: NodeId): ViolatedInvariant | null {
+export function onVote(
+  cluster: ClusterModel,
+  voter: ProcessId,
+  term: Term,
+  candidate: NodeId,
+): ViolatedInvariant | null {
   let votes = cluster.votes.get(term);
   if (votes === undefined) {
     cluster.noteTerm(term);
@@ -53,7 +58,7 @@ export function onVote(cluster: Cluster, voter: ProcessId, term: Term, candidate
   return null;
 }
 
-function onLeader(cluster: Cluster, member: Member, incarnation: number): ViolatedInvariant | null {
+function onLeader(cluster: ClusterModel, member: MemberModel, incarnation: number): ViolatedInvariant | null {
   const { term, id, node, conf } = member;
   const other = cluster.leaders.get(term);
   if (other !== undefined) return violated("election-safety", { term, leaders: [other.id, id] });
@@ -67,7 +72,7 @@ function onLeader(cluster: Cluster, member: Member, incarnation: number): Violat
 }
 
 /** Leader Completeness: a new leader must have every entry committed in earlier terms. */
-function lacksCommitted(cluster: Cluster, { log, term }: Member): ViolatedInvariant | null {
+function lacksCommitted(cluster: ClusterModel, { log, term }: MemberModel): ViolatedInvariant | null {
   let index = 0;
   for (const [older, commit] of cluster.commits) if (older < term && commit > index) index = commit;
   if (index <= log.base.index) return null;
@@ -83,7 +88,7 @@ function lacksCommitted(cluster: Cluster, { log, term }: Member): ViolatedInvari
 }
 
 /** Checks that the members still in older terms do not form a quorum for an old leader. */
-function olderLeaderCanCommit(cluster: Cluster, { term, id }: Member): ViolatedInvariant | null {
+function olderLeaderCanCommit(cluster: ClusterModel, { term, id }: MemberModel): ViolatedInvariant | null {
   for (const old of cluster.members.values()) {
     const { conf } = old;
     if (old.role !== "leader" || old.term >= term || conf === null) continue;
@@ -96,8 +101,8 @@ function olderLeaderCanCommit(cluster: Cluster, { term, id }: Member): ViolatedI
 
 /** A leader may send TimeoutNow only to a member that has its whole log. */
 export function onTimeoutNow(
-  cluster: Cluster,
-  { log }: Member,
+  cluster: ClusterModel,
+  { log }: MemberModel,
   { to }: EventOf<"timeout-now-sent">,
 ): ViolatedInvariant | null {
   const target = cluster.members.get(to as string as ProcessId);
@@ -107,6 +112,6 @@ export function onTimeoutNow(
   return violated("transfer-to-complete", { to, last: idText(log.last), held: idText(target.disk.last) });
 }
 
-function votersOf({ conf }: Member): readonly string[] {
+function votersOf({ conf }: MemberModel): readonly string[] {
   return conf === null ? [] : [...conf.voters, ...conf.votersOutgoing];
 }

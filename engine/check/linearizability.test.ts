@@ -1,7 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LeaseId, NO_LEASE } from "../systems/etcd/core/api/ids.ts";
-import { create } from "../systems/etcd/core/api/proto.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,
@@ -13,12 +11,14 @@ import {
   type StoreState,
   wrongLocalReads,
 } from "../systems/etcd/check/model.ts";
-import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
-import { checkByPart, checkLinearizable, type Operation } from "./linearizability.ts";
+import { type LeaseId, NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
+import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
+import { checkByPart, checkLinearizable, type HistoryOperation } from "./linearizability.ts";
 
-type StoreOp = Operation<StoreInput, StoreOutput>;
-type RegisterOp = Operation<RegisterInput, RegisterOutput>;
+type StoreOp = HistoryOperation<StoreInput, StoreOutput>;
+type RegisterOp = HistoryOperation<RegisterInput, RegisterOutput>;
 
 const header = (revision: number) => create(m.ResponseHeader, { revision });
 const kv = (

@@ -11,7 +11,7 @@
 import { mixWord } from "../base/hash.ts";
 import type { Micros } from "../base/units.ts";
 
-export interface Operation<Input, Output> {
+export interface HistoryOperation<Input, Output> {
   /** Each client has one operation at a time. */
   readonly client: string;
   readonly input: Input;
@@ -23,7 +23,7 @@ export interface Operation<Input, Output> {
 }
 
 /** The sequential specification. */
-export interface Model<State, Input, Output> {
+export interface SequentialModel<State, Input, Output> {
   readonly initial: State;
   /** Returns the next state, or null if `output` is impossible. A null `output` means that the result is unknown. */
   step(state: State, input: Input, output: Output | null): State | null;
@@ -41,25 +41,25 @@ export interface Model<State, Input, Output> {
   };
 }
 
-export type Verdict<State, Input, Output> =
+export type LinearizabilityResult<State, Input, Output> =
   | {
       readonly result: "linearizable";
       /** The operations in an order that explains all answers; those that never happened are not among them. */
-      readonly order: readonly Operation<Input, Output>[];
+      readonly order: readonly HistoryOperation<Input, Output>[];
       readonly state: State;
     }
   | {
       readonly result: "not-linearizable";
       /** The longest order found, and the operation that fits nowhere after it. */
-      readonly order: readonly Operation<Input, Output>[];
-      readonly stuck: Operation<Input, Output> | null;
+      readonly order: readonly HistoryOperation<Input, Output>[];
+      readonly stuck: HistoryOperation<Input, Output> | null;
     }
   | { readonly result: "undecided"; readonly states: number };
 
 export const STATES_MAX = 300_000;
 
 interface Node<Input, Output> {
-  readonly operation: Operation<Input, Output>;
+  readonly operation: HistoryOperation<Input, Output>;
   readonly index: number;
   /** The matching return node. Null for a return node, and for a call that never returned. */
   readonly returns: Node<Input, Output> | null;
@@ -75,18 +75,18 @@ interface Choice<State, Input, Output> {
 }
 
 export function checkLinearizable<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: readonly Operation<Input, Output>[],
+  model: SequentialModel<State, Input, Output>,
+  history: readonly HistoryOperation<Input, Output>[],
   statesMax: number = STATES_MAX,
-): Verdict<State, Input, Output> {
+): LinearizabilityResult<State, Input, Output> {
   const head = linked(history);
   const done = new LinearizedSet(history, model);
   const seen = new VisitedStates();
   const chosen: Choice<State, Input, Output>[] = [];
-  let best: readonly Operation<Input, Output>[] = [];
-  let stuck: Operation<Input, Output> | null = null;
+  let best: readonly HistoryOperation<Input, Output>[] = [];
+  let stuck: HistoryOperation<Input, Output> | null = null;
   /** A pending operation whose reported progress is behind the candidate state, so it must come earlier. */
-  let late: Operation<Input, Output> | null = null;
+  let late: HistoryOperation<Input, Output> | null = null;
   let state = model.initial;
   let node = head.next;
   while (done.missing > 0 || model.isEnough?.(state) === false) {
@@ -124,12 +124,12 @@ export function checkLinearizable<State, Input, Output>(
 
 /** Splits the history into independent parts, such as keys, and checks each. */
 export function checkByPart<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: readonly Operation<Input, Output>[],
+  model: SequentialModel<State, Input, Output>,
+  history: readonly HistoryOperation<Input, Output>[],
   partOf: (input: Input) => string,
   statesMax: number = STATES_MAX,
-): ReadonlyMap<string, Verdict<State, Input, Output>> {
-  const parts = new Map<string, Operation<Input, Output>[]>();
+): ReadonlyMap<string, LinearizabilityResult<State, Input, Output>> {
+  const parts = new Map<string, HistoryOperation<Input, Output>[]>();
   for (const operation of history) {
     const part = partOf(operation.input);
     const operations = parts.get(part);
@@ -141,9 +141,9 @@ export function checkByPart<State, Input, Output>(
 
 /** The state after the operation. Null if it does not fit here, or if it has no known outcome and no effect. */
 function tried<State, Input, Output>(
-  model: Model<State, Input, Output>,
+  model: SequentialModel<State, Input, Output>,
   state: State,
-  { input, output }: Operation<Input, Output>,
+  { input, output }: HistoryOperation<Input, Output>,
 ): State | null {
   const after = model.step(state, input, output);
   if (after === null) return null;
@@ -152,7 +152,9 @@ function tried<State, Input, Output>(
 
 // ── the list of calls and returns ──
 
-function linked<Input, Output>(history: readonly Operation<Input, Output>[]): { next: Node<Input, Output> | null } {
+function linked<Input, Output>(
+  history: readonly HistoryOperation<Input, Output>[],
+): { next: Node<Input, Output> | null } {
   interface Moment {
     readonly at: Micros;
     readonly node: Node<Input, Output>;
@@ -215,8 +217,8 @@ class LinearizedSet {
   #first = 0;
 
   constructor(
-    history: readonly Operation<unknown, unknown>[],
-    { progress }: Pick<Model<never, unknown, never>, "progress">,
+    history: readonly HistoryOperation<unknown, unknown>[],
+    { progress }: Pick<SequentialModel<never, unknown, never>, "progress">,
   ) {
     this.#bits = new Uint32Array((history.length + 31) >>> 5);
     this.#answered = history.map(({ output }) => output !== null);

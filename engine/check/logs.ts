@@ -1,23 +1,23 @@
 /** Log and commit invariants. Each function checks one event and then updates the model. */
 import type { RaftEvent } from "../raft/events.ts";
-import type { EntryId, Index } from "../raft/types.ts";
+import type { EntryId, LogIndex } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { type Cluster, hasQuorum } from "./cluster.ts";
-import { bareLink, idText, type ChainLink, linkAfter, sameLink } from "./link.ts";
-import type { CheckedLog, Member } from "./member.ts";
-import { type ViolatedInvariant, violated } from "./violation.ts";
+import { type ClusterModel, hasQuorum } from "./cluster.ts";
+import { bareLink, type ChainLink, idText, linkAfter, sameLink } from "./hash-chain.ts";
+import type { CheckedLog, MemberModel } from "./member.ts";
+import { violated, type ViolatedInvariant } from "./violation.ts";
 
 type EventOf<Type extends RaftEvent["type"]> = Extract<RaftEvent, { type: Type }>;
 
-export function onTruncated(member: Member, from: Index): ViolatedInvariant | null {
+export function onTruncated(member: MemberModel, from: LogIndex): ViolatedInvariant | null {
   if (member.role === "leader")
     return violated("leader-append-only", { term: member.term, from, last: idText(member.log.last) });
   cutLog(member, from);
   return null;
 }
 
-function cutLog(member: Member, from: Index): void {
+function cutLog(member: MemberModel, from: LogIndex): void {
   const { log } = member;
   log.cut(from);
   if (member.lastConfChange < from) return;
@@ -26,7 +26,11 @@ function cutLog(member: Member, from: Index): void {
   member.lastConfChange = index > log.base.index ? index : 0;
 }
 
-export function onEntries(cluster: Cluster, member: Member, entries: readonly EntryShown[]): ViolatedInvariant | null {
+export function onEntries(
+  cluster: ClusterModel,
+  member: MemberModel,
+  entries: readonly EntryShown[],
+): ViolatedInvariant | null {
   const first = entries[0];
   if (first === undefined) return null;
   if (first.index <= member.log.last.index) {
@@ -46,7 +50,7 @@ export function onEntries(cluster: Cluster, member: Member, entries: readonly En
 }
 
 /** Log Matching: all logs with an entry of this term and index must have the same prefix. */
-function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): ViolatedInvariant | null {
+function appendChecked(cluster: ClusterModel, log: CheckedLog, entry: EntryShown): ViolatedInvariant | null {
   const before = log.last;
   if (entry.index !== before.index + 1 || entry.term < before.term)
     return violated("log-matching", { entry: idText(entry), before: idText(before) });
@@ -60,8 +64,8 @@ function appendChecked(cluster: Cluster, log: CheckedLog, entry: EntryShown): Vi
 
 /** Checks the log that a member recovered from its disk. */
 export function onRecoveredLog(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   snapshot: EntryId,
   entries: readonly EntryShown[],
 ): ViolatedInvariant | null {
@@ -76,15 +80,15 @@ export function onRecoveredLog(
 }
 
 /** Finds the link of a snapshot's last entry in any log that has it. */
-function linkOf(cluster: Cluster, { disk }: Member, id: EntryId): ChainLink {
+function linkOf(cluster: ClusterModel, { disk }: MemberModel, id: EntryId): ChainLink {
   const known = [cluster.committedAt(id.index), cluster.createdAt(id.term, id.index), disk.at(id.index)];
   return known.find((link) => link?.term === id.term) ?? bareLink(id);
 }
 
 /** A snapshot replaces the log. It may cover only committed entries. */
 export function onSnapshot(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   { snapshot }: EventOf<"snapshot-restoring">,
 ): ViolatedInvariant | null {
   if (member.role === "leader")
@@ -105,8 +109,8 @@ export function onSnapshot(
 }
 
 export function onCommit(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   { from, to }: EventOf<"commit-advanced">,
 ): ViolatedInvariant | null {
   if (from !== member.commit || to <= from) return violated("commit-goes-back", { commit: member.commit, from, to });
@@ -117,7 +121,7 @@ export function onCommit(
 }
 
 /** A follower may commit only entries that a leader committed. */
-function notCommitted(cluster: Cluster, index: Index, link: ChainLink): ViolatedInvariant | null {
+function notCommitted(cluster: ClusterModel, index: LogIndex, link: ChainLink): ViolatedInvariant | null {
   if (index > cluster.commit)
     return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
   const committed = cluster.committedAt(index);
@@ -126,10 +130,10 @@ function notCommitted(cluster: Cluster, index: Index, link: ChainLink): Violated
 }
 
 export function onRecoveredCommit(
-  cluster: Cluster,
-  member: Member,
-  commit: Index,
-  snapshot: Index,
+  cluster: ClusterModel,
+  member: MemberModel,
+  commit: LogIndex,
+  snapshot: LogIndex,
 ): ViolatedInvariant | null {
   member.commit = Math.max(commit, snapshot);
   member.applied = snapshot;
@@ -138,7 +142,7 @@ export function onRecoveredCommit(
   return link === undefined ? null : notCommitted(cluster, member.commit, link);
 }
 
-function onLeaderCommit(cluster: Cluster, member: Member, link: ChainLink): ViolatedInvariant | null {
+function onLeaderCommit(cluster: ClusterModel, member: MemberModel, link: ChainLink): ViolatedInvariant | null {
   const { term, log, conf } = member;
   if (link.term !== term) return violated("commit-own-term", { entry: idText(link), term });
   const known = Math.min(link.index, cluster.commit);
@@ -166,7 +170,7 @@ function onLeaderCommit(cluster: Cluster, member: Member, link: ChainLink): Viol
 /**
  * Delayed acknowledgements can let a leader commit after its successor is elected. The successor must have the entry.
  */
-function laterLeaderLacks(cluster: Cluster, term: number, link: ChainLink): ViolatedInvariant | null {
+function laterLeaderLacks(cluster: ClusterModel, term: number, link: ChainLink): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;
     const held = later.log.at(link.index);
@@ -176,7 +180,7 @@ function laterLeaderLacks(cluster: Cluster, term: number, link: ChainLink): Viol
   return null;
 }
 
-function holdsDurably(member: Member | undefined, link: ChainLink): boolean {
+function holdsDurably(member: MemberModel | undefined, link: ChainLink): boolean {
   if (member === undefined) return false;
   const { disk } = member;
   if (disk.base.index >= link.index) return true;

@@ -1,17 +1,17 @@
 /** Invariants of applied entries: state machines, configurations, client responses and reads. */
-import { removeAt } from "../base/lists.ts";
 import { mixString } from "../base/hash.ts";
+import { removeAt } from "../base/lists.ts";
 import type { RaftEvent } from "../raft/events.ts";
-import type { ConfState, Index } from "../raft/types.ts";
+import type { ConfState, LogIndex } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
-import type { Cluster } from "./cluster.ts";
-import { idText } from "./link.ts";
-import type { Member } from "./member.ts";
-import { type ViolatedInvariant, violated } from "./violation.ts";
+import type { ClusterModel } from "./cluster.ts";
+import { idText } from "./hash-chain.ts";
+import type { MemberModel } from "./member.ts";
+import { violated, type ViolatedInvariant } from "./violation.ts";
 
 type EventOf<Type extends (RaftEvent | ReplicaEvent)["type"]> = Extract<RaftEvent | ReplicaEvent, { type: Type }>;
 
-export function onApplied(member: Member, { from, to }: EventOf<"applied">): ViolatedInvariant | null {
+export function onApplied(member: MemberModel, { from, to }: EventOf<"applied">): ViolatedInvariant | null {
   if (to > member.commit || from !== member.applied)
     return violated("commit-goes-back", { commit: member.commit, applied: member.applied, from, to });
   member.applied = to;
@@ -20,8 +20,8 @@ export function onApplied(member: Member, { from, to }: EventOf<"applied">): Vio
 
 /** State Machine Safety: each command is applied once, in order, and gives the same state on every member. */
 export function onCommand(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   { index, summary }: EventOf<"command-applied">,
 ): ViolatedInvariant | null {
   const { machine, commit } = member;
@@ -41,9 +41,9 @@ export function onCommand(
 
 /** Checks a state machine restored from a snapshot or at boot. */
 export function onMachineRestored(
-  cluster: Cluster,
-  member: Member,
-  index: Index,
+  cluster: ClusterModel,
+  member: MemberModel,
+  index: LogIndex,
   summary: string | null,
 ): ViolatedInvariant | null {
   member.machine = index;
@@ -56,7 +56,7 @@ export function onMachineRestored(
 
 const EMPTY_STATE = mixString(0, "");
 
-function otherState(cluster: Cluster, index: Index, state: number): ViolatedInvariant | null {
+function otherState(cluster: ClusterModel, index: LogIndex, state: number): ViolatedInvariant | null {
   const { machines } = cluster;
   const known = index > machines.last ? machines.at(machines.last) : machines.at(index);
   if (index === 0 || known === undefined || known === state) return null;
@@ -69,7 +69,7 @@ function otherState(cluster: Cluster, index: Index, state: number): ViolatedInva
 }
 
 /** Checks a configuration that takes effect through an applied entry, a snapshot or a boot. */
-export function onConf(cluster: Cluster, member: Member, conf: ConfState): ViolatedInvariant | null {
+export function onConf(cluster: ClusterModel, member: MemberModel, conf: ConfState): ViolatedInvariant | null {
   const from = member.confFrom;
   member.confFrom = null;
   member.conf = conf;
@@ -104,7 +104,7 @@ function sameConf(a: ConfState, b: ConfState): boolean {
   );
 }
 
-export function onRequest(member: Member, { client, request, key }: EventOf<"request-received">): void {
+export function onRequest(member: MemberModel, { client, request, key }: EventOf<"request-received">): void {
   const { requests } = member;
   const asked = member.request(client, request);
   if (asked === null) requests.push({ client, request, keys: [key] });
@@ -117,8 +117,8 @@ const KEYS_KEPT = 8;
 const REQUESTS_KEPT = 1_000;
 
 export function onAnswered(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   event: EventOf<"request-answered">,
 ): ViolatedInvariant | null {
   const { client, request, index } = event;
@@ -137,13 +137,13 @@ export function onAnswered(
 }
 
 /** Remembers the cluster's commit index when a leader receives a ReadIndex request. */
-export function onReadAsked(cluster: Cluster, member: Member, context: string): void {
+export function onReadAsked(cluster: ClusterModel, member: MemberModel, context: string): void {
   if (!member.reads.has(context)) member.reads.set(context, cluster.commit);
 }
 
 export function onReadConfirmed(
-  cluster: Cluster,
-  member: Member,
+  cluster: ClusterModel,
+  member: MemberModel,
   event: EventOf<"read-index-confirmed">,
 ): ViolatedInvariant | null {
   const { context, index } = event;

@@ -4,10 +4,10 @@
  * It is built from the trace alone. The disk follows the `persist-begun`, `sync-began` and `synced` events.
  */
 import { removeAt } from "../base/lists.ts";
-import type { ConfState, HardState, Index, NodeId, Role, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { type ChainLink, ROOT } from "./link.ts";
 import { Tail, type TailState } from "../base/tail.ts";
+import type { ConfState, HardState, LogIndex, NodeId, RaftRole, Term } from "../raft/types.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { type ChainLink, ROOT } from "./hash-chain.ts";
 
 export interface CheckedLogState {
   readonly base: ChainLink;
@@ -23,7 +23,7 @@ export class CheckedLog {
     return this.#links.at(this.#links.last) ?? this.base;
   }
 
-  at(index: Index): ChainLink | undefined {
+  at(index: LogIndex): ChainLink | undefined {
     return index === this.base.index ? this.base : this.#links.at(index);
   }
 
@@ -31,11 +31,11 @@ export class CheckedLog {
     this.#links.push(link);
   }
 
-  cut(from: Index): void {
+  cut(from: LogIndex): void {
     this.#links.cut(from);
   }
 
-  compact(index: Index): void {
+  compact(index: LogIndex): void {
     const base = this.at(index);
     if (base === undefined || index <= this.base.index) return;
     this.base = base;
@@ -69,7 +69,7 @@ export interface PendingWrite {
   /** A received snapshot, which replaces the log. */
   readonly snapshot: ChainLink | null;
   /** The index of a local snapshot, up to which the log can be compacted. */
-  readonly compact: Index;
+  readonly compact: LogIndex;
 }
 
 /** An unanswered client request and the keys of the entries that may carry it. */
@@ -84,19 +84,19 @@ interface MemberFields {
   up: boolean;
   /** A fault wiped or corrupted the disk, so durable data may be missing. */
   damaged: boolean;
-  role: Role;
+  role: RaftRole;
   term: Term;
-  commit: Index;
-  applied: Index;
+  commit: LogIndex;
+  applied: LogIndex;
   /** The last index applied to the state machine. */
-  machine: Index;
+  machine: LogIndex;
   conf: ConfState | null;
   diskTerm: Term;
   diskVote: NodeId | null;
   /** The index of the last membership change in the log. */
-  lastConfChange: Index;
+  lastConfChange: LogIndex;
   /** The source of the next configuration: an applied entry or a snapshot. */
-  confFrom: { readonly index: Index; readonly applied: boolean } | null;
+  confFrom: { readonly index: LogIndex; readonly applied: boolean } | null;
 }
 
 export interface MemberState extends Readonly<MemberFields> {
@@ -104,11 +104,11 @@ export interface MemberState extends Readonly<MemberFields> {
   readonly disk: CheckedLogState;
   readonly writing: readonly PendingWrite[];
   readonly requests: readonly PendingRequest[];
-  readonly reads: readonly (readonly [string, Index])[];
+  readonly reads: readonly (readonly [string, LogIndex])[];
   readonly proposals: readonly (readonly [string, string])[];
 }
 
-export class Member implements MemberFields {
+export class MemberModel implements MemberFields {
   readonly id: ProcessId;
   /** The same id, typed as a Raft `NodeId`. */
   readonly node: NodeId;
@@ -116,15 +116,15 @@ export class Member implements MemberFields {
   disk = new CheckedLog();
   up = false;
   damaged = false;
-  role: Role = "follower";
+  role: RaftRole = "follower";
   term: Term = 0;
-  commit: Index = 0;
-  applied: Index = 0;
-  machine: Index = 0;
+  commit: LogIndex = 0;
+  applied: LogIndex = 0;
+  machine: LogIndex = 0;
   conf: ConfState | null = null;
   diskTerm: Term = 0;
   diskVote: NodeId | null = null;
-  lastConfChange: Index = 0;
+  lastConfChange: LogIndex = 0;
   confFrom: MemberFields["confFrom"] = null;
   readonly writing: PendingWrite[] = [];
   /**
@@ -133,7 +133,7 @@ export class Member implements MemberFields {
    */
   readonly requests: PendingRequest[] = [];
   /** For each unconfirmed read, the cluster's commit index when it arrived. */
-  readonly reads = new Map<string, Index>();
+  readonly reads = new Map<string, LogIndex>();
   /** The request key of each etcd call that was proposed here and is not yet applied. */
   readonly proposals = new Map<string, string>();
 
@@ -195,8 +195,8 @@ export class Member implements MemberFields {
     };
   }
 
-  static from({ id, log, disk, writing, requests, reads, proposals, ...fields }: MemberState): Member {
-    const member = new Member(id);
+  static from({ id, log, disk, writing, requests, reads, proposals, ...fields }: MemberState): MemberModel {
+    const member = new MemberModel(id);
     Object.assign(member, fields);
     member.log = CheckedLog.from(log);
     member.disk = CheckedLog.from(disk);

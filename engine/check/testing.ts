@@ -1,10 +1,10 @@
 /** Test helper that builds the trace of a small cluster, event by event, and feeds it to the invariant checks. */
-import type { ConfState, HardState, NodeId, Role, Term } from "../raft/types.ts";
+import type { ConfState, HardState, NodeId, RaftRole, Term } from "../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { WorldEvent } from "../sim/events.ts";
 import { Checks } from "./checks.ts";
-import type { RuleName } from "./violation.ts";
+import type { InvariantName } from "./violation.ts";
 
 export const [A, B, C, D] = ["n1", "n2", "n3", "n4"] as readonly string[] as readonly [NodeId, NodeId, NodeId, NodeId];
 export const CONF: ConfState = {
@@ -24,7 +24,7 @@ export class TraceBuilder {
   #id = 0;
   #token = 0;
 
-  get broken(): RuleName | null {
+  get broken(): InvariantName | null {
     return this.checks.violation?.rule ?? null;
   }
 
@@ -41,7 +41,7 @@ export class TraceBuilder {
     return this.event(id, { type: "conf-switched", conf });
   }
 
-  role(id: NodeId, role: Role, term: Term): this {
+  role(id: NodeId, role: RaftRole, term: Term): this {
     return this.event(id, { type: "role-changed", from: "follower", role, term, why: { rule: "started" } });
   }
 

@@ -48,14 +48,14 @@ export const RULES = {
   "no-panic": "§5",
 } as const;
 
-export type RuleName = keyof typeof RULES;
+export type InvariantName = keyof typeof RULES;
 
 export type ViolationDetail = number | string | null | readonly string[];
 export type ViolationDetails = Readonly<Record<string, ViolationDetail>>;
 
 /** A violated invariant. `figures` holds the values involved. */
 export interface ViolatedInvariant {
-  readonly rule: RuleName;
+  readonly rule: InvariantName;
   readonly figures: ViolationDetails;
 }
 
@@ -66,6 +66,6 @@ export interface Violation extends ViolatedInvariant {
   readonly process: ProcessId | null;
 }
 
-export function violated(rule: RuleName, figures: ViolationDetails): ViolatedInvariant {
+export function violated(rule: InvariantName, figures: ViolationDetails): ViolatedInvariant {
   return { rule, figures };
 }

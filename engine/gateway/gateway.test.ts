@@ -3,13 +3,13 @@ import { present } from "../base/assert.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { SECOND } from "../base/units.ts";
 import { headless, replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts";
-import { fromArray, toArray } from "../systems/etcd/core/api/bytes.ts";
-import * as m from "../systems/etcd/core/api/messages.ts";
-import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
-import { create, decode, type Descriptor, encode, type Field } from "../systems/etcd/core/api/proto.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { fromArray, toArray } from "../systems/etcd/core/api/bytes.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
+import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
+import { create, decode, type Descriptor, encode, type ProtoField } from "../systems/etcd/core/api/proto.ts";
 import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
 import { maskedRun } from "./masked-run.ts";
@@ -42,7 +42,7 @@ describe("time", () => {
     await bench.pass(1);
     expect(bench.run.position.at - before).toBe(3 * SECOND);
     expect(bench.session.skipped).toBe(3_599 * SECOND);
-    expect(bench.heard.at(-1)).toMatchObject({ is: "end", error: null });
+    expect(bench.received.at(-1)).toMatchObject({ is: "end", error: null });
   });
 
   it("seeking back disconnects and refuses clients; resuming accepts them on a new branch", async () => {
@@ -54,8 +54,8 @@ describe("time", () => {
     bench.session.speed = 0;
     bench.run.seek(at);
     await bench.open(3);
-    expect(bench.heard.filter(({ is }) => is === "closed")).toHaveLength(3);
-    expect([bench.session.status.door, bench.run.branches.length]).toEqual(["past", 0]);
+    expect(bench.received.filter(({ is }) => is === "closed")).toHaveLength(3);
+    expect([bench.session.status.state, bench.run.branches.length]).toEqual(["past", 0]);
     bench.session.speed = 1;
     await bench.open(3);
     expect(await bench.ask(3, "KV/Range", { key: "k" })).toContain("early");
@@ -66,9 +66,9 @@ describe("time", () => {
 
   it("a paused member answers no ping until it wakes", async () => {
     const bench = await headless("at 100ms, pause n1 for 1s");
-    const pongs = () => bench.heard.filter(({ is }) => is === "pong");
+    const pongs = () => bench.received.filter(({ is }) => is === "pong");
     await bench.pass(200);
-    await bench.say({ do: "ping", connection: 1 });
+    await bench.sendInput({ do: "ping", connection: 1 });
     expect(pongs()).toHaveLength(2);
     await bench.pass(1_000);
     expect(pongs()).toHaveLength(3);
@@ -127,7 +127,7 @@ function pick<T>(rng: Rng, items: readonly T[]): T {
 }
 
 function oddMessage(of: Descriptor, rng: Rng, depth: number): unknown {
-  const one = ({ kind, names, message }: Field): unknown => {
+  const one = ({ kind, names, message }: ProtoField): unknown => {
     if (message !== null) return oddMessage(message(), rng, depth + 1);
     if (kind === "bytes" || kind === "string")
       return pick(rng, ["a", "a", "a/1", "b", "\0", "\xff", "__proto__", "http://n4:2380", "3.6"]);

@@ -3,14 +3,14 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
 import type { Violation } from "../check/violation.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RunPosition } from "../scenario/position.ts";
 import type { HashedPosition } from "../scenario/record-guard.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
-import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LinkCondition } from "../sim/network.ts";
-import type { Listener } from "../sim/world.ts";
+import type { TraceListener } from "../sim/world.ts";
 import { TraceHash } from "../trace/hash.ts";
 import type { Fault } from "../verify/fault.ts";
 import type { FaultEvent, Injector } from "../verify/injector.ts";
@@ -18,13 +18,13 @@ import { Simulation } from "../verify/simulation.ts";
 import { isStateBoundary, type State } from "../verify/state.ts";
 import { BoundedRecord } from "./bounded-record.ts";
 import { ExternalClients } from "./external-clients.ts";
-import type { Notice } from "./notices.ts";
+import type { RunNotice } from "./notices.ts";
 import type { SessionRun } from "./session.ts";
 import { impairedSlots, targetedSlots } from "./slot-faults.ts";
 
 export interface HeadlessOptions {
   readonly faults: readonly Fault[];
-  readonly onNotice: (notice: Notice) => void;
+  readonly onNotice: (notice: RunNotice) => void;
   /** Called when a fault aimed at a specific client hits its slot. */
   readonly onClientFault?: (slot: ProcessId) => void;
   readonly limits?: RunLimits | undefined;
@@ -38,7 +38,7 @@ export class HeadlessRun implements SessionRun {
   readonly clients: ExternalClients;
   readonly guard: BoundedRecord;
   readonly observers = new Set<Observer>();
-  listener: Listener | null = null;
+  listener: TraceListener | null = null;
   readonly #simulation: Simulation;
   readonly #options: HeadlessOptions;
   readonly #hash = new TraceHash();
@@ -116,7 +116,7 @@ export class HeadlessRun implements SessionRun {
     return this.#targeted.has(slot);
   }
 
-  command(command: Command): Refusal | null {
+  command(command: Command): CommandRefusal | null {
     return this.#simulation.command(command);
   }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf } from "../harness/gateway/client.ts";
 import { headless, lease, replayed } from "../harness/gateway/test-session.ts";
+import type { ProcessId } from "../sim/command.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
-import type { ProcessId } from "../sim/command.ts";
 
 type Test = Awaited<ReturnType<typeof headless>>;
 
@@ -87,7 +87,7 @@ describe("how a lock ends", () => {
     const test = await headless();
     await test.lock(1, 60);
     await test.lock(2, 60);
-    await test.say({ do: "cancel", connection: 2, call: test.calls });
+    await test.sendInput({ do: "cancel", connection: 2, call: test.calls });
     expect([events(test), claims(test)]).toEqual([["A acquired job"], ["p1 holds job"]]);
   });
 
@@ -141,12 +141,15 @@ describe("after a loss", () => {
   it("a later process in the same slot is another client", async () => {
     const test = await headless();
     await test.tryLock(1, "l", 2);
-    await test.say({ do: "close", connection: 1 });
+    await test.sendInput({ do: "close", connection: 1 });
     await test.pass(3_000);
     expect(claims(test)).toEqual([]);
-    await test.say({ do: "open", connection: 3, to: "n1" as ProcessId, name: "A", instance: 3 }, 1);
+    await test.sendInput({ do: "open", connection: 3, to: "n1" as ProcessId, name: "A", instance: 3 }, 1);
     const bytes = bytesOf("KV/Put", { key: "k" });
-    await test.say({ do: "call", connection: 3, call: 99, method: "KV/Put", token: null, hasLeader: false, bytes }, 1);
+    await test.sendInput(
+      { do: "call", connection: 3, call: 99, method: "KV/Put", token: null, hasLeader: false, bytes },
+      1,
+    );
     expect([test.run.state.value("k"), events(test)]).toEqual(["", ["A acquired l", "A expired l"]]);
   });
 });

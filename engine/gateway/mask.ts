@@ -3,10 +3,10 @@
  * values of one length. Keys and names are not masked.
  */
 import { MalformedBytes } from "../base/bytes.ts";
+import type { Recorded } from "../sim/command.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../systems/etcd/core/api/bytes.ts";
 import { isMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
-import { decode, type Descriptor, encode, type Field } from "../systems/etcd/core/api/proto.ts";
-import type { Recorded } from "../sim/command.ts";
+import { decode, type Descriptor, encode, type ProtoField } from "../systems/etcd/core/api/proto.ts";
 
 const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);
 /** An auth token issued by a simulated member. It derives from the seed and the replay needs it, so it is kept. */
@@ -75,7 +75,7 @@ function swapInBytes(method: string, bytes: Bytes, swap: Swap): Bytes {
 }
 
 function swapInMessage({ fields }: Descriptor, message: unknown, swap: Swap): object {
-  const swapped = (key: string, field: Field, item: unknown): unknown => {
+  const swapped = (key: string, field: ProtoField, item: unknown): unknown => {
     if (Array.isArray(item)) return item.map((one) => swapped(key, field, one));
     if (item !== null && field.message !== null) return swapInMessage(field.message(), item, swap);
     if (typeof item !== "string" || !SECRET_FIELDS.has(key)) return item;

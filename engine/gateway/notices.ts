@@ -1,5 +1,5 @@
 /** The events that a headless run reports. `bin/etcd.d.mts` publishes and documents the same shapes. */
-import type { Ending } from "../systems/etcd/ownership.ts";
+import type { OwnershipEnding } from "../systems/etcd/ownership.ts";
 
 interface Timed {
   /** Seconds since the first connection, which is the clock of fault lines. */
@@ -13,7 +13,7 @@ export interface FaultNotice extends Timed {
 }
 
 export interface LockNotice extends Timed {
-  readonly type: "acquired" | Ending | "stuck" | "stale-write";
+  readonly type: "acquired" | OwnershipEnding | "stuck" | "stale-write";
   readonly client: string;
   readonly lock: string;
   readonly held: boolean;
@@ -21,4 +21,4 @@ export interface LockNotice extends Timed {
   readonly key?: string;
 }
 
-export type Notice = FaultNotice | LockNotice | (Timed & { readonly type: "warning"; readonly message: string });
+export type RunNotice = FaultNotice | LockNotice | (Timed & { readonly type: "warning"; readonly message: string });

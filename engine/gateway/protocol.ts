@@ -1,12 +1,12 @@
 /** Messages between the TCP ports and the simulation, passed in-process or as JSON over the page's WebSocket. */
+import type { CommandOf, ProcessId } from "../sim/command.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
-import type { Release } from "../systems/etcd/core/releases.ts";
-import type { CommandOf, ProcessId } from "../sim/command.ts";
+import type { EtcdRelease } from "../systems/etcd/core/releases.ts";
 
 export type GatewayInput = CommandOf<"outside">;
 
-export type ServerMessage =
+export type GatewayOutput =
   /** The first pong of a connection means that the member has accepted it. */
   | { readonly is: "pong" | "closed"; readonly connection: number }
   /** `weight`: the bytes that it uses of a watch's flow-control window. */
@@ -23,13 +23,13 @@ export type ServerMessage =
   /** The slots that new processes should avoid from here on. */
   | { readonly is: "faulted"; readonly slots: readonly ProcessId[] }
   /** The etcd release being simulated. */
-  | { readonly is: "release"; readonly release: Release };
+  | { readonly is: "release"; readonly release: EtcdRelease };
 
 export interface GatewayStatus {
   /** Number of live external connections. The view also shows replayed ones. */
   readonly connections: number;
   /** `past`: the run is paused at an earlier position. The other values are states of the page's WebSocket. */
-  readonly door: "open" | "past" | "opening" | "replaced" | "ended";
+  readonly state: "open" | "past" | "opening" | "replaced" | "ended";
   /** The slots whose process inherited a fault that was injected before it connected. */
   readonly inherited: readonly ProcessId[];
 }

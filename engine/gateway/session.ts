@@ -5,6 +5,11 @@
 import * as v from "valibot";
 import { isEqual } from "../base/share.ts";
 import { type Micros, MS } from "../base/units.ts";
+import { comparePositions } from "../scenario/position.ts";
+import type { Run } from "../scenario/run.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { outsideInput } from "../sim/commands/outside.ts";
+import type { TraceEvent } from "../sim/events.ts";
 import { fromArray } from "../systems/etcd/core/api/bytes.ts";
 import { watchBytes } from "../systems/etcd/core/api/flow.ts";
 import type { WatchResponse } from "../systems/etcd/core/api/messages.ts";
@@ -12,14 +17,9 @@ import { METHODS } from "../systems/etcd/core/api/methods.ts";
 import { encode } from "../systems/etcd/core/api/proto.ts";
 import type { RelayEvent } from "../systems/etcd/core/client/relay.ts";
 import { NEWEST } from "../systems/etcd/core/releases.ts";
-import { comparePositions } from "../scenario/position.ts";
-import type { Run } from "../scenario/run.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { outsideInput } from "../sim/commands/outside.ts";
-import type { TraceEvent } from "../sim/events.ts";
 import { BoundedRecord } from "./bounded-record.ts";
 import { LogCompactor } from "./log-compactor.ts";
-import type { GatewayStatus, ServerMessage, GatewayInput } from "./protocol.ts";
+import type { GatewayInput, GatewayOutput, GatewayStatus } from "./protocol.ts";
 import { impairedSlots } from "./slot-faults.ts";
 
 /** Caps a gap in real time, so that leases do not expire while the machine, and so the clients, were suspended. */
@@ -38,7 +38,7 @@ export interface SessionRun
   advance(to: Micros, expired?: () => boolean): Promise<void> | void;
 }
 
-export class Session {
+export class GatewaySession {
   readonly #run: SessionRun;
   readonly #compactor: LogCompactor;
   readonly #onInherit: ((name: string) => void) | undefined;
@@ -49,7 +49,7 @@ export class Session {
   readonly #users = new Map<ProcessId, Set<number | undefined>>();
   readonly #listener = (traced: TraceEvent): void => this.#onTraceEvent(traced);
   #inbox: GatewayInput[] = [];
-  #outbox: ServerMessage[];
+  #outbox: GatewayOutput[];
   #faulted: readonly ProcessId[] = [];
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
@@ -85,7 +85,7 @@ export class Session {
 
   get status(): GatewayStatus {
     const state = this.#speed === 0 && this.#isInPast ? "past" : "open";
-    return { connections: this.#connections.size, door: state, inherited: this.#inherited };
+    return { connections: this.#connections.size, state, inherited: this.#inherited };
   }
 
   /** Time by which the run has permanently fallen behind the wall clock. */
@@ -100,11 +100,11 @@ export class Session {
     return this.#speed === 0 ? TURN_MS_MAX : Math.max(0, Math.min(TURN_MS_MAX, ahead / this.#speed));
   }
 
-  say(message: readonly GatewayInput[]): void {
+  receive(message: readonly GatewayInput[]): void {
     this.#inbox = this.#inbox.concat(message);
   }
 
-  async turn(): Promise<readonly ServerMessage[]> {
+  async turn(): Promise<readonly GatewayOutput[]> {
     const run = this.#run;
     if (run.listener !== this.#listener) this.disconnectAll();
     if (!this.#isInPast) for (const process of this.#compactor.takeDue()) run.command({ type: "snapshot", process });
@@ -156,7 +156,7 @@ export class Session {
     this.#connections.set(connection, client);
     // Parse with the link schema to normalize the field order, on which the hash depends.
     const { success, output: input } = v.safeParse(this.#input, given);
-    if (!success || this.status.door !== "open") return this.#closed(connection);
+    if (!success || this.status.state !== "open") return this.#closed(connection);
     this.#clearSlots();
     if (this.#run.command({ type: "outside", client, input }) !== null) this.#closed(connection);
     else if (input.do === "open") this.#opened(client, input.name, input.instance);

@@ -1,12 +1,12 @@
 /** The run config for external clients: etcd's default timing, with the latencies of a single machine. */
-import type { Release } from "../systems/etcd/core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
+import type { EtcdRelease } from "../systems/etcd/core/releases.ts";
 
 /** All members' stores share one heap, so etcd's NOSPACE alarm must fire before that is full. */
 const QUOTA_BYTES = 64 * 1024 * 1024;
 
 /** @param ports one for each member */
-export function gatewaySpec(seed: number, ports: readonly number[], release?: Release): RunSpec {
+export function gatewaySpec(seed: number, ports: readonly number[], release?: EtcdRelease): RunSpec {
   return {
     seed,
     config: {

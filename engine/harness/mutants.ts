@@ -8,15 +8,15 @@ import { mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
+import { UsageError } from "../node/usage.ts";
 import { CASE_NAMES } from "./mutants/cases.ts";
 import { type Mutant, MUTANTS } from "./mutants/catalogue.ts";
-import type { SourceMutation } from "./mutants/change.ts";
 import { INVARIANT_MUTANTS } from "./mutants/invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./mutants/lock-catalogue.ts";
 import { MEMBER_MUTANTS } from "./mutants/member-catalogue.ts";
-import { type CaseTrial, bundleMutant, runCases, runTrial } from "./mutants/plant.ts";
+import type { SourceMutation } from "./mutants/mutation.ts";
+import { bundleMutant, type CaseTrial, runCases, runTrial } from "./mutants/runner.ts";
 import { STORE_MUTANTS } from "./mutants/store-catalogue.ts";
-import { UsageError } from "../node/usage.ts";
 
 const OWN_TRANSCRIPTS = join(import.meta.dirname, "conformance/raft/testdata");
 const SYSTEMS = ["raft", "etcd", "invariants", "locks"] as const;

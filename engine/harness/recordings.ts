@@ -39,7 +39,7 @@ export function requiredFolders(system: RecordedSystem): readonly string[] {
 }
 
 /** The recordings of the required releases, as rows for a parameterised test. */
-export function recordingsThatHold(system: RecordedSystem): readonly (readonly [name: string, text: string])[] {
+export function requiredRecordings(system: RecordedSystem): readonly (readonly [name: string, text: string])[] {
   return requiredFolders(system).flatMap((folder) =>
     readdirSync(folder).map((name) => {
       const path = join(folder, name);

@@ -1,9 +1,9 @@
 /** The index of locks and their client programs, built from the `lock.ts` in each folder of `locks/`. */
 import { present } from "../base/assert.ts";
 import type { BackingSystem } from "../systems/all/about.ts";
-import type { Options } from "../systems/contract/options.ts";
+import type { OptionSpecs } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, Lock, LabGoal, LockVariant } from "./lock.ts";
+import type { LabField, LabGoal, Lock, LockVariant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
@@ -11,19 +11,19 @@ import type { LockParams } from "./program.ts";
 export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
 
 /** A variant's declaration, with defaults filled in from its lock. */
-export interface Declared extends LockVariant {
+export interface DeclaredProgram extends LockVariant {
   readonly id: string;
   readonly lock: Lock & { readonly id: LabSystem };
   readonly variant: string;
   readonly fields: readonly LabField[];
-  readonly options: Options;
+  readonly options: OptionSpecs;
   readonly params: Partial<LockParams>;
 }
 
 const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: Lock): number => rank;
-const RANKED = Object.entries<Declared["lock"]>(FOUND).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
+const RANKED = Object.entries<DeclaredProgram["lock"]>(FOUND).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
 
-export const DECLARED: readonly Declared[] = RANKED.flatMap(([, lock]) =>
+export const DECLARED: readonly DeclaredProgram[] = RANKED.flatMap(([, lock]) =>
   Object.entries(lock.variants).map(([variant, own]) => ({
     ...own,
     id: `${lock.id}-${variant}`,
@@ -51,7 +51,7 @@ export function lockNamed(id: LabSystem): Lock {
   return present(FOUND[id], `lock ${id}`);
 }
 
-export function familyOf(id: LabSystem): BackingSystem {
+export function backingSystemOf(id: LabSystem): BackingSystem {
   return lockNamed(id).system;
 }
 
@@ -64,7 +64,7 @@ export function goalOf(id: LabSystem): LabGoal {
 }
 
 /** Looks up a program's declaration. Returns undefined for a terminal program or an unknown id. */
-export function declared(program: string): Declared | undefined {
+export function declarationOf(program: string): DeclaredProgram | undefined {
   return DECLARED.find(({ id }) => id === program);
 }
 

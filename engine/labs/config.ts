@@ -1,13 +1,13 @@
 /** The configuration of a lock lab (lock, client program, servers, clients and parameters), and its validation. */
 import { HOUR, type Micros, MS, SECOND } from "../base/units.ts";
 import { MEMBERS_MAX, type ProcessId, processIds } from "../sim/command.ts";
-import { SERVERS_OF } from "../systems/all/about.ts";
-import type { About, ClusterConfig, LabConsole, LabSetup } from "../systems/contract/config.ts";
-import { type BadOption, badOption, type Options } from "../systems/contract/options.ts";
-import { DECLARED, declared, familyOf, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
+import { SYSTEM_INFO } from "../systems/all/about.ts";
+import type { ClusterConfig, LabConsole, LabSetup, SystemInfo } from "../systems/contract/config.ts";
+import { type BadOption, badOption, type OptionSpecs } from "../systems/contract/options.ts";
+import { backingSystemOf, declarationOf, DECLARED, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 
-export { familyOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
+export { backingSystemOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
 
 export interface LabClientSpec {
   /** Relative to the start of the story. */
@@ -76,7 +76,7 @@ export interface OutOfRange {
 }
 
 /** Formats a value for an error message: 20 µs, 1 ms, 3600 s. */
-export function figure(given: number, unit: OutOfRange["unit"]): string {
+export function formatValue(given: number, unit: OutOfRange["unit"]): string {
   if (unit === undefined) return String(given);
   if (given % SECOND === 0 && given !== 0) return `${given / SECOND} s`;
   return given % MS === 0 && given !== 0 ? `${given / MS} ms` : `${given} µs`;
@@ -112,9 +112,9 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   if (unknownField !== null) return unknownField;
   const unknown = clients
     .map((_, i) => programOf(lab, i))
-    .find((program) => SYSTEM_BY_PROGRAM.get(program) !== familyOf(lab.system));
+    .find((program) => SYSTEM_BY_PROGRAM.get(program) !== backingSystemOf(lab.system));
   if (unknown !== undefined) return { field: "program", program: unknown };
-  const [release, { releases }] = [releaseOf(lab), SERVERS_OF[familyOf(lab.system)]];
+  const [release, { releases }] = [releaseOf(lab), SYSTEM_INFO[backingSystemOf(lab.system)]];
   if (!releases.some((known) => known === release)) return { field: "release", release, releases };
   const bounds: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, LAB_CLIENTS_MAX],
@@ -173,21 +173,21 @@ function checkOptions(lab: LabConfig): BadOption | null {
 }
 
 /** The options that the programs of the lab's clients use. */
-export function optionsOf(lab: LabConfig): Options {
-  return merged(lab.clients.flatMap((_, i) => declared(programOf(lab, i)) ?? []));
+export function optionsOf(lab: LabConfig): OptionSpecs {
+  return merged(lab.clients.flatMap((_, i) => declarationOf(programOf(lab, i)) ?? []));
 }
 
-function merged(programs: readonly { readonly options: Options }[]): Options {
+function merged(programs: readonly { readonly options: OptionSpecs }[]): OptionSpecs {
   return Object.fromEntries(programs.flatMap(({ options }) => Object.entries(options)));
 }
 
-export function serverOptionsOf({ system }: LabConfig): Options {
-  const about: About = SERVERS_OF[familyOf(system)];
+export function serverOptionsOf({ system }: LabConfig): OptionSpecs {
+  const about: SystemInfo = SYSTEM_INFO[backingSystemOf(system)];
   return about.options ?? {};
 }
 
 export function consoleOf({ system }: LabConfig): LabConsole | undefined {
-  const about: About = SERVERS_OF[familyOf(system)];
+  const about: SystemInfo = SYSTEM_INFO[backingSystemOf(system)];
   return about.console;
 }
 
@@ -201,25 +201,29 @@ export function labProblem(bad: LabProblem): string {
   if ("release" in bad) return `release is ${bad.release}, and may be ${bad.releases.join(" or ")}`;
   return "program" in bad
     ? `there is no program ${bad.program} for these servers`
-    : `${bad.field} is ${figure(bad.given, bad.unit)}, and may be from ${figure(bad.min, bad.unit)} to ${figure(bad.max, bad.unit)}`;
+    : `${bad.field} is ${formatValue(bad.given, bad.unit)}, and may be from ${formatValue(bad.min, bad.unit)} to ${formatValue(bad.max, bad.unit)}`;
 }
 
 /** The server release that the lab simulates. */
 export function releaseOf(lab: LabConfig): string {
   const { system, variant } = lab;
-  return chosenRelease(lab) ?? declared(`${system}-${variant}`)?.release ?? SERVERS_OF[familyOf(system)].releases[0];
+  return (
+    chosenRelease(lab) ??
+    declarationOf(`${system}-${variant}`)?.release ??
+    SYSTEM_INFO[backingSystemOf(system)].releases[0]
+  );
 }
 
 export function chosenRelease({ system, setup }: LabConfig): string | undefined {
   const { compat, release } = setup ?? {};
   // An unknown value is returned as it is, so that `checkLab` names it.
-  const { compatReleases }: About = SERVERS_OF[familyOf(system)];
+  const { compatReleases }: SystemInfo = SYSTEM_INFO[backingSystemOf(system)];
   return release ?? (compat && compatReleases && (compatReleases[compat] ?? compat));
 }
 
 /** The servers' display name, such as "Redis 8.8.0". */
 export function serversNamed(lab: LabConfig): string {
-  return `${SERVERS_OF[familyOf(lab.system)].name} ${releaseOf(lab)}`;
+  return `${SYSTEM_INFO[backingSystemOf(lab.system)].name} ${releaseOf(lab)}`;
 }
 
 /** Every lab has constant network and disk latency, so that the times in a story can be calculated. */

@@ -4,9 +4,9 @@ import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import { LAB_STORIES } from "./all-stories.ts";
-import { declared, DECLARED, isLock } from "./catalog.ts";
+import { declarationOf, DECLARED, isLock } from "./catalog.ts";
 import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./config.ts";
-import { exceptionsOf, fieldsOf, without, withParams, withProgram, withServers } from "./form.ts";
+import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { labOf, who } from "./stories/parts.ts";
 
 /** As a story leaves it: A works for a minute, and talks to one server only. */
@@ -17,12 +17,12 @@ const BEFORE = labOf(
   { writes: [] },
   { setup: { sequenceFrom: 7 } },
 );
-const chosen = (id: string, before = BEFORE): LabConfig => withProgram(before, present(declared(id), id));
+const chosen = (id: string, before = BEFORE): LabConfig => withProgram(before, present(declarationOf(id), id));
 
 describe("choosing a program", () => {
   it.each(DECLARED.filter(({ looksAt }) => looksAt === undefined))("$id has no overrides", ({ id }) => {
     expect(checkLab(chosen(id))).toBeNull();
-    expect(exceptionsOf(chosen(id))).toEqual([]);
+    expect(overridesOf(chosen(id))).toEqual([]);
   });
   it.each(DECLARED.filter(({ lock, fields }) => isLock(lock.id) && fields.includes("work")))(
     "$id holds for the 2 s of work that are set",
@@ -54,7 +54,7 @@ describe("choosing a program", () => {
 
 describe("the lab of a story", () => {
   it("lists what the controls do not show", () => {
-    expect(exceptionsOf(BEFORE)).toEqual([
+    expect(overridesOf(BEFORE)).toEqual([
       { name: "writes", value: [], clients: [] },
       { name: "sequenceFrom", value: 7, clients: [] },
       { name: "server", value: 1, clients: [0] },
@@ -68,7 +68,7 @@ describe("the lab of a story", () => {
   it("has identical clients once its overrides are removed", () => {
     for (const story of LAB_STORIES) {
       let { lab } = story;
-      for (let [one] = exceptionsOf(lab); one !== undefined; [one] = exceptionsOf(lab)) lab = without(lab, one);
+      for (let [one] = overridesOf(lab); one !== undefined; [one] = overridesOf(lab)) lab = without(lab, one);
       const shown = [story.id, `${lab.system}-${lab.variant}`, paramsOf({ ...lab, clients: [] }, 0)];
       for (const i of lab.clients.keys()) expect([story.id, programOf(lab, i), paramsOf(lab, i)]).toEqual(shown);
     }

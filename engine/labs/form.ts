@@ -5,7 +5,7 @@
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
-import { declared, type Declared, familyOf } from "./catalog.ts";
+import { backingSystemOf, declarationOf, type DeclaredProgram } from "./catalog.ts";
 import {
   chosenRelease,
   DEFAULT_PARAMS,
@@ -22,9 +22,10 @@ import type { LockParams } from "./program.ts";
 /** A lab for another program, with that program's defaults. The client count, fencing and a chosen release are kept. */
 export function withProgram(
   before: LabConfig,
-  { lock, variant, params, release, looksAt, setup }: Declared,
+  { lock, variant, params, release, looksAt, setup }: DeclaredProgram,
 ): LabConfig {
-  const chosen = release === undefined && familyOf(before.system) === lock.system ? chosenRelease(before) : undefined;
+  const chosen =
+    release === undefined && backingSystemOf(before.system) === lock.system ? chosenRelease(before) : undefined;
   const lab: LabConfig = {
     system: lock.id,
     variant,
@@ -79,7 +80,7 @@ export function withOptions(lab: LabConfig, part: OptionValues): LabConfig {
 /** The form fields that the clients' programs use. */
 export function fieldsOf(lab: LabConfig): readonly LabField[] {
   const used = lab.clients.flatMap((_, i) => {
-    const fields = declared(programOf(lab, i))?.fields ?? [];
+    const fields = declarationOf(programOf(lab, i))?.fields ?? [];
     const isSwitchedOff = fields.includes("renews") && paramsOf(lab, i).beatFirst === null;
     return isSwitchedOff ? fields.filter((field) => field !== "beatFirst" && field !== "beatEvery") : fields;
   });
@@ -87,7 +88,7 @@ export function fieldsOf(lab: LabConfig): readonly LabField[] {
 }
 
 /** A setting that the lab-wide controls do not show. */
-export interface Exception {
+export interface LabOverride {
   readonly name:
     | Exclude<keyof LockParams, "servers" | "orders">
     | "program"
@@ -101,14 +102,14 @@ export interface Exception {
   readonly clients: readonly number[];
 }
 
-type Values = Partial<Record<Exception["name"], Exception["value"]>>;
+type Values = Partial<Record<LabOverride["name"], LabOverride["value"]>>;
 
 const DEFAULTS = { writes: DEFAULT_PARAMS.writes, stepTime: STEP_TIME, warmUp: WARM_UP, sequenceFrom: 0 };
 
 /** Clients with the same override share an entry. */
-export function exceptionsOf(lab: LabConfig): readonly Exception[] {
+export function overridesOf(lab: LabConfig): readonly LabOverride[] {
   const { params, stepTime, warmUp, setup } = lab;
-  const ofClients = new Map<string, Exception>();
+  const ofClients = new Map<string, LabOverride>();
   for (const [i, client] of lab.clients.entries())
     for (const one of ownOf(lab, client, i)) {
       const key = JSON.stringify(one);
@@ -118,10 +119,10 @@ export function exceptionsOf(lab: LabConfig): readonly Exception[] {
   return [...differences(ofLab, DEFAULTS), ...ofClients.values()];
 }
 
-function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly Exception[] {
+function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly LabOverride[] {
   const program = programOf(lab, i);
   // A terminal only runs its `orders`, and ignores the other parameters.
-  const used = declared(program) === undefined ? {} : omit(params, ["servers", "orders"]);
+  const used = declarationOf(program) === undefined ? {} : omit(params, ["servers", "orders"]);
   return differences(
     { program, startAt, server: server ?? null, ...used },
     {
@@ -135,13 +136,13 @@ function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, 
   );
 }
 
-function differences(own: Values, usual: Values): readonly Exception[] {
-  return (Object.entries(own) as [Exception["name"], Exception["value"]][])
+function differences(own: Values, usual: Values): readonly LabOverride[] {
+  return (Object.entries(own) as [LabOverride["name"], LabOverride["value"]][])
     .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]))
     .map(([name, value]) => ({ name, value, clients: [] }));
 }
 
-export function without(lab: LabConfig, { name, clients }: Exception): LabConfig {
+export function without(lab: LabConfig, { name, clients }: LabOverride): LabConfig {
   if (clients.length > 0)
     return { ...lab, clients: lab.clients.map((client, i) => (clients.includes(i) ? reset(client, i, name) : client)) };
   if (name === "stepTime" || name === "warmUp") return { ...lab, [name]: DEFAULTS[name] };
@@ -149,7 +150,7 @@ export function without(lab: LabConfig, { name, clients }: Exception): LabConfig
   return { ...lab, setup: omit(lab.setup ?? {}, [name]) };
 }
 
-function reset(client: LabClientSpec, i: number, name: Exception["name"]): LabClientSpec {
+function reset(client: LabClientSpec, i: number, name: LabOverride["name"]): LabClientSpec {
   if (name === "startAt") return { ...client, startAt: defaultStart(i) };
   if (name === "server") return omit(client, [name]);
   if (name !== "program") return withoutParams(client, [name]);

@@ -10,21 +10,21 @@ import { rngFromState, type RngState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { describeError } from "../sim/host.ts";
-import type { ConnectionId, Env, Input, Process, Stamp } from "../sim/process.ts";
+import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../sim/process.ts";
 import { nearest, running } from "../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp } from "../systems/contract/driver.ts";
 import type { LabEvent, Waits } from "./events.ts";
+import { withNestedLock } from "./nested-lock.ts";
 import type {
+  ActionResult,
   AnyProgram,
   CommonLocals,
-  ActionResult,
-  StepContext,
   Label,
   LockParams,
+  StepContext,
   StepTransition,
 } from "./program.ts";
 import type { WriteAnswer, WriteRequest } from "./resource.ts";
-import { withNestedLock } from "./twice.ts";
 
 export interface LabClientConfig {
   /** The program id. */
@@ -127,7 +127,7 @@ export class LabClient implements Process {
     };
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#now(stamp);
     const state = this.#state;
     if (input.type === "boot") {
@@ -471,7 +471,7 @@ export class LabClient implements Process {
     this.#env.out.open(state.connection, this.#config.resource);
   }
 
-  #resourceInput(input: Input): void {
+  #resourceInput(input: ProcessInput): void {
     const state = this.#state;
     if (!("connection" in input) || input.connection !== state.connection) return;
     if (input.type === "connected") {

@@ -4,7 +4,7 @@
  */
 import type { BackingSystem } from "../systems/all/about.ts";
 import type { LabSetup } from "../systems/contract/config.ts";
-import type { Options } from "../systems/contract/options.ts";
+import type { OptionSpecs } from "../systems/contract/options.ts";
 import type { LockParams } from "./program.ts";
 
 /** A control in the lab form, named after the parameter that it sets. `renews` is off when `beatFirst` is null. */
@@ -37,7 +37,7 @@ export interface LockVariant {
   /** Replaces the lock's `fields`. */
   readonly fields?: readonly LabField[];
   /** Replaces the lock's `options`. */
-  readonly options?: Options;
+  readonly options?: OptionSpecs;
   /** The server settings of a new lab. */
   readonly setup?: LabSetup;
   /** Merged over the lock's `params`. */
@@ -96,7 +96,7 @@ export interface Lock {
   /** The parameters that the programs use. The form shows only these. */
   readonly fields: readonly LabField[];
   /** Lock-specific options, which programs read from `params.options`. */
-  readonly options?: Options;
+  readonly options?: OptionSpecs;
   readonly variants: Readonly<Record<string, LockVariant>>;
   /**
    * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has

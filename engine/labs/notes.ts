@@ -1,6 +1,6 @@
 /** Maps a lock lab's trace events (beliefs, wake-ups, writes) to notes for the event log. */
 import type { TraceEvent } from "../sim/events.ts";
-import type { Meanings } from "../sim/meaning.ts";
+import type { NoteCategories } from "../sim/note-category.ts";
 import { notesOf } from "../systems/contract/fold.ts";
 import type { NoteContent } from "../trace/view.ts";
 import { clientName } from "./names.ts";
@@ -13,7 +13,7 @@ export const LAB_NOTES = {
   "lab-failed": "news",
   "lab-wrote": "news",
   "lab-refused": "news",
-} as const satisfies Meanings;
+} as const satisfies NoteCategories;
 
 const note = notesOf(LAB_NOTES);
 

@@ -1,11 +1,11 @@
 /** Checks the reported cause of each overlap against what the servers and programs did before it. */
 import { describe, expect, it } from "vitest";
 import type { TraceEvent } from "../sim/events.ts";
-import type { Change } from "../systems/etcd/core/mvcc/history.ts";
+import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import { LAB_STORIES } from "./all-stories.ts";
-import { familyOf } from "./catalog.ts";
+import { backingSystemOf } from "./catalog.ts";
 
 type Traced = TraceEvent<Told>;
 
@@ -57,7 +57,7 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
   overwritten: (run, overlap) =>
     happened(run, overlap, "etcd-applied", ({ changes }) => {
       const second = run.view.believed.find(({ event }) => event === overlap.event)?.identity;
-      return (changes as Change[]).some(({ kv }) => kv.version > 1 && kv.value.includes(`"${second}"`));
+      return (changes as MvccChange[]).some(({ kv }) => kv.version > 1 && kv.value.includes(`"${second}"`));
     }) || happened(run, overlap, "redis-command", ({ args }) => String(args).startsWith("GETSET")),
   forgotten: (run, overlap) =>
     run.trace.filter(({ id, event }) => id < overlap.event && event.type === "redis-started").length >
@@ -95,7 +95,7 @@ describe("the cause of an overlap", () => {
       if (!story.expect.some(({ says }) => says === "overlap")) continue;
       const trace: Traced[] = [];
       const { view } = runLabStory(story, (event) => trace.push({ ...event } as Traced));
-      const holds = familyOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;
+      const holds = backingSystemOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;
       for (const overlap of view.overlaps) {
         seen.add(overlap.why);
         expect(holds[overlap.why]?.({ view, trace }, overlap), `${story.id}: ${overlap.why}`).toBe(true);

@@ -4,7 +4,7 @@
  * write without a token is always accepted.
  */
 import type { ProcessId } from "../sim/command.ts";
-import type { ConnectionId, Env, Input, Process } from "../sim/process.ts";
+import type { ConnectionId, Env, Process, ProcessInput } from "../sim/process.ts";
 import type { ResourceEvent } from "./events.ts";
 
 export interface ResourceConfig {
@@ -43,7 +43,7 @@ export class Resource implements Process {
     this.#state = { fenced, value: null, greatest: null, peers: new Map() };
   }
 
-  step(input: Input): void {
+  step(input: ProcessInput): void {
     switch (input.type) {
       case "accepted":
         return this.#onConnect(input.connection, input.from);

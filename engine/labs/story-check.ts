@@ -4,7 +4,7 @@
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import { clientIds, figure, type LabConfig, programOf, RESOURCE } from "./config.ts";
+import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
 import type { LabStory, StoryStep, When } from "./story-data.ts";
 import { programNamed } from "./systems.ts";
@@ -53,7 +53,7 @@ function checkTimes({ params, clients }: LabConfig, endsAt: number): readonly st
     ...tooSmall(`c${i + 1}: startAt`, startAt),
     ...(startAt < endsAt * SECOND
       ? []
-      : [`c${i + 1} starts at ${figure(startAt, "µs")}, and the story ends at ${endsAt} s`]),
+      : [`c${i + 1} starts at ${formatValue(startAt, "µs")}, and the story ends at ${endsAt} s`]),
   ]);
   return [...small, ...late];
 }

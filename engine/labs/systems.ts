@@ -5,9 +5,9 @@ import type { ProcessId } from "../sim/command.ts";
 import type { Env } from "../sim/process.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
 import type { Driver } from "../systems/contract/driver.ts";
-import type { LockSystem } from "../systems/contract/system.ts";
 import type { Oracle } from "../systems/contract/oracle.ts";
-import { familyOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
+import type { LockSystem } from "../systems/contract/system.ts";
+import { backingSystemOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";
 import { FOUND as ORACLES } from "./generated/truth.ts";
@@ -24,7 +24,7 @@ export function programNamed(id: string): AnyProgram {
 }
 
 export function systemOf({ system }: LabConfig): LockSystem {
-  return LOCK_SYSTEMS[familyOf(system)];
+  return LOCK_SYSTEMS[backingSystemOf(system)];
 }
 
 export function driverOf(program: string, servers: readonly ProcessId[], ttl: Micros, env: Env): Driver {

@@ -3,10 +3,10 @@ import { randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { type WebSocket, WebSocketServer } from "ws";
-import { type ServerMessage, REPLACED } from "../gateway/protocol.ts";
+import { type GatewayOutput, REPLACED } from "../gateway/protocol.ts";
+import { ConnectionManager } from "./connection-manager.ts";
 import { checkOptions, type PortFlags, portOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
-import { Switchboard } from "./connection-manager.ts";
 
 /** Large enough for a response with the whole store, in the worst-case JSON encoding. */
 const PAYLOAD_BYTES_MAX = 500_000_000;
@@ -39,20 +39,20 @@ export class Bridge {
 
   #attach(page: WebSocket): void {
     for (const other of this.#sockets.clients) if (other !== page) other.close(REPLACED);
-    this.ports.manager?.hangUp();
-    const manager = new Switchboard((inputs) => page.send(JSON.stringify(inputs)));
+    this.ports.manager?.disconnectAll();
+    const manager = new ConnectionManager((inputs) => page.send(JSON.stringify(inputs)));
     this.ports.manager = manager;
     this.#log("The page is connected. etcd clients can connect now.");
     page.on("error", () => page.terminate());
     page.on("message", (data: Buffer) => {
       try {
-        manager.hear(JSON.parse(data.toString()) as readonly ServerMessage[]);
+        manager.receive(JSON.parse(data.toString()) as readonly GatewayOutput[]);
       } catch {
         page.terminate();
       }
     });
     page.on("close", () => {
-      manager.hangUp();
+      manager.disconnectAll();
       if (this.ports.manager !== manager) return;
       this.ports.manager = null;
       this.#log("The page disconnected, so its cluster has stopped.");

@@ -1,12 +1,12 @@
 /** One connection from an external client. Its calls become simulator commands, and responses are routed back. */
 import { performance } from "node:perf_hooks";
+import type { GatewayOutput } from "../gateway/protocol.ts";
+import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
-import { GIVE_BACK_BYTES } from "../systems/etcd/core/api/flow.ts";
-import type { AnyMethod, Metadata } from "../systems/etcd/core/api/methods.ts";
-import type { Release } from "../systems/etcd/core/releases.ts";
-import type { ServerMessage } from "../gateway/protocol.ts";
-import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
+import { WINDOW_UPDATE_BYTES } from "../systems/etcd/core/api/flow.ts";
+import type { AnyMethod, GrpcMetadata } from "../systems/etcd/core/api/methods.ts";
+import type { EtcdRelease } from "../systems/etcd/core/releases.ts";
 
 export interface ResponseSink {
   /** @param taken call this once the client has consumed the message; it provides flow control for watches */
@@ -22,7 +22,7 @@ export interface RpcCall {
 
 /** What a `ClientConnection` needs from the `ConnectionManager`. */
 export interface ConnectionHost {
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly submit: (input: OutsideInput) => void;
   readonly trackBuffered: (bytes: number) => void;
   readonly isBackpressured: () => boolean;
@@ -54,7 +54,7 @@ export class ClientConnection {
     this.#pings = [() => onOpen(this)];
   }
 
-  get release(): Release {
+  get release(): EtcdRelease {
     return this.#host.release;
   }
 
@@ -86,7 +86,7 @@ export class ClientConnection {
   }
 
   /** @param request null for a stream */
-  call(method: AnyMethod, { token, hasLeader }: Metadata, request: Bytes | null, sink: ResponseSink): RpcCall {
+  call(method: AnyMethod, { token, hasLeader }: GrpcMetadata, request: Bytes | null, sink: ResponseSink): RpcCall {
     this.#count += 1;
     const of = { connection: this.#connection, call: this.#count };
     const submit = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#host.submit(input));
@@ -102,7 +102,7 @@ export class ClientConnection {
     };
   }
 
-  receive(output: ServerMessage): void {
+  receive(output: GatewayOutput): void {
     [this.#lastOutputMs, this.#pinged] = [performance.now(), 0];
     if (output.is === "pong") for (const pong of this.#pings.splice(0)) pong();
     else if (output.is === "closed") this.#host.drop();
@@ -120,7 +120,7 @@ export class ClientConnection {
     const open = this.#calls.get(call);
     if (open === undefined) return;
     open.taken += weight;
-    if (open.taken < GIVE_BACK_BYTES) return;
+    if (open.taken < WINDOW_UPDATE_BYTES) return;
     this.#host.submit({ do: "window", connection: this.#connection, call, taken: open.taken });
     open.taken = 0;
   }

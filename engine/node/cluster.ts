@@ -6,17 +6,17 @@ import { SECOND } from "../base/units.ts";
 import { type ParsedFault, readCondition, readEffect, readFaults } from "../gateway/faults/file.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { HeadlessRun } from "../gateway/headless-run.ts";
-import type { Notice } from "../gateway/notices.ts";
-import { Session } from "../gateway/session.ts";
+import type { RunNotice } from "../gateway/notices.ts";
+import { GatewaySession } from "../gateway/session.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { holds } from "../verify/predicate.ts";
+import { ConnectionManager } from "./connection-manager.ts";
 import { checkOptions } from "./options.ts";
 import { Ports } from "./ports.ts";
 import { injectionOf, type Logged, reportOf } from "./report.ts";
-import { Switchboard } from "./connection-manager.ts";
 
 type Options = ReturnType<typeof checkOptions>;
 
@@ -37,7 +37,7 @@ export class HeadlessCluster implements Etcd {
   readonly #options: Options;
   readonly #ports: Ports;
   readonly #run: HeadlessRun;
-  readonly #session: Session;
+  readonly #session: GatewaySession;
   readonly #events: Logged[] = [];
   /** The user's callbacks run between turns, because an exception inside a round would look like a member's panic. */
   #delivered = 0;
@@ -60,13 +60,13 @@ export class HeadlessCluster implements Etcd {
       onClientFault: (slot) => this.#checkSharing(slot),
     });
     this.#run.warmUp();
-    this.#session = new Session(
+    this.#session = new GatewaySession(
       this.#run,
       () => performance.now(),
       (name) => this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
     );
-    ports.manager = new Switchboard((inputs) => {
-      this.#session.say(inputs);
+    ports.manager = new ConnectionManager((inputs) => {
+      this.#session.receive(inputs);
       this.#wake();
     });
     this.#ended = this.#runLoop();
@@ -116,7 +116,7 @@ export class HeadlessCluster implements Etcd {
     this.#log({ time: this.#run.time, type: "warning", message });
   }
 
-  #log(notice: Notice): void {
+  #log(notice: RunNotice): void {
     this.#events.push({ ...notice, seconds: this.#run.position.at / SECOND });
   }
 
@@ -153,7 +153,7 @@ export class HeadlessCluster implements Etcd {
       const { skipped } = this.#session;
       const hadClient = this.#run.injector.origin !== null;
       const outputs = await this.#session.turn();
-      this.#ports.manager?.hear(outputs);
+      this.#ports.manager?.receive(outputs);
       if (hadClient) this.#checkLag(this.#session.skipped - skipped);
       this.#deliver();
       let timer: NodeJS.Timeout | undefined;

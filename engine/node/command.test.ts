@@ -1,27 +1,27 @@
+import { once } from "node:events";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { get } from "node:http";
-import { once } from "node:events";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import type { Report, RunEvent } from "../../bin/etcd.mjs";
 import type { GatewayInput } from "../gateway/protocol.ts";
-import { Client } from "../harness/gateway/client.ts";
+import { TestGrpcClient } from "../harness/gateway/client.ts";
+import { headless, lease } from "../harness/gateway/test-session.ts";
+import { runFileOf } from "../scenario/run-file.ts";
+import type { ProcessId } from "../sim/command.ts";
+import { SLOTS } from "../systems/etcd/external/view.ts";
+import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
 import { startEtcd } from "./cluster.ts";
 import { etcdCommand, exitCodeOf } from "./command.ts";
+import { ConnectionManager } from "./connection-manager.ts";
 import { alwaysPassesEndpoints } from "./etcdctl-env.ts";
 import { readCommandLine } from "./flags.ts";
 import { lastLine } from "./log.ts";
 import { runFilePieces } from "./report.ts";
-import { Switchboard } from "./connection-manager.ts";
-import { headless, lease } from "../harness/gateway/test-session.ts";
 import { readTextFile } from "./text-file.ts";
-import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
-import { runFileOf } from "../scenario/run-file.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { SLOTS } from "../systems/etcd/external/view.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
 afterAll(() => rm(folder, { recursive: true }));
@@ -110,7 +110,7 @@ it("the library reports events under their standard names and their aliases", as
     onStrike: (strike) => strikes.push(strike),
   });
   const endpoint = etcd.endpoints[0] as string;
-  const client = new Client(endpoint);
+  const client = new TestGrpcClient(endpoint);
   await client.call("Lease/LeaseGrant", { id: lease(1), ttl: 2 });
   await client.call("Lock/Lock", { name: "job", lease: lease(1) });
   const gone = etcd.until("key brief exists");
@@ -164,18 +164,18 @@ it("a run file that is written in pieces is the same text", async () => {
 describe("client identity", () => {
   it("a new process avoids the slot of an ended one that has a fault", async () => {
     const opened: GatewayInput[] = [];
-    const board = new Switchboard((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
+    const board = new ConnectionManager((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
     // No process has such an id, so each counts as ended.
     const visit = async (n: number): Promise<string | undefined> => {
       board.connect(new Socket(), "n1" as ProcessId, { pid: 2 ** 30 + n, name: "etcdctl" }, () => undefined);
-      board.hangUp();
+      board.disconnectAll();
       await new Promise(setImmediate);
       return opened.at(-1)?.client;
     };
     expect([await visit(1), await visit(2)]).toEqual(["p1", "p1"]);
-    board.hear([{ is: "faulted", slots: SLOTS.slice(0, 1) }]);
+    board.receive([{ is: "faulted", slots: SLOTS.slice(0, 1) }]);
     expect([await visit(2), await visit(3)]).toEqual(["p1", "p2"]);
-    board.hear([{ is: "faulted", slots: SLOTS }]);
+    board.receive([{ is: "faulted", slots: SLOTS }]);
     expect(await visit(4)).toBe("p3");
     expect(opened.map(({ input }) => input.do === "open" && input.instance)).toEqual([1, 2, 2, 3, 4]);
   });

@@ -4,12 +4,12 @@
  */
 import type { Socket } from "node:net";
 import { setImmediate } from "node:timers";
-import { NEWEST, type Release } from "../systems/etcd/core/releases.ts";
-import type { ServerMessage, GatewayInput } from "../gateway/protocol.ts";
+import type { GatewayInput, GatewayOutput } from "../gateway/protocol.ts";
 import type { ProcessId } from "../sim/command.ts";
+import { type EtcdRelease, NEWEST } from "../systems/etcd/core/releases.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
-import { type ConnectionHost, ClientConnection } from "./client-connection.ts";
-import { isRunning, type ClientProcess, UNKNOWN } from "./client-identity.ts";
+import { ClientConnection, type ConnectionHost } from "./client-connection.ts";
+import { type ClientProcess, isRunning, UNKNOWN } from "./client-identity.ts";
 
 /** Above this total, the connection that buffers the most is closed. */
 const BUFFERED_BYTES_MAX = 256 * 1024 * 1024;
@@ -24,7 +24,7 @@ interface ConnectionEntry {
   buffered: number;
 }
 
-export class Switchboard {
+export class ConnectionManager {
   readonly #send: (message: readonly GatewayInput[]) => void;
   readonly #instances = new Map<string, number>();
   readonly #entries = new Map<number, ConnectionEntry>();
@@ -37,7 +37,7 @@ export class Switchboard {
   #buffered = 0;
   #count = 0;
   #faulted: readonly ProcessId[] = [];
-  #release: Release = NEWEST;
+  #release: EtcdRelease = NEWEST;
 
   constructor(send: (message: readonly GatewayInput[]) => void) {
     this.#send = send;
@@ -65,7 +65,7 @@ export class Switchboard {
     host.submit({ do: "open", connection, to, name: program.name, instance: this.#instanceOf(program) });
   }
 
-  hear(all: readonly ServerMessage[]): void {
+  receive(all: readonly GatewayOutput[]): void {
     for (const output of all) {
       if (output.is === "release") this.#release = output.release;
       else if (output.is === "faulted") this.#faulted = output.slots;
@@ -74,7 +74,7 @@ export class Switchboard {
     }
   }
 
-  hangUp(): void {
+  disconnectAll(): void {
     for (const connection of this.#entries.keys()) this.#drop(connection);
   }
 

@@ -7,26 +7,26 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import type { Etcd } from "../../bin/etcd.mjs";
 import { rngFor } from "../base/rng.ts";
+import { bytesOf, TestGrpcClient } from "../harness/gateway/client.ts";
 import { PROBE_TOKEN } from "../systems/etcd/core/api/methods.ts";
-import { bytesOf, Client } from "../harness/gateway/client.ts";
-import { startEtcd } from "./cluster.ts";
-import { Ports } from "./ports.ts";
-import { Switchboard } from "./connection-manager.ts";
 import { nameOf } from "./client-identity.ts";
+import { startEtcd } from "./cluster.ts";
+import { ConnectionManager } from "./connection-manager.ts";
+import { Ports } from "./ports.ts";
 import { FLAG, frame, headerBlock, PREFACE, TYPE, uint32s } from "./wire/frames.ts";
-import { pathOf } from "./wire/grpc.ts";
 import { framed } from "./wire/grpc-messages.ts";
+import { pathOf } from "./wire/grpc.ts";
 
 const PUT = pathOf("KV/Put");
 const MB = 1024 * 1024;
 let etcd: Etcd;
-let client: Client;
+let client: TestGrpcClient;
 let at: string;
 
 beforeAll(async () => {
   etcd = await startEtcd();
   at = etcd.endpoints[0] ?? "";
-  client = new Client(at);
+  client = new TestGrpcClient(at);
 });
 afterAll(async () => {
   client.session.destroy();
@@ -88,7 +88,7 @@ describe("gRPC", () => {
   });
 
   it("answers a renewal before it ends the stream, at a follower too", async () => {
-    const follower = new Client(etcd.endpoints[etcd.leader === "n1" ? 1 : 0] ?? "");
+    const follower = new TestGrpcClient(etcd.endpoints[etcd.leader === "n1" ? 1 : 0] ?? "");
     const { id } = await follower.call("Lease/LeaseGrant", { ttl: 600 });
     expect((await follower.call("Lease/LeaseKeepAlive", { id })).ttl).toBe(600);
     follower.session.destroy();
@@ -111,7 +111,7 @@ describe("gRPC", () => {
     ["after decompression larger than max", 8, PUT, packed(gzipSync(Buffer.alloc(8 * MB)))],
     ["failed to decompress", 13, PUT, packed(Buffer.from("no gzip"))],
   ])("answers as etcd does: %s", async (message, code, path, bytes) => {
-    const own = new Client(at);
+    const own = new TestGrpcClient(at);
     expect(await own.send(path, bytes, { "grpc-encoding": "gzip" })).toMatchObject({
       code,
       message: expect.stringContaining(message),
@@ -180,8 +180,8 @@ describe("HTTP/1", () => {
   it("serves allowed hosts, and explains --allow-host to others", async () => {
     const ports = await Ports.listen([0], undefined, ["Host.Docker.Internal"]);
     // `/version` needs only a member that answers pings.
-    const board = new Switchboard((said) =>
-      board.hear(
+    const board = new ConnectionManager((said) =>
+      board.receive(
         said.flatMap(({ input }) => ("connection" in input ? { is: "pong", connection: input.connection } : [])),
       ),
     );
@@ -228,7 +228,7 @@ describe("HTTP/1", () => {
 
   it("does not take the probes' own token from a client", async () => {
     const own = await startEtcd({ members: 1 });
-    const root = new Client(own.endpoints[0] ?? "");
+    const root = new TestGrpcClient(own.endpoints[0] ?? "");
     await root.call("Auth/UserAdd", { name: "root", password: "x" });
     await root.call("Auth/UserGrantRole", { user: "root", role: "root" });
     await root.call("Auth/AuthEnable", {});
@@ -250,7 +250,7 @@ describe("HTTP/1", () => {
 describe("the library", () => {
   it("closes the connections of a crashed member, and times out on an impossible fault", async () => {
     const own = await startEtcd({ members: 1, release: "3.4.23" });
-    const one = new Client(own.endpoints[0] ?? "");
+    const one = new TestGrpcClient(own.endpoints[0] ?? "");
     expect((await one.call("Maintenance/Status", {})).version).toBe("3.4.23");
     const gone = new Promise((resolve) => one.session.on("close", resolve));
     expect((await own.strike("crash the leader")).struck).toEqual(["n1"]);

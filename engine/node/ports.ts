@@ -8,9 +8,9 @@ import { createSecureContext, type SecureContext, TLSSocket } from "node:tls";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import type { ProcessId } from "../sim/command.ts";
 import { MEMBER_IDS } from "../systems/contract/cluster.ts";
-import { UsageError } from "./usage.ts";
-import type { Switchboard } from "./connection-manager.ts";
 import { clientProcessAt } from "./client-identity.ts";
+import type { ConnectionManager } from "./connection-manager.ts";
+import { UsageError } from "./usage.ts";
 import { WALL_CLOCK } from "./wire/clock.ts";
 import { serveConnection } from "./wire/connection.ts";
 
@@ -23,7 +23,7 @@ const TLS_HANDSHAKE = 0x16;
 
 export class Ports {
   /** Null while there is no simulation. New connections are then closed. */
-  manager: Switchboard | null = null;
+  manager: ConnectionManager | null = null;
   #tls: SecureContext | undefined;
   #allowedHosts: readonly string[] = [];
   readonly #servers: Server[] = [];
@@ -67,7 +67,7 @@ export class Ports {
   close(): void {
     for (const server of this.#servers) server.close();
     for (const socket of this.#unidentified) socket.destroy();
-    this.manager?.hangUp();
+    this.manager?.disconnectAll();
     this.manager = null;
   }
 

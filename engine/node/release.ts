@@ -1,8 +1,8 @@
 /** Maps a real etcd version to the simulated release and to its grpc-gateway version. */
-import { NEWEST, type Release, RELEASES } from "../systems/etcd/core/releases.ts";
+import { type EtcdRelease, NEWEST, RELEASES } from "../systems/etcd/core/releases.ts";
 
 /** @param release the version in a recording's first line; an unsupported one maps to the newest release */
-export function releaseOf(release = "3.4.23"): Release {
+export function releaseOf(release = "3.4.23"): EtcdRelease {
   return RELEASES.find((known) => known === release) ?? NEWEST;
 }
 

@@ -3,10 +3,10 @@ import { deflateRawSync } from "node:zlib";
 import type { Injection, LockLoss, Report } from "../../bin/etcd.mjs";
 import { SECOND } from "../base/units.ts";
 import type { HeadlessRun } from "../gateway/headless-run.ts";
-import type { FaultNotice, Notice } from "../gateway/notices.ts";
-import { invariantsOf } from "../scenario/invariants.ts";
-import { RecordLimit } from "../gateway/record-limit.ts";
 import { maskedRun } from "../gateway/masked-run.ts";
+import type { FaultNotice, RunNotice } from "../gateway/notices.ts";
+import { RecordLimit } from "../gateway/record-limit.ts";
+import { invariantsOf } from "../scenario/invariants.ts";
 import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 
@@ -22,7 +22,7 @@ const LOSSES: readonly string[] = [
 ] satisfies LockLoss["cause"][];
 
 /** A notice with its time on the run's own clock, which the page's timeline shows. */
-export type Logged = Notice & { readonly seconds: number };
+export type Logged = RunNotice & { readonly seconds: number };
 
 export function injectionOf({ time, seconds, fault, targets }: Logged & FaultNotice): Injection {
   return { time, seconds, fault, targets, struck: targets };

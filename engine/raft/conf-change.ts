@@ -5,8 +5,7 @@
  * §4.3). The encoding is etcd's protobuf, so sizes match etcd's for hexadecimal ids. Any other id is written as a
  * string in the same field, distinguished by its wire type.
  */
-import type { EntryType, NodeId, Proposal } from "./types.ts";
-import { NO_DATA, nodeId } from "./types.ts";
+import { type EntryType, NO_DATA, type NodeId, nodeId, type Proposal } from "./types.ts";
 
 /** `update` has no effect on Raft; etcd uses it to change addresses. */
 export type ConfOperation = "add-voter" | "remove" | "update" | "add-learner";
@@ -21,11 +20,11 @@ export interface ConfStep {
  * `auto` uses a joint configuration only if needed. `implicit` always does and leaves it automatically; `explicit`
  * always does and waits for the application to leave it.
  */
-export type Transition = "auto" | "implicit" | "explicit";
+export type ConfTransition = "auto" | "implicit" | "explicit";
 
 /** ConfChangeV2; an old-style change is one with a single step and `auto`. */
 export interface ConfChange {
-  readonly transition: Transition;
+  readonly transition: ConfTransition;
   readonly steps: readonly ConfStep[];
   /** Opaque to Raft. */
   readonly context: Uint8Array;
@@ -34,7 +33,7 @@ export interface ConfChange {
 /** An id that no member has. */
 const NOBODY = "0" as NodeId;
 const OPERATIONS: readonly ConfOperation[] = ["add-voter", "remove", "update", "add-learner"];
-const TRANSITIONS: readonly Transition[] = ["auto", "implicit", "explicit"];
+const TRANSITIONS: readonly ConfTransition[] = ["auto", "implicit", "explicit"];
 
 /** An empty change asks to leave a joint configuration, and is nothing else (thesis §4.3). */
 export function leavesJoint(change: ConfChange): boolean {
@@ -117,7 +116,7 @@ function decodeV1(data: Uint8Array): ConfChange {
 }
 
 function decodeV2(data: Uint8Array): ConfChange {
-  let transition: Transition = "auto";
+  let transition: ConfTransition = "auto";
   const steps: ConfStep[] = [];
   let context: Uint8Array = NO_DATA;
   readFields(data, (field, value) => {

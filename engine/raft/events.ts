@@ -5,18 +5,18 @@
  * to draw the cluster, but no text. Every rejection, wait or step-down has a `why`.
  */
 import type { ConfChange } from "./conf-change.ts";
-import type { ConfState, Entry, EntryId, Index, Message, MessageType, NodeId, Role, Term } from "./types.ts";
+import type { ConfState, EntryId, LogEntry, LogIndex, Message, MessageType, NodeId, RaftRole, Term } from "./types.ts";
 
 /** A snapshot of one member's `Progress` (etcd tracker.Progress). */
 export interface ProgressView {
   readonly state: ProgressState;
-  readonly match: Index;
-  readonly next: Index;
+  readonly match: LogIndex;
+  readonly next: LogIndex;
   readonly learner: boolean;
   /** Whether sending appends is paused. */
   readonly paused: boolean;
   /** The index of the snapshot in flight, or 0. */
-  readonly pendingSnapshot: Index;
+  readonly pendingSnapshot: LogIndex;
   /** Whether the member has responded since the last quorum check. */
   readonly active: boolean;
   /** Number of appends in flight, and whether the flow-control window is full. */
@@ -77,7 +77,7 @@ export type Reason =
   /** Not in the configuration, a learner (thesis §4.2.1), or waiting for a snapshot to be stored. */
   | { readonly rule: "not-promotable"; readonly member: boolean; readonly learner: boolean; readonly snapshot: boolean }
   /** A committed change of membership must be applied before we count voters (etcd). */
-  | { readonly rule: "unapplied-conf-change"; readonly applied: Index; readonly commit: Index }
+  | { readonly rule: "unapplied-conf-change"; readonly applied: LogIndex; readonly commit: LogIndex }
   /** No leader is known (§8). */
   | { readonly rule: "no-leader" }
   | { readonly rule: "forwarding-off"; readonly leader: NodeId }
@@ -93,7 +93,7 @@ export type Reason =
       readonly limit: number;
     }
   /** One change of membership at a time (thesis §4.1). */
-  | { readonly rule: "conf-change-pending"; readonly index: Index; readonly applied: Index }
+  | { readonly rule: "conf-change-pending"; readonly index: LogIndex; readonly applied: LogIndex }
   /** The change would remove the last voter, so the application rejects it on apply, as etcd does. */
   | { readonly rule: "last-voter" }
   /** In a joint configuration the only change is to leave it (thesis §4.3). */
@@ -102,9 +102,9 @@ export type Reason =
   /** The log holds no entry of that index and term: appending behind it would break log matching (§5.3). */
   | { readonly rule: "log-matching"; readonly prev: EntryId; readonly ours: EntryId; readonly last: EntryId }
   /** The message's index is already committed here. */
-  | { readonly rule: "behind-commit"; readonly index: Index; readonly commit: Index }
+  | { readonly rule: "behind-commit"; readonly index: LogIndex; readonly commit: LogIndex }
   /** The log already holds the snapshot's last entry: only the commit moves. */
-  | { readonly rule: "already-in-log"; readonly commit: Index }
+  | { readonly rule: "already-in-log"; readonly commit: LogIndex }
   | { readonly rule: "not-in-snapshot-conf"; readonly conf: ConfState }
   /** A completed write is stale: its entry is no longer unstable, or was replaced (etcd unstable). */
   | { readonly rule: "write-overtaken"; readonly found: "missing" | "snapshot" | "mismatch"; readonly ours: EntryId }
@@ -122,17 +122,17 @@ export type Reason =
   /** The successor did not take over within an election timeout (thesis §3.10). */
   | { readonly rule: "transfer-timeout" }
   /** A role change aborts a leadership transfer. */
-  | { readonly rule: "role-changed"; readonly role: Role }
+  | { readonly rule: "role-changed"; readonly role: RaftRole }
   /** The transfer target is no longer a voter. */
   | { readonly rule: "target-removed"; readonly to: NodeId }
   /** Removed from the configuration, or made a learner, while leading (thesis §4.2.2; etcd StepDownOnRemoval). */
   | { readonly rule: "removed"; readonly learner: boolean }
   /** The leader has not committed an entry in its term, so its commit index may be stale (thesis §6.4, §5.4.2). */
-  | { readonly rule: "commit-own-term-first"; readonly term: Term; readonly commit: Index }
+  | { readonly rule: "commit-own-term-first"; readonly term: Term; readonly commit: LogIndex }
   /** The sender is not in the configuration. */
   | { readonly rule: "unknown-member"; readonly id: NodeId }
   /** The message has no meaning in this role. */
-  | { readonly rule: "not-for-role"; readonly role: Role }
+  | { readonly rule: "not-for-role"; readonly role: RaftRole }
   /** The message is inconsistent or addressed to another member. */
   | { readonly rule: "malformed"; readonly detail: string };
 
@@ -156,14 +156,14 @@ export type RaftEvent =
       readonly type: "started";
       readonly voters: readonly NodeId[];
       readonly term: Term;
-      readonly commit: Index;
-      readonly applied: Index;
+      readonly commit: LogIndex;
+      readonly applied: LogIndex;
       readonly last: EntryId;
     }
   | {
       readonly type: "role-changed";
-      readonly from: Role;
-      readonly role: Role;
+      readonly from: RaftRole;
+      readonly role: RaftRole;
       readonly term: Term;
       readonly why: Reason;
     }
@@ -221,21 +221,21 @@ export type RaftEvent =
     }
 
   // The log
-  | { readonly type: "entries-appended"; readonly entries: readonly Entry[] }
-  | { readonly type: "conflict-found"; readonly index: Index; readonly existing: Term; readonly conflicting: Term }
+  | { readonly type: "entries-appended"; readonly entries: readonly LogEntry[] }
+  | { readonly type: "conflict-found"; readonly index: LogIndex; readonly existing: Term; readonly conflicting: Term }
   /** The log was truncated from `from` on. `unstable` gives the effect on the part not yet known to be durable. */
   | {
       readonly type: "entries-truncated";
-      readonly from: Index;
+      readonly from: LogIndex;
       readonly last: EntryId;
       readonly unstable: "replaced" | "truncated";
     }
-  | { readonly type: "commit-advanced"; readonly from: Index; readonly to: Index }
-  | { readonly type: "apply-handed-out"; readonly from: Index; readonly to: Index }
-  | { readonly type: "applied"; readonly from: Index; readonly to: Index }
+  | { readonly type: "commit-advanced"; readonly from: LogIndex; readonly to: LogIndex }
+  | { readonly type: "apply-handed-out"; readonly from: LogIndex; readonly to: LogIndex }
+  | { readonly type: "applied"; readonly from: LogIndex; readonly to: LogIndex }
   | { readonly type: "log-compacted"; readonly upTo: EntryId }
   /** The host reported that entries up to `to` are durable. */
-  | { readonly type: "stable-advanced"; readonly from: Index; readonly to: Index }
+  | { readonly type: "stable-advanced"; readonly from: LogIndex; readonly to: LogIndex }
   | {
       readonly type: "write-ignored";
       readonly last: EntryId;
@@ -253,11 +253,11 @@ export type RaftEvent =
   | {
       readonly type: "append-refusal-received";
       readonly from: NodeId;
-      readonly index: Index;
+      readonly index: LogIndex;
       readonly hint: EntryId;
     }
   /** A reply advanced a member's match index. By far the most frequent progress change, so the event is small. */
-  | { readonly type: "match-advanced"; readonly peer: NodeId; readonly match: Index; readonly next: Index }
+  | { readonly type: "match-advanced"; readonly peer: NodeId; readonly match: LogIndex; readonly next: LogIndex }
   | {
       readonly type: "progress-changed";
       readonly peer: NodeId;
@@ -272,8 +272,8 @@ export type RaftEvent =
       readonly type: "snapshot-sent";
       readonly to: NodeId;
       readonly snapshot: EntryId;
-      readonly firstIndex: Index;
-      readonly commit: Index;
+      readonly firstIndex: LogIndex;
+      readonly commit: LogIndex;
       readonly before: ProgressView;
       readonly after: ProgressView;
     }
@@ -281,18 +281,23 @@ export type RaftEvent =
   | {
       readonly type: "snapshot-restoring";
       readonly snapshot: EntryId;
-      readonly commit: Index;
-      readonly applied: Index;
-      readonly applying: Index;
-      readonly unstableFrom: Index;
-      readonly inProgressTo: Index;
+      readonly commit: LogIndex;
+      readonly applied: LogIndex;
+      readonly applying: LogIndex;
+      readonly unstableFrom: LogIndex;
+      readonly inProgressTo: LogIndex;
       readonly unstableCount: number;
     }
-  | { readonly type: "snapshot-restored"; readonly snapshot: EntryId; readonly commit: Index; readonly last: EntryId }
+  | {
+      readonly type: "snapshot-restored";
+      readonly snapshot: EntryId;
+      readonly commit: LogIndex;
+      readonly last: EntryId;
+    }
   | {
       readonly type: "snapshot-ignored";
       readonly snapshot: EntryId;
-      readonly commit: Index;
+      readonly commit: LogIndex;
       readonly last: EntryId;
       readonly why: Reason;
     }
@@ -318,15 +323,15 @@ export type RaftEvent =
   /** `after`: whether the target was up to date at the request, or had to catch up first. */
   | { readonly type: "timeout-now-sent"; readonly to: NodeId; readonly after: "request" | "caught-up" }
   | { readonly type: "timeout-now-received"; readonly from: NodeId; readonly term: Term }
-  | { readonly type: "timeout-now-ignored"; readonly from: NodeId; readonly term: Term; readonly role: Role }
+  | { readonly type: "timeout-now-ignored"; readonly from: NodeId; readonly term: Term; readonly role: RaftRole }
   | { readonly type: "transfer-dropped"; readonly term: Term; readonly why: Reason }
 
   // ForgetLeader and ReadIndex
   | { readonly type: "leader-forgotten"; readonly leader: NodeId; readonly term: Term }
   | { readonly type: "forget-refused"; readonly term: Term; readonly why: Reason }
-  | { readonly type: "read-index-asked"; readonly context: string; readonly from: NodeId; readonly index: Index }
+  | { readonly type: "read-index-asked"; readonly context: string; readonly from: NodeId; readonly index: LogIndex }
   | { readonly type: "read-index-waits"; readonly context: string; readonly from: NodeId; readonly why: Reason }
-  | { readonly type: "read-index-confirmed"; readonly context: string; readonly to: NodeId; readonly index: Index }
+  | { readonly type: "read-index-confirmed"; readonly context: string; readonly to: NodeId; readonly index: LogIndex }
   | { readonly type: "read-index-dropped"; readonly context: string; readonly term: Term; readonly why: Reason };
 
 export type Emit = (event: RaftEvent) => void;

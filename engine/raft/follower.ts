@@ -8,9 +8,17 @@ import { ZERO } from "./log.ts";
 import { restoreMembers } from "./membership.ts";
 import { noteMatch } from "./progress.ts";
 import { dropProposal } from "./proposals.ts";
-import type { PeerState, ReadRequest } from "./state.ts";
-import { emit, send, sendAfterPersist, setLeader } from "./state.ts";
-import type { AppendEntries, EntryId, Heartbeat, Index, InstallSnapshot, NodeId, Proposal, Snapshot } from "./types.ts";
+import { emit, type PeerState, type ReadRequest, send, sendAfterPersist, setLeader } from "./state.ts";
+import type {
+  AppendEntries,
+  EntryId,
+  Heartbeat,
+  InstallSnapshot,
+  LogIndex,
+  NodeId,
+  Proposal,
+  Snapshot,
+} from "./types.ts";
 
 /** Handles AppendEntries. Replies with the last matching index, or rejects with a hint (§5.3). */
 export function handleAppendEntries(peer: PeerState, append: AppendEntries): void {
@@ -28,7 +36,7 @@ export function handleAppendEntries(peer: PeerState, append: AppendEntries): voi
   acknowledge(peer, from, lastNew);
 }
 
-function acknowledge(peer: PeerState, to: NodeId, index: Index): void {
+function acknowledge(peer: PeerState, to: NodeId, index: LogIndex): void {
   sendAfterPersist(peer, {
     type: "AppendEntriesReply",
     from: peer.id,

@@ -5,14 +5,14 @@ import type { Emit, Reason } from "./events.ts";
 import type {
   Ack,
   ConfState,
-  Entry,
   EntryId,
   HardState,
-  Index,
+  LogEntry,
+  LogIndex,
   Message,
   NodeId,
   Proposal,
-  Role,
+  RaftRole,
   Snapshot,
   Term,
 } from "./types.ts";
@@ -24,9 +24,9 @@ export interface Restored {
   readonly conf: ConfState;
   /** The entry just before `entries`: 0/0, or the last one that a snapshot covers. */
   readonly base: EntryId;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   /** The state machine's applied index; never below `base`. */
-  readonly applied: Index;
+  readonly applied: LogIndex;
 }
 
 /** Sizes in bytes of the protobuf encoding, as etcd counts them; Infinity where there is no limit. */
@@ -75,7 +75,7 @@ export interface PeerStart extends PeerConfig {
   readonly restored: Restored;
 }
 
-export type Input =
+export type RaftInput =
   | { readonly type: "message"; readonly message: Message }
   /** MsgHup: stand for election now. */
   | { readonly type: "campaign" }
@@ -100,11 +100,11 @@ export type StepError =
 /** Volatile state, which need not be persisted (etcd SoftState). */
 export interface SoftState {
   readonly leader: NodeId | null;
-  readonly role: Role;
+  readonly role: RaftRole;
 }
 
 /** A report that a write is durable (MsgStorageAppendResp). */
-export interface Written {
+export interface WriteReport {
   readonly term: Term;
   /** The last entry of the log when the write was asked for; null if the log had nothing unstable. */
   readonly last: EntryId | null;
@@ -117,7 +117,7 @@ export interface Written {
  */
 export interface Persist {
   readonly hardState: HardState | null;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   readonly snapshot: Snapshot | null;
   /** False if neither entries, term nor vote changed. Losing a commit index update is harmless. */
   readonly mustSync: boolean;
@@ -125,13 +125,13 @@ export interface Persist {
    * Messages to deliver once the write is durable: to other members over the network, and to the peer via `advance`.
    */
   readonly then: readonly Ack[];
-  readonly written: Written | null;
+  readonly written: WriteReport | null;
 }
 
 /** The answer to a read-index request: serve the read when the state machine has applied `index`. */
 export interface ReadState {
   readonly context: string;
-  readonly index: Index;
+  readonly index: LogIndex;
 }
 
 /** All messages but acknowledgements. They may be sent before the write in the same Ready is durable. */
@@ -143,25 +143,25 @@ export interface Ready {
   readonly persist: Persist | null;
   readonly send: readonly Sendable[];
   /** Committed entries; with async storage only those that are durable here. */
-  readonly apply: readonly Entry[];
+  readonly apply: readonly LogEntry[];
   readonly readStates: readonly ReadState[];
 }
 
 export type Completion =
   /** A `Persist` is durable: `{ type: "persisted", ...persist }`. The host sends acks for other members itself. */
-  | { readonly type: "persisted"; readonly then: readonly Ack[]; readonly written: Written | null }
+  | { readonly type: "persisted"; readonly then: readonly Ack[]; readonly written: WriteReport | null }
   /** Entries of a Ready's `apply` are applied: `{ type: "applied", entries: ready.apply }`. */
-  | { readonly type: "applied"; readonly entries: readonly Entry[] };
+  | { readonly type: "applied"; readonly entries: readonly LogEntry[] };
 
 export interface PeerStatus {
   readonly id: NodeId;
-  readonly role: Role;
+  readonly role: RaftRole;
   readonly term: Term;
   readonly vote: NodeId | null;
   readonly leader: NodeId | null;
-  readonly commit: Index;
-  readonly applied: Index;
-  readonly firstIndex: Index;
+  readonly commit: LogIndex;
+  readonly applied: LogIndex;
+  readonly firstIndex: LogIndex;
   readonly last: EntryId;
   readonly transferee: NodeId | null;
   readonly conf: ConfState;

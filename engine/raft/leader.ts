@@ -1,7 +1,5 @@
 /** The leader's handling of replies, reports and requests (Figure 2, rules for leaders; etcd stepLeader). */
-import type { Reason } from "./events.ts";
-import { RaftPanic } from "./events.ts";
-import type { Progress } from "./progress.ts";
+import { RaftPanic, type Reason } from "./events.ts";
 import {
   becomeProbe,
   becomeReplicate,
@@ -9,13 +7,13 @@ import {
   freeInflight,
   noteMatch,
   noteRefused,
+  type Progress,
   viewOf,
 } from "./progress.ts";
-import { noteHeartbeatAnswer, serveEarlyReads } from "./reading.ts";
+import { noteHeartbeatAnswer, serveEarlyReads } from "./read-index.ts";
 import { advanceCommit, broadcastAppend, changeProgress, sendAppend, sendTimeoutNow } from "./replication.ts";
 import { abortTransfer, becomeFollower } from "./roles.ts";
-import type { PeerState } from "./state.ts";
-import { emit, resetElectionTimer } from "./state.ts";
+import { emit, type PeerState, resetElectionTimer } from "./state.ts";
 import type { AppendEntriesReply, HeartbeatReply, NodeId } from "./types.ts";
 
 export function handleAppendReply(peer: PeerState, from: Progress, reply: AppendEntriesReply): void {

@@ -15,13 +15,12 @@
  * amortized cost of an operation does not grow with the log.
  */
 import { appendOnly, copyOf } from "../base/append-only.ts";
-import type { Emit } from "./events.ts";
-import { RaftPanic } from "./events.ts";
-import { entryBytes, entriesBytes } from "./size.ts";
-import type { Entry, EntryId, Index, Snapshot, Term } from "./types.ts";
+import { type Emit, RaftPanic } from "./events.ts";
+import { entriesBytes, entryBytes } from "./size.ts";
+import type { EntryId, LogEntry, LogIndex, Snapshot, Term } from "./types.ts";
 
 export const ZERO: EntryId = { term: 0, index: 0 };
-export const NO_ENTRIES: readonly Entry[] = [];
+export const NO_ENTRIES: readonly LogEntry[] = [];
 
 /** Negative when `a` is older: the last term counts first, then the length (§5.4.1). */
 export function compareEntryId(a: EntryId, b: EntryId): number {
@@ -33,32 +32,32 @@ export class RaftLog {
   readonly maxApplyingBytes: number;
 
   /** The backing array and the index of its first element. Compacted entries stay until the array is trimmed. */
-  private entries: Entry[];
-  private offset: Index;
+  private entries: LogEntry[];
+  private offset: LogIndex;
   /** Length of the prefix of `entries` that checkpoints share. */
   private shared = 0;
   /** The last batch appended. Storage, replication and apply usually ask for exactly this slice, which saves a copy. */
-  private newest: readonly Entry[] = NO_ENTRIES;
+  private newest: readonly LogEntry[] = NO_ENTRIES;
 
   /** The last entry that is compacted away or covered by a snapshot; 0/0 at first. */
   before: EntryId;
-  lastIndex: Index;
+  lastIndex: LogIndex;
 
-  unstableFrom: Index;
-  inProgressTo: Index;
+  unstableFrom: LogIndex;
+  inProgressTo: LogIndex;
   /** A received snapshot that is not yet durable. The log already starts after it. */
   pendingSnapshot: Snapshot | null = null;
   snapshotInProgress = false;
 
-  commit: Index;
-  applying: Index;
-  applied: Index;
+  commit: LogIndex;
+  applying: LogIndex;
+  applied: LogIndex;
   /** Encoded size of the entries being applied, and whether that has reached the limit. */
   applyingBytes = 0;
   applyingPaused = false;
 
   /** Copies `entries`. */
-  constructor(before: EntryId, entries: readonly Entry[], maxApplyingBytes: number) {
+  constructor(before: EntryId, entries: readonly LogEntry[], maxApplyingBytes: number) {
     this.before = before;
     this.offset = before.index + 1;
     this.entries = [...entries];
@@ -79,7 +78,7 @@ export class RaftLog {
     }
   }
 
-  get firstIndex(): Index {
+  get firstIndex(): LogIndex {
     return this.before.index + 1;
   }
 
@@ -96,12 +95,12 @@ export class RaftLog {
   }
 
   /** Null if the index is compacted or beyond the end. */
-  termAt(index: Index): Term | null {
+  termAt(index: LogIndex): Term | null {
     if (index <= this.before.index) return index === this.before.index ? this.before.term : null;
     return index > this.lastIndex ? null : this.at(index).term;
   }
 
-  entryAt(index: Index): Entry | null {
+  entryAt(index: LogIndex): LogEntry | null {
     return index > this.before.index && index <= this.lastIndex ? this.at(index) : null;
   }
 
@@ -111,7 +110,7 @@ export class RaftLog {
   }
 
   /** The entries from `from` on that fit in `maxBytes`, but at least one if any exist. */
-  entriesFrom(from: Index, maxBytes: number): readonly Entry[] {
+  entriesFrom(from: LogIndex, maxBytes: number): readonly LogEntry[] {
     return this.slice(from, this.lastIndex, maxBytes);
   }
 
@@ -119,7 +118,7 @@ export class RaftLog {
    * The last entry up to `from` whose term is at most `term`. Entries of higher terms cannot match (§5.3; etcd
    * findConflictByTerm). Stops at an index whose term is unknown.
    */
-  lastIndexWithin(from: Index, term: Term): EntryId {
+  lastIndexWithin(from: LogIndex, term: Term): EntryId {
     for (let index = from; index > 0; index -= 1) {
       const ours = this.termAt(index);
       if (ours === null) return { term: 0, index };
@@ -132,7 +131,7 @@ export class RaftLog {
    * Merges a leader's entries (Figure 2 AppendEntries 3 to 5): skips those present, truncates at a conflict, and
    * appends the rest.
    */
-  mergeEntries(entries: readonly Entry[]): void {
+  mergeEntries(entries: readonly LogEntry[]): void {
     const known = entries.findIndex((entry) => !this.holds(entry));
     const first = known < 0 ? undefined : entries[known];
     if (first === undefined) return;
@@ -151,7 +150,7 @@ export class RaftLog {
   }
 
   /** Appends entries, first truncating any existing ones from the same index on. */
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly LogEntry[]): void {
     const first = entries[0];
     if (first === undefined) return;
     if (first.index <= this.commit || first.index > this.lastIndex + 1)
@@ -163,7 +162,7 @@ export class RaftLog {
     if (this.emit !== null) this.emit({ type: "entries-appended", entries });
   }
 
-  commitTo(index: Index): void {
+  commitTo(index: LogIndex): void {
     if (index <= this.commit) return;
     if (index > this.lastIndex)
       throw new RaftPanic(`commit ${index} is beyond the last entry ${this.lastIndex}: was the log lost?`);
@@ -189,7 +188,7 @@ export class RaftLog {
   }
 
   /** Returns the entries not yet passed to storage, and marks them as in progress. */
-  takeUnstable(): readonly Entry[] {
+  takeUnstable(): readonly LogEntry[] {
     if (!this.hasNextUnstable) return NO_ENTRIES;
     const entries = this.slice(this.inProgressTo, this.lastIndex, Number.POSITIVE_INFINITY);
     this.inProgressTo = this.lastIndex + 1;
@@ -214,7 +213,7 @@ export class RaftLog {
     this.inProgressTo = Math.max(this.inProgressTo, this.unstableFrom);
   }
 
-  snapshotStable(index: Index): void {
+  snapshotStable(index: LogIndex): void {
     if (this.pendingSnapshot?.last.index !== index) return;
     this.pendingSnapshot = null;
     this.snapshotInProgress = false;
@@ -250,7 +249,7 @@ export class RaftLog {
   // ── applying ──
 
   /** The last index that may be applied. Unstable entries qualify only if the host writes synchronously. */
-  private appliableTo(unstableToo: boolean): Index {
+  private appliableTo(unstableToo: boolean): LogIndex {
     return unstableToo ? this.commit : Math.min(this.commit, this.unstableFrom - 1);
   }
 
@@ -259,7 +258,7 @@ export class RaftLog {
   }
 
   /** Returns the next committed entries, and marks them as being applied. */
-  takeToApply(unstableToo: boolean): readonly Entry[] {
+  takeToApply(unstableToo: boolean): readonly LogEntry[] {
     if (!this.hasNextToApply(unstableToo)) return NO_ENTRIES;
     const end = this.appliableTo(unstableToo);
     const entries = this.slice(this.applying + 1, end, this.maxApplyingBytes - this.applyingBytes);
@@ -271,7 +270,7 @@ export class RaftLog {
     return entries;
   }
 
-  appliedTo(index: Index, bytes: number): void {
+  appliedTo(index: LogIndex, bytes: number): void {
     if (index > this.commit || index < this.applied)
       throw new RaftPanic(`applied ${index} is outside [${this.applied}, commit ${this.commit}]`);
     if (this.emit !== null && index > this.applied) this.emit({ type: "applied", from: this.applied, to: index });
@@ -282,7 +281,7 @@ export class RaftLog {
   }
 
   /** Discards entries up to `index`, which the host has snapshotted. A received snapshot may already cover more. */
-  compact(index: Index): void {
+  compact(index: LogIndex): void {
     if (index <= this.before.index) return;
     const term = this.termAt(index);
     if (term === null || index > this.commit)
@@ -300,13 +299,13 @@ export class RaftLog {
 
   // ── the backing array ──
 
-  private at(index: Index): Entry {
+  private at(index: LogIndex): LogEntry {
     const entry = this.entries[index - this.offset];
     if (entry === undefined) throw new RaftPanic(`no entry ${index} in (${this.before.index}, ${this.lastIndex}]`);
     return entry;
   }
 
-  private slice(from: Index, to: Index, maxBytes: number): readonly Entry[] {
+  private slice(from: LogIndex, to: LogIndex, maxBytes: number): readonly LogEntry[] {
     if (to < from) return NO_ENTRIES;
     const start = from - this.offset;
     let end = to - this.offset + 1;
@@ -321,7 +320,7 @@ export class RaftLog {
     return newest.length === end - start && newest[0]?.index === from ? newest : this.entries.slice(start, end);
   }
 
-  private truncate(from: Index): void {
+  private truncate(from: LogIndex): void {
     const replaced = from <= this.unstableFrom;
     if (this.emit !== null)
       this.emit({ type: "entries-truncated", from, last: this.last(), unstable: replaced ? "replaced" : "truncated" });

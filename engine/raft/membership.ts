@@ -3,9 +3,7 @@
  * not when it is appended as in thesis §4.1.
  */
 import { byLengthThenUnits } from "../base/compare.ts";
-import type { ConfChange } from "./conf-change.ts";
-import { entersJoint, leavesJoint } from "./conf-change.ts";
-import type { Members } from "./configuration.ts";
+import { type ConfChange, entersJoint, leavesJoint } from "./conf-change.ts";
 import {
   changeSimply,
   ConfChangeRefused,
@@ -13,26 +11,24 @@ import {
   isJoint,
   isVoter,
   leaveJoint,
+  type Membership,
   membersOf,
 } from "./configuration.ts";
 import { RaftPanic } from "./events.ts";
-import type { Progress } from "./progress.ts";
-import { newProgress } from "./progress.ts";
+import { newProgress, type Progress } from "./progress.ts";
 import { proposeAsLeader } from "./proposals.ts";
 import { advanceCommit, broadcastAppend, sendAppend } from "./replication.ts";
 import { abortTransfer, becomeFollower } from "./roles.ts";
-import type { PeerState } from "./state.ts";
-import { emit } from "./state.ts";
-import type { ConfState, NodeId } from "./types.ts";
-import { NO_DATA } from "./types.ts";
+import { emit, type PeerState } from "./state.ts";
+import { type ConfState, NO_DATA, type NodeId } from "./types.ts";
 
 export function applyConfChange(peer: PeerState, change: ConfChange): ConfState {
   switchToConfig(peer, changed(peer, change));
   return peer.conf;
 }
 
-function changed(peer: PeerState, change: ConfChange): Members {
-  const members: Members = { conf: peer.conf, progress: peer.progress };
+function changed(peer: PeerState, change: ConfChange): Membership {
+  const members: Membership = { conf: peer.conf, progress: peer.progress };
   const join = joiner(peer);
   try {
     // An empty change with a transition passes proposal validation. etcd would panic here; this leaves the joint
@@ -61,7 +57,7 @@ function joiner(peer: PeerState): (id: NodeId) => Progress {
 }
 
 /** Stores the membership and its derived fields, with no other effects. */
-export function setMembers(peer: PeerState, members: Members): void {
+export function setMembers(peer: PeerState, members: Membership): void {
   peer.conf = members.conf;
   peer.progress = members.progress;
   peer.own = members.progress.get(peer.id) ?? null;
@@ -73,7 +69,7 @@ export function setMembers(peer: PeerState, members: Members): void {
   peer.outgoing = half(members.conf.votersOutgoing);
 }
 
-function switchToConfig(peer: PeerState, members: Members): void {
+function switchToConfig(peer: PeerState, members: Membership): void {
   setMembers(peer, members);
   emit(peer, { type: "conf-switched", conf: peer.conf });
   if (peer.role !== "leader") return;

@@ -8,32 +8,31 @@ import { assert } from "../base/assert.ts";
 import { ALL_KEPT, type BrokenRules } from "./broken.ts";
 import type { ConfChange } from "./conf-change.ts";
 import { allVoters, isCoherent, NO_CONF } from "./configuration.ts";
-import type { ProgressView } from "./events.ts";
-import { RaftPanic } from "./events.ts";
+import { type ProgressView, RaftPanic } from "./events.ts";
 import type {
   Completion,
-  Input,
   Limits,
   PeerConfig,
   PeerStart,
   PeerStatus,
+  RaftInput,
   ReadOnlyMode,
   Ready,
   StepError,
 } from "./interface.ts";
 import { RaftLog } from "./log.ts";
-import { applyConfChange, appliedTo, restoreMembers, setMembers } from "./membership.ts";
+import { appliedTo, applyConfChange, restoreMembers, setMembers } from "./membership.ts";
 import { copyOfProgress, viewOf } from "./progress.ts";
 import { advance, hasReady, takeReady } from "./ready.ts";
 import { becomeFollower, drawElectionTimeout } from "./roles.ts";
-import { type Constants, type PeerState, emitElectionTimer } from "./state.ts";
+import { type Constants, emitElectionTimer, type PeerState } from "./state.ts";
 import { step } from "./step.ts";
 import { tick, ticksUntilDue } from "./ticks.ts";
-import type { ConfState, Entry, HardState, Index, NodeId, Role, Term } from "./types.ts";
+import type { ConfState, HardState, LogEntry, LogIndex, NodeId, RaftRole, Term } from "./types.ts";
 
 export type {
   Completion,
-  Input,
+  RaftInput,
   Limits,
   PeerConfig,
   PeerStart,
@@ -46,12 +45,12 @@ export type {
   Sendable,
   SoftState,
   StepError,
-  Written,
+  WriteReport,
 } from "./interface.ts";
 
 export interface Peer {
   /** Handles one input. A rejected input returns an error and changes nothing. */
-  step(input: Input): undefined | StepError;
+  step(input: RaftInput): undefined | StepError;
   /** Advances time by at most `ticksUntilDue()` ticks. Equivalent to that many calls with 1. */
   tick(ticks: number): void;
   /** Ticks until the next timer fires; Infinity if none will. */
@@ -66,22 +65,22 @@ export interface Peer {
   /** To be called when an entry that changes the membership is applied; returns the membership now in force. */
   applyConfChange(change: ConfChange): ConfState;
   /** Discards entries up to `index`, which a snapshot of the host covers. */
-  compact(index: Index): void;
+  compact(index: LogIndex): void;
   /** Returns the peer's state. Cheap, because the log is shared and copied only on truncation. */
   checkpoint(): PeerCheckpoint;
 
   readonly id: NodeId;
-  readonly role: Role;
+  readonly role: RaftRole;
   readonly term: Term;
   readonly leader: NodeId | null;
-  readonly commit: Index;
-  readonly applied: Index;
-  readonly firstIndex: Index;
-  readonly lastIndex: Index;
+  readonly commit: LogIndex;
+  readonly applied: LogIndex;
+  readonly firstIndex: LogIndex;
+  readonly lastIndex: LogIndex;
   /** The membership in force. */
   readonly conf: ConfState;
   status(): PeerStatus;
-  entry(index: Index): Entry | null;
+  entry(index: LogIndex): LogEntry | null;
   /** The replication progress of each member, in id order. Meaningful only on a leader. */
   progress(): readonly { readonly id: NodeId; readonly progress: ProgressView }[];
 
@@ -222,7 +221,7 @@ class RaftPeer implements Peer {
     this.#peer = peer;
   }
 
-  step(input: Input): undefined | StepError {
+  step(input: RaftInput): undefined | StepError {
     return step(this.#peer, input);
   }
 
@@ -251,7 +250,7 @@ class RaftPeer implements Peer {
     return applyConfChange(this.#peer, change);
   }
 
-  compact(index: Index): void {
+  compact(index: LogIndex): void {
     this.#peer.log.compact(index);
   }
 
@@ -263,7 +262,7 @@ class RaftPeer implements Peer {
     return this.#peer.id;
   }
 
-  get role(): Role {
+  get role(): RaftRole {
     return this.#peer.role;
   }
 
@@ -275,19 +274,19 @@ class RaftPeer implements Peer {
     return this.#peer.leader;
   }
 
-  get commit(): Index {
+  get commit(): LogIndex {
     return this.#peer.log.commit;
   }
 
-  get applied(): Index {
+  get applied(): LogIndex {
     return this.#peer.log.applied;
   }
 
-  get firstIndex(): Index {
+  get firstIndex(): LogIndex {
     return this.#peer.log.firstIndex;
   }
 
-  get lastIndex(): Index {
+  get lastIndex(): LogIndex {
     return this.#peer.log.lastIndex;
   }
 
@@ -312,7 +311,7 @@ class RaftPeer implements Peer {
     };
   }
 
-  entry(index: Index): Entry | null {
+  entry(index: LogIndex): LogEntry | null {
     return this.#peer.log.entryAt(index);
   }
 

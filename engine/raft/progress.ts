@@ -8,13 +8,13 @@
  */
 import { removeAll } from "../base/lists.ts";
 import type { ProgressState, ProgressView } from "./events.ts";
-import type { Index, NodeId } from "./types.ts";
+import type { LogIndex, NodeId } from "./types.ts";
 
 /** The appends in flight: the last index and size of each, oldest at `head`. */
 interface Window {
   readonly maxMessages: number;
   readonly maxBytes: number;
-  ends: Index[];
+  ends: LogIndex[];
   sizes: number[];
   head: number;
   bytes: number;
@@ -23,13 +23,13 @@ interface Window {
 export interface Progress {
   readonly id: NodeId;
   state: ProgressState;
-  match: Index;
-  next: Index;
+  match: LogIndex;
+  next: LogIndex;
   /** The highest commit index sent to the member. A higher one justifies an empty append. */
-  sentCommit: Index;
+  sentCommit: LogIndex;
   /** Sending is paused, because a probe is in flight or the window is full. */
   paused: boolean;
-  pendingSnapshot: Index;
+  pendingSnapshot: LogIndex;
   active: boolean;
   learner: boolean;
   readonly window: Window;
@@ -42,7 +42,7 @@ export interface WindowLimits {
 }
 
 /** Progress for a new member. It starts as active, so that it has one CheckQuorum interval to respond. */
-export function newProgress(id: NodeId, next: Index, limits: WindowLimits): Progress {
+export function newProgress(id: NodeId, next: LogIndex, limits: WindowLimits): Progress {
   return {
     id,
     state: "probe",
@@ -65,7 +65,7 @@ export function newProgress(id: NodeId, next: Index, limits: WindowLimits): Prog
 }
 
 /** Resets the progress on a role change, except for the learner flag. */
-export function resetProgress(progress: Progress, match: Index, next: Index): void {
+export function resetProgress(progress: Progress, match: LogIndex, next: LogIndex): void {
   enter(progress, "probe");
   progress.match = match;
   progress.next = next;
@@ -114,7 +114,7 @@ export function becomeReplicate(progress: Progress): void {
   progress.next = progress.match + 1;
 }
 
-export function becomeSnapshot(progress: Progress, index: Index): void {
+export function becomeSnapshot(progress: Progress, index: LogIndex): void {
   enter(progress, "snapshot");
   progress.pendingSnapshot = index;
   progress.next = index + 1;
@@ -137,7 +137,7 @@ export function noteSent(progress: Progress, entries: number, bytes: number): vo
 }
 
 /** Advances the match index to `index` (Figure 2). Returns false if it was already there. */
-export function noteMatch(progress: Progress, index: Index): boolean {
+export function noteMatch(progress: Progress, index: LogIndex): boolean {
   if (index <= progress.match) return false;
   progress.match = index;
   progress.next = Math.max(progress.next, index + 1);
@@ -146,7 +146,7 @@ export function noteMatch(progress: Progress, index: Index): boolean {
 }
 
 /** Frees the window slots of appends up to `index`. */
-export function freeInflight(progress: Progress, index: Index): void {
+export function freeInflight(progress: Progress, index: LogIndex): void {
   const window = progress.window;
   while (window.head < window.ends.length && (window.ends[window.head] ?? 0) <= index) {
     window.bytes -= window.sizes[window.head] ?? 0;
@@ -165,7 +165,7 @@ export function freeInflight(progress: Progress, index: Index): void {
  * Lowers the next index after a rejection, using the follower's hint (§5.3). Returns false for a stale rejection: one
  * at or below the match index, or for an earlier probe.
  */
-export function noteRefused(progress: Progress, refused: Index, mayMatch: Index): boolean {
+export function noteRefused(progress: Progress, refused: LogIndex, mayMatch: LogIndex): boolean {
   if (progress.state === "replicate") {
     if (refused <= progress.match) return false;
     progress.next = progress.match + 1;
@@ -179,7 +179,7 @@ export function noteRefused(progress: Progress, refused: Index, mayMatch: Index)
 }
 
 /** Whether sending `commit` could advance the member's commit index. */
-export function canBumpCommit(progress: Progress, commit: Index): boolean {
+export function canBumpCommit(progress: Progress, commit: LogIndex): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1;
 }
 

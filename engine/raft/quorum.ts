@@ -4,12 +4,12 @@
  * A joint configuration has two halves, and a decision needs a majority of each. An empty half always agrees, so an
  * ordinary configuration is one whose outgoing half is empty.
  */
-import type { Index, NodeId } from "./types.ts";
+import type { LogIndex, NodeId } from "./types.ts";
 
 export type VoteResult = "won" | "lost" | "pending";
 
 /** Scratch space for `committedIndex`, which runs for every acknowledgement. */
-const descending: Index[] = [];
+const descending: LogIndex[] = [];
 
 /**
  * The highest index that a majority of the half has acknowledged; Infinity for an empty half.
@@ -18,7 +18,7 @@ const descending: Index[] = [];
  *
  * @param voters the voter count; smaller than `half.length` when the `count-learners` bug adds learners
  */
-export function committedIndex(half: readonly { readonly match: Index }[], voters = half.length): Index {
+export function committedIndex(half: readonly { readonly match: LogIndex }[], voters = half.length): LogIndex {
   const n = half.length;
   if (voters === 0) return Number.POSITIVE_INFINITY;
   for (let i = 0; i < n; i += 1) {
@@ -34,9 +34,9 @@ export function committedIndex(half: readonly { readonly match: Index }[], voter
 }
 
 export function jointCommittedIndex(
-  incoming: readonly { readonly match: Index }[],
-  outgoing: readonly { readonly match: Index }[],
-): Index {
+  incoming: readonly { readonly match: LogIndex }[],
+  outgoing: readonly { readonly match: LogIndex }[],
+): LogIndex {
   return Math.min(committedIndex(incoming), committedIndex(outgoing));
 }
 

@@ -3,14 +3,13 @@
  * and MsgStorageApply with asynchronous storage).
  */
 import { assert } from "../base/assert.ts";
-import type { Completion, Persist, ReadState, Ready, Sendable, Written } from "./interface.ts";
+import type { Completion, Persist, ReadState, Ready, Sendable, WriteReport } from "./interface.ts";
 import { NO_ENTRIES } from "./log.ts";
 import { appliedTo } from "./membership.ts";
 import { entriesBytes, payloadBytes } from "./size.ts";
-import type { PeerState } from "./state.ts";
-import { emit } from "./state.ts";
+import { emit, type PeerState } from "./state.ts";
 import { receive } from "./step.ts";
-import type { Ack, Entry, HardState } from "./types.ts";
+import type { Ack, HardState, LogEntry } from "./types.ts";
 
 const NO_MESSAGES: Sendable[] = [];
 const NO_ACKS: Ack[] = [];
@@ -68,7 +67,7 @@ function takePersist(peer: PeerState): Persist | null {
   const nothing = hardState === null && snapshot === null && acks.length === 0 && !log.hasNextUnstable;
   // A synchronous host must also report unstable entries that an earlier report could not mark as stable.
   if (nothing && (peer.constants.asyncStorage || !log.hasUnstable)) return null;
-  const written: Written | null =
+  const written: WriteReport | null =
     log.hasUnstable || snapshot !== null
       ? { term: peer.term, last: log.hasUnstable ? log.last() : null, snapshot }
       : null;
@@ -78,7 +77,7 @@ function takePersist(peer: PeerState): Persist | null {
 }
 
 /** With asynchronous storage, only durable entries are applied, because an apply could overtake the write. */
-function takeApply(peer: PeerState): readonly Entry[] {
+function takeApply(peer: PeerState): readonly LogEntry[] {
   return peer.log.takeToApply(!peer.constants.asyncStorage);
 }
 
@@ -98,7 +97,7 @@ export function advance(peer: PeerState, done: Completion): void {
  * Handles a completed write. If the term has changed since it began, its entries may have been replaced, so they are
  * left for a later report (etcd MsgStorageAppendResp). A snapshot is committed state and is always accepted.
  */
-function handleWritten(peer: PeerState, written: Written): void {
+function handleWritten(peer: PeerState, written: WriteReport): void {
   assert(written.term <= peer.term, "a write report has a future term");
   if (written.last !== null) {
     if (written.term < peer.term)

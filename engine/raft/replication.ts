@@ -1,14 +1,11 @@
 /** Log replication on the leader: sending appends, snapshots and heartbeats, and committing (§5.3, §5.4.2). */
-import type { ProgressCause, Reason } from "./events.ts";
-import { RaftPanic } from "./events.ts";
+import { type ProgressCause, RaftPanic, type Reason } from "./events.ts";
 import { NO_ENTRIES, ZERO } from "./log.ts";
-import type { Progress } from "./progress.ts";
-import { becomeSnapshot, isPaused, noteSent, viewOf, windowFull } from "./progress.ts";
+import { becomeSnapshot, isPaused, noteSent, type Progress, viewOf, windowFull } from "./progress.ts";
 import { committedIndex, jointCommittedIndex } from "./quorum.ts";
 import { payloadBytes } from "./size.ts";
-import type { PeerState } from "./state.ts";
-import { emit, send, sendAfterPersist } from "./state.ts";
-import type { Entry, Index, NodeId, Proposal } from "./types.ts";
+import { emit, type PeerState, send, sendAfterPersist } from "./state.ts";
+import type { LogEntry, LogIndex, NodeId, Proposal } from "./types.ts";
 
 /** Runs `change` and traces the resulting progress. */
 export function changeProgress(peer: PeerState, progress: Progress, cause: ProgressCause, change: () => void): void {
@@ -31,7 +28,7 @@ export function appendOwn(peer: PeerState, proposals: readonly Proposal[]): Reas
   if (peer.uncommittedBytes > 0 && bytes > 0 && peer.uncommittedBytes + bytes > limit)
     return { rule: "uncommitted-limit", bytes, uncommitted: peer.uncommittedBytes, limit };
   peer.uncommittedBytes += bytes;
-  const entries: Entry[] = [];
+  const entries: LogEntry[] = [];
   let index = peer.log.lastIndex;
   for (const { type, data, refused } of proposals) {
     index += 1;
@@ -141,7 +138,7 @@ export function advanceCommit(peer: PeerState): boolean {
 }
 
 /** The highest index that a quorum has stored. */
-function agreedIndex(peer: PeerState): Index {
+function agreedIndex(peer: PeerState): LogIndex {
   const { broken, incoming, outgoing } = peer;
   if (broken.has("commit-without-majority")) return peer.own?.match ?? 0;
   if (broken.has("count-learners")) {

@@ -2,12 +2,11 @@
 import { assert, present } from "../base/assert.ts";
 import type { Reason } from "./events.ts";
 import { becomeReplicate, resetProgress } from "./progress.ts";
-import type { PeerState } from "./state.ts";
-import { emit, resetElectionTimer, setLeader } from "./state.ts";
-import type { NodeId, Role, Term } from "./types.ts";
+import { emit, type PeerState, resetElectionTimer, setLeader } from "./state.ts";
+import type { NodeId, RaftRole, Term } from "./types.ts";
 
 /** Resets per-role state on every transition except to pre-candidate. A new term also clears the vote. */
-function reset(peer: PeerState, term: Term, next: Role): void {
+function reset(peer: PeerState, term: Term, next: RaftRole): void {
   if (peer.term !== term) {
     peer.term = term;
     peer.vote = null;
@@ -31,7 +30,7 @@ export function drawElectionTimeout(peer: PeerState): void {
   peer.electionTimeout = electionTicks + spread;
 }
 
-function enter(peer: PeerState, role: Role, leader: NodeId | null, why: Reason): void {
+function enter(peer: PeerState, role: RaftRole, leader: NodeId | null, why: Reason): void {
   const from = peer.role;
   peer.role = role;
   setLeader(peer, leader);

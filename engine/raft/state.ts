@@ -10,7 +10,7 @@ import type { Emit, RaftEvent } from "./events.ts";
 import type { Limits, ReadOnlyMode, ReadState, Sendable } from "./interface.ts";
 import type { RaftLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
-import type { Ack, ConfState, HardState, Index, NodeId, Role, Snapshot, Term } from "./types.ts";
+import type { Ack, ConfState, HardState, LogIndex, NodeId, RaftRole, Snapshot, Term } from "./types.ts";
 
 /** A ReadIndex request. */
 export interface ReadRequest {
@@ -21,7 +21,7 @@ export interface ReadRequest {
 
 /** A read awaiting heartbeat replies. `index` is the commit index when it was served. */
 export interface PendingRead extends ReadRequest {
-  readonly index: Index;
+  readonly index: LogIndex;
   /** The members that acknowledged a heartbeat for it, including the leader. */
   readonly acks: Map<NodeId, boolean>;
 }
@@ -51,7 +51,7 @@ export interface PeerState {
   readOnly: ReadOnlyMode;
   broken: BrokenRules;
 
-  role: Role;
+  role: RaftRole;
   term: Term;
   vote: NodeId | null;
   leader: NodeId | null;
@@ -71,7 +71,7 @@ export interface PeerState {
 
   transferee: NodeId | null;
   /** An upper bound on the index of the last membership change. Only one may be unapplied. */
-  pendingConfIndex: Index;
+  pendingConfIndex: LogIndex;
   uncommittedBytes: number;
 
   /** Since the last message from the leader, or (leader) since the last check of the quorum. */
@@ -88,7 +88,7 @@ export interface PeerState {
   send: Sendable[];
   acks: Ack[];
   /** The values in the last Ready, used to report only changes. */
-  givenRole: Role;
+  givenRole: RaftRole;
   givenLeader: NodeId | null;
   givenHardState: HardState;
 }

@@ -13,20 +13,25 @@ import {
   handleHeartbeat,
   handleSnapshot,
 } from "./follower.ts";
-import type { Input, StepError } from "./interface.ts";
-import { noteSnapshotStatus, noteUnreachable, handleAppendReply, handleHeartbeatReply, transferTo } from "./leader.ts";
+import type { RaftInput, StepError } from "./interface.ts";
+import { handleAppendReply, handleHeartbeatReply, noteSnapshotStatus, noteUnreachable, transferTo } from "./leader.ts";
 import { ZERO } from "./log.ts";
 import { whyBadProposals, whyMalformed } from "./malformed.ts";
 import type { Progress } from "./progress.ts";
 import { dropProposal, proposeAsLeader } from "./proposals.ts";
-import { askReadAsLeader } from "./reading.ts";
+import { askReadAsLeader } from "./read-index.ts";
 import { becomeFollower } from "./roles.ts";
-import type { PeerState, ReadRequest } from "./state.ts";
-import { emit, resetElectionTimer, sendAfterPersist, setLeader } from "./state.ts";
-import type { LeaderMessage, Message, NodeId, Proposal, TimeoutNow } from "./types.ts";
-import { isFromLeader } from "./types.ts";
+import { emit, type PeerState, type ReadRequest, resetElectionTimer, sendAfterPersist, setLeader } from "./state.ts";
+import {
+  isFromLeader,
+  type LeaderMessage,
+  type Message,
+  type NodeId,
+  type Proposal,
+  type TimeoutNow,
+} from "./types.ts";
 
-export function step(peer: PeerState, input: Input): undefined | StepError {
+export function step(peer: PeerState, input: RaftInput): undefined | StepError {
   switch (input.type) {
     case "message":
       return stepMessage(peer, input.message);

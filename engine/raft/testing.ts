@@ -6,15 +6,31 @@
  */
 import { appendOnly, copyOf } from "../base/append-only.ts";
 import { assert } from "../base/assert.ts";
-import type { Rng } from "../base/rng.ts";
-import { rngFor } from "../base/rng.ts";
-import type { ConfChange } from "./conf-change.ts";
-import { decodeConfChange } from "./conf-change.ts";
+import { type Rng, rngFor } from "../base/rng.ts";
+import { type ConfChange, decodeConfChange } from "./conf-change.ts";
 import type { RaftEvent } from "./events.ts";
-import type { Input, Peer, PeerCheckpoint, PeerConfig, PeerStart, Persist, Restored } from "./peer.ts";
-import { createPeer, restorePeer } from "./peer.ts";
-import type { Ack, ConfState, Entry, EntryId, HardState, Message, NodeId, Snapshot } from "./types.ts";
-import { nodeId } from "./types.ts";
+import {
+  createPeer,
+  type Peer,
+  type PeerCheckpoint,
+  type PeerConfig,
+  type PeerStart,
+  type Persist,
+  type RaftInput,
+  type Restored,
+  restorePeer,
+} from "./peer.ts";
+import {
+  type Ack,
+  type ConfState,
+  type EntryId,
+  type HardState,
+  type LogEntry,
+  type Message,
+  type NodeId,
+  nodeId,
+  type Snapshot,
+} from "./types.ts";
 
 export const N1: NodeId = nodeId("1");
 export const N2: NodeId = nodeId("2");
@@ -25,16 +41,16 @@ export function conf(voters: readonly NodeId[], rest: Partial<ConfState> = {}): 
   return { voters, votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false, ...rest };
 }
 
-export function entry(id: EntryId, rest: Partial<Entry> = {}): Entry {
+export function entry(id: EntryId, rest: Partial<LogEntry> = {}): LogEntry {
   return { type: "normal", data: new Uint8Array(0), ...rest, ...id };
 }
 
 /** Entries 1, 2, … of these terms. */
-export function log(...terms: readonly number[]): readonly Entry[] {
+export function log(...terms: readonly number[]): readonly LogEntry[] {
   return terms.map((term, i) => entry({ term, index: i + 1 }));
 }
 
-export function message(message: Message): Input {
+export function message(message: Message): RaftInput {
   return { type: "message", message };
 }
 
@@ -123,7 +139,7 @@ export function canonical(peer: Peer): PeerCheckpoint {
 interface Disk {
   hardState: HardState;
   snapshot: { readonly last: EntryId; readonly conf: ConfState; readonly applied: readonly string[] };
-  entries: Entry[];
+  entries: LogEntry[];
 }
 
 interface Member {
@@ -132,7 +148,7 @@ interface Member {
   peer: Peer;
   disk: Disk;
   writes: Persist[];
-  applies: (readonly Entry[])[];
+  applies: (readonly LogEntry[])[];
   /** The state machine: what was applied, and the membership and last entry with it. */
   applied: string[];
   conf: ConfState;
@@ -369,7 +385,7 @@ export class TestCluster {
     peer.advance({ type: "persisted", ...write });
   }
 
-  #finishApply(member: Member, entries: readonly Entry[]): void {
+  #finishApply(member: Member, entries: readonly LogEntry[]): void {
     for (const { term, index, type, data } of entries) {
       if (index <= member.last.index) continue;
       assert(index === member.last.index + 1, "entries are applied in order");

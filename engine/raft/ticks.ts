@@ -6,11 +6,10 @@
  */
 import { startElection } from "./elections.ts";
 import { checkQuorumActive } from "./leader.ts";
-import { heartbeatContext } from "./reading.ts";
+import { heartbeatContext } from "./read-index.ts";
 import { broadcastHeartbeat } from "./replication.ts";
 import { abortTransfer } from "./roles.ts";
-import type { PeerState } from "./state.ts";
-import { isPromotable, resetElectionTimer } from "./state.ts";
+import { isPromotable, type PeerState, resetElectionTimer } from "./state.ts";
 
 /** Ticks until a timer fires. Infinity for a peer that cannot campaign, although its timer keeps counting. */
 export function ticksUntilDue(peer: PeerState): number {

@@ -23,18 +23,18 @@ export function nodeId(text: string): NodeId {
 export const NO_DATA: Uint8Array = new Uint8Array(0);
 
 export type Term = number;
-export type Index = number;
+export type LogIndex = number;
 
 /** Uniquely identifies an entry: two logs that share an id are equal up to it (§5.3, Log Matching). */
 export interface EntryId {
   readonly term: Term;
-  readonly index: Index;
+  readonly index: LogIndex;
 }
 
 /** `conf-change` is etcd's old form (one change), `conf-change-v2` the one that can be joint. */
 export type EntryType = "normal" | "conf-change" | "conf-change-v2";
 
-export interface Entry extends EntryId {
+export interface LogEntry extends EntryId {
   readonly type: EntryType;
   /** What the state machine is given; empty for the entry that a new leader appends (§8). */
   readonly data: Uint8Array;
@@ -43,13 +43,13 @@ export interface Entry extends EntryId {
 }
 
 /** A peer's role (§5.1). A pre-candidate is running a pre-vote (thesis §9.6). */
-export type Role = "follower" | "pre-candidate" | "candidate" | "leader";
+export type RaftRole = "follower" | "pre-candidate" | "candidate" | "leader";
 
 /** What must survive a crash besides the log (Figure 2, persistent state). `commit` may lag; it only saves work. */
 export interface HardState {
   readonly term: Term;
   readonly vote: NodeId | null;
-  readonly commit: Index;
+  readonly commit: LogIndex;
 }
 
 /** The membership as a snapshot keeps it. */
@@ -93,21 +93,21 @@ export interface AppendEntries extends Envelope {
   readonly type: "AppendEntries";
   /** The entry just before `entries`; a follower that lacks it refuses (§5.3). */
   readonly prev: EntryId;
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: Index;
+  readonly entries: readonly LogEntry[];
+  readonly leaderCommit: LogIndex;
 }
 /** MsgAppResp. Accepted: `index` is the last entry that is now known to match. Refused: `index` is the refused prev. */
 export interface AppendEntriesReply extends Envelope {
   readonly type: "AppendEntriesReply";
   readonly rejected: boolean;
-  readonly index: Index;
+  readonly index: LogIndex;
   /** The last entry that might match, so that probing skips a term at a time; 0/0 when accepted. */
   readonly hint: EntryId;
 }
 /** MsgHeartbeat. `context` carries a ReadIndex request's id. */
 export interface Heartbeat extends Envelope {
   readonly type: "Heartbeat";
-  readonly leaderCommit: Index;
+  readonly leaderCommit: LogIndex;
   readonly context: string | null;
 }
 /** MsgHeartbeatResp. */
@@ -142,7 +142,7 @@ export interface ReadIndex extends Envelope {
 export interface ReadIndexReply extends Envelope {
   readonly type: "ReadIndexReply";
   readonly context: string;
-  readonly index: Index;
+  readonly index: LogIndex;
 }
 
 /** Replies that depend on durable state. They are sent only through `Persist.then`. */

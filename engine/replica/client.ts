@@ -13,10 +13,10 @@
  */
 import { assert, unreachable } from "../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
-import { MS, type Micros } from "../base/units.ts";
+import { type Micros, MS } from "../base/units.ts";
 import type { Reason } from "../raft/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { ForwardedCommand, ConnectionId, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import type { ConnectionId, Env, ForwardedCommand, Out, Process, ProcessInput, Stamp } from "../sim/process.ts";
 import type { Response } from "./protocol.ts";
 import type { RegisterAnswer, RegisterRequest } from "./register.ts";
 
@@ -117,7 +117,7 @@ export class RegisterClient implements Process {
     this.#rng = env.rng;
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
     switch (input.type) {
       case "boot":

@@ -1,7 +1,7 @@
 /** The payload of a log entry, with a cache of its decoded form. */
 
 /** Entries are immutable and shared by the members in one thread, so each is decoded once. Do not mutate the result. */
-export class Command {
+export class LogCommand {
   readonly bytes: Uint8Array;
   #reader: ((bytes: Uint8Array) => unknown) | null = null;
   #read: unknown = null;

@@ -1,7 +1,7 @@
 /** The encoding of a log entry's data: a command, plus the id of the proposal so that its proposer can respond. */
 import { ByteReader, ByteWriter } from "../base/bytes.ts";
-import type { Entry, NodeId } from "../raft/types.ts";
-import { Command } from "./command.ts";
+import type { LogEntry, NodeId } from "../raft/types.ts";
+import { LogCommand } from "./command.ts";
 import type { EntryShown, RequestKey } from "./events.ts";
 
 /** Uniquely identifies a proposal. */
@@ -13,7 +13,7 @@ export interface Origin {
 }
 
 export interface Envelope extends Origin {
-  readonly command: Command;
+  readonly command: LogCommand;
 }
 
 /** A scratch buffer, empty between calls. */
@@ -32,7 +32,7 @@ export function decodeEnvelope(data: Uint8Array): Envelope {
   const origin = reader.text() as NodeId;
   const incarnation = reader.varint();
   const serial = reader.varint();
-  return { origin, incarnation, serial, command: new Command(reader.raw(reader.left)) };
+  return { origin, incarnation, serial, command: new LogCommand(reader.raw(reader.left)) };
 }
 
 interface CacheEntry {
@@ -54,11 +54,11 @@ const cache = Array.from({ length: CACHE_SIZE }, (): CacheEntry | null => null);
  * Decodes an entry's envelope. Results are cached, because members in one thread share the bytes, and each decodes them
  * on append and again on apply.
  */
-export function envelopeOf(entry: Entry): Envelope {
+export function envelopeOf(entry: LogEntry): Envelope {
   return cached(entry).envelope;
 }
 
-function cached({ index, data }: Entry): CacheEntry {
+function cached({ index, data }: LogEntry): CacheEntry {
   const slots = data.length <= LONG ? cache : longCache;
   const known = slots[index % slots.length];
   if (known?.data === data) return known;
@@ -68,7 +68,7 @@ function cached({ index, data }: Entry): CacheEntry {
 }
 
 /** The display form of an entry. Members that share the entry's bytes get the same object. */
-export function shownOf(entry: Entry, label: (command: Command) => string): EntryShown {
+export function shownOf(entry: LogEntry, label: (command: LogCommand) => string): EntryShown {
   const { term, index, type, data } = entry;
   if (type !== "normal" || data.length === 0) return { term, index, type, label: "", request: null };
   const known = cached(entry);

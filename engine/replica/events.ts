@@ -1,8 +1,8 @@
 /** The trace events of a replica: those of its Raft peer, plus storage, apply and client request events. */
 import type { Micros } from "../base/units.ts";
-import type { Settings } from "../sim/command.ts";
 import type { RaftEvent, Reason } from "../raft/events.ts";
-import type { EntryId, EntryType, HardState, Index, NodeId, Term } from "../raft/types.ts";
+import type { EntryId, EntryType, HardState, LogIndex, NodeId, Term } from "../raft/types.ts";
+import type { RaftSettings } from "../sim/command.ts";
 
 /** A log entry as the trace and the UI show it. */
 export interface EntryShown extends EntryId {
@@ -41,16 +41,21 @@ export type ReplicaEvent =
       readonly type: "recovered";
       readonly term: Term;
       readonly vote: NodeId | null;
-      readonly commit: Index;
+      readonly commit: LogIndex;
       readonly snapshot: EntryId;
       readonly entries: readonly EntryShown[];
       readonly tornBytes: number;
       readonly summary: string | null;
     }
-  | { readonly type: "command-applied"; readonly index: Index; readonly label: string; readonly summary: string | null }
+  | {
+      readonly type: "command-applied";
+      readonly index: LogIndex;
+      readonly label: string;
+      readonly summary: string | null;
+    }
   /** A membership change was applied. `conf-switched` has the result. */
-  | { readonly type: "conf-change-applied"; readonly index: Index }
-  | { readonly type: "settings-taken"; readonly settings: Settings }
+  | { readonly type: "conf-change-applied"; readonly index: LogIndex }
+  | { readonly type: "settings-taken"; readonly settings: RaftSettings }
   | { readonly type: "snapshot-taken"; readonly last: EntryId; readonly bytes: number }
   | { readonly type: "machine-restored"; readonly last: EntryId; readonly summary: string | null }
   /** A client request is about to be proposed. `entries-shown` reports its key once it is in a log. */
@@ -66,11 +71,11 @@ export type ReplicaEvent =
       readonly type: "read-answered";
       readonly client: string;
       readonly request: number;
-      readonly index: Index;
+      readonly index: LogIndex;
       readonly mode: "linearizable" | "serializable";
     }
   | { readonly type: "request-refused"; readonly client: string; readonly request: number; readonly why: Reason }
-  | { readonly type: "request-answered"; readonly client: string; readonly request: number; readonly index: Index };
+  | { readonly type: "request-answered"; readonly client: string; readonly request: number; readonly index: LogIndex };
 
 declare module "../sim/events.ts" {
   interface Events {

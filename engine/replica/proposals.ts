@@ -4,40 +4,40 @@
  */
 import { type ConfChange, confChangeProposal } from "../raft/conf-change.ts";
 import type { Peer } from "../raft/peer.ts";
-import type { Entry, NodeId, Proposal } from "../raft/types.ts";
+import type { LogEntry, NodeId, Proposal } from "../raft/types.ts";
 import type { Stamp } from "../sim/process.ts";
 import { encodeEnvelope, type Envelope, type Origin, requestKey } from "./envelope.ts";
 import type { RequestKey } from "./events.ts";
-import type { Applied, Service, Ticket } from "./service.ts";
+import type { AppliedEntry, Service, ServiceTicket } from "./service.ts";
 
 export class ProposalBatcher {
   /** The member's incarnation. */
   incarnation = 0;
   /** The last ticket issued. */
-  tickets: Ticket = 0;
+  tickets: ServiceTicket = 0;
   readonly #id: NodeId;
-  #batch: { readonly ticket: Ticket; readonly proposal: Proposal }[] = [];
+  #batch: { readonly ticket: ServiceTicket; readonly proposal: Proposal }[] = [];
 
   constructor(id: NodeId) {
     this.#id = id;
   }
 
-  nextTicket(): Ticket {
+  nextTicket(): ServiceTicket {
     this.tickets += 1;
     return this.tickets;
   }
 
-  keyOf(serial: Ticket): RequestKey {
+  keyOf(serial: ServiceTicket): RequestKey {
     return requestKey(this.#originOf(serial));
   }
 
-  add(command: Uint8Array): Ticket {
+  add(command: Uint8Array): ServiceTicket {
     const ticket = this.nextTicket();
     this.#batch.push({ ticket, proposal: { type: "normal", data: encodeEnvelope(this.#originOf(ticket), command) } });
     return ticket;
   }
 
-  addConfChange(change: ConfChange): Ticket {
+  addConfChange(change: ConfChange): ServiceTicket {
     const ticket = this.nextTicket();
     const context = encodeEnvelope(this.#originOf(ticket), change.context);
     this.#batch.push({ ticket, proposal: confChangeProposal({ ...change, context }) });
@@ -54,12 +54,12 @@ export class ProposalBatcher {
     for (const { ticket } of batch) service.refused(ticket, problem.why, stamp);
   }
 
-  appliedAs({ term, index }: Entry, envelope: Envelope | null): Applied {
+  appliedAs({ term, index }: LogEntry, envelope: Envelope | null): AppliedEntry {
     const own = envelope !== null && envelope.origin === this.#id && envelope.incarnation === this.incarnation;
     return { entry: { term, index }, ticket: own ? envelope.serial : null, origin: envelope };
   }
 
-  #originOf(serial: Ticket): Origin {
+  #originOf(serial: ServiceTicket): Origin {
     return { origin: this.#id, incarnation: this.incarnation, serial };
   }
 }

@@ -1,7 +1,7 @@
 /** The request and response messages between a register client and a member. */
 import type { Reason } from "../raft/events.ts";
 
-export interface Request {
+export interface RegisterMessage {
   readonly type: "request";
   /** The client's id for the request. */
   readonly request: number;

@@ -1,14 +1,14 @@
 /** Pending linearizable reads. Each waits for its ReadIndex, then for that index to be applied (thesis §6.4). */
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
-import type { Index } from "../raft/types.ts";
+import type { LogIndex } from "../raft/types.ts";
 import type { Stamp } from "../sim/process.ts";
 import { ProposalBatcher } from "./proposals.ts";
-import type { Service, Ticket } from "./service.ts";
+import type { Service, ServiceTicket } from "./service.ts";
 
 interface Read {
-  readonly ticket: Ticket;
-  readonly index: Index | null;
+  readonly ticket: ServiceTicket;
+  readonly index: LogIndex | null;
 }
 
 export class PendingReads {
@@ -26,7 +26,7 @@ export class PendingReads {
   }
 
   /** Starts a read. Returns null if no leader is known. */
-  begin(peer: Peer, now: Micros): Ticket | null {
+  begin(peer: Peer, now: Micros): ServiceTicket | null {
     if (peer.leader === null) return null;
     const ticket = this.#names.nextTicket();
     this.#ask(peer, { ticket, index: null });
@@ -34,19 +34,19 @@ export class PendingReads {
     return ticket;
   }
 
-  forget(ticket: Ticket): void {
+  forget(ticket: ServiceTicket): void {
     for (const [context, read] of this.waiting) if (read.ticket === ticket) this.waiting.delete(context);
   }
 
   /** Sets the index that the read must wait for. @returns false if the read is unknown or already has one */
-  setIndex(context: string, index: Index): boolean {
+  setIndex(context: string, index: LogIndex): boolean {
     const read = this.waiting.get(context);
     if (read === undefined || read.index !== null) return false;
     this.waiting.set(context, { ...read, index });
     return true;
   }
 
-  answer(applied: Index, service: Service, stamp: Stamp): void {
+  answer(applied: LogIndex, service: Service, stamp: Stamp): void {
     if (this.waiting.size === 0) return;
     for (const [context, read] of this.waiting) {
       if (read.index === null || read.index > applied) continue;

@@ -6,9 +6,9 @@ import { ByteReader, ByteWriter, utf8Decode, utf8Encode } from "../base/bytes.ts
 import type { Reason } from "../raft/events.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ConnectionId } from "../sim/process.ts";
-import type { Command } from "./command.ts";
-import type { Request, Response } from "./protocol.ts";
-import type { Applied, Service, ServiceHost, Ticket } from "./service.ts";
+import type { LogCommand } from "./command.ts";
+import type { RegisterMessage, Response } from "./protocol.ts";
+import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "./service.ts";
 
 export type RegisterRequest =
   | { readonly type: "write"; readonly value: string }
@@ -28,7 +28,7 @@ interface RequestRef {
 
 /** An unanswered request and the ticket of its proposal or read. */
 interface Waiting extends RequestRef {
-  readonly ticket: Ticket;
+  readonly ticket: ServiceTicket;
 }
 
 interface RegisterCheckpoint {
@@ -56,7 +56,7 @@ export class Register implements Service {
   }
 
   received(connection: ConnectionId, data: unknown): void {
-    const { request, body } = data as Request;
+    const { request, body } = data as RegisterMessage;
     const asked = body as RegisterRequest;
     if (asked.type === "write") return this.#write(connection, request, asked.value);
     if (asked.serializable) return this.#answerRead({ connection, request }, "serializable");
@@ -73,7 +73,7 @@ export class Register implements Service {
 
   message(): void {}
 
-  apply(command: Command, { entry, ticket }: Applied): void {
+  apply(command: LogCommand, { entry, ticket }: AppliedEntry): void {
     this.#value = command.as(valueOf);
     const waiting = ticket === null ? undefined : this.#take(ticket);
     if (waiting === undefined) return;
@@ -89,12 +89,12 @@ export class Register implements Service {
 
   confApplied(): void {}
 
-  readable(ticket: Ticket): void {
+  readable(ticket: ServiceTicket): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#answerRead(waiting, "linearizable");
   }
 
-  refused(ticket: Ticket, why: Reason): void {
+  refused(ticket: ServiceTicket, why: Reason): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#refuse(waiting, why);
   }
@@ -103,7 +103,7 @@ export class Register implements Service {
 
   woke(): void {}
 
-  label(command: Command): string {
+  label(command: LogCommand): string {
     return command.as(valueOf);
   }
 
@@ -155,7 +155,7 @@ export class Register implements Service {
     this.#respond(connection, { type: "refused", request, why });
   }
 
-  #take(ticket: Ticket): Waiting | undefined {
+  #take(ticket: ServiceTicket): Waiting | undefined {
     const at = this.#waiting.findIndex((waiting) => waiting.ticket === ticket);
     return at < 0 ? undefined : this.#waiting.splice(at, 1)[0];
   }

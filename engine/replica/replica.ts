@@ -16,27 +16,26 @@ import { decodeConfChange, leavesNoVoter, withoutSteps } from "../raft/conf-chan
 import { NO_CONF } from "../raft/configuration.ts";
 import { ZERO } from "../raft/log.ts";
 import {
-  createPeer,
   type Completion,
+  createPeer,
   type Peer,
   type PeerConfig,
   type Persist,
   restorePeer,
   type Sendable,
 } from "../raft/peer.ts";
-import type { Entry, EntryId, HardState, Message, NodeId, Snapshot } from "../raft/types.ts";
-import type { ProcessId, Settings } from "../sim/command.ts";
-import type { ForwardedCommand, DiskFile, Env, Input, Out, Process, Stamp } from "../sim/process.ts";
+import type { EntryId, HardState, LogEntry, Message, NodeId, Snapshot } from "../raft/types.ts";
+import type { ProcessId, RaftSettings } from "../sim/command.ts";
+import type { DiskFile, Env, ForwardedCommand, Out, Process, ProcessInput, Stamp } from "../sim/process.ts";
 import { running } from "../sim/timers.ts";
 import { Wal } from "../wal/wal.ts";
-import type { Command } from "./command.ts";
+import type { LogCommand } from "./command.ts";
 import { decodeEnvelope, envelopeOf, shownOf } from "./envelope.ts";
 import type { ReplicaEvent } from "./events.ts";
 import { ProposalBatcher } from "./proposals.ts";
 import { PendingReads } from "./reads.ts";
-import { translateEvents, persistBegun } from "./record.ts";
 import type { Service, ServiceHost } from "./service.ts";
-import { brokenIn, NO_SETTINGS, applySettings } from "./settings.ts";
+import { applySettings, brokenIn, NO_SETTINGS } from "./settings.ts";
 import {
   encodeSnapshot,
   hasWholeSnapshot,
@@ -45,6 +44,7 @@ import {
   snapshotFileName,
   type SnapshotToWrite,
 } from "./snapshot-file.ts";
+import { persistBegun, translateEvents } from "./trace-events.ts";
 
 export interface ReplicaConfig {
   /** The initial voters of a new cluster. */
@@ -85,7 +85,7 @@ export class Replica implements Process {
   readonly #service: Service;
   readonly #out: Out;
   readonly #emit: ((event: ReplicaEvent) => void) | null;
-  readonly #label = (command: Command): string => this.#service.label(command);
+  readonly #label = (command: LogCommand): string => this.#service.label(command);
   readonly #wal: Wal;
   #rng: Rng;
   #peer: Peer | null = null;
@@ -106,7 +106,7 @@ export class Replica implements Process {
   readonly #reads: PendingReads;
   /** For each snapshot in flight, the `awake` time by which it must be acknowledged. */
   readonly #snapshotsDue = new Map<NodeId, Micros>();
-  #settings: Settings = NO_SETTINGS;
+  #settings: RaftSettings = NO_SETTINGS;
   /** Awake time at which the service wants to be woken. */
   #serviceWakeAt: Micros | null = null;
   #serviceTimers: readonly Micros[] = [];
@@ -131,7 +131,7 @@ export class Replica implements Process {
     this.#wal = new Wal(this.#id, env.out);
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
     if (input.type === "boot") return this.#boot(input);
     this.#tick(stamp);
@@ -251,7 +251,7 @@ export class Replica implements Process {
 
   // ── start ──
 
-  #boot({ incarnation, files, settings, refounded }: Input & { type: "boot" }): void {
+  #boot({ incarnation, files, settings, refounded }: ProcessInput & { type: "boot" }): void {
     this.#proposals.incarnation = incarnation;
     this.#settings = settings;
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
@@ -511,7 +511,7 @@ export class Replica implements Process {
 
   // ── the service ──
 
-  #apply(entries: readonly Entry[], stamp: Stamp): void {
+  #apply(entries: readonly LogEntry[], stamp: Stamp): void {
     for (const entry of entries) {
       if (entry.type !== "normal") {
         this.#applyConfChange(entry, stamp);
@@ -526,7 +526,7 @@ export class Replica implements Process {
     if (since >= this.#config.snapshotEntries) this.#takeSnapshot(this.#config.catchUpEntries);
   }
 
-  #applyConfChange(entry: Entry, stamp: Stamp): void {
+  #applyConfChange(entry: LogEntry, stamp: Stamp): void {
     const peer = this.#running();
     const change = decodeConfChange(entry.type, entry.data);
     const { conf } = peer;
@@ -540,7 +540,7 @@ export class Replica implements Process {
     this.#service.confApplied(own, after, this.#proposals.appliedAs(entry, envelope), stamp);
   }
 
-  #applyCommand(entry: Entry, stamp: Stamp): void {
+  #applyCommand(entry: LogEntry, stamp: Stamp): void {
     const envelope = envelopeOf(entry);
     const { command } = envelope;
     this.#service.apply(command, this.#proposals.appliedAs(entry, envelope), stamp);

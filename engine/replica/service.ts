@@ -14,22 +14,22 @@ import type { Micros } from "../base/units.ts";
 import type { ConfChange } from "../raft/conf-change.ts";
 import type { ProgressView, Reason } from "../raft/events.ts";
 import type { PeerStatus } from "../raft/peer.ts";
-import type { ConfState, EntryId, Index, NodeId, Term } from "../raft/types.ts";
+import type { ConfState, EntryId, LogIndex, NodeId, Term } from "../raft/types.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { AnyEvent } from "../sim/events.ts";
 import type { ConnectionId, Stamp } from "../sim/process.ts";
-import type { Command } from "./command.ts";
+import type { LogCommand } from "./command.ts";
 import type { Origin } from "./envelope.ts";
 import type { RequestKey } from "./events.ts";
 
 /** Identifies a proposal or read. Counts from 1 in each incarnation of a member. */
-export type Ticket = number;
+export type ServiceTicket = number;
 
 /** The position and origin of an entry that is being applied. */
-export interface Applied {
+export interface AppliedEntry {
   readonly entry: EntryId;
   /** The ticket that `propose` returned; null if another member or an earlier incarnation proposed the entry. */
-  readonly ticket: Ticket | null;
+  readonly ticket: ServiceTicket | null;
   /** The proposer; null for a membership change that no service proposed. */
   readonly origin: Origin | null;
 }
@@ -42,18 +42,18 @@ export interface ServiceHost {
    * Proposes a command; its bytes are copied. Proposals made at one instant are batched. The result is `apply` or
    * `refused` with this ticket, or nothing if the proposal is lost in transit or with its leader.
    */
-  propose(command: Uint8Array): Ticket;
+  propose(command: Uint8Array): ServiceTicket;
   /** Proposes a membership change, which results in `confApplied` or `refused`. `context` is for the service's use. */
-  proposeConfChange(change: ConfChange): Ticket;
+  proposeConfChange(change: ConfChange): ServiceTicket;
   /**
    * Starts a linearizable read. `readable` is called once this member has applied everything that was committed at the
    * time of the call. The replica retries as needed. Returns null if no leader is known.
    */
-  readIndex(): Ticket | null;
+  readIndex(): ServiceTicket | null;
   /** Cancels a pending read. No callback follows for this ticket. */
-  forget(ticket: Ticket): void;
+  forget(ticket: ServiceTicket): void;
   /** The key that identifies this member's proposal in the trace. */
-  keyOf(ticket: Ticket): RequestKey;
+  keyOf(ticket: ServiceTicket): RequestKey;
   /** Requests a leadership transfer to member `to`. */
   transferTo(to: NodeId): void;
   /** Sends a datagram to another member's service. */
@@ -67,7 +67,7 @@ export interface ServiceHost {
   /** The last entry that was applied here. */
   readonly applied: EntryId;
   /** The commit index known to this member. */
-  readonly commit: Index;
+  readonly commit: LogIndex;
   readonly term: Term;
   status(): PeerStatus;
   /** The replication progress of each member. Meaningful only on a leader. */
@@ -99,20 +99,20 @@ export interface Service {
   message(from: NodeId, data: unknown, stamp: Stamp): void;
 
   /** Applies one committed command. */
-  apply(command: Command, applied: Applied, stamp: Stamp): void;
+  apply(command: LogCommand, applied: AppliedEntry, stamp: Stamp): void;
   /** Whether the service rejects a committed membership change. Raft then applies it as a no-op. */
   vetoes?(change: ConfChange): boolean;
   /** A membership change took effect, resulting in `conf`. */
-  confApplied(change: ConfChange, conf: ConfState, applied: Applied, stamp: Stamp): void;
-  readable(ticket: Ticket, stamp: Stamp): void;
+  confApplied(change: ConfChange, conf: ConfState, applied: AppliedEntry, stamp: Stamp): void;
+  readable(ticket: ServiceTicket, stamp: Stamp): void;
   /** The proposal was dropped and will not be applied. */
-  refused(ticket: Ticket, why: Reason, stamp: Stamp): void;
+  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void;
   /** The member's role or known leader changed. */
   roleChanged(status: PeerStatus, stamp: Stamp): void;
   woke(stamp: Stamp): void;
 
   /** A short label for the command in the log view. */
-  label(command: Command): string;
+  label(command: LogCommand): string;
   /** A short summary of the state for the member view; null if there is none yet. */
   summary(): string | null;
   /** Serializes the replicated state, which is equal on all members at one index. The bytes must not change later. */

@@ -1,5 +1,5 @@
 /** Builds the simplest simulation, a register replicated by Raft. Used by the first page, fuzzing and benchmarks. */
-import type { Build } from "../sim/process.ts";
+import type { ProcessFactory } from "../sim/process.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { WorldConfig } from "../sim/world.ts";
 import { worldOf } from "../systems/contract/cluster.ts";
@@ -15,4 +15,4 @@ export function withEngine(world: WorldConfig, engine: number | undefined): Worl
   return engine === undefined ? world : { ...world, processes: world.processes.map((spec) => ({ ...spec, engine })) };
 }
 
-export const build: Build = buildFrom(REGISTER.programs);
+export const build: ProcessFactory = buildFrom(REGISTER.programs);

@@ -1,7 +1,7 @@
 /** The checkpoints of one branch: when to take the next one, and which to evict. */
 import type { Recorded } from "../sim/command.ts";
 import { divergenceOf } from "./branches.ts";
-import type { Checkpoint } from "./live.ts";
+import type { Checkpoint } from "./execution.ts";
 import { comparePositions, isAtOrBefore, NO_LIMIT } from "./position.ts";
 
 /** Replaying this many events takes about 15 ms. A checkpoint costs as much as 300 events. */

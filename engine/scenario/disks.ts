@@ -3,7 +3,7 @@
  * cached per buffer and parsing resumes where it stopped.
  */
 import { flatten } from "../base/spliced-bytes.ts";
-import type { Index } from "../raft/types.ts";
+import type { LogIndex } from "../raft/types.ts";
 import { decodeSnapshot, isSnapshotFile } from "../replica/snapshot-file.ts";
 import { type DiskState, type FileState, sequenceOf } from "../sim/disk.ts";
 import type { World } from "../sim/world.ts";
@@ -21,12 +21,12 @@ interface SegmentRead {
   at: number;
   readonly counts: { -readonly [K in keyof RecordCounts]: number };
   /** Each entry and where its record ends. */
-  readonly entries: { readonly index: Index; readonly end: number }[];
+  readonly entries: { readonly index: LogIndex; readonly end: number }[];
 }
 
 interface SnapshotRead {
   readonly term: number;
-  readonly index: Index;
+  readonly index: LogIndex;
   readonly sound: boolean;
 }
 
@@ -55,7 +55,7 @@ function filesOf({ files, undo }: DiskState): FileShown[] {
 function showFiles(files: readonly FileShown[]): readonly DiskFileView[] {
   const snapshots: DiskFileView[] = [];
   const segments: DiskFileView[] = [];
-  let before: Index = 0;
+  let before: LogIndex = 0;
   for (const file of files) {
     if (isSnapshotFile(file.name)) snapshots.push(showSnapshot(file));
     else if (file.name.startsWith("wal-")) {
@@ -67,7 +67,7 @@ function showFiles(files: readonly FileShown[]): readonly DiskFileView[] {
   return [...snapshots, ...segments];
 }
 
-function showSegment(file: FileShown, before: Index): DiskFileView {
+function showSegment(file: FileShown, before: LogIndex): DiskFileView {
   const { counts, entries, at } = readSegment(file);
   const firstIndex = entries[0]?.index ?? 0;
   // etcd numbers segments from 0. The second half of the name is the index of the next entry at creation.

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { Delta, Note } from "../trace/view.ts";
-import type { Live } from "./live.ts";
+import type { RunExecution } from "./execution.ts";
 import { NO_LIMIT } from "./position.ts";
 
 /** Decisive notes, with the seconds needed to read each. Faults and landmarks are highlights too. */
@@ -35,7 +35,7 @@ export interface Highlight {
  * @param last the previous highlight
  */
 export function nextHighlight(
-  lookahead: Live,
+  lookahead: RunExecution,
   commands: readonly Recorded[],
   until: Micros,
   last: Note | null,

@@ -1,13 +1,13 @@
-import { type RuleName, RULES } from "../check/violation.ts";
-import { familyOf } from "../labs/catalog.ts";
-import { SERVERS_OF } from "../systems/all/about.ts";
-import type { About } from "../systems/contract/config.ts";
+import { type InvariantName, RULES } from "../check/violation.ts";
+import { backingSystemOf } from "../labs/catalog.ts";
+import { SYSTEM_INFO } from "../systems/all/about.ts";
+import type { SystemInfo } from "../systems/contract/config.ts";
 import type { RunConfig } from "./config.ts";
 
 /** The Raft invariants that a run of this config can violate. Reports count only these. */
-export function invariantsOf({ lab }: RunConfig): readonly RuleName[] {
-  const all = Object.keys(RULES) as RuleName[];
+export function invariantsOf({ lab }: RunConfig): readonly InvariantName[] {
+  const all = Object.keys(RULES) as InvariantName[];
   if (lab === undefined) return all;
-  const { raft }: About = SERVERS_OF[familyOf(lab.system)];
+  const { raft }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
   return raft === undefined ? [] : all.filter((rule) => !raft.unchecked.includes(rule));
 }

@@ -4,7 +4,8 @@
  * The first page shows only Raft with a register and must not bundle the other systems, so it uses `REGISTER_ONLY`.
  * `systems.ts` has the full registry.
  */
-import type { Build } from "../sim/process.ts";
+import type { MachineCheck } from "../check/checks.ts";
+import type { ProcessFactory } from "../sim/process.ts";
 import type { World, WorldConfig } from "../sim/world.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
 import { REGISTER } from "../systems/register/system.ts";
@@ -12,11 +13,10 @@ import type { DiskView } from "../trace/disk-view.ts";
 import { build, worldConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
-import type { MachineCheck } from "../check/checks.ts";
 import type { LabSteps } from "./lab-steps.ts";
 
 export interface SystemRegistry {
-  readonly build: Build;
+  readonly build: ProcessFactory;
   readonly world: (spec: RunSpec) => WorldConfig;
   /** @param states saved reducer states to resume from, or null at the start of a run */
   readonly parts: (config: RunConfig, states: PartStates | null, engine?: number) => Parts;

@@ -6,7 +6,7 @@ import type { ProcessId } from "../sim/command.ts";
 import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
 import { markMessages } from "./marks.ts";
-import { retell, type Told } from "./retell.ts";
+import { retell, type TimedCommand } from "./retell.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
 
@@ -19,7 +19,7 @@ function withLatency(ms: number): RunSpec {
 
 const SPEC = withLatency(8);
 
-function anew(spec: RunSpec, commands: readonly Told[]) {
+function anew(spec: RunSpec, commands: readonly TimedCommand[]) {
   return present(retell(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
 }
 

@@ -7,16 +7,16 @@
  * never appears, are skipped and reported.
  */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Command, MessageId, Recorded, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, MessageId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World } from "../sim/world.ts";
 import type { RunSpec } from "./config.ts";
-import type { SystemRegistry } from "./registry.ts";
-import { type MessageMark, markMessages, messageIn } from "./marks.ts";
+import { markMessages, messageIn, type MessageMark } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
+import type { SystemRegistry } from "./registry.ts";
 import type { RecordedStory } from "./stories/story.ts";
 
-export interface Told {
+export interface TimedCommand {
   readonly at: Micros;
   readonly command: Command;
   readonly mark?: MessageMark;
@@ -29,7 +29,7 @@ export interface Told {
 export interface RerunRequest {
   readonly spec: RunSpec;
   /** In order of time. */
-  readonly commands: readonly Told[];
+  readonly commands: readonly TimedCommand[];
   /** The time to display. Later commands are executed too. */
   readonly at: Micros;
   readonly eventsMax: number;
@@ -37,16 +37,16 @@ export interface RerunRequest {
   readonly story?: RecordedStory | undefined;
 }
 
-export interface LeftOut extends Told {
+export interface SkippedCommand extends TimedCommand {
   /** Null if the command's message was not found. */
-  readonly why: Refusal | null;
+  readonly why: CommandRefusal | null;
 }
 
 export interface RerunResult {
   readonly commands: readonly Recorded[];
   /** Number of events up to the time to display. */
   readonly n: number;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedCommand[];
 }
 
 /** How long after its time a command waits for its message: the longest election timeout. */
@@ -58,7 +58,7 @@ export function retell(registry: SystemRegistry, request: RerunRequest): RerunRe
 }
 
 /** Links from engine 7 have no marks. For as long as a link follows a lock story, borrow that story's marks. */
-function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRequest): readonly Told[] {
+function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRequest): readonly TimedCommand[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
   const own = markMessages(registry, story.spec, story.commands);
@@ -76,9 +76,9 @@ class Rerun {
   readonly #world: World;
   readonly #finder = new MessageFinder();
   /** Commands waiting for their message, with its original id and whether they are due. */
-  readonly #waiting = new Map<Told, { readonly message: MessageId; due: boolean }>();
+  readonly #waiting = new Map<TimedCommand, { readonly message: MessageId; due: boolean }>();
   readonly #commands: Recorded[] = [];
-  readonly #leftOut: LeftOut[] = [];
+  readonly #leftOut: SkippedCommand[] = [];
   #shown = 0;
 
   constructor(registry: SystemRegistry, request: RerunRequest) {
@@ -102,7 +102,7 @@ class Rerun {
   }
 
   /** Starts looking for the messages that were originally sent after `given` commands. */
-  #seekMessages(marked: readonly Told[], given: number): void {
+  #seekMessages(marked: readonly TimedCommand[], given: number): void {
     for (const timed of marked) {
       const message = messageIn(timed.command);
       if (timed.mark?.after !== given || message === null) continue;
@@ -136,7 +136,7 @@ class Rerun {
     }
   }
 
-  #onDue(timed: Told): void {
+  #onDue(timed: TimedCommand): void {
     const message = messageIn(timed.command);
     if (message !== null && timed.mark !== undefined) {
       const waiting = this.#waiting.get(timed);
@@ -149,7 +149,7 @@ class Rerun {
     this.#execute(timed);
   }
 
-  #execute(timed: Told): void {
+  #execute(timed: TimedCommand): void {
     this.#waiting.delete(timed);
     const command = this.#withCurrentId(timed.command);
     const { n, now } = this.#world;

@@ -5,8 +5,8 @@ import { RecordedProcess } from "../sim/host.ts";
 import type { ProcessSpec } from "../sim/process.ts";
 import { build } from "./build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
-import { type SystemRegistry, REGISTER_ONLY } from "./registry.ts";
-import { Diverged } from "./live.ts";
+import { Diverged } from "./execution.ts";
+import { REGISTER_ONLY, type SystemRegistry } from "./registry.ts";
 import { type RemoteHost, Run } from "./run.ts";
 
 const C1 = "c1" as ProcessId;

@@ -9,19 +9,27 @@
 import { assert } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { EntryPool } from "../replica/entry-pool.ts";
-import type { Command, ProcessId, Recorded, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { AsyncHost } from "../sim/host.ts";
 import type { LinkCondition } from "../sim/network.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta } from "../trace/view.ts";
+import { type Branch, divergenceOf, positionOf } from "./branches.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
-import { type Branch, divergenceOf, positionOf } from "./branches.ts";
-import { type SystemRegistry, REGISTER_ONLY } from "./registry.ts";
+import {
+  type Checkpoint,
+  checkpointHere,
+  Diverged,
+  happens,
+  makeCheckpoint,
+  RunExecution,
+  type StepKind,
+} from "./execution.ts";
 import type { BreakpointHit } from "./lab-steps.ts";
-import { type Checkpoint, checkpointHere, Diverged, happens, Live, makeCheckpoint, type StepKind } from "./live.ts";
 import { comparePositions, isAtOrBefore, NO_LIMIT, type RunPosition } from "./position.ts";
 import type { RecordGuard } from "./record-guard.ts";
+import { REGISTER_ONLY, type SystemRegistry } from "./registry.ts";
 
 /** How far ahead a step searches for its target. */
 const STEP_SPAN_MAX: Micros = 60_000_000;
@@ -43,7 +51,7 @@ export class Run {
   /** Limits the record. Going back drops whatever happened after the record's end. */
   guard: RecordGuard | null = null;
   readonly #registry: SystemRegistry;
-  #live: Live;
+  #live: RunExecution;
   /** Where the processes are; null when they are in this thread. */
   #remote: RemoteHost | null = null;
   #commands: Recorded[];
@@ -68,7 +76,7 @@ export class Run {
     this.#registry = registry;
     this.#checkpoints = new Checkpoints(checkpointEvents);
     this.#commands = [...commands];
-    this.#live = new Live(spec, null, registry);
+    this.#live = new RunExecution(spec, null, registry);
   }
 
   get position(): RunPosition {
@@ -92,10 +100,10 @@ export class Run {
     return this.#live.world.nextAt;
   }
   /** Called for each trace event. A seek clears it. */
-  get listener(): Live["listener"] {
+  get listener(): RunExecution["listener"] {
     return this.#live.listener;
   }
-  set listener(listener: Live["listener"]) {
+  set listener(listener: RunExecution["listener"]) {
     this.#live.listener = listener;
   }
 
@@ -157,12 +165,12 @@ export class Run {
   }
 
   /** Copies the simulation at this position, for looking ahead. */
-  async lookahead(): Promise<Live> {
-    return new Live(this.spec, await this.#checkpoint(), this.#registry);
+  async lookahead(): Promise<RunExecution> {
+    return new RunExecution(this.spec, await this.#checkpoint(), this.#registry);
   }
 
   /** Executes and records a command at the current position. */
-  command(command: Command): Refusal | null {
+  command(command: Command): CommandRefusal | null {
     const { position: before, hash } = this;
     const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
@@ -205,7 +213,7 @@ export class Run {
   }
 
   /** Stops once at an invariant violation, unless a Raft rule was deliberately disabled. */
-  #mustStop({ world, checks: { violation } }: Live): boolean {
+  #mustStop({ world, checks: { violation } }: RunExecution): boolean {
     if (violation === null || violation.event === this.#stoppedAt) return false;
     this.#stoppedAt = violation.event;
     return world.settings.broken.length === 0;
@@ -321,9 +329,9 @@ export class Run {
     return fold.keyframe();
   }
 
-  #liveAt(target: RunPosition): Live {
+  #liveAt(target: RunPosition): RunExecution {
     const start = this.#checkpoints.all.findLast(({ position }) => isAtOrBefore(position, target)) ?? null;
-    const live = new Live(this.spec, start, this.#registry);
+    const live = new RunExecution(this.spec, start, this.#registry);
     this.#replayTo(target, live, never);
     return live;
   }
@@ -336,7 +344,7 @@ export class Run {
   }
 
   /** Returns false if `expired` interrupted the replay. */
-  #replayTo(target: RunPosition, live: Live, expired: () => boolean): boolean {
+  #replayTo(target: RunPosition, live: RunExecution, expired: () => boolean): boolean {
     while (live.replayOne(this.#commands, target)) {
       if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(checkpointHere(live));
       if (expired()) return false;
@@ -346,7 +354,7 @@ export class Run {
   }
 
   /** Makes `live` the current simulation. A violation on the way there does not stop the run again. */
-  #adopt(live: Live): void {
+  #adopt(live: RunExecution): void {
     this.#live = live;
     this.#stoppedAt = live.checks.violation?.event ?? 0;
     this.#keyframeDue = true;
@@ -355,7 +363,7 @@ export class Run {
 
   /** The last position between `start` and `end`, and before `here`, that directly follows a `kind`. */
   #lastBefore(here: RunPosition, end: RunPosition, start: Checkpoint | null, kind: StepKind): RunPosition | null {
-    const live = new Live(this.spec, start, this.#registry);
+    const live = new RunExecution(this.spec, start, this.#registry);
     let found: RunPosition | null = null;
     for (;;) {
       const happened = happens(kind, live);

@@ -1,6 +1,6 @@
 /** Runs both variants of each story, and tests disabling and re-enabling rules. */
-import { present } from "../base/assert.ts";
 import { describe, expect, it } from "vitest";
+import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
 import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
@@ -13,7 +13,7 @@ import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
 import { REGISTER_ONLY } from "./registry.ts";
 import { Run } from "./run.ts";
-import { STORIES, type Story, type Telling } from "./stories.ts";
+import { type RuleStory, STORIES, type StoryVariant } from "./stories.ts";
 import { commandsOf } from "./stories/story.ts";
 
 describe.each(STORIES)("$id", (story) => {
@@ -121,7 +121,7 @@ describe("disabling a rule", () => {
   });
 });
 
-async function tellStory(story: Story, telling: Telling): Promise<Run> {
+async function tellStory(story: RuleStory, telling: StoryVariant): Promise<Run> {
   const run = new Run(story.spec, perform(REGISTER_ONLY, plotOf(ofRule(story), telling), []).commands);
   // A violation of a rule that is kept stops a run once on the way.
   for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);

@@ -2,13 +2,13 @@
 import { ELECTION_STORIES } from "./stories/elections.ts";
 import { LOG_STORIES } from "./stories/logs.ts";
 import { MAJORITY_STORIES } from "./stories/majorities.ts";
-import type { Story } from "./stories/story.ts";
+import type { RuleStory } from "./stories/story.ts";
 
-export type { Harm, Story, StoryCommand, Telling } from "./stories/story.ts";
+export type { Anomaly, RuleStory, StoryCommand, StoryVariant } from "./stories/story.ts";
 
 const ALL = [...ELECTION_STORIES, ...LOG_STORIES, ...MAJORITY_STORIES] as const;
 
 /** The app has a title and a description for each id. */
 export type StoryId = (typeof ALL)[number]["id"];
 
-export const STORIES: readonly (Story & { readonly id: StoryId })[] = ALL;
+export const STORIES: readonly (RuleStory & { readonly id: StoryId })[] = ALL;

@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { Clock } from "./clock.ts";
+import { ProcessClock } from "./clock.ts";
 
 it("awake time stands still while the process is paused, monotonic time does not", () => {
-  const clock = Clock.started(0, 1_000);
+  const clock = ProcessClock.started(0, 1_000);
   clock.pause(100);
   clock.resume(400);
   expect(clock.stamp(500)).toEqual({ mono: 500, wall: 1_500, awake: 200 });
 });
 
 it("a jump moves only the wall clock", () => {
-  const clock = Clock.started(0, 0);
+  const clock = ProcessClock.started(0, 0);
   clock.jump(-7);
   expect(clock.stamp(10)).toEqual({ mono: 10, wall: 3, awake: 10 });
 });
@@ -22,7 +22,7 @@ it("never goes back when its drift changes, and finds the first instant of any a
   });
   fc.assert(
     fc.property(fc.array(drift, { maxLength: 6 }), fc.integer({ min: 0, max: 10_000_000 }), (drifts, ahead) => {
-      const clock = Clock.started(0, 0);
+      const clock = ProcessClock.started(0, 0);
       let at = 0;
       let mono = 0;
       for (const { after, ppm } of drifts) {

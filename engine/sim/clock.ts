@@ -19,7 +19,7 @@ export interface ClockState {
   readonly pausedSince: Micros | null;
 }
 
-export class Clock {
+export class ProcessClock {
   #state: ClockState;
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
 
@@ -27,8 +27,8 @@ export class Clock {
     this.#state = state;
   }
 
-  static started(at: Micros, wallOffset: Micros): Clock {
-    return new Clock({ baseAt: at, baseMono: 0, driftPpm: 0, wallOffset, paused: 0, pausedSince: null });
+  static started(at: Micros, wallOffset: Micros): ProcessClock {
+    return new ProcessClock({ baseAt: at, baseMono: 0, driftPpm: 0, wallOffset, paused: 0, pausedSince: null });
   }
 
   /** Returns the same object on every call, to avoid allocation. */

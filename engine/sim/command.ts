@@ -57,7 +57,7 @@ export interface DiskQuality {
 }
 
 /** Raft options that can be changed during a run. A restarted member uses the current values. */
-export interface Settings {
+export interface RaftSettings {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   /** How a leader confirms its leadership before it serves a read. */
@@ -111,7 +111,7 @@ export type CommandOf<Type extends CommandType> = { readonly type: Type } & Read
 export type Command = { [Type in CommandType]: CommandOf<Type> }[CommandType];
 
 /** Why a command was rejected. `rule` is the error code, for which the UI has a message. */
-export type Refusal =
+export type CommandRefusal =
   | { readonly rule: "unknown-process"; readonly process: string }
   | { readonly rule: "already-down"; readonly process: ProcessId }
   | { readonly rule: "already-running"; readonly process: ProcessId }

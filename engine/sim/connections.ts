@@ -9,11 +9,11 @@
  */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type SimProcess, isUp, type Pending, type PendingState, savePending } from "./cell.ts";
 import type { MessageId, ProcessId } from "./command.ts";
-import type { LossReason, TcpSegment, SegmentPart } from "./events.ts";
+import type { LossReason, SegmentPart, TcpSegment } from "./events.ts";
 import { type NetworkLink, RETRANSMIT_AFTER } from "./network.ts";
-import type { ConnectionId, Input } from "./process.ts";
+import type { ConnectionId, ProcessInput } from "./process.ts";
+import { isUp, type Pending, type PendingState, savePending, type SimProcess } from "./sim-process.ts";
 
 /** The network operations that `TcpConnections` is built on. */
 export interface SegmentTransport {
@@ -34,7 +34,7 @@ export interface SegmentTransport {
   stop(part: Pending): void;
   /** Puts a stalled segment back in flight. */
   release(part: Pending, arrivesAt: Micros): void;
-  deliver(cell: SimProcess, input: Input, event: Pending): void;
+  deliver(cell: SimProcess, input: ProcessInput, event: Pending): void;
   /** Records the arrival of a segment that the process never sees. */
   takenByKernel(event: Pending): void;
   /** Records the arrival of a segment that has no receiver. */
@@ -317,7 +317,7 @@ export class TcpConnections {
   }
 
   #arrival(half: HalfConnection, link: NetworkLink, delay: Micros = 0): Micros {
-    const again = link.rng.rng(link.quality.lossPerMillion) ? RETRANSMIT_AFTER : 0;
+    const again = link.rng.withProbability(link.quality.lossPerMillion) ? RETRANSMIT_AFTER : 0;
     half.lastArrival = Math.max(half.lastArrival + 1, this.#transport.now + delay + link.latency() + again);
     return half.lastArrival;
   }

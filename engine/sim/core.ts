@@ -2,19 +2,19 @@
 import TinyQueue from "tinyqueue";
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type SimProcess, earlier, NEVER, type Pending, type PendingKind } from "./cell.ts";
-import type { ProcessId, Settings } from "./command.ts";
+import type { ProcessId, RaftSettings } from "./command.ts";
 import type { AnyEvent, TraceEvent } from "./events.ts";
+import { earlier, NEVER, type Pending, type PendingKind, type SimProcess } from "./sim-process.ts";
 
 /** Called for each trace event. The object is reused between calls, so copy it to keep it. */
-export type Listener = (traced: TraceEvent) => void;
+export type TraceListener = (traced: TraceEvent) => void;
 
-export class Core {
+export class SimCore {
   readonly cells = new Map<ProcessId, SimProcess>();
   readonly queue = new TinyQueue<Pending>([], earlier);
   /** Whether there is a trace listener. Without one, events need not be built. */
   readonly isTracing: boolean;
-  settings: Settings;
+  settings: RaftSettings;
   /**
    * Virtual time exceeds the small-integer range after a few minutes. Initializing the field with `NEVER` makes the
    * JavaScript engine store it as a double from the start, which avoids a deoptimization at that point.
@@ -25,7 +25,7 @@ export class Core {
   traced = 0;
   /** The id of the trace event being handled, which is the cause of new events. */
   cause = 0;
-  readonly #listener: Listener | null;
+  readonly #listener: TraceListener | null;
   /** Reused for every trace event, because one write produces about a hundred. */
   readonly #envelope = {
     id: 0,
@@ -36,7 +36,7 @@ export class Core {
     event: {} as AnyEvent,
   };
 
-  constructor(settings: Settings, listener: Listener | null) {
+  constructor(settings: RaftSettings, listener: TraceListener | null) {
     this.settings = settings;
     this.now = 0;
     this.isTracing = listener !== null;

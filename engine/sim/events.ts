@@ -1,6 +1,6 @@
 /** The trace events that the simulator itself emits, and `TraceEvent`, the envelope around every event. */
 import type { Micros } from "../base/units.ts";
-import type { Command, DiskQuality, LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "./command.ts";
+import type { Command, DiskQuality, LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "./command.ts";
 
 /** Built from the client's id, its incarnation and a counter. */
 export type ConnectionId = string;
@@ -58,7 +58,7 @@ export type WorldEvent =
   | { readonly type: "removed-file"; readonly file: string; readonly bytes: number }
   | { readonly type: "sync-began"; readonly token: number; readonly endsAt: Micros }
   | { readonly type: "synced"; readonly token: number }
-  | { readonly type: "settings"; readonly settings: Settings }
+  | { readonly type: "settings"; readonly settings: RaftSettings }
   | { readonly type: "cut"; readonly links: readonly LinkEnds[] }
   | { readonly type: "mended"; readonly links: readonly LinkEnds[] }
   | { readonly type: "network"; readonly quality: LinkQuality }

@@ -8,12 +8,12 @@ import { present } from "../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import type { ProcessId } from "./command.ts";
 import {
-  type Build,
-  type ProcessEffect,
   EffectList,
-  type Input,
   type Out,
   type Process,
+  type ProcessEffect,
+  type ProcessFactory,
+  type ProcessInput,
   type ProcessSpec,
   type Stamp,
 } from "./process.ts";
@@ -35,7 +35,7 @@ export interface SyncHost {
 export interface AsyncHost {
   start(spec: ProcessSpec, rng: RngState): void;
   stop(id: ProcessId): void;
-  step(id: ProcessId, inputs: readonly Input[], stamp: Stamp): StepResult | Promise<StepResult>;
+  step(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): StepResult | Promise<StepResult>;
   checkpoint(id: ProcessId): unknown;
   /** Starts the process from a checkpoint. */
   restore(spec: ProcessSpec, checkpoint: unknown): void;
@@ -43,10 +43,10 @@ export interface AsyncHost {
 
 /** Runs processes in the calling thread. */
 export class InlineHost implements SyncHost {
-  readonly #build: Build;
+  readonly #build: ProcessFactory;
   readonly #processes = new Map<ProcessId, Process>();
 
-  constructor(build: Build) {
+  constructor(build: ProcessFactory) {
     this.#build = build;
   }
 
@@ -74,12 +74,12 @@ export class RecordedProcess {
   readonly #list: EffectList;
   readonly #process: Process;
 
-  constructor(build: Build, spec: ProcessSpec, rng: RngState) {
+  constructor(build: ProcessFactory, spec: ProcessSpec, rng: RngState) {
     this.#list = new EffectList();
     this.#process = build(spec, { id: spec.id, rng: rngFromState(rng), out: this.#list });
   }
 
-  step(inputs: readonly Input[], stamp: Stamp): StepResult {
+  step(inputs: readonly ProcessInput[], stamp: Stamp): StepResult {
     const effects: ProcessEffect[][] = [];
     try {
       for (const [i, input] of inputs.entries()) {

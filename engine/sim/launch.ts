@@ -17,7 +17,7 @@ export interface Launch {
 }
 
 /** The result, delivered to the requester as a message. */
-export type Launched = "started" | "founded" | "already-running";
+export type LaunchResult = "started" | "founded" | "already-running";
 
 /** A cluster that was bootstrapped from images, and the machines that have received theirs. */
 export interface Founding {

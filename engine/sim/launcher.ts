@@ -1,8 +1,8 @@
 /** Queues requests to start a member (see `launch.ts`) and executes them between rounds. */
-import { type SimProcess, isUp } from "./cell.ts";
 import type { ProcessId } from "./command.ts";
-import type { SimContext } from "./insides.ts";
-import { type Founding, startsNewCluster, type Launch, type Launched } from "./launch.ts";
+import type { SimContext } from "./context.ts";
+import { type Founding, type Launch, type LaunchResult, startsNewCluster } from "./launch.ts";
+import { isUp, type SimProcess } from "./sim-process.ts";
 
 export class Launcher {
   founding: Founding | null = null;
@@ -27,7 +27,7 @@ export class Launcher {
     }
   }
 
-  #launch(launch: Launch): Launched {
+  #launch(launch: Launch): LaunchResult {
     const { machine, image } = launch;
     const { core, machines } = this.#world;
     const cell = core.cell(machine);

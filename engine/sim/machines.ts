@@ -1,11 +1,11 @@
 /** The lifecycle of simulated machines: boot, crash and resume, plus scheduling of wake-ups and fsyncs. */
 import type { Micros } from "../base/units.ts";
-import { type SimProcess, earlier, isUp, NEVER, type Pending } from "./cell.ts";
-import { Clock, WALL_AT_START } from "./clock.ts";
+import { ProcessClock, WALL_AT_START } from "./clock.ts";
 import type { ProcessId } from "./command.ts";
 import type { TcpConnections } from "./connections.ts";
-import type { Core } from "./core.ts";
+import type { SimCore } from "./core.ts";
 import type { ForwardedCommand } from "./process.ts";
+import { earlier, isUp, NEVER, type Pending, type SimProcess } from "./sim-process.ts";
 import { TimerCauses } from "./timers.ts";
 
 /** The only host operation that commands need. */
@@ -14,19 +14,19 @@ export interface Stopper {
 }
 
 export class Machines {
-  readonly #core: Core;
+  readonly #core: SimCore;
   readonly #connections: TcpConnections;
   /** Processes that went down and have not yet been stopped at their host. */
   #ended: ProcessId[] = [];
 
-  constructor(core: Core, connections: TcpConnections) {
+  constructor(core: SimCore, connections: TcpConnections) {
     this.#core = core;
     this.#connections = connections;
   }
 
   spawn(cell: SimProcess): void {
     const { now } = this.#core;
-    cell.clock = Clock.started(now, WALL_AT_START + now);
+    cell.clock = ProcessClock.started(now, WALL_AT_START + now);
     this.#core.emit(cell, { type: "spawned" });
     this.boot(cell);
   }

@@ -6,8 +6,8 @@
  * on the same links with TCP's promise: nothing is lost or overtaken while both ends live; a cut makes it wait.
  */
 import { type Rng, rngFor, rngFromState, type RngState } from "../base/rng.ts";
-import { MS, type Micros } from "../base/units.ts";
-import { type LinkEnds, type LinkQuality, linkKey, type ProcessId } from "./command.ts";
+import { type Micros, MS } from "../base/units.ts";
+import { type LinkEnds, linkKey, type LinkQuality, type ProcessId } from "./command.ts";
 
 /** What TCP waits before it sends a lost segment again (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
 export const RETRANSMIT_AFTER: Micros = 200 * MS;
@@ -35,7 +35,7 @@ export class NetworkLink {
   /** When a datagram sent now arrives. */
   arrival(now: Micros): Micros {
     const at = now + this.latency();
-    if (this.rng.rng(this.quality.reorderPerMillion)) return at;
+    if (this.rng.withProbability(this.quality.reorderPerMillion)) return at;
     this.lastArrival = at > this.lastArrival ? at : this.lastArrival + 1;
     return this.lastArrival;
   }

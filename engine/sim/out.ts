@@ -1,8 +1,8 @@
 /** Builds a process's `Out` interface, which routes each effect to the network, disk or scheduler. */
-import type { SimProcess } from "./cell.ts";
-import type { SimContext } from "./insides.ts";
+import type { SimContext } from "./context.ts";
 import type { Launcher } from "./launcher.ts";
 import type { Out } from "./process.ts";
+import type { SimProcess } from "./sim-process.ts";
 
 export function outOf(self: () => SimProcess, { core, traffic, machines }: SimContext, launcher: Launcher): Out {
   return {

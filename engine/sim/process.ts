@@ -5,10 +5,10 @@
  * clocks, and its RNG is part of its state. It requests effects through `Out`, and the simulator turns them into later
  * inputs. A run is therefore the same whether the process executes in this thread or in a worker.
  */
-import { type ByteSequence, isSpliced } from "../base/spliced-bytes.ts";
 import type { Rng } from "../base/rng.ts";
+import { type ByteSequence, isSpliced } from "../base/spliced-bytes.ts";
 import type { Micros } from "../base/units.ts";
-import type { Command, ProcessId, Settings } from "./command.ts";
+import type { Command, ProcessId, RaftSettings } from "./command.ts";
 import type { AnyEvent, ConnectionId } from "./events.ts";
 import type { Launch } from "./launch.ts";
 
@@ -29,13 +29,13 @@ export interface DiskFile {
   readonly bytes: Uint8Array;
 }
 
-export type Input =
+export type ProcessInput =
   /** The first input of every incarnation, with the contents of the disk. */
   | {
       readonly type: "boot";
       readonly incarnation: number;
       readonly files: readonly DiskFile[];
-      readonly settings: Settings;
+      readonly settings: RaftSettings;
       /** The run's original cluster was replaced, so a member with an empty disk must not bootstrap into it. */
       readonly refounded?: true;
     }
@@ -120,7 +120,7 @@ export type ProcessEffect =
   | readonly ["emit", AnyEvent];
 
 export interface Process {
-  step(input: Input, stamp: Stamp): void;
+  step(input: ProcessInput, stamp: Stamp): void;
   /** Called after the last input of a batch, for work such as group commit. */
   flush(stamp: Stamp): void;
   /** Returns the process's state as plain data that can be posted to a worker. Must be cheap. */
@@ -160,7 +160,7 @@ export function predates(version: number, { engine = version }: Pick<Env, "engin
   return engine < version;
 }
 
-export type Build = (spec: ProcessSpec, env: Env) => Process;
+export type ProcessFactory = (spec: ProcessSpec, env: Env) => Process;
 
 /** An `Out` that records calls as `ProcessEffect`s. */
 export class EffectList implements Out {

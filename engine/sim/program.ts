@@ -1,7 +1,7 @@
 /** Named process programs. A spec is posted to a worker as plain data, and the name selects the code to run. */
 import { present } from "../base/assert.ts";
 import type { ProcessId } from "./command.ts";
-import type { Build, Env, Process, ProcessSpec } from "./process.ts";
+import type { Env, Process, ProcessFactory, ProcessSpec } from "./process.ts";
 
 export interface ProcessProgram<Config = never> {
   readonly name: string;
@@ -21,7 +21,7 @@ export function processProgram<Config>(
   };
 }
 
-export function buildFrom(programs: readonly ProcessProgram[]): Build {
+export function buildFrom(programs: readonly ProcessProgram[]): ProcessFactory {
   return ({ program, config, engine }, env) => {
     const found = programs.find(({ name }) => name === program);
     return present(found, `program ${program}`).make(config as never, engine === undefined ? env : { ...env, engine });

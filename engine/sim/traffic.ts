@@ -1,13 +1,20 @@
 /** Messages in flight: sends datagrams and TCP segments over links, and applies cuts, holds and drops to them. */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
-import { type SimProcess, earlier, type Pending, type PendingState, savePending, type PeerRoute } from "./cell.ts";
 import { type LinkEnds, linkKey, type MessageId, type ProcessId } from "./command.ts";
-import { type SegmentTransport, TcpConnections, type ConnectionsState } from "./connections.ts";
-import type { Core } from "./core.ts";
+import { type ConnectionsState, type SegmentTransport, TcpConnections } from "./connections.ts";
+import type { SimCore } from "./core.ts";
 import type { LossReason, TcpSegment } from "./events.ts";
-import type { NetworkLink, Network, NetworkState } from "./network.ts";
+import type { Network, NetworkLink, NetworkState } from "./network.ts";
 import type { ConnectionId } from "./process.ts";
+import {
+  earlier,
+  type PeerRoute,
+  type Pending,
+  type PendingState,
+  savePending,
+  type SimProcess,
+} from "./sim-process.ts";
 
 export type MessageState = "travelling" | "held" | "data-on-connection" | "on-connection" | "gone";
 
@@ -25,9 +32,9 @@ export class Traffic implements SegmentTransport {
   readonly deliver: SegmentTransport["deliver"];
   /** The id of the last message sent. */
   messages: MessageId = 0;
-  readonly #core: Core;
+  readonly #core: SimCore;
 
-  constructor(core: Core, network: Network, deliver: SegmentTransport["deliver"]) {
+  constructor(core: SimCore, network: Network, deliver: SegmentTransport["deliver"]) {
     this.#core = core;
     this.network = network;
     this.deliver = deliver;
@@ -50,9 +57,9 @@ export class Traffic implements SegmentTransport {
     if (route === undefined) return;
     const { to, link } = route;
     const arrivesAt = link.arrival(this.#core.now);
-    const lost = link.cut ? "cut" : link.rng.rng(link.quality.lossPerMillion) ? "loss" : null;
+    const lost = link.cut ? "cut" : link.rng.withProbability(link.quality.lossPerMillion) ? "loss" : null;
     const first = this.datagram(from, to, body, arrivesAt, lost, null);
-    if (lost === null && link.rng.rng(link.quality.duplicatePerMillion)) {
+    if (lost === null && link.rng.withProbability(link.quality.duplicatePerMillion)) {
       this.datagram(from, to, body, link.arrival(this.#core.now), null, first);
     }
   }

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { MS } from "../base/units.ts";
-import type { Command, LinkQuality, ProcessId, Settings } from "./command.ts";
+import type { Command, LinkQuality, ProcessId, RaftSettings } from "./command.ts";
 import type { TraceEvent, WorldEvent } from "./events.ts";
 import { InlineHost } from "./host.ts";
-import type { Env, Input, Process, ProcessSpec, Stamp } from "./process.ts";
+import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "./process.ts";
 import { World } from "./world.ts";
 
 const A = "n1" as ProcessId;
@@ -16,16 +16,16 @@ const STEADY: LinkQuality = {
   duplicatePerMillion: 0,
   reorderPerMillion: 0,
 };
-const SETTINGS: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
+const SETTINGS: RaftSettings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
 /** A test process that records its inputs and performs scripted effects. */
 class Probe implements Process {
-  readonly seen: { readonly input: Input; readonly stamp: Stamp }[] = [];
+  readonly seen: { readonly input: ProcessInput; readonly stamp: Stamp }[] = [];
   readonly env: Env;
   constructor(env: Env) {
     this.env = env;
   }
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.seen.push({ input, stamp: { ...stamp } });
     if (input.type === "message" && input.message === "throw") throw new Error("asked to throw");
   }
@@ -68,7 +68,7 @@ function start(network: Partial<LinkQuality> = {}, torn = false): void {
 }
 
 const probe = (id: ProcessId): Probe => probes.get(id) as Probe;
-const inputs = (id: ProcessId): Input[] => probe(id).seen.map(({ input }) => input);
+const inputs = (id: ProcessId): ProcessInput[] => probe(id).seen.map(({ input }) => input);
 const messages = (id: ProcessId): unknown[] =>
   inputs(id).flatMap((input) => (input.type === "message" ? [input.message] : []));
 const run = (ms: number): void => world.runHere(host, world.now + ms * MS);
@@ -247,7 +247,7 @@ describe("a connection", () => {
     client: inputs(C).slice(1).map(describeInput),
     server: inputs(A).slice(1).map(describeInput),
   });
-  const describeInput = (input: Input): string =>
+  const describeInput = (input: ProcessInput): string =>
     input.type === "received"
       ? String(input.data)
       : input.type === "closed"

@@ -10,61 +10,69 @@ import { assert, unreachable } from "../base/assert.ts";
 import { removeAll } from "../base/lists.ts";
 import { type Rng, rngFor, rngFromState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
-import {
-  type SimProcess,
-  type LifecycleState,
-  isUp,
-  NEVER,
-  type Pending,
-  type PendingState,
-  saveProcess,
-  type SavedProcess,
-  savePending,
-} from "./cell.ts";
-import { Clock, WALL_AT_START } from "./clock.ts";
-import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Refusal, Settings } from "./command.ts";
+import { ProcessClock, WALL_AT_START } from "./clock.ts";
+import type {
+  Command,
+  CommandRefusal,
+  DiskQuality,
+  LinkQuality,
+  MessageId,
+  ProcessId,
+  RaftSettings,
+} from "./command.ts";
 import { handlerOf } from "./commands/handlers.ts";
-import { Core, type Listener } from "./core.ts";
+import type { SimContext } from "./context.ts";
+import { SimCore, type TraceListener } from "./core.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import type { WorldEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
-import type { SimContext } from "./insides.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
 import { Machines, type Stopper, wakeIsDue } from "./machines.ts";
 import { type LinkCondition, Network } from "./network.ts";
 import { outOf } from "./out.ts";
-import { type ForwardedCommand, applyEffect, type Input, type Out, type ProcessSpec } from "./process.ts";
+import { applyEffect, type ForwardedCommand, type Out, type ProcessInput, type ProcessSpec } from "./process.ts";
+import {
+  isUp,
+  type LifecycleState,
+  NEVER,
+  type Pending,
+  type PendingState,
+  type SavedProcess,
+  savePending,
+  saveProcess,
+  type SimProcess,
+} from "./sim-process.ts";
 import { TimerCauses } from "./timers.ts";
 import { type MessageState, Traffic, type TrafficState } from "./traffic.ts";
 
-export type { Listener, Stopper };
+export type { TraceListener, Stopper };
 
 export interface WorldConfig {
   readonly seed: number;
   readonly processes: readonly ProcessSpec[];
   readonly network: LinkQuality;
   readonly disk: DiskQuality;
-  readonly settings: Settings;
+  readonly settings: RaftSettings;
 }
 
 /** A snapshot of the simulator between rounds. The processes' own states come from their host. */
-export interface WorldState extends TrafficState {
+export interface WorldSnapshot extends TrafficState {
   readonly now: Micros;
   readonly n: number;
   readonly seq: number;
   readonly traced: number;
   readonly queue: readonly PendingState[];
   readonly cells: readonly SavedProcess[];
-  readonly settings: Settings;
+  readonly settings: RaftSettings;
   readonly founding: Founding | null;
 }
 
-const WAKE: Input = { type: "wake" };
+const WAKE: ProcessInput = { type: "wake" };
 
 export class World {
   readonly config: WorldConfig;
-  readonly #core: Core;
+  readonly #core: SimCore;
   readonly #traffic: Traffic;
   readonly #machines: Machines;
   readonly #context: SimContext;
@@ -74,10 +82,10 @@ export class World {
   readonly #started: SimProcess[] = [];
 
   /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
-  constructor(config: WorldConfig, listener: Listener | null, state: WorldState | null = null) {
+  constructor(config: WorldConfig, listener: TraceListener | null, state: WorldSnapshot | null = null) {
     const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
     const network = new Network(config.seed, config.network, members, state?.network ?? null);
-    const core = new Core(config.settings, listener);
+    const core = new SimCore(config.settings, listener);
     this.config = config;
     this.#core = core;
     this.#traffic = new Traffic(core, network, (cell, input, event) => this.#arrive(cell, input, event));
@@ -114,7 +122,7 @@ export class World {
     return NEVER;
   }
 
-  get settings(): Settings {
+  get settings(): RaftSettings {
     return this.#core.settings;
   }
 
@@ -146,7 +154,7 @@ export class World {
   }
 
   /** Executes a command, or returns why it was rejected and changes nothing. */
-  command(command: Command, host: Stopper): Refusal | null {
+  command(command: Command, host: Stopper): CommandRefusal | null {
     const handler = handlerOf(command);
     const refusal = handler.check(command, this.#context);
     if (refusal !== null) return refusal;
@@ -161,7 +169,7 @@ export class World {
     return this.#traffic.network.all();
   }
 
-  state(): WorldState {
+  state(): WorldSnapshot {
     const { now, seq, traced, settings, queue, cells } = this.#core;
     return {
       now,
@@ -176,7 +184,7 @@ export class World {
     };
   }
 
-  #restore(state: WorldState): void {
+  #restore(state: WorldSnapshot): void {
     const core = this.#core;
     const load = (event: PendingState): Pending => ({
       ...event,
@@ -203,7 +211,7 @@ export class World {
       routes: new Map(),
       state: saved?.state ?? (spec.present ? "booting" : "absent"),
       incarnation: saved?.incarnation ?? 1,
-      clock: saved === null ? Clock.started(0, WALL_AT_START) : new Clock(saved.clock),
+      clock: saved === null ? ProcessClock.started(0, WALL_AT_START) : new ProcessClock(saved.clock),
       disk: new Disk(saved?.disk ?? null),
       diskQuality: saved?.diskQuality ?? this.config.disk,
       diskRng: saved === null ? rngFor(this.config.seed, `disk/${id}`) : rngFromState(saved.diskRng),
@@ -231,7 +239,7 @@ export class World {
         const process = host.get(cell.id);
         for (const event of batch) {
           this.#begin(cell, event);
-          process.step(event.input as Input, stamp);
+          process.step(event.input as ProcessInput, stamp);
         }
         process.flush(stamp);
       } catch (error) {
@@ -255,7 +263,7 @@ export class World {
     const round = this.#round.map((cell) => {
       const batch = cell.batch;
       cell.batch = [];
-      const inputs = batch.map(({ input }) => input as Input);
+      const inputs = batch.map(({ input }) => input as ProcessInput);
       return { cell, batch, result: host.step(cell.id, inputs, { ...cell.clock.stamp(this.#core.now) }) };
     });
     for (const { cell, batch, result } of round) {
@@ -338,12 +346,12 @@ export class World {
     }
   }
 
-  #bootInput({ incarnation, disk }: SimProcess): Input {
+  #bootInput({ incarnation, disk }: SimProcess): ProcessInput {
     const boot = { type: "boot", incarnation, files: disk.read(), settings: this.#core.settings } as const;
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 
-  #arrive(cell: SimProcess, input: Input, event: Pending): void {
+  #arrive(cell: SimProcess, input: ProcessInput, event: Pending): void {
     event.input = input;
     this.#enqueueInput(cell, event);
   }

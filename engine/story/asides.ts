@@ -3,8 +3,8 @@ import type { Micros } from "../base/units.ts";
 import { processName } from "../labs/names.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { always, never, violatedAt } from "./claims.ts";
-import { type Fact, firstAt, heardLeader, hostsAt, majorityOf, not, programAt } from "./facts.ts";
-import type { Replay, RecordedAction } from "./replay.ts";
+import { activeLeader, type Fact, firstAt, hostsAt, majorityOf, not, programAt } from "./facts.ts";
+import type { RecordedAction, Replay } from "./replay.ts";
 import { type Aside, serverStatus } from "./status.ts";
 import type { Localized } from "./story.ts";
 import { targetOf } from "./turn.ts";
@@ -97,11 +97,11 @@ function failover(replay: Replay, from: Micros): Aside[] {
 /** The campaign that is won, and its result. Campaigns that fail before it are fast-forwarded. */
 function election(replay: Replay, from: Micros): Aside[] {
   const wonAt = firstAt(HAS_LEADER, replay, from);
-  const winner = wonAt === null ? null : heardLeader(replay, wonAt);
+  const winner = wonAt === null ? null : activeLeader(replay, wonAt);
   if (wonAt === null || wonAt === from || winner === null) return [];
   const { id, term } = winner;
   const won = serverStatus(replay, wonAt);
-  const requests = replay.trips.filter((message) => message.from === id && message.at > from && message.at < wonAt);
+  const requests = replay.messages.filter((message) => message.from === id && message.at > from && message.at < wonAt);
   const at =
     requests.findLast(({ kind }) => kind === "pre-vote-request")?.at ??
     firstAt({ is: "asks", who: id, term }, replay, from);

@@ -7,7 +7,7 @@ import { at } from "../labs/stories/parts.ts";
 import type { LabStory, StoryStep } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { STORIES as RULE_STORIES } from "../scenario/stories.ts";
-import { commandsOf, type Story as RuleStory, type StoryCommand, type Telling } from "../scenario/stories/story.ts";
+import { commandsOf, type RuleStory, type StoryCommand, type StoryVariant } from "../scenario/stories/story.ts";
 import type { Story } from "./story.ts";
 
 export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
@@ -16,7 +16,7 @@ export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
 }
 
 export function ofRule(story: RuleStory): Story {
-  const steps = (telling: Telling): StoryStep[] => stepsOf(commandsOf(story, telling));
+  const steps = (telling: StoryVariant): StoryStep[] => stepsOf(commandsOf(story, telling));
   const { id, spec, endsAt } = story;
   return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, futures: { kept: steps("kept") } };
 }

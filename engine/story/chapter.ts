@@ -6,19 +6,21 @@ import { type Micros, SECOND } from "../base/units.ts";
 import { asidesOf } from "./asides.ts";
 import { violatedAt, witnessedAt } from "./claims.ts";
 import { consequencesIn } from "./consequences.ts";
-import { asks, firstAt, heardLeader, isSo, serversAt } from "./facts.ts";
-import type { Replay, RecordedAction, Span } from "./replay.ts";
+import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./facts.ts";
 import { type Headings, headingsOf } from "./headings.ts";
+import type { RecordedAction, Replay, TimeSpan } from "./replay.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
-import type { Localized, SceneTime, Scene, Script, UserTurn } from "./story.ts";
+import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
 /** A scene with its time span resolved and its placeholders filled in. */
-export interface ShownScene extends Span, Pick<Scene, "title" | "words" | "says" | "show" | "caption" | "note"> {
+export interface ShownScene
+  extends TimeSpan,
+    Pick<StoryScene, "title" | "words" | "says" | "show" | "caption" | "note"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The time of the still frame that is shown when the user steps from scene to scene. */
-  readonly soAt: Micros;
+  readonly stillTime: Micros;
   /**
    * True if the script chose the still frame. A player that would otherwise stop at the scene's end stops there too.
    */
@@ -34,17 +36,17 @@ export interface JudgedTurn extends UserTurn {
   readonly isWrong: boolean;
 }
 
-export interface Chapter extends Span, Headings {
+export interface Chapter extends TimeSpan, Headings {
   /** The index of the chapter's first scene in the script. */
   readonly first: number;
   readonly scenes: readonly ShownScene[];
-  readonly slowed: readonly (Span & { readonly seconds: number })[];
+  readonly slowed: readonly (TimeSpan & { readonly seconds: number })[];
   /** The indexes of the scenes that are not shown: they follow an unsolved turn, or their claims do not hold. */
   readonly missed: readonly number[];
   readonly waits: boolean;
 }
 
-interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<ShownScene, "index" | "turn"> {
+interface Placed extends Aside, Pick<StoryScene, "caption" | "note" | "still">, Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
   /** When the script's next scene is due, whether or not that one can be shown. */
@@ -55,12 +57,12 @@ interface Placed extends Aside, Pick<Scene, "caption" | "note" | "still">, Pick<
 const TAIL_SECONDS = 1.5;
 
 /** The indexes of all scenes in the chapter that contains scene `index`. */
-export function chapterOf({ scenes }: Script, index: number): number[] {
+export function chapterOf({ scenes }: StoryScript, index: number): number[] {
   const starts = (upTo: number): number => scenes.slice(0, upTo + 1).filter(({ offer }) => offer !== undefined).length;
   return [...scenes.keys()].filter((other) => starts(other) === starts(index));
 }
 
-export function layOut(script: Script, index: number, replay: Replay): Chapter {
+export function layOut(script: StoryScript, index: number, replay: Replay): Chapter {
   const sceneIndexes = chapterOf(script, index);
   const own = place(script, sceneIndexes, replay);
   const missed = sceneIndexes.slice(own.length);
@@ -97,30 +99,30 @@ export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: Ju
   return scenes.find((scene): scene is ShownScene & { turn: JudgedTurn } => scene.turn?.doneBy === null);
 }
 
-const tailOf = ({ speed }: Script): Micros => TAIL_SECONDS * speed * SECOND;
+const tailOf = ({ speed }: StoryScript): Micros => TAIL_SECONDS * speed * SECOND;
 
 /** Assigns start times to the scripted scenes, stopping at the first whose claims fail or whose turn is unsolved. */
-function place(script: Script, sceneIndexes: readonly number[], replay: Replay): Placed[] {
+function place(script: StoryScript, sceneIndexes: readonly number[], replay: Replay): Placed[] {
   const placed: Placed[] = [];
   let from = 0;
   for (const index of sceneIndexes) {
-    const { turn, when, until, ...scene } = script.scenes[index] as Scene;
+    const { turn, when, until, ...scene } = script.scenes[index] as StoryScene;
     const { says } = scene;
     const due = instantOf(when, replay, from);
     if (due === null) break;
     // A user may answer a turn before it is asked.
-    const early = replay.own.find(
+    const early = replay.userActions.find(
       ({ at }) =>
         turn !== undefined &&
         at > from &&
-        isSo(turn.until, replay, at) &&
+        holdsAt(turn.until, replay, at) &&
         witnessedAt(says, replay, { from: at - 1, to: at - 1 }) !== null &&
         violatedAt(says, replay, { from: at - 1, to: at }) === null,
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = sceneIndexes.includes(index + 1) ? script.scenes[index + 1] : undefined;
     const nextAt = next === undefined ? null : instantOf(next.when, replay, at);
-    const actedAt = replay.own.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
+    const actedAt = replay.userActions.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
     // A user action may delay what the scene announces, and its aside ends the scene's invariants.
     const trueAt = witnessedAt(says, replay, {
       from: at,
@@ -144,35 +146,41 @@ function place(script: Script, sceneIndexes: readonly number[], replay: Replay):
 
 /** Decides whether the user solved a turn. An action taken before the turn counts too, if it leads to the outcome. */
 function judge(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
-  const since = Math.max(from, replay.own[0]?.at ?? replay.endsAt + 1);
+  const since = Math.max(from, replay.userActions[0]?.at ?? replay.endsAt + 1);
   const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
-  if (doneAt === null) return { ...turn, doneAt, doneBy: null, isWrong: replay.own.some(({ at }) => at > from) };
+  if (doneAt === null)
+    return { ...turn, doneAt, doneBy: null, isWrong: replay.userActions.some(({ at }) => at > from) };
   const decidedAt = Math.min(doneAt, firstAt(turn.until, replay, since) ?? doneAt);
-  return { ...turn, doneAt, doneBy: replay.own.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
+  return { ...turn, doneAt, doneBy: replay.userActions.findLast(({ at }) => at <= decidedAt) ?? null, isWrong: false };
 }
 
 /** The asides for user actions. Actions that solve a turn are skipped where the script has scenes for the result. */
 function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Aside[] {
   const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
   const scriptedUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
-  return replay.own.flatMap((action, i) => {
+  return replay.userActions.flatMap((action, i) => {
     if (answered.includes(action)) return [];
     const isScripted = answered.some(({ at }) => at < action.at) && action.at < scriptedUntil;
-    return asidesOf(action, replay, isScripted ? action.at : (replay.own[i + 1]?.at ?? replay.endsAt));
+    return asidesOf(action, replay, isScripted ? action.at : (replay.userActions[i + 1]?.at ?? replay.endsAt));
   });
 }
 
 /** The asides for the consequences of each user action, after the last scripted scene that still applies. */
-function consequences(script: Script, replay: Replay, own: readonly Placed[], narrated: readonly Aside[]): Aside[] {
+function consequences(
+  script: StoryScript,
+  replay: Replay,
+  own: readonly Placed[],
+  narrated: readonly Aside[],
+): Aside[] {
   const last = own.at(-1);
   const isWrong = last?.turn?.isWrong === true;
   // If only followers were disturbed, the lock's later history would pass for a consequence of that.
-  const withLock = !isWrong || !replay.own.every((action) => isAtFollower(action, replay));
-  const events = replay.own.flatMap(({ at }, i) => {
+  const withLock = !isWrong || !replay.userActions.every((action) => isAtFollower(action, replay));
+  const events = replay.userActions.flatMap(({ at }, i) => {
     const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
-    return consequencesIn(replay, { from, to: replay.own[i + 1]?.at ?? replay.endsAt }, withLock);
+    return consequencesIn(replay, { from, to: replay.userActions[i + 1]?.at ?? replay.endsAt }, withLock);
   });
-  const actedAt = replay.own.at(-1)?.at ?? 0;
+  const actedAt = replay.userActions.at(-1)?.at ?? 0;
   if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > actedAt)) return events;
   // A wrong answer that changes nothing ends with the lock's status, if the servers are available.
   const at = Math.round(Math.max(...narrated.map((aside) => aside.at)) + tailOf(script));
@@ -180,12 +188,12 @@ function consequences(script: Script, replay: Replay, own: readonly Placed[], na
 }
 
 function isAtFollower({ at, command }: RecordedAction, replay: Replay): boolean {
-  return heardLeader(replay, at) !== null && replay.servers.some(({ id }) => id === targetOf(command));
+  return activeLeader(replay, at) !== null && replay.servers.some(({ id }) => id === targetOf(command));
 }
 
 /** The chapter begins at its usual time even if its first scene cannot be shown. */
-function opening({ scenes }: Script, first: number, replay: Replay, before: Micros): Placed[] {
-  const { when, show } = scenes[first] as Scene;
+function opening({ scenes }: StoryScript, first: number, replay: Replay, before: Micros): Placed[] {
+  const { when, show } = scenes[first] as StoryScene;
   const at = instantOf(when, replay, 0);
   return at === null || at >= before ? [] : whileTrue({ ...statusAt(replay, at, show), index: null }, before, replay);
 }
@@ -204,11 +212,11 @@ function shown(
   to: Micros,
   replay: Replay,
 ): ShownScene {
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   const placeholders: Readonly<Record<string, string | number | undefined>> = {
     leader: leader?.id,
     term: leader?.term,
-    asker: serversAt(replay, at).find(asks)?.id,
+    asker: serversAt(replay, at).find(isCampaigning)?.id,
   };
   const fill = (text: string): string =>
     text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(placeholders[name] ?? "…"));
@@ -217,7 +225,7 @@ function shown(
   return {
     from: at,
     to,
-    soAt: Math.max(at, Math.min(to - 1, stillAt ?? trueAt)),
+    stillTime: Math.max(at, Math.min(to - 1, stillAt ?? trueAt)),
     hasStill: stillAt !== null,
     title: both(title),
     words: both(words),

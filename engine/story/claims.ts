@@ -3,19 +3,19 @@
  * (always, eventually, never) over the scene's time span.
  */
 import type { Micros } from "../base/units.ts";
-import { eventually, TemporalMonitor, type Temporal } from "../verify/temporal.ts";
-import { type Fact, instantsOf, isSo } from "./facts.ts";
-import type { Replay, Span } from "./replay.ts";
+import { eventually, type Temporal, TemporalMonitor } from "../verify/temporal.ts";
+import { type Fact, holdsAt, instantsOf } from "./facts.ts";
+import type { Replay, TimeSpan } from "./replay.ts";
 
 export { always, eventually, never } from "../verify/temporal.ts";
 
 /** A bare fact means `eventually`. */
-export type Claim = Fact | Temporal<Fact>;
+export type SceneClaim = Fact | Temporal<Fact>;
 
-export const temporalOf = (claim: Claim): Temporal<Fact> => ("predicate" in claim ? claim : eventually(claim));
+export const temporalOf = (claim: SceneClaim): Temporal<Fact> => ("predicate" in claim ? claim : eventually(claim));
 
 /** The time by which every `eventually` claim has come true, or null if one has not by `to`, inclusive. */
-export function witnessedAt(claims: readonly Claim[], replay: Replay, { from, to }: Span): Micros | null {
+export function witnessedAt(claims: readonly SceneClaim[], replay: Replay, { from, to }: TimeSpan): Micros | null {
   const monitors = claims
     .map(temporalOf)
     .filter(({ is }) => is === "eventually")
@@ -24,7 +24,7 @@ export function witnessedAt(claims: readonly Claim[], replay: Replay, { from, to
 }
 
 /** The first time before `to` at which an `always` or `never` claim fails, or null. `from` is always checked. */
-export function violatedAt(claims: readonly Claim[], replay: Replay, span: Span): Micros | null {
+export function violatedAt(claims: readonly SceneClaim[], replay: Replay, span: TimeSpan): Micros | null {
   const times = claims
     .map(temporalOf)
     .filter(({ is }) => is !== "eventually")
@@ -32,10 +32,10 @@ export function violatedAt(claims: readonly Claim[], replay: Replay, span: Span)
   return times.length === 0 ? null : Math.min(...times);
 }
 
-function monitor({ is, predicate }: Temporal<Fact>, replay: Replay, { from, to }: Span): TemporalMonitor {
+function monitor({ is, predicate }: Temporal<Fact>, replay: Replay, { from, to }: TimeSpan): TemporalMonitor {
   const result = new TemporalMonitor(is);
   for (const at of [from, ...changesOf(replay).filter((one) => from < one && one < to)]) {
-    result.observe(at, isSo(predicate, replay, at));
+    result.observe(at, holdsAt(predicate, replay, at));
     if (result.decidedAt !== null) break;
   }
   return result;
@@ -50,9 +50,9 @@ function changesOf(replay: Replay): readonly Micros[] {
     [
       ...new Set([
         ...instantsOf(replay),
-        ...replay.own.map(({ at }) => at),
+        ...replay.userActions.map(({ at }) => at),
         ...(replay.lab === undefined ? replay.servers.flatMap(({ timer }) => timer.map(([at]) => at)) : []),
-        ...replay.trips.flatMap(({ kind, at, takes }) =>
+        ...replay.messages.flatMap(({ kind, at, takes }) =>
           kind === "request" || kind === "append-ok" ? at + takes : [],
         ),
       ]),

@@ -6,8 +6,8 @@ import { type Micros, SECOND } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
 import { all, holderAt, programInstants, storeAt } from "./facts.ts";
-import { type Replay, type Span, spansOf, valueAt } from "./replay.ts";
-import { type Aside, hasSingleLock, lockStatus, goalLabel } from "./status.ts";
+import { type Replay, spansOf, type TimeSpan, valueAt } from "./replay.ts";
+import { type Aside, goalLabel, hasSingleLock, lockStatus } from "./status.ts";
 
 /** The limit per user action. Later events are part of the run's ordinary course. */
 const EVENTS_MAX = 4;
@@ -17,7 +17,7 @@ const HANDOVER: Micros = SECOND / 4;
 const NO_ANSWER = /deadline exceeded|timed out|Unavailable/;
 
 /** @param span excludes both its ends */
-export function consequencesIn(replay: Replay, { from, to }: Span, withLock: boolean): Aside[] {
+export function consequencesIn(replay: Replay, { from, to }: TimeSpan, withLock: boolean): Aside[] {
   const ofLock = withLock && hasSingleLock(replay) ? [handovers, withdrawals, luckyResumes, lostUpdates] : [];
   return [...ofLock, callResults, keyChanges, commandResults]
     .flatMap((events) => events(replay))
@@ -149,7 +149,7 @@ function commandResults(replay: Replay): Aside[] {
     }
     const typed = lines[i - 1];
     const wasInterrupted =
-      typed?.stream === "typed" && replay.own.some((action) => typed.at <= action.at && action.at < at);
+      typed?.stream === "typed" && replay.userActions.some((action) => typed.at <= action.at && action.at < at);
     if (stream !== "stdout" || !wasInterrupted) return [];
     return [
       {

@@ -7,18 +7,18 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";
-import { always, type Claim, never, temporalOf } from "./claims.ts";
-import { firstAt, isSo, programsAt } from "./facts.ts";
-import type { Replay, RecordedAction } from "./replay.ts";
+import { always, never, type SceneClaim, temporalOf } from "./claims.ts";
+import { firstAt, holdsAt, programsAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
+import { momentOf, recordReplay } from "./record-replay.ts";
 import { unrecordedIn } from "./recorded.ts";
-import { instantAt, lengthOf, timeScaleOf, playbackTimeAt } from "./time-scale.ts";
+import type { RecordedAction, Replay } from "./replay.ts";
+import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
-import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
-import { momentOf, recordReplay } from "./record-replay.ts";
 import { solved } from "./solved.ts";
-import { plotOf, type Scene, type ScriptedStory } from "./story.ts";
+import { plotOf, type ScriptedStory, type StoryScene } from "./story.ts";
+import { instantAt, lengthOf, playbackTimeAt, timeScaleOf } from "./time-scale.ts";
 
 function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
   const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.future), own);
@@ -67,7 +67,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("makes only claims that can fail", () => {
     for (const index of chapterOf(story.script, number - 1)) {
-      const { when, says, title } = story.script.scenes[index] as Scene;
+      const { when, says, title } = story.script.scenes[index] as StoryScene;
       const claims = says.map(temporalOf);
       const atSomeInstant = claims.flatMap(({ is, predicate }) => (is === "eventually" ? predicate : []));
       expect(
@@ -83,8 +83,11 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   });
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
-    const { offer } = story.script.scenes[number - 1] as Scene;
-    const acted: typeof replay = { ...replay, own: [...replay.own, does(replay.endsAt / SECOND, { type: "heal" })] };
+    const { offer } = story.script.scenes[number - 1] as StoryScene;
+    const acted: typeof replay = {
+      ...replay,
+      userActions: [...replay.userActions, does(replay.endsAt / SECOND, { type: "heal" })],
+    };
     expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
       offer?.heading ?? story.script.title,
     );
@@ -116,11 +119,11 @@ describe("the first story", () => {
   const { replay, chapter, timeScale } = narrated(TWO_OWNERS, 0);
 
   it("opens on the overlap, and plays within a minute including the fencing chapter", () => {
-    expect(isSo({ is: "overlap" }, replay, TWO_OWNERS.script.poster * SECOND)).toBe(true);
+    expect(holdsAt({ is: "overlap" }, replay, TWO_OWNERS.script.poster * SECOND)).toBe(true);
     expect(lengthOf(timeScale) + lengthOf(narrated(TWO_OWNERS, 4).timeScale)).toBeLessThan(55);
   });
 
-  it.each<Claim>([
+  it.each<SceneClaim>([
     { is: "holds", who: B },
     { is: "lease", who: A, seconds: 10 },
     { is: "overlap" },
@@ -140,9 +143,9 @@ describe("the first story", () => {
   });
 
   it("fast-forwards the wait and slows the expiry, and plays a reset segment at the base speed", () => {
-    expect(timeScale.slice(0, 3).map(({ bend }) => bend)).toEqual([null, "fast", "slow"]);
+    expect(timeScale.slice(0, 3).map(({ speedChange }) => speedChange)).toEqual([null, "fast", "slow"]);
     const { from = 0, to = 0 } = timeScale[1] ?? {};
-    expect(timeScaleOf(chapter, 1, [from])[1]).toMatchObject({ bend: null, lasts: (to - from) / SECOND });
+    expect(timeScaleOf(chapter, 1, [from])[1]).toMatchObject({ speedChange: null, lasts: (to - from) / SECOND });
     for (const scene of chapter.scenes)
       expect(instantAt(timeScale, playbackTimeAt(timeScale, scene.from))).toBe(scene.from);
   });
@@ -157,7 +160,9 @@ describe("a user who acts", () => {
       "n3 takes over.",
       "A resumes, and writes.",
     ]);
-    expect(lengthOf(timeScale.filter(({ scene, bend }) => scene === 4 && bend === "slow"))).toBeGreaterThanOrEqual(8);
+    expect(
+      lengthOf(timeScale.filter(({ scene, speedChange }) => scene === 4 && speedChange === "slow")),
+    ).toBeGreaterThanOrEqual(8);
     const { from = 0, words } = chapter.scenes[5] ?? {};
     expect(words?.[0]).toMatch(/B keeps the lock.*restarts the full TTL/);
     expect(programsAt(replay, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);

@@ -3,23 +3,23 @@
  * the replay's size is bounded however long the window is.
  */
 import type { Micros } from "../base/units.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import { Live } from "../scenario/live.ts";
+import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { State } from "../verify/state.ts";
 import { ReplayRecorder } from "./recorder.ts";
-import type { Replay, Span } from "./replay.ts";
+import type { Replay, TimeSpan } from "./replay.ts";
 
 /** A window in display time. Display time 0 corresponds to simulation time `origin`. */
-export interface Excerpt extends Span {
+export interface Excerpt extends TimeSpan {
   readonly origin: Micros;
 }
 
 const SAMPLES_MAX = 5_000;
 
 /** The sampling interval, a power of ten. Times in the replay are rounded up to a multiple of it. */
-export function sampleIntervalOf({ from, to }: Span): Micros {
+export function sampleIntervalOf({ from, to }: TimeSpan): Micros {
   let grain = 1;
   while (grain * SAMPLES_MAX < to - from) grain *= 10;
   return grain;
@@ -30,7 +30,7 @@ export function replayOf(
   { spec, commands }: RecordedStory,
   { origin, from, to }: Excerpt,
 ): Replay {
-  const live = new Live(spec, null, registry);
+  const live = new RunExecution(spec, null, registry);
   const state = new State(registry.world(spec));
   const recorder = new ReplayRecorder(origin, from);
   live.listener = (event) => {
@@ -42,7 +42,7 @@ export function replayOf(
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.world.n, live.checks.violation);
     recorder.sample(live.fold.keyframe(), state);
-    if (at >= to) return { ...recorder.replay(), endsAt: to, own: [], leftOut: [] };
+    if (at >= to) return { ...recorder.replay(), endsAt: to, userActions: [], leftOut: [] };
     const next = Math.min(live.world.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);
   }

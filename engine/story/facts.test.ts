@@ -4,10 +4,10 @@ import { N1, N2, N3 } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { holds, type Predicate } from "../verify/predicate.ts";
-import { all, any, type Fact, isSo, not } from "./facts.ts";
+import { all, any, type Fact, holdsAt, not } from "./facts.ts";
 import { perform } from "./perform.ts";
-import { STALE_READ } from "./scripts/raft/stale-read.ts";
 import { recordReplay } from "./record-replay.ts";
+import { STALE_READ } from "./scripts/raft/stale-read.ts";
 
 const LEADER: Predicate = { is: "leader" };
 const N2_DOWN: Predicate = { is: "status", process: N2, status: "down" };
@@ -49,7 +49,7 @@ it("a fact that duplicates a predicate has its value at every instant, and takes
     listener: () => undefined,
     afterInstant(at, { state }) {
       for (const [i, [fact, predicate]] of PAIRS.entries())
-        seen[i]?.add(`${isSo(fact, replay, at)} ${holds(predicate, state)}`);
+        seen[i]?.add(`${holdsAt(fact, replay, at)} ${holds(predicate, state)}`);
     },
   });
   expect(seen).toEqual(PAIRS.map(() => new Set(["true true", "false false"])));

@@ -3,10 +3,10 @@
  * claims, and to decide when the user has solved a turn.
  */
 import type { Micros } from "../base/units.ts";
-import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { Liveness } from "../trace/liveness.ts";
-import type { Evaluators } from "./facts/judges.ts";
+import { isDown } from "../sim/sim-process.ts";
+import type { ProcessLiveness } from "../trace/liveness.ts";
+import type { Evaluators } from "./facts/evaluators.ts";
 import { PROGRAM_EVALUATORS, type ProgramFact, programInstants, programsAt } from "./facts/programs.ts";
 import { SERVER_EVALUATORS, type ServerFact, serverInstants, serversAt } from "./facts/servers.ts";
 import { STORE_EVALUATORS, type StoreFact, storeInstants } from "./facts/store.ts";
@@ -34,10 +34,10 @@ const EVALUATORS: Evaluators<Fact> = {
   runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
   frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",
   down: ({ who }, replay, at) => isDown(livenessOf(who, replay, at) ?? "running"),
-  acted: (_, { own }, at) => own.some((action) => action.at <= at),
-  not: ({ fact }, replay, at) => !isSo(fact, replay, at),
-  all: ({ facts }, replay, at) => facts.every((one) => isSo(one, replay, at)),
-  any: ({ facts }, replay, at) => facts.some((one) => isSo(one, replay, at)),
+  acted: (_, { userActions }, at) => userActions.some((action) => action.at <= at),
+  not: ({ fact }, replay, at) => !holdsAt(fact, replay, at),
+  all: ({ facts }, replay, at) => facts.every((one) => holdsAt(one, replay, at)),
+  any: ({ facts }, replay, at) => facts.some((one) => holdsAt(one, replay, at)),
 };
 
 export const not = (fact: Fact): Fact => ({ is: "not", fact });
@@ -45,13 +45,13 @@ export const all = (...facts: readonly Fact[]): Fact => ({ is: "all", facts });
 
 export const any = (...facts: readonly Fact[]): Fact => ({ is: "any", facts });
 
-export function isSo(fact: Fact, replay: Replay, at: Micros): boolean {
-  return (EVALUATORS[fact.is] as typeof isSo)(fact, replay, at);
+export function holdsAt(fact: Fact, replay: Replay, at: Micros): boolean {
+  return (EVALUATORS[fact.is] as typeof holdsAt)(fact, replay, at);
 }
 
 /** The first time at or after `from` at which the fact holds, or null. */
 export function firstAt(fact: Fact, replay: Replay, from: Micros): Micros | null {
-  return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => isSo(fact, replay, at)) ?? null;
+  return [from, ...instantsOf(replay).filter((at) => at > from)].find((at) => holdsAt(fact, replay, at)) ?? null;
 }
 
 const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
@@ -67,6 +67,6 @@ export function instantsOf(replay: Replay): readonly Micros[] {
   return instants;
 }
 
-function livenessOf(who: ProcessId, replay: Replay, at: Micros): Liveness | undefined {
+function livenessOf(who: ProcessId, replay: Replay, at: Micros): ProcessLiveness | undefined {
   return [...serversAt(replay, at), ...programsAt(replay, at)].find(({ id }) => id === who)?.liveness;
 }

@@ -3,9 +3,9 @@
  * only if that outcome still occurs in the run.
  */
 import type { Micros } from "../base/units.ts";
-import { type Claim, violatedAt, witnessedAt } from "./claims.ts";
+import { type SceneClaim, violatedAt, witnessedAt } from "./claims.ts";
 import type { Replay } from "./replay.ts";
-import type { Localized, Script } from "./story.ts";
+import type { Localized, StoryScript } from "./story.ts";
 
 export interface Headings {
   /** The story's title, or its topic. */
@@ -15,19 +15,19 @@ export interface Headings {
 }
 
 /** @param to the end of the chapter that begins with scene `first` */
-export function headingsOf(script: Script, first: number, replay: Replay, to: Micros): Headings {
-  const holds = (claims: readonly Claim[]): boolean =>
+export function headingsOf(script: StoryScript, first: number, replay: Replay, to: Micros): Headings {
+  const holds = (claims: readonly SceneClaim[]): boolean =>
     witnessedAt(claims, replay, { from: 0, to }) !== null &&
     violatedAt(claims, replay, { from: 0, to: to + 1 }) === null;
   // An unchanged run keeps its title, which may announce the outcome of a turn.
-  const checked = (text: Localized, claims: readonly Claim[]): Localized =>
-    replay.own.length === 0 || holds(claims) ? text : topicOf(script);
+  const checked = (text: Localized, claims: readonly SceneClaim[]): Localized =>
+    replay.userActions.length === 0 || holds(claims) ? text : topicOf(script);
   const title = checked(script.title, script.titleSays);
   const offer = script.scenes[first]?.offer;
   return { title, heading: offer === undefined ? title : checked(offer.heading, offer.headingSays) };
 }
 
-function topicOf({ term: [english, chinese] }: Script): Localized {
+function topicOf({ term: [english, chinese] }: StoryScript): Localized {
   // An identifier, such as pg_advisory_lock, keeps its spelling.
   return [english.replace(/^[a-z](?=[a-z]*\b)/, (letter) => letter.toUpperCase()), chinese];
 }

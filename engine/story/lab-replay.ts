@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { LabGoal } from "../labs/lock.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { LabClientView, ServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
+import type { LabClientView, LabServerView, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
 
 /**
@@ -12,7 +12,7 @@ import type { Track } from "./track.ts";
 export const CARDS_MAX = 4;
 
 export interface LabReplay {
-  readonly prize: LabGoal;
+  readonly goal: LabGoal;
   /** The display name of the backing system. */
   readonly system: string;
   /** The servers of a system without leader election. Empty for Raft-based systems. */
@@ -23,7 +23,7 @@ export interface LabReplay {
 export interface HostSample {
   readonly id: ProcessId;
   /** `alone` is a standalone server that takes no part in replication. */
-  readonly role: ServerView["role"] | "alone";
+  readonly role: LabServerView["role"] | "alone";
   /** The lock holder according to this server. Omitted where that is not tracked. */
   readonly keeps?: ProcessId | null;
   /** Set for a single server whose sessions hold the lock. A crowded lab keeps only the first two. */
@@ -50,7 +50,7 @@ export interface ProgramReplay {
   readonly samples: Track<ProgramSample>;
   readonly knows: Track<Readonly<Record<string, string>>>;
   /** The times at which a server notified the client of a change. */
-  readonly woken: readonly Micros[];
+  readonly notifiedAt: readonly Micros[];
   readonly wire: readonly ClientServerMessage[];
 }
 

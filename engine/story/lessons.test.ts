@@ -6,16 +6,16 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, COURSE } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
-import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, sidesOf } from "./facts.ts";
-import { readingSeconds } from "./time-scale.ts";
+import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, partitionsOf } from "./facts.ts";
+import { recordReplay } from "./record-replay.ts";
 import { LEASE_AND_LEADER } from "./scripts/etcd/lease-and-leader.ts";
 import { REVISIONS } from "./scripts/etcd/revisions.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { recordReplay } from "./record-replay.ts";
 import { plotOf, type ScriptedStory } from "./story.ts";
+import { readingSeconds } from "./time-scale.ts";
 
 describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
   it("has four to eight scenes, which are read within two minutes", () => {
@@ -74,7 +74,7 @@ describe("a fact that never holds is never found", () => {
   ])("in a store: $is", (fact) => expect(firstAt(fact, store, 0)).toBeNull());
 
   it("a network has two sides only once it is partitioned", () => {
-    expect([0, SECOND].map((at) => sidesOf(split, at).map(({ length }) => length))).toEqual([[5], [3, 2]]);
+    expect([0, SECOND].map((at) => partitionsOf(split, at).map(({ length }) => length))).toEqual([[5], [3, 2]]);
   });
 
   it("a read is stale only with the rule off", () => {

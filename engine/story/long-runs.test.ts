@@ -5,15 +5,15 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { CONSOLE_LINES_SHOWN, KEYS_SHOWN, REQUESTS_SHOWN, VALUE_SHOWN } from "../systems/etcd/view.ts";
 import { LOG_WINDOW } from "../trace/view.ts";
 import { stepsOf } from "./cases.ts";
-import { type Fact, firstAt, isSo } from "./facts.ts";
-import type { Replay } from "./replay.ts";
-import { unrecordedIn } from "./recorded.ts";
-import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
+import { type Fact, firstAt, holdsAt } from "./facts.ts";
 import { recordReplay } from "./record-replay.ts";
+import { unrecordedIn } from "./recorded.ts";
+import type { Replay } from "./replay.ts";
+import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 const falseAtEnd = (facts: readonly Fact[], replay: Replay): Fact[] =>
-  facts.filter((fact) => !isSo(fact, replay, replay.endsAt));
+  facts.filter((fact) => !holdsAt(fact, replay, replay.endsAt));
 
 it("a long log keeps its first entries, and a queue of 50 writes keeps its outcomes", () => {
   const count = 2 * LOG_WINDOW + 10;

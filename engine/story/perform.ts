@@ -2,8 +2,8 @@
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import { NEVER } from "../sim/cell.ts";
-import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
+import { NEVER } from "../sim/sim-process.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
@@ -22,7 +22,7 @@ export interface UserAction {
 export interface PlotResult {
   readonly commands: readonly Recorded[];
   readonly own: readonly UserAction[];
-  readonly refused: Refusal | null;
+  readonly refused: CommandRefusal | null;
   readonly leftOut: readonly SkippedFault[];
   readonly endsAt: Micros;
 }
@@ -63,7 +63,9 @@ export function perform(
   simulation.injector.finish();
   const { skipped } = simulation.injector;
   // A timed command is skipped only when the simulator refuses it.
-  const refusals = actions.map((action) => skipped.find(({ fault }) => fault === action)?.why as Refusal | undefined);
+  const refusals = actions.map(
+    (action) => skipped.find(({ fault }) => fault === action)?.why as CommandRefusal | undefined,
+  );
   return {
     commands: simulation.commands,
     own: own.filter((_, i) => refusals[i] === undefined),

@@ -4,13 +4,13 @@
  */
 import type { Micros } from "../base/units.ts";
 import { Checks } from "../check/checks.ts";
+import { RunExecution } from "../scenario/execution.ts";
 import { Fold } from "../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import { Live } from "../scenario/live.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { ReplayRecorder } from "./recorder.ts";
-import type { Replay, RecordedAction } from "./replay.ts";
 import { perform } from "./perform.ts";
+import { ReplayRecorder } from "./recorder.ts";
+import type { RecordedAction, Replay } from "./replay.ts";
 import type { Plot } from "./story.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
@@ -43,7 +43,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
     ...broken,
     ...(refused && { refused }),
     endsAt: endsAt + back,
-    own: shifted(own, back),
+    userActions: shifted(own, back),
     leftOut: shifted(leftOut, back),
   };
 }
@@ -52,7 +52,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
 export function momentOf(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
   const { commands } = perform(registry, plot, shifted(actions, plot.startsAt));
   const at = plot.startsAt + shown;
-  const live = new Live(plot.spec, null, registry);
+  const live = new RunExecution(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
   return { spec: plot.spec, commands, at, n: live.world.n, hash: live.hash.digits() };
 }

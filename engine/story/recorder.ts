@@ -14,9 +14,9 @@ import type { State } from "../verify/state.ts";
 import { CallsRecorder } from "./recorders/calls.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
-import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
 import { StoreRecorder } from "./recorders/store.ts";
-import type { ClusterSample, Replay, ServerSample, ReplayMessage } from "./replay.ts";
+import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
+import type { ClusterSample, Replay, ReplayMessage, ServerSample } from "./replay.ts";
 
 interface ServerTracks {
   readonly id: ProcessId;
@@ -70,13 +70,13 @@ export class ReplayRecorder {
     if (lab === undefined) this.#store.sample(frame, this.#now);
   }
 
-  replay(): Omit<Replay, "endsAt" | "own" | "leftOut"> {
+  replay(): Omit<Replay, "endsAt" | "userActions" | "leftOut"> {
     return {
       servers: [...this.#servers.values()],
       ...this.#programs.replay(),
       ...this.#calls.replay(this.#now),
       ...this.#store.replay(),
-      trips: [...this.#messages.values()],
+      messages: [...this.#messages.values()],
       cluster: this.#cluster,
       cuts: this.#cuts,
       refusals: this.#refusals,

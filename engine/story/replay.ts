@@ -4,21 +4,21 @@
  * story's start.
  */
 import type { Micros } from "../base/units.ts";
+import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
+import type { ResourceWrite } from "../trace/lab-view.ts";
+import type { ProcessLiveness } from "../trace/liveness.ts";
+import type { FlightKind, LogCell, MemberRole, WriteView } from "../trace/view.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import type { State } from "../verify/state.ts";
-import type { Command, ProcessId, Refusal } from "../sim/command.ts";
-import type { ResourceWrite } from "../trace/lab-view.ts";
-import type { Liveness } from "../trace/liveness.ts";
-import type { FlightKind, LogCell, Role, WriteView } from "../trace/view.ts";
 import type { LabReplay, ProgramReplay } from "./lab-replay.ts";
 import type { StoreReplay } from "./store-replay.ts";
-import type { Span, Track } from "./track.ts";
+import type { TimeSpan, Track } from "./track.ts";
 
 export * from "./track.ts";
 
 export interface ServerSample {
-  readonly liveness: Liveness;
-  readonly role: Role;
+  readonly liveness: ProcessLiveness;
+  readonly role: MemberRole;
   readonly term: number;
   /** The votes granted so far in the current campaign. */
   readonly votes: number;
@@ -59,7 +59,7 @@ export interface QueueChange {
 }
 
 /** A client's write or read of the replicated register. */
-export interface Call extends Span {
+export interface RegisterCall extends TimeSpan {
   readonly does: "write" | "read";
   readonly member: ProcessId | null;
   /** The value written or read. */
@@ -81,21 +81,21 @@ export interface Replay {
   readonly servers: readonly ServerReplay[];
   readonly programs: readonly ProgramReplay[];
   /** In order of sending. */
-  readonly trips: readonly ReplayMessage[];
+  readonly messages: readonly ReplayMessage[];
   readonly cluster: Track<ClusterSample>;
   /** The directed links that are cut, as `linkKey` strings. */
   readonly cuts: Track<readonly string[]>;
   readonly fenced: Track<boolean>;
   readonly writes: readonly ResourceWrite[];
-  readonly line: readonly QueueChange[];
+  readonly queueChanges: readonly QueueChange[];
   readonly refusals: readonly { readonly at: Micros; readonly by: ProcessId; readonly rule: string }[];
-  readonly calls?: readonly Call[];
+  readonly calls?: readonly RegisterCall[];
   readonly lab?: LabReplay;
   readonly store?: StoreReplay;
   /** The run's first invariant violation. */
   readonly broken?: { readonly at: Micros; readonly rule: string };
-  readonly own: readonly RecordedAction[];
+  readonly userActions: readonly RecordedAction[];
   /** Why the simulator refused the user's latest action, if it did. */
-  readonly refused?: Refusal;
+  readonly refused?: CommandRefusal;
   readonly leftOut: readonly SkippedFault[];
 }

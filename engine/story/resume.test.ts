@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Live } from "../scenario/live.ts";
+import { RunExecution } from "../scenario/execution.ts";
 import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
@@ -30,7 +30,7 @@ it.each(KINDS)("%s: a user action just before a step, at the same instant, does 
     const rest = resume(ALL_SYSTEMS, caseNamed(id), past).commands;
     expect(rest[0]).toMatchObject({ at: due.at, command: due.command });
     const record = [...past, ...rest];
-    const live = new Live(spec, null, ALL_SYSTEMS);
+    const live = new RunExecution(spec, null, ALL_SYSTEMS);
     while (live.replayOne(record, { n: NO_LIMIT, at: rest.at(-1)?.at ?? 0, commands: NO_LIMIT }));
     expect(live.done).toBe(record.length);
   }

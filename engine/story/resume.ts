@@ -4,10 +4,10 @@
  * left.
  */
 import { assert } from "../base/assert.ts";
+import { isEqual } from "../base/share.ts";
 import { inMicros, type Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import type { Command, Recorded, Refusal } from "../sim/command.ts";
-import { isEqual } from "../base/share.ts";
+import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
@@ -49,7 +49,7 @@ class ResumedRun extends Simulation {
     return this.#past[this.commands.length];
   }
 
-  override command(command: Command): Refusal | null {
+  override command(command: Command): CommandRefusal | null {
     for (let next = this.#next; next !== undefined; next = this.#next) {
       // The recorded run did not execute this command. Any refusal will do: past skips are not reported.
       if (next.n !== this.world.n || next.at !== this.world.now) return { rule: "no-leader" };

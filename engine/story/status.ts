@@ -3,48 +3,48 @@ import type { Micros } from "../base/units.ts";
 import { clientName } from "../labs/names.ts";
 import { always, never } from "./claims.ts";
 import {
+  activeLeader,
   all,
   expiredAt,
   hasFile,
-  heardLeader,
-  hearersOf,
   holderAt,
+  holdsAt,
   hostsAt,
-  isSo,
   majorityOf,
   primariesAt,
   primaryAt,
   programsAt,
-  type Server,
+  reachableFrom,
+  type ServerSnapshot,
 } from "./facts.ts";
-import type { Replay } from "./replay.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
-import type { Localized, Scene } from "./story.ts";
+import type { Replay } from "./replay.ts";
+import type { Localized, StoryScene } from "./story.ts";
 
 /** A scene that is generated from the run. */
-export interface Aside extends Pick<Scene, "title" | "words" | "says" | "show" | "pace"> {
+export interface Aside extends Pick<StoryScene, "title" | "words" | "says" | "show" | "pace"> {
   readonly at: Micros;
 }
 
 type Text = Pick<Aside, "title" | "words" | "says">;
 
 /** The lock's status if the stage shows the lock and leadership is stable, and the servers' status otherwise. */
-export function statusAt(replay: Replay, at: Micros, show: Scene["show"]): Aside {
-  const [before, now] = [at - 1, at].map((one) => heardLeader(replay, one)?.id ?? primaryAt(replay, one));
+export function statusAt(replay: Replay, at: Micros, show: StoryScene["show"]): Aside {
+  const [before, now] = [at - 1, at].map((one) => activeLeader(replay, one)?.id ?? primaryAt(replay, one));
   const isSteady = before === now && isServing(replay, at);
   return show === "lock" && isSteady && hasSingleLock(replay) ? lockStatus(replay, at) : serverStatus(replay, at);
 }
 
 export function isServing(replay: Replay, at: Micros): boolean {
   const isIndependent = hostsAt(replay, at).some(({ role, liveness }) => role === "alone" && liveness === "running");
-  return isIndependent || (heardLeader(replay, at) ?? primaryAt(replay, at)) !== null;
+  return isIndependent || (activeLeader(replay, at) ?? primaryAt(replay, at)) !== null;
 }
 
 /** A crowded lab hands its lock over too often to narrate. */
 export const hasSingleLock = (replay: Replay): boolean => hasFile(replay) && replay.programs.length <= CARDS_MAX;
 
 export const goalLabel = ({ lab }: Replay): Localized =>
-  lab?.prize === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
+  lab?.goal === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
 
 /** @param announceChange whether a leader or primary that is new at this instant is described as taking over */
 export function serverStatus(replay: Replay, at: Micros, announceChange = true): Aside {
@@ -54,12 +54,12 @@ export function serverStatus(replay: Replay, at: Micros, announceChange = true):
 }
 
 function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   const [needs, total] = [majorityOf(replay), replay.servers.length];
   if (leader !== null) {
     const { id, term } = leader;
-    if (announceChange && isSo({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
-    const count = hearersOf(leader, replay, at).length;
+    if (announceChange && holdsAt({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
+    const count = reachableFrom(leader, replay, at).length;
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
       words: [
@@ -69,7 +69,7 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
       says: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
     };
   }
-  if (!isSo({ is: "majority" }, replay, at))
+  if (!holdsAt({ is: "majority" }, replay, at))
     return {
       title: ["There is no quorum.", "凑不齐多数派。"],
       words: [
@@ -90,11 +90,11 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
 
 const LEADERLESS = { is: "leaderless" } as const;
 
-function elected({ id, term }: Server, replay: Replay, at: Micros): Text {
+function elected({ id, term }: ServerSnapshot, replay: Replay, at: Micros): Text {
   const title: Localized = [`${id} takes over.`, `${id} 接任领导者。`];
   const says = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
   const holder = programsAt(replay, at).find(({ place, believes }) => place === 0 && believes);
-  if (replay.lab?.prize !== "lock" || holder === undefined || holder.lease === null)
+  if (replay.lab?.goal !== "lock" || holder === undefined || holder.lease === null)
     return {
       title,
       words: [`A majority voted for it. It leads term ${term}.`, `多数服务器投了它的票。它是任期 ${term} 的领导者。`],

@@ -6,7 +6,7 @@ import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/story-data.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import type { Claim } from "./claims.ts";
+import type { SceneClaim } from "./claims.ts";
 import type { Fact } from "./facts.ts";
 
 /**
@@ -35,23 +35,23 @@ export interface Story extends Plot {
   /** Branches that need a different run, such as another client program or other servers, by name. */
   readonly reruns?: Readonly<Record<string, Plot>>;
   /** The narration. A story without a script is a case: a run with an outcome, shown in the sandbox. */
-  readonly script?: Script;
+  readonly script?: StoryScript;
 }
 
-export interface Script {
+export interface StoryScript {
   /** The story's column in the catalogue. */
   readonly part: "lock" | "raft" | "etcd" | "today";
   /** A newline marks the preferred line break. */
   readonly title: Localized;
   /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
-  readonly titleSays: readonly Claim[];
+  readonly titleSays: readonly SceneClaim[];
   /** The technical term for the topic. It replaces a title or heading whose outcome the user has prevented. */
   readonly term: Localized;
   /** The time of the poster frame, which is shown before playback starts, in seconds. */
   readonly poster: number;
   /** The base speed: simulated seconds per second of playback, outside slowed and fast-forwarded segments. */
   readonly speed: number;
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly StoryScene[];
   readonly staging?: Staging;
   /** Related cases or stories, by id, each with a short label. */
   readonly cases?: Readonly<Record<string, Localized>>;
@@ -67,7 +67,7 @@ export interface Staging {
   readonly victim?: ProcessId;
 }
 
-export interface Scene {
+export interface StoryScene {
   readonly when: SceneTime;
   readonly title: Localized;
   readonly words: Localized;
@@ -75,7 +75,7 @@ export interface Scene {
   readonly caption?: Localized;
   readonly note?: Localized;
   /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */
-  readonly says: readonly Claim[];
+  readonly says: readonly SceneClaim[];
   /** The frame at which the story page, a talk and an embed all stop in this scene. */
   readonly still?: SceneTime;
   readonly show: "lock" | "servers";
@@ -97,7 +97,7 @@ export interface ChapterOffer {
   readonly term: Localized;
   readonly heading: Localized;
   /** The outcome that the heading states. See `Script.titleSays`. */
-  readonly headingSays: readonly Claim[];
+  readonly headingSays: readonly SceneClaim[];
 }
 
 export interface SlowMotion {
@@ -119,7 +119,7 @@ export interface UserTurn {
   readonly solve: "crash" | "pause" | "cut-off" | Command;
 }
 
-export type ScriptedStory = Story & { readonly script: Script };
+export type ScriptedStory = Story & { readonly script: StoryScript };
 
 export function plotOf({ spec, startsAt, steps, endsAt, futures, reruns }: Story, future?: string): Plot {
   return reruns?.[future ?? ""] ?? { spec, startsAt, endsAt, steps: futures[future ?? ""] ?? steps };

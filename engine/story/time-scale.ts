@@ -4,15 +4,15 @@
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Chapter, ShownScene } from "./chapter.ts";
-import type { Span } from "./replay.ts";
+import type { TimeSpan } from "./replay.ts";
 
 /** A span of the run that plays at constant speed. `starts` and `lasts` are in seconds of playback. */
-export interface TimeScaleSegment extends Span {
+export interface TimeScaleSegment extends TimeSpan {
   /** The index of the segment's scene in the chapter. */
   readonly scene: number;
   readonly starts: number;
   readonly lasts: number;
-  readonly bend: "slow" | "fast" | null;
+  readonly speedChange: "slow" | "fast" | null;
 }
 
 export type TimeScale = readonly TimeScaleSegment[];
@@ -83,7 +83,7 @@ function segmentsOf(
       from: piece.from,
       to: piece.to,
       lasts,
-      bend: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
+      speedChange: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
     };
   });
 }
@@ -99,25 +99,25 @@ export function segmentAt(timeScale: TimeScale, playbackTime: number): TimeScale
 /** The story time shown at a playback time in seconds. */
 export function instantAt(timeScale: TimeScale, playbackTime: number): Micros {
   const { from, to, starts, lasts } = segmentAt(timeScale, playbackTime);
-  return from + Math.floor(part(playbackTime - starts, lasts) * (to - from));
+  return from + Math.floor(clampedRatio(playbackTime - starts, lasts) * (to - from));
 }
 
 /** The playback time, in seconds, at which a story time is shown. */
 export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   const { from, to, starts, lasts } = (timeScale.findLast((segment) => segment.from <= at) ??
     timeScale[0]) as TimeScaleSegment;
-  return starts + part(at - from, to - from) * lasts;
+  return starts + clampedRatio(at - from, to - from) * lasts;
 }
 
 /**
  * The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier
  * one.
  */
-export function stillOf(timeScale: TimeScale, { soAt }: Pick<ShownScene, "soAt">): number {
-  return playbackTimeAt(timeScale, soAt + 0.5);
+export function stillOf(timeScale: TimeScale, { stillTime }: Pick<ShownScene, "stillTime">): number {
+  return playbackTimeAt(timeScale, stillTime + 0.5);
 }
 
 /** The ratio, clamped to the range 0 to 1. */
-export function part(some: number, of: number): number {
+export function clampedRatio(some: number, of: number): number {
   return some <= 0 ? 0 : Math.min(1, some / of);
 }

@@ -12,7 +12,7 @@ export function valueAt<Value>(track: Track<Value>, at: Micros): Value {
   return entryAt(track, at)[1];
 }
 
-export interface Span {
+export interface TimeSpan {
   readonly from: Micros;
   readonly to: Micros;
 }
@@ -22,7 +22,7 @@ export function spansOf<Value, Key>(
   track: Track<Value>,
   endsAt: Micros,
   keyOf: (value: Value, at: Micros) => Key | false,
-): (Span & { readonly key: Key })[] {
+): (TimeSpan & { readonly key: Key })[] {
   const keyed = track.map(([from, value]) => ({ from, key: keyOf(value, from) }));
   const changes = keyed.filter(({ key }, i) => i === 0 || key !== keyed[i - 1]?.key);
   return changes.flatMap(({ from, key }, i) =>

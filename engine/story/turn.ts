@@ -1,19 +1,19 @@
 /** Builds the command that solves a turn when the user presses "Show me". */
 import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import { heardLeader } from "./facts.ts";
+import { activeLeader } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { UserTurn } from "./story.ts";
 
 /** The command that "Show me" issues at this time. Null if it targets the leader and there is none. */
 export function solutionOf({ solve }: UserTurn, replay: Replay, at: Micros): Command | null {
   if (typeof solve !== "string") return solve;
-  const process = heardLeader(replay, at)?.id;
+  const process = activeLeader(replay, at)?.id;
   if (process === undefined) return null;
   return solve === "cut-off" ? cutOff(process, replay) : { type: solve, process };
 }
 
-export function isAsMeant({ solve }: UserTurn, { type }: Command): boolean {
+export function isSuggestedAction({ solve }: UserTurn, { type }: Command): boolean {
   return type === (typeof solve !== "string" ? solve.type : solve === "cut-off" ? "cut" : solve);
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { ProcessId } from "../sim/command.ts";
-import type { Entry, EntryId, Message, NodeId } from "../raft/types.ts";
+import type { EntryId, LogEntry, Message, NodeId } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
+import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent, WorldEvent } from "../sim/events.ts";
 import { TraceHash } from "./hash.ts";
 
@@ -79,7 +79,7 @@ describe("the hash of a trace", () => {
   });
 
   it("changes when an entry is a refused change of membership", () => {
-    const sent = (entry: Partial<Entry>): object => {
+    const sent = (entry: Partial<LogEntry>): object => {
       const [append] = BODIES;
       return {
         ...SENT,

@@ -7,7 +7,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { Liveness } from "./liveness.ts";
+import type { ProcessLiveness } from "./liveness.ts";
 
 /** One flow of control in a client's program: the main one, or a timer's. */
 export interface ThreadView {
@@ -22,7 +22,7 @@ export interface ThreadView {
 
 export interface LabClientView {
   readonly id: ProcessId;
-  readonly liveness: Liveness;
+  readonly liveness: ProcessLiveness;
   readonly program: string;
   readonly threads: readonly ThreadView[];
   /** `working`: the client believes it holds the lock and is in its critical section. */
@@ -129,7 +129,7 @@ export interface ResourceView {
 }
 
 /** A server that runs neither Raft nor Zab, such as Redis. */
-export interface ServerView {
+export interface LabServerView {
   readonly id: ProcessId;
   readonly role: "primary" | "replica";
 }
@@ -176,7 +176,7 @@ export interface LabView {
   /** The name of the lock. */
   readonly lock: string;
   /** Servers whose role is assigned, in start order. Empty for systems that elect a leader. */
-  readonly servers: readonly ServerView[];
+  readonly servers: readonly LabServerView[];
   /** True if the servers do not replicate to each other, so none is the primary. */
   readonly independent: boolean;
   /** The last `HOLDS_SHOWN` primary intervals, oldest first. */

@@ -1,2 +1,2 @@
 /** `panicked`: its code threw or hung; the view has the error. */
-export type Liveness = "running" | "paused" | "crashed" | "panicked";
+export type ProcessLiveness = "running" | "paused" | "crashed" | "panicked";

@@ -5,12 +5,12 @@
  * (`scenario/fold/`) is the only writer, and the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
-import type { LinkEnds, LinkQuality, MessageId, ProcessId, Settings } from "../sim/command.ts";
-import type { Meaning } from "../sim/meaning.ts";
-import type { Liveness } from "./liveness.ts";
+import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
+import type { NoteCategory } from "../sim/note-category.ts";
+import type { ProcessLiveness } from "./liveness.ts";
 import type { PartChanges, PartsShown } from "./part.ts";
 
-export type Role = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
+export type MemberRole = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
 
 /** One vote as its candidate has counted it. */
 export type Ballot = "asked" | "granted" | "refused";
@@ -34,9 +34,9 @@ export interface MemberView {
   readonly id: ProcessId;
   /** Starts at 1 and increases with each restart. */
   readonly incarnation: number;
-  readonly liveness: Liveness;
+  readonly liveness: ProcessLiveness;
   readonly panic: { readonly message: string; readonly stack: string } | null;
-  readonly role: Role;
+  readonly role: MemberRole;
   readonly term: number;
   readonly votedFor: ProcessId | null;
   /** The leader, as far as this member knows. */
@@ -113,7 +113,7 @@ export interface Flight {
 /** A client's current step and its recent requests. */
 export interface ClientView {
   readonly id: ProcessId;
-  readonly liveness: Liveness;
+  readonly liveness: ProcessLiveness;
   /** The label of the current step. */
   readonly step: "idle" | "connect" | "send" | "await" | "back-off";
   readonly member: ProcessId | null;
@@ -157,7 +157,7 @@ export interface Note extends Omit<NoteContent, "landmark"> {
 export interface NoteContent {
   /** The message key. */
   readonly what: string;
-  readonly means: Meaning;
+  readonly means: NoteCategory;
   /** A decisive event: the timeline marks it, and Auto speed slows down for it. */
   readonly landmark?: true;
   readonly figures: Readonly<Record<string, string | number | null>>;
@@ -202,7 +202,7 @@ export interface SlowView {
   readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
 }
 
-export interface View extends PartsShown {
+export interface SimulationView extends PartsShown {
   readonly at: Micros;
   /** Number of simulator events processed. Links and commands use it as a position. */
   readonly n: number;
@@ -215,8 +215,8 @@ export interface View extends PartsShown {
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
   readonly slow: SlowView;
-  readonly upkeep: RecoveryView;
-  readonly settings: Settings;
+  readonly recovery: RecoveryView;
+  readonly settings: RaftSettings;
   /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
   readonly leaderships: readonly LeadershipInterval[];
@@ -265,8 +265,8 @@ export interface Delta {
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
   readonly slow?: SlowView;
-  readonly upkeep?: RecoveryView;
-  readonly settings?: Settings;
+  readonly recovery?: RecoveryView;
+  readonly settings?: RaftSettings;
   readonly violation?: ViolationView | null;
   /** Replaces the leadership intervals from position `from` on. */
   readonly leaderships?: { readonly from: number; readonly leaderships: readonly LeadershipInterval[] };

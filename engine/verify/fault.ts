@@ -4,7 +4,7 @@ import type { MessageMatch } from "../labs/story-data.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { CommandTemplate } from "../sim/commands/entry.ts";
 import type { Predicate } from "./predicate.ts";
-import type { Target } from "./target.ts";
+import type { FaultTarget } from "./target.ts";
 
 /** Times count from the start of the scenario. */
 export type Trigger =
@@ -21,12 +21,12 @@ export type Trigger =
 export type Action =
   /** Without a duration, these commands run as given: `heal` ends every cut, and `disk` replaces the disk's speed. */
   | { readonly do: "commands"; readonly commands: readonly Command[] }
-  | { readonly do: "each"; readonly target: Target; readonly command: CommandTemplate }
+  | { readonly do: "each"; readonly target: FaultTarget; readonly command: CommandTemplate }
   /** Starts the targets that are down. If none is down, crashes them first. */
-  | { readonly do: "restart"; readonly target: Target }
+  | { readonly do: "restart"; readonly target: FaultTarget }
   /** `others`: the members that are not targets. */
-  | { readonly do: "cut"; readonly target: Target; readonly from: Target | "others" }
-  | { readonly do: "slow-links"; readonly target: Target; readonly latency: Micros }
+  | { readonly do: "cut"; readonly target: FaultTarget; readonly from: FaultTarget | "others" }
+  | { readonly do: "slow-links"; readonly target: FaultTarget; readonly latency: Micros }
   | MessageAction;
 
 /** These wait for the next matching message after the trigger. */

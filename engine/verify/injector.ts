@@ -6,9 +6,9 @@
  */
 import TinyQueue from "tinyqueue";
 import type { Micros } from "../base/units.ts";
-import { NEVER } from "../sim/cell.ts";
-import type { Command, ProcessId, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { NEVER } from "../sim/sim-process.ts";
 import type { WorldConfig } from "../sim/world.ts";
 import type { System } from "../systems/contract/system.ts";
 import { resolveAction } from "./action.ts";
@@ -24,7 +24,7 @@ export interface FaultHost {
   readonly state: State;
   readonly now: Micros;
   readonly callIn: System["callIn"];
-  command(command: Command): Refusal | null;
+  command(command: Command): CommandRefusal | null;
 }
 
 /** The start or the end of an injected fault, in simulation time. */
@@ -38,7 +38,7 @@ export interface FaultEvent {
 export interface SkippedFault {
   readonly at: Micros;
   readonly fault: Fault;
-  readonly why: Refusal | { readonly rule: "no-target" | "no-trigger" | "no-message" };
+  readonly why: CommandRefusal | { readonly rule: "no-target" | "no-trigger" | "no-message" };
 }
 
 interface Armed {

@@ -4,7 +4,7 @@ import { inMicros, SECOND } from "../base/units.ts";
 import { checkStory } from "../labs/story-check.ts";
 import type { LabStory } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";
-import type { Listener } from "../sim/world.ts";
+import type { TraceListener } from "../sim/world.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { mainCommand } from "./fault.ts";
 import type { SkippedFault } from "./injector.ts";
@@ -39,7 +39,7 @@ export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabStory): Scen
   };
 }
 
-export function runLabStory(story: LabStory, listener?: Listener): LabStoryResult {
+export function runLabStory(story: LabStory, listener?: TraceListener): LabStoryResult {
   const { wrong, never } = checkStory(story);
   assert(never === undefined, `story ${story.id}: ${never}`);
   const instants = story.steps.flatMap(({ when }) => ("at" in when ? [when.at] : []));

@@ -2,9 +2,9 @@
 import type { Micros } from "../base/units.ts";
 import { assertLab, clientIds, type LabConfig } from "../labs/config.ts";
 import { LabFold } from "../labs/fold/fold.ts";
-import { isDown } from "../sim/cell.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
+import { isDown } from "../sim/sim-process.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { StoryFacts } from "./checkers/story-facts.ts";
 import type { LockClaim, LockClients } from "./state.ts";

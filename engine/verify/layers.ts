@@ -6,17 +6,17 @@ import { isEqual } from "../base/share.ts";
 import {
   type Command,
   type CommandOf,
+  type CommandRefusal,
   type LinkEnds,
-  type LinkQuality,
   linkKey,
+  type LinkQuality,
   type ProcessId,
-  type Refusal,
 } from "../sim/command.ts";
 import { handlerOf } from "../sim/commands/handlers.ts";
 import { between, linksAcross } from "../sim/commands/links.ts";
 import type { WorldConfig } from "../sim/world.ts";
 
-export type CommandSink = (command: Command) => Refusal | null;
+export type CommandSink = (command: Command) => CommandRefusal | null;
 /** Identifies one injection. Null owns the layers that no timer removes. */
 export type Owner = object | null;
 
@@ -48,7 +48,7 @@ export class Layers {
   }
 
   /** Runs a command with its stored meaning, replacing the layers that it overrides. */
-  replace(command: Command): Refusal | null {
+  replace(command: Command): CommandRefusal | null {
     const refusal = this.#execute(command);
     if (refusal !== null) return refusal;
     if (command.type === "mend") this.#forgetCuts(command.links);
@@ -59,7 +59,7 @@ export class Layers {
   }
 
   /** Applies a command on top of the active faults. */
-  add(owner: Owner, given: Command): Refusal | null {
+  add(owner: Owner, given: Command): CommandRefusal | null {
     if (!isLasting(given)) return this.replace(given);
     const command = asCut(given);
     const before = this.#layers;
@@ -95,7 +95,7 @@ export class Layers {
       this.#layers = [...this.#layers, { owner, command }];
   }
 
-  #start(command: Command, overlaps: boolean): Refusal | null {
+  #start(command: Command, overlaps: boolean): CommandRefusal | null {
     if (command.type === "link" || command.type === "network") return this.#applyQuality(command);
     if (!overlaps || !("process" in command)) {
       const refusal = this.#execute(command);
@@ -119,7 +119,7 @@ export class Layers {
     }
   }
 
-  #applyQuality(command: QualityCommand): Refusal | null {
+  #applyQuality(command: QualityCommand): CommandRefusal | null {
     const shared = this.#active("network");
     const links = this.#active("link");
     if (command.type === "link") {

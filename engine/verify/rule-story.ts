@@ -1,9 +1,9 @@
 /** Converts a story about a Raft safety rule into a scenario, with the rule either disabled or enforced. */
-import { commandsOf, type Story, type Telling } from "../scenario/stories/story.ts";
+import { commandsOf, type RuleStory, type StoryVariant } from "../scenario/stories/story.ts";
 import { commandsAt } from "./fault.ts";
 import type { Scenario } from "./scenario.ts";
 
-export function ruleScenario(story: Story, telling: Telling): Scenario {
+export function ruleScenario(story: RuleStory, telling: StoryVariant): Scenario {
   const { spec, endsAt, expect } = story;
   const violated = telling === "broken" && ({ expect: "violated" } as const);
   return {

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
-import type { Listener, World } from "../sim/world.ts";
+import type { TraceListener, World } from "../sim/world.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Checker } from "./checkers/checker.ts";
 import { createChecker } from "./checkers/create.ts";
@@ -23,7 +23,7 @@ export interface DynamicFaultSource {
 
 export interface RunOptions {
   readonly registry?: SystemRegistry | undefined;
-  readonly listener?: Listener | undefined;
+  readonly listener?: TraceListener | undefined;
   readonly source?: DynamicFaultSource;
 }
 

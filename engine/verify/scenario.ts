@@ -1,8 +1,8 @@
 /** A scenario is plain JSON: a config and a seed, the faults to inject, and the properties to check. */
 import type { Micros } from "../base/units.ts";
-import type { RuleName } from "../check/violation.ts";
+import type { InvariantName } from "../check/violation.ts";
 import type { OutcomeExpectation } from "../labs/expectation.ts";
-import type { Harm } from "../scenario/stories/story.ts";
+import type { Anomaly } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Predicate } from "./predicate.ts";
 import type { Schedule } from "./simulation.ts";
@@ -33,7 +33,7 @@ export type Property = (
   | TemporalProperty
   | LockProperty
   /** The Raft invariants that apply to the system, or only one of them. */
-  | { readonly is: "invariants"; readonly only?: RuleName }
+  | { readonly is: "invariants"; readonly only?: InvariantName }
   /** The etcd workload's history is linearizable, and its serializable reads and watches are consistent with it. */
   | { readonly is: "history" }
   /** After `from`, the cluster has a leader, answers requests and catches up. The run ends once it has. */
@@ -45,7 +45,7 @@ export type Property = (
   | { readonly is: "count" }
   /** These two come from story data. */
   | { readonly is: "outcome"; readonly expectation: OutcomeExpectation }
-  | { readonly is: "no-anomaly"; readonly anomaly: Harm }
+  | { readonly is: "no-anomaly"; readonly anomaly: Anomaly }
 ) & {
   /** `violated` fails if the property holds, and `either` only reports. Default: it must not be violated. */
   readonly expect?: "violated" | "either";

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import type { Command, Recorded, Refusal } from "../sim/command.ts";
+import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
 import { World, type WorldConfig } from "../sim/world.ts";
@@ -61,7 +61,7 @@ export class Simulation implements FaultHost {
     return this.world.now;
   }
 
-  command(command: Command): Refusal | null {
+  command(command: Command): CommandRefusal | null {
     const { n, now: at } = this.world;
     const refusal = this.world.command(command, this.#host);
     if (refusal === null) this.commands.push({ n, at, command });

@@ -1,12 +1,12 @@
 /** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
-import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
-import type { Change } from "../systems/etcd/core/mvcc/history.ts";
 import type { Micros } from "../base/units.ts";
 import { hasQuorum } from "../check/cluster.ts";
-import type { ConfState, Role } from "../raft/types.ts";
+import type { ConfState, RaftRole } from "../raft/types.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { WorldConfig } from "../sim/world.ts";
+import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
+import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import { TracedLog } from "./raft-log.ts";
 
 export type ProcessStatus = "running" | "paused" | "down";
@@ -16,7 +16,7 @@ export interface ProcessState {
   readonly kind: "member" | "client";
   status: ProcessStatus | "absent";
   /** Null for a process that is down or does not run Raft. */
-  role: Role | null;
+  role: RaftRole | null;
   /** Whether its latest role, before any crash, was leader. */
   wasLeader: boolean;
   term: number;
@@ -46,7 +46,7 @@ export class State {
   /** Each member's Raft log. It stays empty where the servers do not run Raft. */
   readonly logs: ReadonlyMap<ProcessId, TracedLog>;
   /** The changes that brought the etcd store to its highest revision. Each new revision has a new array. */
-  latestChanges: readonly Change[] = [];
+  latestChanges: readonly MvccChange[] = [];
   readonly #machines: readonly ProcessState[];
   readonly #cuts = new Set<string>();
   readonly #keys = new Map<Bytes, Bytes>();

@@ -2,7 +2,7 @@
 import type { ProcessId } from "../sim/command.ts";
 import type { State } from "./state.ts";
 
-export type Target =
+export type FaultTarget =
   | "leader"
   | "last-elected"
   | "follower"
@@ -13,9 +13,9 @@ export type Target =
   | "all"
   | { readonly process: ProcessId }
   | { readonly client: string }
-  | { readonly union: readonly Target[] };
+  | { readonly union: readonly FaultTarget[] };
 
-export function resolve(target: Target, state: State): readonly ProcessId[] {
+export function resolve(target: FaultTarget, state: State): readonly ProcessId[] {
   if (typeof target === "object") {
     if ("union" in target) return [...new Set(target.union.flatMap((one) => resolve(one, state)))];
     return "process" in target ? [target.process] : state.clients.named(target.client);
@@ -44,7 +44,7 @@ export function resolve(target: Target, state: State): readonly ProcessId[] {
 }
 
 /** The targets of a repair. A stopped member has no role, so it goes by the role that it had when it stopped. */
-export function resolveStopped(target: Target, state: State, status: "paused" | "down"): readonly ProcessId[] {
+export function resolveStopped(target: FaultTarget, state: State, status: "paused" | "down"): readonly ProcessId[] {
   if (typeof target === "object" && "union" in target)
     return [...new Set(target.union.flatMap((one) => resolveStopped(one, state, status)))];
   if (target !== "leader" && target !== "follower" && target !== "followers")

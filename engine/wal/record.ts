@@ -6,12 +6,12 @@
  */
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
 import { SPLICE_MIN } from "../base/spliced-bytes.ts";
-import type { Entry, EntryId, EntryType, HardState, NodeId } from "../raft/types.ts";
+import type { EntryId, EntryType, HardState, LogEntry, NodeId } from "../raft/types.ts";
 
 export type WalRecord =
   /** The first record of every segment, naming the member that owns the log. */
   | { readonly type: "metadata"; readonly node: NodeId }
-  | { readonly type: "entry"; readonly entry: Entry }
+  | { readonly type: "entry"; readonly entry: LogEntry }
   | { readonly type: "state"; readonly state: HardState }
   /** A snapshot file covers the log up to here. */
   | { readonly type: "snapshot"; readonly last: EntryId };
@@ -26,7 +26,7 @@ export function writeMetadata(out: ByteWriter, node: NodeId): void {
   end(out, start);
 }
 
-export function writeEntry(out: ByteWriter, { term, index, type, data }: Entry): void {
+export function writeEntry(out: ByteWriter, { term, index, type, data }: LogEntry): void {
   const start = begin(out, ENTRY);
   out.varint(term);
   out.varint(index);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ByteSequence, flatten } from "../base/spliced-bytes.ts";
-import type { Entry, NodeId } from "../raft/types.ts";
+import type { LogEntry, NodeId } from "../raft/types.ts";
 import { SEGMENT_BYTES, Wal, WalCorrupt, type WalFile } from "./wal.ts";
 
 const N1 = "n1" as NodeId;
@@ -23,7 +23,7 @@ class Bytes {
   }
 }
 
-const entry = (index: number, term = 1, size = 3): Entry => ({
+const entry = (index: number, term = 1, size = 3): LogEntry => ({
   index,
   term,
   type: "normal",

@@ -7,7 +7,7 @@
 import { assert } from "../base/assert.ts";
 import { ByteWriter } from "../base/bytes.ts";
 import type { ByteSequence } from "../base/spliced-bytes.ts";
-import type { Entry, EntryId, HardState, Index, NodeId } from "../raft/types.ts";
+import type { EntryId, HardState, LogEntry, LogIndex, NodeId } from "../raft/types.ts";
 import { readRecord, type WalRecord, writeEntry, writeMetadata, writeSnapshot, writeState } from "./record.ts";
 
 /** The next write starts a new segment once the current one reaches this size. etcd's segments are 64 MB. */
@@ -28,7 +28,7 @@ export interface WalFile {
 
 export interface WalWrite {
   readonly hardState: HardState | null;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   readonly snapshot: EntryId | null;
 }
 
@@ -37,7 +37,7 @@ export interface Recovered {
   /** The position of the newest snapshot record; 0/0 if there is none. */
   readonly snapshot: EntryId;
   /** The contiguous entries after the snapshot. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   /** Number of bytes truncated from a torn tail. */
   readonly tornBytes: number;
 }
@@ -54,12 +54,12 @@ interface Segment {
   readonly name: string;
   bytes: number;
   /** The last entry written to the segment. A snapshot must cover it before the segment can be removed. */
-  lastIndex: Index;
+  lastIndex: LogIndex;
 }
 
 export interface WalCheckpoint {
   readonly segments: readonly Segment[];
-  readonly lastIndex: Index;
+  readonly lastIndex: LogIndex;
   readonly state: HardState | null;
 }
 
@@ -68,7 +68,7 @@ export class Wal {
   readonly #disk: WalDisk;
   readonly #writer = new ByteWriter(4_096, { splicing: true });
   #segments: Segment[] = [];
-  #lastIndex: Index = 0;
+  #lastIndex: LogIndex = 0;
   #state: HardState | null = null;
 
   constructor(node: NodeId, disk: WalDisk) {
@@ -96,7 +96,7 @@ export class Wal {
   }
 
   /** Removes the segments that end at or before `index`, but never the newest. */
-  release(index: Index): void {
+  release(index: LogIndex): void {
     let keepFrom = 0;
     while (keepFrom < this.#segments.length - 1 && (this.#segments[keepFrom] as Segment).lastIndex <= index)
       keepFrom += 1;
@@ -123,7 +123,7 @@ export class Wal {
     this.#cut(segments, end);
     let hardState: HardState | null = null;
     let snapshot: EntryId = { term: 0, index: 0 };
-    let entries: Entry[] = [];
+    let entries: LogEntry[] = [];
     for (const { record, at } of torn < 0 ? read.records : read.records.slice(0, torn)) {
       const { name } = segments[at.segment] as WalFile;
       switch (record.type) {
@@ -234,7 +234,7 @@ function readRecordOrNull(bytes: Uint8Array, at: number): WalRecord | null {
   }
 }
 
-function appendRecovered(entries: Entry[], snapshot: EntryId, entry: Entry, file: string): Entry[] {
+function appendRecovered(entries: LogEntry[], snapshot: EntryId, entry: LogEntry, file: string): LogEntry[] {
   if (entry.index <= snapshot.index) return entries;
   // The oldest remaining segment may start at any index. `recover` checks that a snapshot covers the gap.
   const first = entries[0]?.index ?? entry.index;
@@ -248,7 +248,7 @@ function appendRecovered(entries: Entry[], snapshot: EntryId, entry: Entry, file
 }
 
 /** The entries after a snapshot at `last`, or none if the log conflicts with the snapshot. */
-function entriesAfter(entries: readonly Entry[], last: EntryId): Entry[] {
+function entriesAfter(entries: readonly LogEntry[], last: EntryId): LogEntry[] {
   if (entries[0]?.index === last.index + 1) return [...entries];
   const at = entries.findIndex((entry) => entry.index === last.index);
   return at >= 0 && entries[at]?.term === last.term ? entries.slice(at + 1) : [];

@@ -1,7 +1,7 @@
 /** The data types of "Why?" questions and their answers. The page turns them into text. */
 import type { Micros } from "../base/units.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
-import type { Reader, Spot } from "./reader.ts";
+import type { ChartReader, Spot } from "./reader.ts";
 
 /** `at` is the time that the question refers to. Default: the time on screen. */
 export type Question = { readonly at?: Micros } & (
@@ -110,7 +110,7 @@ export interface Sentences {
   fenceRefuses: Who & { readonly token: string; readonly greatest: string };
 }
 
-export type Phrase =
+export type AnswerPhrase =
   | { [Says in keyof Sentences]: { readonly says: Says } & Sentences[Says] }[keyof Sentences]
   /**
    * Generic phrases: any event, the Raft rule that a note names, an invariant violation, and the cause of an overlap.
@@ -122,13 +122,13 @@ export type Phrase =
 
 /** One step of an explanation: a phrase, with the time and lane that it refers to. */
 export interface ExplanationStep extends Spot {
-  readonly phrase: Phrase;
+  readonly phrase: AnswerPhrase;
 }
 
 export interface Reasons {
-  readonly title: Phrase;
+  readonly title: AnswerPhrase;
   /** A one-sentence summary. */
-  readonly gist: Phrase;
+  readonly gist: AnswerPhrase;
   readonly steps: readonly (ExplanationStep | undefined)[];
   /**
    * The events whose causal chains are highlighted, back to `since` (default: the first step). Two chains show a race.
@@ -137,27 +137,27 @@ export interface Reasons {
 }
 
 /** The outcome that an answer explains, as a predicate that can be tested on another run. */
-export interface Claim {
+export interface OutcomeTest {
   /** Faults after this instant cannot be its cause. */
   readonly at: Micros;
   /** The start of the other run's detail window. Default: `at - SLACK`. */
   readonly since?: Micros;
   /** `other` must reach `at + SLACK`. */
-  holdsIn(other: Reader): boolean;
+  holdsIn(other: ChartReader): boolean;
 }
 
-export interface Answer extends Pick<Reasons, "title" | "gist"> {
+export interface Explanation extends Pick<Reasons, "title" | "gist"> {
   /** In chronological order. */
   readonly steps: readonly ExplanationStep[];
   /** Causal chains of event ids. Each event is followed by its cause in the trace. */
   readonly chains: readonly (readonly number[])[];
-  readonly claim: Claim | null;
+  readonly claim: OutcomeTest | null;
 }
 
 export function stepAt(
-  reader: Reader,
+  reader: ChartReader,
   event: number,
-  phrase: Phrase = { says: "event", event },
+  phrase: AnswerPhrase = { says: "event", event },
 ): ExplanationStep | undefined {
   const note = reader.note(event);
   if (note !== undefined) return { at: note.at, lane: reader.laneOf(note.process), phrase };

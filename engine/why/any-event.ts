@@ -2,18 +2,18 @@
 import { MS } from "../base/units.ts";
 import { NO_LANE } from "../chart/chart.ts";
 import type { Note } from "../trace/view.ts";
-import { type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { expiryAlong, requestBefore } from "./locks.ts";
 import { obstacle, outageStep, serversOf } from "./obstacles.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
 /** A shorter timer is only a client program advancing to its next step. */
 const WAIT_MIN = 2 * MS;
 /** The number of notes shown from the end of the causal chain. */
 const NOTES_SHOWN = 2;
 
-export function whyAny(reader: Reader, event: number): Reasons {
+export function whyAny(reader: ChartReader, event: number): Reasons {
   const whole = reader.chain(event);
   const waitAt = (link: number): number => reader.at(link) - reader.at(reader.cause(link));
   const start = whole.findIndex((link) => reader.type(link) === "woke" && waitAt(link) >= WAIT_MIN);
@@ -46,12 +46,12 @@ export function whyAny(reader: Reader, event: number): Reasons {
 }
 
 /** For a commit: the fsync that it waited for. */
-function quorumOf(reader: Reader, chain: readonly number[]): ExplanationStep | undefined {
+function quorumOf(reader: ChartReader, chain: readonly number[]): ExplanationStep | undefined {
   if (reader.note(chain[0] ?? 0)?.what !== "committed") return undefined;
   return stepAt(reader, chain.slice(0, 4).find((link) => reader.type(link) === "synced") ?? 0);
 }
 
-function originOf(reader: Reader, chain: readonly number[]): (ExplanationStep | undefined)[] {
+function originOf(reader: ChartReader, chain: readonly number[]): (ExplanationStep | undefined)[] {
   const root = chain.at(-1) ?? 0;
   const timeout = timeoutBefore(reader, root);
   if (timeout !== undefined) return [timeout.silencer, timeout.step];
@@ -69,7 +69,7 @@ function originOf(reader: Reader, chain: readonly number[]): (ExplanationStep | 
 }
 
 /** Explains a delay between an event and its cause: a pause, a slow fsync or a held message. */
-function delayAt(reader: Reader, link: number): ExplanationStep | undefined {
+function delayAt(reader: ChartReader, link: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(link);
   const [who, span] = [reader.id(lane), at - reader.at(reader.cause(link))];
   const pause = reader.bandsAt(at - 1, "paused").find((band) => band.lane === lane);
@@ -81,7 +81,7 @@ function delayAt(reader: Reader, link: number): ExplanationStep | undefined {
 }
 
 /** The fault behind a lost message, a missing log entry or an unanswered call. */
-function failureOf(reader: Reader, event: number, root: number): ExplanationStep | undefined {
+function failureOf(reader: ChartReader, event: number, root: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);
   if (message?.lost === "cut") return obstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });

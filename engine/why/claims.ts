@@ -1,17 +1,17 @@
 /** Turns the outcome that an answer explains into a predicate, to test whether it also occurs in another run. */
 import { type Micros, SECOND } from "../base/units.ts";
-import { type Band, covers } from "../chart/chart.ts";
-import type { Claim, Phrase } from "./answer.ts";
+import { type ChartBand, covers } from "../chart/chart.ts";
+import type { AnswerPhrase, OutcomeTest } from "./answer.ts";
 import { entryLostInViolation } from "./entries.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
 /** Omitting a fault shifts every later timer a little, so the same outcome still counts if it is this much later. */
 export const SLACK: Micros = 2 * SECOND;
 
 /** The number of times that something happened, up to an instant. */
-type Count = (reader: Reader, until: Micros) => number;
+type Count = (reader: ChartReader, until: Micros) => number;
 
-const STATES: Partial<Record<Phrase["says"], Band["kind"]>> = {
+const STATES: Partial<Record<AnswerPhrase["says"], ChartBand["kind"]>> = {
   whyHolds: "believes",
   whyBelieves: "believes",
   whyWaits: "waits",
@@ -23,7 +23,7 @@ const STATES: Partial<Record<Phrase["says"], Band["kind"]>> = {
  * @param at when it happened; for a state, the instant that was asked about
  * @returns null for a plain event, such as one heartbeat, which has no counterpart in another run
  */
-export function claimOf(reader: Reader, title: Phrase, event: number, at: Micros): Claim | null {
+export function claimOf(reader: ChartReader, title: AnswerPhrase, event: number, at: Micros): OutcomeTest | null {
   if (title.says === "whyNoLeader") return { at, holdsIn: (other) => leaderAt(other, at) === undefined };
   const lost = title.says === "whyLeaderLacks" ? entryLostInViolation(reader) : undefined;
   if (lost !== undefined)
@@ -41,7 +41,7 @@ export function claimOf(reader: Reader, title: Phrase, event: number, at: Micros
 }
 
 /** The leader or primary at a given time. A paused leader does not count. */
-export function leaderAt(reader: Reader, at: Micros): Band | undefined {
+export function leaderAt(reader: ChartReader, at: Micros): ChartBand | undefined {
   const paused = reader.bandsAt(at, "paused").map(({ lane }) => lane);
   return reader
     .bandsAt(at, "leads", "primary")
@@ -49,10 +49,10 @@ export function leaderAt(reader: Reader, at: Micros): Band | undefined {
 }
 
 /** Claims that the process is in this state over the same period. A belief must also be equally right or wrong. */
-function lasts(reader: Reader, { kind, lane, from }: Band, at: Micros): Claim {
-  const isGranted = ({ chart }: Reader, when: Micros): boolean =>
+function lasts(reader: ChartReader, { kind, lane, from }: ChartBand, at: Micros): OutcomeTest {
+  const isGranted = ({ chart }: ChartReader, when: Micros): boolean =>
     kind === "believes" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));
-  const isTwin = (band: Band): boolean =>
+  const isTwin = (band: ChartBand): boolean =>
     band.kind === kind && band.lane === lane && band.from <= from + SLACK && band.to > at;
   return {
     at,
@@ -63,7 +63,7 @@ function lasts(reader: Reader, { kind, lane, from }: Band, at: Micros): Claim {
   };
 }
 
-function countOf(reader: Reader, title: Phrase, event: number): Count | null {
+function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count | null {
   const lane =
     "who" in title ? reader.laneOf(title.who) : reader.chart.lanes.findIndex(({ kind }) => kind === "leases");
   switch (title.says) {

@@ -1,8 +1,8 @@
 /** Finds the injected faults that an answer depends on, by replaying the run without them. */
 import type { Micros } from "../base/units.ts";
-import type { Wanted } from "../chart/chart.ts";
+import type { ChartRequest } from "../chart/chart.ts";
 
-type Run = Pick<Wanted, "spec" | "commands">;
+type Run = Pick<ChartRequest, "spec" | "commands">;
 type Command = Run["commands"][number]["command"];
 
 /** The search stops after this many replays. */

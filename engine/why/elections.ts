@@ -1,12 +1,12 @@
 /** Explains elections: why a server won or stepped down, why there is no leader, and why a vote was refused. */
 import type { Micros } from "../base/units.ts";
-import type { Band } from "../chart/chart.ts";
+import type { ChartBand } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
-import { type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { obstacle, outageStep, reconnection, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
 const isTimeout = ({ what, figures }: Note): boolean =>
   what.endsWith("election-started") && figures["rule"] === "election-timeout";
@@ -22,7 +22,7 @@ interface Timeout {
 }
 
 /** The election timeout that led to this event, if the nearest timer on its causal chain is an election timer. */
-export function timeoutBefore(reader: Reader, event: number): Timeout | undefined {
+export function timeoutBefore(reader: ChartReader, event: number): Timeout | undefined {
   const woke = reader.chain(event).find((link) => reader.type(link) === "woke") ?? 0;
   const { at, lane } = reader.spot(woke);
   if (!reader.notesIn(at, at).some((note) => isTimeout(note) && reader.cause(note.event) === woke)) return undefined;
@@ -41,8 +41,8 @@ export function timeoutBefore(reader: Reader, event: number): Timeout | undefine
 }
 
 function silencerOf(
-  reader: Reader,
-  leadership: Band,
+  reader: ChartReader,
+  leadership: ChartBand,
   lane: number,
   from: Micros,
   to: Micros,
@@ -51,13 +51,13 @@ function silencerOf(
   return found ?? (leadership.to <= to ? endOf(reader, leadership) : undefined);
 }
 
-function endOf(reader: Reader, { ended, to }: Band): ExplanationStep | undefined {
+function endOf(reader: ChartReader, { ended, to }: ChartBand): ExplanationStep | undefined {
   const down = reader.chart.bands.find((band) => band.kind === "down" && band.began === ended);
   const noted = reader.notesIn(to, to).find(({ what }) => what === "stepped-down" || what === "higher-term");
   return down === undefined ? stepAt(reader, noted?.event ?? ended) : outageStep(reader, down);
 }
 
-export function whyWon(reader: Reader, { event, process, figures }: Note): Reasons {
+export function whyWon(reader: ChartReader, { event, process, figures }: Note): Reasons {
   const [who, term] = [process ?? "", Number(figures["term"])];
   const timeout = timeoutBefore(reader, event);
   const along = reader.notesAlong(reader.chain(event, timeout?.step?.at));
@@ -94,7 +94,7 @@ export function whyWon(reader: Reader, { event, process, figures }: Note): Reaso
   };
 }
 
-export function whyRefused(reader: Reader, note: Note): Reasons {
+export function whyRefused(reader: ChartReader, note: Note): Reasons {
   const { event, process, figures } = note;
   const timeout = timeoutBefore(reader, event);
   const grounds = groundsOf(reader, note);
@@ -107,7 +107,7 @@ export function whyRefused(reader: Reader, note: Note): Reasons {
 }
 
 /** The reason for a refusal: the voter's earlier vote, or the log entry that the candidate lacks. */
-function groundsOf(reader: Reader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
+function groundsOf(reader: ChartReader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
   if (figures["rule"] === "one-vote-a-term") {
     const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
     const vote = reader
@@ -124,7 +124,7 @@ function groundsOf(reader: Reader, { at, process, figures }: Note): (Explanation
   ];
 }
 
-export function whySteppedDown(reader: Reader, note: Note): Reasons {
+export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
   const { at, lane } = reader.spot(note.event);
   const from = reader.bandsAt(at - 1, "leads").find((band) => band.lane === lane)?.from ?? at;
   const successor = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
@@ -144,7 +144,7 @@ export function whySteppedDown(reader: Reader, note: Note): Reasons {
   };
 }
 
-export function whyNoLeader(reader: Reader, at: Micros): Reasons {
+export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
   const leadership = reader.chart.bands.findLast((band) => band.kind === "leads" && band.from <= at);
   const notes = reader.notesIn(Math.min(leadership?.to ?? 0, at), at);
   const candidacy = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
@@ -162,7 +162,7 @@ export function whyNoLeader(reader: Reader, at: Micros): Reasons {
 }
 
 /** The servers that are waiting for a slow disk. A vote is sent only once it is on disk. */
-function slowDisks(reader: Reader, at: Micros): ExplanationStep[] {
+function slowDisks(reader: ChartReader, at: Micros): ExplanationStep[] {
   const { lane, from, to, size } = reader.chart.syncs;
   const isSlow = (id: string): boolean =>
     reader.faults.findLast((note) => note.what.startsWith("disk-") && note.process === id && note.at <= at)?.what ===
@@ -177,7 +177,7 @@ function slowDisks(reader: Reader, at: Micros): ExplanationStep[] {
 }
 
 /** The current tally of an election. A vote counts once it has reached the candidate. */
-function ballot(reader: Reader, candidacy: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
+function ballot(reader: ChartReader, candidacy: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
   const [who, candidate] = [candidacy.process ?? "", reader.laneOf(candidacy.process)];
   const answers = reader
     .notesIn(candidacy.at, at)
@@ -190,7 +190,7 @@ function ballot(reader: Reader, candidacy: Note, at: Micros): Pick<Reasons, "ste
   return { steps, ends: [[(refusal ?? answers.at(-1) ?? candidacy).event]] };
 }
 
-function hasArrived(reader: Reader, vote: Note, candidate: number, at: Micros): boolean {
+function hasArrived(reader: ChartReader, vote: Note, candidate: number, at: Micros): boolean {
   const { from, to, sentAt, size } = reader.chart.messages;
   const voter = reader.laneOf(vote.process);
   for (
@@ -204,7 +204,7 @@ function hasArrived(reader: Reader, vote: Note, candidate: number, at: Micros): 
   return false;
 }
 
-function nextTimer(reader: Reader, at: Micros): Pick<Reasons, "steps" | "ends"> {
+function nextTimer(reader: ChartReader, at: Micros): Pick<Reasons, "steps" | "ends"> {
   const { lane, from, to, firesAt, size } = reader.chart.timers;
   let next = -1;
   for (let row = 0; row < size && cell(from, row) <= at; row += 1)
@@ -217,7 +217,7 @@ function nextTimer(reader: Reader, at: Micros): Pick<Reasons, "steps" | "ends"> 
   };
 }
 
-export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons {
+export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand): Reasons {
   const who = reader.id(lane);
   const before = reader.chart.bands.findLast((band) => band.kind === "primary" && band.from < from);
   const fault = before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
@@ -233,7 +233,7 @@ export function whyPrimary(reader: Reader, { lane, began, from }: Band): Reasons
 }
 
 /** Explains how a leader became stale without noticing. Empty if it is not stale. */
-export function deposition(reader: Reader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
+export function deposition(reader: ChartReader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
   const leaderships = reader.bandsAt(at, "leads");
   const successor = leaderships.at(-1);
   if (successor === undefined || successor.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))

@@ -1,18 +1,18 @@
 /** Explains why a log entry was overwritten or is missing from a new leader's log. */
-import { type Band, covers } from "../chart/chart.ts";
+import { type ChartBand, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { idsOf, obstacle, reconnection, serversOf } from "./obstacles.ts";
-import type { EntryCopy, Reader } from "./reader.ts";
+import type { ChartReader, EntryCopy } from "./reader.ts";
 
 /** The first entry with a client's value among those that this event truncated, or else the first of them. */
-export function entryLostBy(reader: Reader, event: number): EntryCopy | undefined {
+export function entryLostBy(reader: ChartReader, event: number): EntryCopy | undefined {
   const gone = reader.copies("ended", event);
   return gone.find(({ label }) => label !== "") ?? gone[0];
 }
 
 /** The committed entry, if any, that is missing from the first leader elected after an invariant violation. */
-export function entryLostInViolation(reader: Reader): EntryCopy | undefined {
+export function entryLostInViolation(reader: ChartReader): EntryCopy | undefined {
   const leadership = reader.chart.bands.find(
     ({ kind, from }) => kind === "leads" && from >= (reader.chart.violation?.at ?? Infinity),
   );
@@ -28,13 +28,13 @@ export function entryLostInViolation(reader: Reader): EntryCopy | undefined {
 }
 
 /** The leadership that began with this event, or whose message caused it. */
-function leadershipBehind(reader: Reader, event: number): Band | undefined {
+function leadershipBehind(reader: ChartReader, event: number): ChartBand | undefined {
   const append = reader.messageOf(reader.cause(event));
   const begun = reader.chart.bands.find(({ began }) => began === event);
   return begun ?? (append && reader.bandsAt(append.sentAt, "leads").find((band) => band.lane === append.from));
 }
 
-export function whyEntryLost(reader: Reader, lost: EntryCopy): Reasons | undefined {
+export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | undefined {
   const { index, term, label: entry, lane, ended, to } = lost;
   const leadership = leadershipBehind(reader, ended);
   if (leadership === undefined) return undefined;
@@ -81,7 +81,7 @@ export function whyEntryLost(reader: Reader, lost: EntryCopy): Reasons | undefin
 }
 
 /** How far the entry was replicated, and whether it was committed. */
-function spreadOf(reader: Reader, lost: EntryCopy, copies: readonly EntryCopy[]) {
+function spreadOf(reader: ChartReader, lost: EntryCopy, copies: readonly EntryCopy[]) {
   const { index, term, label: entry, to } = lost;
   const holders = [...new Set(copies.map(({ lane }) => lane))];
   const isOnMost = 2 * holders.length > serversOf(reader).length;

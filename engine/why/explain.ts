@@ -1,17 +1,17 @@
 /** The entry point of "Why?": finds the event that a question is about and dispatches to its explanation. */
 import type { Micros } from "../base/units.ts";
-import { type Band, covers } from "../chart/chart.ts";
-import { type Answer, type Question, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { type ChartBand, covers } from "../chart/chart.ts";
+import { type Explanation, type ExplanationStep, type Question, type Reasons, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
 import { claimOf, leaderAt } from "./claims.ts";
 import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
 import { entryLostBy, entryLostInViolation, whyEntryLost } from "./entries.ts";
-import { grantAt, whyBelieves, whyExpired, whyStillBelieves, whyStaleWrite } from "./locks.ts";
-import type { Reader } from "./reader.ts";
+import { grantAt, whyBelieves, whyExpired, whyStaleWrite, whyStillBelieves } from "./locks.ts";
+import type { ChartReader } from "./reader.ts";
 import { whyWaits } from "./waiting.ts";
 
 /** Returns null if the subject has not occurred by `now`, or lies outside the chart's detail window. */
-export function explain(reader: Reader, question: Question, now: Micros): Answer | null {
+export function explain(reader: ChartReader, question: Question, now: Micros): Explanation | null {
   const reasons = reasonsFor(reader, question, question.at ?? now);
   if (reasons === undefined) return null;
   const { title, gist, about } = reasons;
@@ -24,7 +24,7 @@ export function explain(reader: Reader, question: Question, now: Micros): Answer
   return { title, gist, steps, chains: chains.filter((chain) => chain.length > 0), claim };
 }
 
-function reasonsFor(reader: Reader, question: Question, at: Micros): (Reasons & { about: Subject }) | undefined {
+function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reasons & { about: Subject }) | undefined {
   if (question.about === "expiry") {
     const ended = reader.chart.grants.filter(
       ({ expired, to, name }) => expired && to <= at && name === (question.name ?? name),
@@ -44,7 +44,7 @@ function reasonsFor(reader: Reader, question: Question, at: Micros): (Reasons & 
 }
 
 /** @param reasons the explanation of the event at which the invariant was violated */
-function whyBreach(reader: Reader, reasons: Reasons): Reasons | undefined {
+function whyBreach(reader: ChartReader, reasons: Reasons): Reasons | undefined {
   const { violation } = reader.chart;
   if (violation === null) return undefined;
   const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
@@ -65,11 +65,11 @@ interface Subject {
   readonly at: Micros;
 }
 
-const beginningOf = (span?: Pick<Band, "began" | "from">): Subject | undefined =>
+const beginningOf = (span?: Pick<ChartBand, "began" | "from">): Subject | undefined =>
   span && { event: span.began, at: span.from };
 
 /** The event that a question is about. It may lie outside the detail window. */
-export function subjectOf(reader: Reader, question: Question, at: Micros): Subject | undefined {
+export function subjectOf(reader: ChartReader, question: Question, at: Micros): Subject | undefined {
   const { messages, writes } = reader.chart;
   const latest = (what: string): Subject | undefined => reader.notesIn(0, at).findLast((note) => note.what === what);
   switch (question.about) {
@@ -112,14 +112,14 @@ export function subjectOf(reader: Reader, question: Question, at: Micros): Subje
   }
 }
 
-function lastOn(reader: Reader, id: string, at: Micros): Subject | undefined {
+function lastOn(reader: ChartReader, id: string, at: Micros): Subject | undefined {
   const { events, first } = reader.chart;
   const row = events.lane.subarray(0, reader.eventFrom(at + 1) - first).lastIndexOf(reader.laneOf(id));
   return row < 0 || reader.laneOf(id) < 0 ? undefined : { event: first + row, at: reader.at(first + row) };
 }
 
 /** The specific explanation for this event, if its kind has one. */
-function whyKnown(reader: Reader, event: number, at: Micros): Reasons | undefined {
+function whyKnown(reader: ChartReader, event: number, at: Micros): Reasons | undefined {
   const { bands, writes, grants } = reader.chart;
   const band = bands.findLast(({ began }) => began === event);
   if (band?.kind === "believes")

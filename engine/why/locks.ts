@@ -1,21 +1,21 @@
 /** Explains why a lock or lease ended, why a client holds the lock, and why a write was lost or refused. */
 import type { Micros } from "../base/units.ts";
-import { type Band, covers, type Grant, meet } from "../chart/chart.ts";
+import { type ChartBand, covers, type Grant, intersects } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
-import { type Phrase, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 import { hindrance } from "./waiting.ts";
 
 /** The nearest client event on this event's causal chain, or 0 if a timer comes first. */
-export function requestBefore(reader: Reader, event: number): number {
+export function requestBefore(reader: ChartReader, event: number): number {
   const isClients = (link: number): boolean => reader.chart.lanes[reader.lane(link)]?.kind === "client";
   const link = reader.chain(event).find((one) => isClients(one) || reader.type(one) === "woke") ?? 0;
   return isClients(link) ? link : 0;
 }
 
 /** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
-function endOf(reader: Reader, grant: Grant): (ExplanationStep | undefined)[] {
+function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)[] {
   const { lane, to, expired } = grant;
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
@@ -39,7 +39,7 @@ function endOf(reader: Reader, grant: Grant): (ExplanationStep | undefined)[] {
 
 /** The steps for a lock or lease expiry that lies on this causal chain. */
 export function expiryAlong(
-  reader: Reader,
+  reader: ChartReader,
   chain: readonly number[],
 ): readonly (ExplanationStep | undefined)[] | undefined {
   const [from, to] = [reader.at(chain.at(-1) ?? 0), reader.at(chain[0] ?? 0)];
@@ -50,13 +50,13 @@ export function expiryAlong(
 }
 
 /** The server timer that triggered the server activity at this time, or 0 if there is none. */
-function timerBefore(reader: Reader, at: Micros): number {
+function timerBefore(reader: ChartReader, at: Micros): number {
   const woke = reader.chain(reader.serverEventAt(at)).find((link) => reader.type(link) === "woke") ?? 0;
   return reader.chart.lanes[reader.lane(woke)]?.kind === "server" ? woke : 0;
 }
 
 /** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
-function renewalObstacle(reader: Reader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
+function renewalObstacle(reader: ChartReader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.says === "cutFrom";
@@ -66,7 +66,7 @@ function renewalObstacle(reader: Reader, { lane, from, to, leases }: Grant): Exp
 }
 
 /** The fault that made the servers drop a grant early: a crash during the grant, or a clock change. */
-function earlyLossCause(reader: Reader, { lane, from, to }: Grant): ExplanationStep | undefined {
+function earlyLossCause(reader: ChartReader, { lane, from, to }: Grant): ExplanationStep | undefined {
   const servers = serversOf(reader);
   const down = reader.chart.bands.findLast(
     (band) => band.kind === "down" && from <= band.from && band.from <= to && [lane, ...servers].includes(band.lane),
@@ -78,7 +78,7 @@ function earlyLossCause(reader: Reader, { lane, from, to }: Grant): ExplanationS
   return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
 }
 
-function lastRenewal(reader: Reader, grant: Grant): ExplanationStep | undefined {
+function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undefined {
   const { lane, leases } = grant;
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
@@ -91,17 +91,18 @@ function lastRenewal(reader: Reader, grant: Grant): ExplanationStep | undefined 
 }
 
 /** Whether the lock passed to a waiter that never learned of it, such as one that had crashed. */
-function wasUnused({ chart }: Reader, grant: Grant): boolean {
-  const isBelief = (band: Band): boolean => band.kind === "believes" && band.lane === grant.lane && meet(band, grant);
+function wasUnused({ chart }: ChartReader, grant: Grant): boolean {
+  const isBelief = (band: ChartBand): boolean =>
+    band.kind === "believes" && band.lane === grant.lane && intersects(band, grant);
   return chart.lanes[grant.lane]?.kind === "client" && !chart.bands.some(isBelief);
 }
 
-export function expiryTitle(reader: Reader, grant: Grant): Phrase {
+export function expiryTitle(reader: ChartReader, grant: Grant): AnswerPhrase {
   if (reader.chart.lanes[grant.lane]?.kind === "leases") return { says: "whyLeaseExpired" };
   return { says: wasUnused(reader, grant) ? "whyWaiterExpired" : "whyLockExpired", who: reader.id(grant.lane) };
 }
 
-export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
+export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
   const { lane, began, to } = grant;
   const renewal = lastRenewal(reader, grant);
   const from = renewal?.at ?? grant.from;
@@ -127,19 +128,19 @@ export function whyExpired(reader: Reader, grant: Grant, end = reader.serverEven
   return { ...both, steps };
 }
 
-export function grantAt({ chart }: Reader, lane: number, at: Micros): Grant | undefined {
+export function grantAt({ chart }: ChartReader, lane: number, at: Micros): Grant | undefined {
   return chart.grants.findLast((grant) => grant.lane === lane && covers(grant, at));
 }
 
 /** The first message that the client sent on the causal chain that led to this belief. */
-function firstRequestFor(reader: Reader, { lane, began }: Band): number {
+function firstRequestFor(reader: ChartReader, { lane, began }: ChartBand): number {
   const since =
     reader.chart.bands.findLast((band) => band.lane === lane && band.kind === "believes" && band.began < began)?.to ??
     0;
   return reader.chain(began, since).findLast((link) => reader.lane(link) === lane && reader.type(link) === "sent") ?? 0;
 }
 
-export function whyBelieves(reader: Reader, belief: Band): Reasons {
+export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
   const { lane, began, from } = belief;
   const { grants, overlaps, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
@@ -147,7 +148,7 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
     const why = overlaps.find(({ event }) => event === began)?.why;
-    const wrong: Phrase = why === undefined ? { says: "notGranted" } : { says: "overlap", why };
+    const wrong: AnswerPhrase = why === undefined ? { says: "notGranted" } : { says: "overlap", why };
     const woken = reader
       .notesAlong(reader.chain(began))
       .findLast((note) => note.what === "lab-woken" && note.process === who);
@@ -181,7 +182,11 @@ export function whyBelieves(reader: Reader, belief: Band): Reasons {
 }
 
 /** Why a client still believes in a lock that it has lost; undefined if it has not lost one. */
-export function whyStillBelieves(reader: Reader, { lane, began, from }: Band, at: Micros): Reasons | undefined {
+export function whyStillBelieves(
+  reader: ChartReader,
+  { lane, began, from }: ChartBand,
+  at: Micros,
+): Reasons | undefined {
   const own = grantAt(reader, lane, from);
   if (own === undefined || grantAt(reader, lane, at) !== undefined) return undefined;
   const who = reader.id(lane);
@@ -194,11 +199,11 @@ export function whyStillBelieves(reader: Reader, { lane, began, from }: Band, at
 }
 
 /** The write that a stale write overwrote, or would have overwritten. */
-export function writeBefore({ chart }: Reader, { event, client }: ResourceWrite): ResourceWrite | undefined {
+export function writeBefore({ chart }: ChartReader, { event, client }: ResourceWrite): ResourceWrite | undefined {
   return chart.writes.findLast((write) => write.event < event && write.taken && write.client !== client);
 }
 
-export function whyStaleWrite(reader: Reader, write: ResourceWrite): Reasons | undefined {
+export function whyStaleWrite(reader: ChartReader, write: ResourceWrite): Reasons | undefined {
   const { client: who, event, at, taken } = write;
   const victim = writeBefore(reader, write);
   if (victim === undefined) return undefined;

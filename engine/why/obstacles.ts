@@ -2,38 +2,41 @@
  * Finds the fault that prevented something. Causal chains cannot show this: a leader's crash is not on the causal chain
  * of the next election, yet without it there would have been no election.
  */
-import { type Band, type Cut, meet, OPEN, type Stretch } from "../chart/chart.ts";
+import { type ChartBand, type ChartInterval, type Cut, intersects, OPEN } from "../chart/chart.ts";
 import { cell } from "../chart/table.ts";
 import { type ExplanationStep, stepAt } from "./answer.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
 /** The crash, pause or cut that kept `lane` and `others` from communicating for the longest time. */
 export function obstacle(
-  reader: Reader,
+  reader: ChartReader,
   lane: number,
   others: readonly number[],
-  during: Stretch,
+  during: ChartInterval,
 ): ExplanationStep | undefined {
   const { bands, cuts } = reader.chart;
   const joins = (a: number, b: number): boolean =>
     (a === lane && others.includes(b)) || (b === lane && others.includes(a));
-  const outages = bands.filter((band) => isOutage(band) && meet(band, during));
+  const outages = bands.filter((band) => isOutage(band) && intersects(band, during));
   const own = [
     ...outages.filter((band) => band.lane === lane),
-    ...cuts.filter((cut) => joins(cut.sender, cut.receiver) && meet(cut, during)),
+    ...cuts.filter((cut) => joins(cut.sender, cut.receiver) && intersects(cut, during)),
   ];
-  const length = ({ from, to }: Stretch): number => Math.min(to, during.to) - Math.max(from, during.from);
+  const length = ({ from, to }: ChartInterval): number => Math.min(to, during.to) - Math.max(from, during.from);
   const found = own.length > 0 ? own : outages.filter((band) => others.includes(band.lane));
   const [longest] = found.sort((a, b) => length(b) - length(a) || b.from - a.from);
   if (longest !== undefined) return "kind" in longest ? outageStep(reader, longest) : cutStep(reader, longest, lane);
   return losses(reader, joins, during) ?? slowness(reader, [lane, ...others], during);
 }
 
-export function isOutage({ kind }: Band): boolean {
+export function isOutage({ kind }: ChartBand): boolean {
   return kind === "down" || kind === "paused";
 }
 
-export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band): ExplanationStep | undefined {
+export function outageStep(
+  reader: ChartReader,
+  { kind, lane, from, to, began }: ChartBand,
+): ExplanationStep | undefined {
   const who = reader.id(lane);
   if (kind === "paused")
     return stepAt(reader, began, to === OPEN ? { says: "frozen", who } : { says: "freezes", who, span: to - from });
@@ -41,7 +44,7 @@ export function outageStep(reader: Reader, { kind, lane, from, to, began }: Band
 }
 
 /** Describes a partition from its minority side, where the diagram marks it. */
-export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, near: number): ExplanationStep {
+export function cutStep(reader: ChartReader, { began, from, sender, receiver }: Cut, near: number): ExplanationStep {
   const sides = reader.chart.bands.filter((band) => band.kind === "cut" && band.began === began);
   const far = near === sender ? receiver : sender;
   const { lane = near, others = [far] } =
@@ -51,26 +54,26 @@ export function cutStep(reader: Reader, { began, from, sender, receiver }: Cut, 
   return { at: from, lane, phrase: { says: "cutFrom", who, other: idsOf(reader, others) } };
 }
 
-export function idsOf(reader: Reader, lanes: readonly number[]): string {
+export function idsOf(reader: ChartReader, lanes: readonly number[]): string {
   return lanes
     .toSorted((a, b) => a - b)
     .map((lane) => reader.id(lane))
     .join(" ");
 }
 
-export function serversOf({ chart }: Reader, but = -1): number[] {
+export function serversOf({ chart }: ChartReader, but = -1): number[] {
   return chart.lanes.flatMap(({ kind, used }, lane) => (kind === "server" && used && lane !== but ? [lane] : []));
 }
 
 /** The end of the cut, crash or pause that separated two processes, if it ended within this interval. */
 export function reconnection(
-  reader: Reader,
+  reader: ChartReader,
   sender: number,
   receiver: number,
-  { from, to }: Stretch,
+  { from, to }: ChartInterval,
 ): ExplanationStep | undefined {
   const { cuts, bands } = reader.chart;
-  const ended = (one: Stretch): boolean => from <= one.to && one.to <= to;
+  const ended = (one: ChartInterval): boolean => from <= one.to && one.to <= to;
   const cut = cuts.findLast((one) => one.sender === sender && one.receiver === receiver && ended(one));
   const outage = bands.findLast((band) => band.lane === receiver && isOutage(band) && ended(band));
   if (outage !== undefined && outage.to > (cut?.to ?? 0))
@@ -83,9 +86,9 @@ export function reconnection(
 
 /** Messages that were lost, or were still held at the end of the interval. */
 export function losses(
-  reader: Reader,
+  reader: ChartReader,
   joins: (a: number, b: number) => boolean,
-  during: Stretch,
+  during: ChartInterval,
 ): ExplanationStep | undefined {
   const { size, lost, from, to, sentAt, leftAt } = reader.chart.messages;
   const rows: number[] = [];
@@ -105,7 +108,11 @@ export function losses(
 }
 
 /** A slow disk, a clock change or a slow link. */
-function slowness(reader: Reader, lanes: readonly number[], { from, to }: Stretch): ExplanationStep | undefined {
+function slowness(
+  reader: ChartReader,
+  lanes: readonly number[],
+  { from, to }: ChartInterval,
+): ExplanationStep | undefined {
   const isOurs = (id: unknown): boolean => lanes.includes(reader.laneOf(id));
   const note = reader.notesIn(0, to).findLast(({ what, at, process, figures }) => {
     if (what === "disk-waits") return at + Number(figures["ms"]) * 1_000 > from && isOurs(process);

@@ -1,17 +1,17 @@
 /** Checks whether a quorum of servers can communicate at a given time, and lists the faults in the way. */
 import type { Micros } from "../base/units.ts";
 import { covers } from "../chart/chart.ts";
-import type { Phrase, ExplanationStep } from "./answer.ts";
+import type { AnswerPhrase, ExplanationStep } from "./answer.ts";
 import { cutStep, outageStep, serversOf } from "./obstacles.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
 export interface QuorumStatus {
   /** Set if no majority is left. */
-  readonly lost: Phrase | undefined;
+  readonly lost: AnswerPhrase | undefined;
   readonly faults: readonly (ExplanationStep | undefined)[];
 }
 
-export function quorumAt(reader: Reader, at: Micros): QuorumStatus {
+export function quorumAt(reader: ChartReader, at: Micros): QuorumStatus {
   const servers = serversOf(reader);
   const outages = reader.bandsAt(at, "down", "paused").filter(({ lane }) => servers.includes(lane));
   const cuts = reader.chart.cuts.filter(

@@ -1,6 +1,6 @@
 /** Query helpers over a chart's tables: events, causal chains, notes, messages and log entries. */
 import type { Micros } from "../base/units.ts";
-import { type Band, type Chart, covers, isFault, NO_LANE } from "../chart/chart.ts";
+import { type Chart, type ChartBand, covers, isFault, NO_LANE } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { FlightKind, Note } from "../trace/view.ts";
 
@@ -9,10 +9,10 @@ export interface Spot {
   readonly lane: number;
 }
 
-export type Passage = NonNullable<ReturnType<Reader["message"]>>;
-export type EntryCopy = ReturnType<Reader["copy"]>;
+export type ChartMessage = NonNullable<ReturnType<ChartReader["message"]>>;
+export type EntryCopy = ReturnType<ChartReader["copy"]>;
 
-export class Reader {
+export class ChartReader {
   readonly chart: Chart;
   readonly faults: readonly Note[];
 
@@ -99,7 +99,7 @@ export class Reader {
     );
   }
 
-  bandsAt(at: Micros, ...kinds: Band["kind"][]): Band[] {
+  bandsAt(at: Micros, ...kinds: ChartBand["kind"][]): ChartBand[] {
     return this.chart.bands.filter((band) => covers(band, at) && kinds.includes(band.kind));
   }
 
@@ -122,7 +122,7 @@ export class Reader {
   }
 
   /** The message that this event sent, received or lost. */
-  messageOf(event: number): Passage | undefined {
+  messageOf(event: number): ChartMessage | undefined {
     const { sent, ended, size } = this.chart.messages;
     const type = this.type(event);
     if (type === "lost") return this.message(ended.indexOf(event));

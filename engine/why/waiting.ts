@@ -1,19 +1,19 @@
 /** Explains why a client is still waiting for a lock. */
 import type { Micros } from "../base/units.ts";
-import { type Band, covers, meet } from "../chart/chart.ts";
-import { type Phrase, type Reasons, type ExplanationStep, stepAt } from "./answer.ts";
+import { type ChartBand, covers, intersects } from "../chart/chart.ts";
+import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { cutStep, outageStep, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
-import type { Reader } from "./reader.ts";
+import type { ChartReader } from "./reader.ts";
 
-export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Reasons | undefined {
+export function whyWaits(reader: ChartReader, { lane, began }: ChartBand, at: Micros): Reasons | undefined {
   const holder = reader.chart.grants.findLast((grant) => covers(grant, at) && grant.lane !== lane && grant.lane >= 0);
   const [who, other] = [reader.id(lane), reader.id(holder?.lane ?? -1)];
   // Servers that elect no leader, such as Redis, need no majority to expire a key.
   const quorum = reader.chart.bands.some(({ kind }) => kind === "leads") ? quorumAt(reader, at) : undefined;
   const own = hindrance(reader, lane, at, at);
   const holders = holder && hindrance(reader, holder.lane, holder.from, at);
-  const stuck: Phrase | undefined = holders && { says: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
+  const stuck: AnswerPhrase | undefined = holders && { says: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
   const gist = stuck ?? quorum?.lost ?? own?.phrase ?? (holder && { says: "hasLock", who: other });
   if (gist === undefined) return undefined;
   const steps = [
@@ -27,12 +27,12 @@ export function whyWaits(reader: Reader, { lane, began }: Band, at: Micros): Rea
 }
 
 /** The fault that keeps a client from the servers at `at`. A crash after `since` counts: it has forgotten its lock. */
-export function hindrance(reader: Reader, lane: number, since: Micros, at: Micros): ExplanationStep | undefined {
+export function hindrance(reader: ChartReader, lane: number, since: Micros, at: Micros): ExplanationStep | undefined {
   const { bands, cuts } = reader.chart;
   const outage = bands.findLast(
     (band) =>
       band.lane === lane &&
-      (band.kind === "down" ? meet(band, { from: since, to: at }) : band.kind === "paused" && covers(band, at)),
+      (band.kind === "down" ? intersects(band, { from: since, to: at }) : band.kind === "paused" && covers(band, at)),
   );
   if (outage !== undefined) return outageStep(reader, outage);
   const own = cuts.filter((cut) => covers(cut, at) && cut.sender === lane);

@@ -1,13 +1,13 @@
 /** The worker API for the space-time diagram. Only the worker bundle with all systems provides it. */
 import type { Micros } from "../base/units.ts";
-import type { Chart, Wanted } from "../chart/chart.ts";
-import { Charter } from "../chart/charter.ts";
+import { ChartBuilder } from "../chart/builder.ts";
+import type { Chart, ChartRequest } from "../chart/chart.ts";
 import { traceText } from "../chart/trace-text.ts";
 import { chartWithout } from "../chart/without.ts";
 
 export interface Charting {
   /** After about `budgetMs` of real time it returns the virtual time reached instead. Call again to continue. */
-  chart(wanted: Wanted, budgetMs: number): Promise<Chart | Micros>;
+  chart(wanted: ChartRequest, budgetMs: number): Promise<Chart | Micros>;
   without(...wanted: Parameters<typeof chartWithout>): Promise<Chart | null>;
   trace(...wanted: Parameters<typeof traceText>): Promise<Blob>;
 }
@@ -16,7 +16,7 @@ export interface Charting {
 const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export function createCharting(): Charting {
-  const charter = new Charter();
+  const charter = new ChartBuilder();
   return {
     async chart(wanted, budgetMs) {
       await yieldToEventLoop();

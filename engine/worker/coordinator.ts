@@ -15,11 +15,11 @@ import type {
   Coordinator,
   Dispatched,
   Goal,
-  Moment,
   Placement,
-  Recording,
-  Stepped,
+  RunRecording,
+  RunUpdate,
   StepKind,
+  Stepped,
   WorldId,
 } from "./protocol.ts";
 import { WorkerHost } from "./worker-host.ts";
@@ -82,7 +82,7 @@ export function createCoordinator(
     });
   }
 
-  function updateOf({ run, threads, goal }: OpenRun): Moment {
+  function updateOf({ run, threads, goal }: OpenRun): RunUpdate {
     return {
       delta: run.delta(),
       hash: run.hash,
@@ -98,7 +98,7 @@ export function createCoordinator(
   }
 
   /** Going back drops an unrecorded part, and then the page's view of the head is out of date. */
-  function goBack(world: WorldId, move: (run: Run) => void): Promise<Moment> {
+  function goBack(world: WorldId, move: (run: Run) => void): Promise<RunUpdate> {
     return enqueueMove(world, (opened) => {
       const { run } = opened;
       const { head } = run;
@@ -117,7 +117,7 @@ export function createCoordinator(
   }
 
   return {
-    async forgoThreads() {
+    async disableWorkers() {
       workersDisabled = true;
     },
 
@@ -127,7 +127,7 @@ export function createCoordinator(
       commands: readonly Recorded[],
       goal: Goal | null,
       budgetMs = Number.POSITIVE_INFINITY,
-    ): Promise<Moment> {
+    ): Promise<RunUpdate> {
       const run = new Run(spec, commands, undefined, registry);
       const there = goal === null || run.replay(goal.n, goal.at, deadlineIn(budgetMs));
       const before = worlds.get(world);
@@ -176,7 +176,7 @@ export function createCoordinator(
         return { found, moment: updateOf(opened) };
       }),
 
-    foresee: (world, until, last) =>
+    nextHighlight: (world, until, last) =>
       enqueue(world, async ({ run }) => nextHighlight(await run.lookahead(), run.commands, until, last)),
 
     setBreakpoints: (world, labels) =>
@@ -210,7 +210,7 @@ export function createCoordinator(
 
     perform: async (plot) => perform(registry, plot, []).commands,
 
-    recording: (world): Promise<Recording> =>
+    recording: (world): Promise<RunRecording> =>
       enqueue(world, ({ run }) => {
         const { n, at, hash } = run.guard?.end ?? { ...run.position, hash: run.hash };
         return { spec: run.spec, commands: run.commands, at, n, hash, name: run.name, futures: run.branches };

@@ -2,8 +2,8 @@
  * The coordinator for the gateway's page. It owns the WebSocket and drives the clock itself, because a hidden tab gets
  * no animation frames but its workers' timers keep running.
  */
-import { type GatewayStatus, type ServerMessage, REPLACED, type GatewayInput } from "../gateway/protocol.ts";
-import { Session } from "../gateway/session.ts";
+import { type GatewayInput, type GatewayOutput, type GatewayStatus, REPLACED } from "../gateway/protocol.ts";
+import { GatewaySession } from "../gateway/session.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
 import type { Coordinator, WorldId } from "./protocol.ts";
@@ -32,7 +32,7 @@ export function createGatewayCoordinator(
       const session = await enqueue(world, async (opened) => {
         opened.wanted = "inline";
         await opened.run.moveHere();
-        return new Session(opened.run, () => performance.now());
+        return new GatewaySession(opened.run, () => performance.now());
       });
       session.speed = 0;
       sockets.set(world, new GatewaySocket(url, session, () => enqueue(world, () => session.turn()), onStatus));
@@ -59,7 +59,7 @@ export function createGatewayCoordinator(
 }
 
 class GatewaySocket {
-  readonly session: Session;
+  readonly session: GatewaySession;
   readonly #socket: WebSocket;
   #lost: "replaced" | "ended" | null = null;
   #isClosed = false;
@@ -67,14 +67,14 @@ class GatewaySocket {
 
   constructor(
     url: string,
-    session: Session,
-    turn: () => Promise<readonly ServerMessage[]>,
+    session: GatewaySession,
+    turn: () => Promise<readonly GatewayOutput[]>,
     onStatus: (status: GatewayStatus) => unknown,
   ) {
     this.session = session;
     this.#socket = new WebSocket(url);
     this.#socket.onmessage = ({ data }: MessageEvent<string>) => {
-      session.say(JSON.parse(data) as readonly GatewayInput[]);
+      session.receive(JSON.parse(data) as readonly GatewayInput[]);
       this.#wake();
     };
     this.#socket.onopen = () => this.#wake();
@@ -99,16 +99,16 @@ class GatewaySocket {
   }
 
   async #runLoop(
-    turn: () => Promise<readonly ServerMessage[]>,
+    turn: () => Promise<readonly GatewayOutput[]>,
     onStatus: (status: GatewayStatus) => unknown,
   ): Promise<void> {
     let lastStatusKey = "";
     while (!this.#isClosed) {
       this.#send(await turn());
-      const { connections, door, inherited } = this.session.status;
+      const { connections, state, inherited } = this.session.status;
       const second = Math.floor(performance.now() / STATUS_INTERVAL_MS);
-      const statusKey = `${connections > 0} ${this.#lost ?? door} ${inherited.join()} ${second}`;
-      if (statusKey !== lastStatusKey) onStatus({ connections, door: this.#lost ?? door, inherited });
+      const statusKey = `${connections > 0} ${this.#lost ?? state} ${inherited.join()} ${second}`;
+      if (statusKey !== lastStatusKey) onStatus({ connections, state: this.#lost ?? state, inherited });
       lastStatusKey = statusKey;
       let timer: ReturnType<typeof setTimeout> | undefined;
       await new Promise<void>((resolve) => {
@@ -120,7 +120,7 @@ class GatewaySocket {
   }
 
   /** Large responses are sent one by one, because a batch could exceed the maximum string length. */
-  #send(messages: readonly ServerMessage[]): void {
+  #send(messages: readonly GatewayOutput[]): void {
     if (messages.length === 0 || this.#socket.readyState !== WebSocket.OPEN) return;
     const hasLarge = messages.some((one) => one.is === "message" && one.bytes.length > LARGE_BYTES);
     for (const batch of hasLarge ? messages.map((one) => [one]) : [messages]) this.#socket.send(JSON.stringify(batch));

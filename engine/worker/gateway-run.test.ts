@@ -1,8 +1,8 @@
 /** The page's side of the gateway: a session and the page's own calls on one run. */
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
-import { replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts";
 import { BoundedRecord } from "../gateway/bounded-record.ts";
+import { replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts";
 import { FILE_LIMITS, runFileOf, type RunLimits } from "../scenario/run-file.ts";
 import type { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
@@ -74,7 +74,7 @@ describe("a full record", () => {
     await page.seek(WORLD, run.head.at - 1);
     await test.pass(20);
     expect((await page.stepBack(WORLD, "event")).delta.n).toBeLessThanOrEqual(record.n);
-    expect(test.session.status.door).toBe("past");
+    expect(test.session.status.state).toBe("past");
   });
 
   it("a new branch is served without a record, and the old branch keeps its recorded part", async () => {
@@ -126,9 +126,9 @@ describe("faults on a slot", () => {
   it("count as inherited by another process until they end, but not by one that reconnects", async () => {
     const { page, test } = await start();
     await page.dispatch(WORLD, { type: "cut", links });
-    await test.say({ do: "open", connection: 3, to: N1, name: "A", instance: 1 }, 1);
+    await test.sendInput({ do: "open", connection: 3, to: N1, name: "A", instance: 1 }, 1);
     expect(test.session.status.inherited).toEqual([]);
-    await test.say({ do: "open", connection: 4, to: N1, name: "A", instance: 9 }, 1);
+    await test.sendInput({ do: "open", connection: 4, to: N1, name: "A", instance: 9 }, 1);
     expect([test.session.status.inherited, test.inheritors]).toEqual([[P1], ["A"]]);
     await page.dispatch(WORLD, { type: "mend", links });
     await test.pass(20);

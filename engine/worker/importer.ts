@@ -2,11 +2,11 @@
  * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
  */
 import { maskedRun } from "../gateway/masked-run.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
 import { markMessages } from "../scenario/marks.ts";
+import type { SystemRegistry } from "../scenario/registry.ts";
 import { retell } from "../scenario/retell.ts";
+import { compareBranches } from "../story/compare-branches.ts";
 import { replayOf } from "../story/excerpt.ts";
-import { forkOf } from "../story/fork.ts";
 import { momentOf, recordReplay } from "../story/record-replay.ts";
 import type { Importer } from "./protocol.ts";
 
@@ -16,7 +16,7 @@ export function createImporter(registry: SystemRegistry): Importer {
     mask: async (run) => maskedRun(registry, run),
     retell: async (request) => retell(registry, request),
     replayOf: async (run, excerpt) => replayOf(registry, run, excerpt),
-    forkOf: async (runs, origin, until) => forkOf(registry, runs, origin, until),
+    forkOf: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
     recordReplay: async (plot, own) => recordReplay(registry, plot, own),
     momentOf: async (plot, own, at) => momentOf(registry, plot, own, at),
   };

@@ -1,7 +1,7 @@
 /** The worker side of one simulated process. It holds all volatile state, which is lost when the worker terminates. */
 import { present } from "../base/assert.ts";
 import { describeError, NO_RNG, RecordedProcess } from "../sim/host.ts";
-import type { Build } from "../sim/process.ts";
+import type { ProcessFactory } from "../sim/process.ts";
 import { ListSender } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 
@@ -11,7 +11,7 @@ export interface ThreadScope {
   postMessage(answer: FromThread): void;
 }
 
-export function runProcessThread(scope: ThreadScope, build: Build): void {
+export function runProcessThread(scope: ThreadScope, build: ProcessFactory): void {
   let process: RecordedProcess | null = null;
   let lists = new ListSender();
 

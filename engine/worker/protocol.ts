@@ -4,22 +4,22 @@
  */
 import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
-import type { SkippedFault } from "../verify/injector.ts";
-import type { RunSpec } from "../scenario/config.ts";
 import type { Branches } from "../scenario/branches.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import type { StepKind } from "../scenario/execution.ts";
 import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
 import type { Marked } from "../scenario/marks.ts";
-import type { RerunResult, RerunRequest } from "../scenario/retell.ts";
-import type { StepKind } from "../scenario/live.ts";
+import type { RerunRequest, RerunResult } from "../scenario/retell.ts";
 import type { RecordedStory } from "../scenario/stories/story.ts";
-import type { Command, Recorded, Refusal } from "../sim/command.ts";
-import type { Replay, RecordedAction } from "../story/replay.ts";
+import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
+import type { ForkComparison } from "../story/compare-branches.ts";
 import type { Excerpt } from "../story/excerpt.ts";
-import type { Fork } from "../story/fork.ts";
+import type { RecordedAction, Replay } from "../story/replay.ts";
 import type { Plot } from "../story/story.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { Delta, Note } from "../trace/view.ts";
+import type { SkippedFault } from "../verify/injector.ts";
 
 export type { BreakpointHit, StepKind };
 
@@ -29,7 +29,7 @@ export type WorldId = string;
 export type Placement = "workers" | "inline";
 
 /** A complete run and the current position in it. */
-export interface Recording extends Branches {
+export interface RunRecording extends Branches {
   readonly spec: RunSpec;
   /** Includes commands after the current position. */
   readonly commands: readonly Recorded[];
@@ -47,7 +47,7 @@ export interface Goal {
 }
 
 /** The state of a run after a call. */
-export interface Moment {
+export interface RunUpdate {
   readonly delta: Delta;
   readonly hash: string;
   /** The furthest time reached, which the timeline shows as "now". */
@@ -70,16 +70,16 @@ export interface Moment {
 
 export interface Dispatched {
   /** Why the command was rejected, or null. */
-  readonly refused: Refusal | null;
+  readonly refused: CommandRefusal | null;
   /** The story's remaining faults that this command made invalid. */
   readonly leftOut?: readonly SkippedFault[];
-  readonly moment: Moment;
+  readonly moment: RunUpdate;
 }
 
 export interface Stepped {
   /** False if the step's target does not occur within a virtual minute. The run has then not moved. */
   readonly found: boolean;
-  readonly moment: Moment;
+  readonly moment: RunUpdate;
 }
 
 /** Only the worker bundle with all systems provides these calls. */
@@ -87,16 +87,16 @@ export interface Importer {
   /** Adds marks that identify the commands' messages in another engine version. */
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
   /** Returns the current branch with the values and passwords of external clients masked. */
-  mask(run: Recording): Promise<Recording>;
+  mask(run: RunRecording): Promise<RunRecording>;
   /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
   retell(request: RerunRequest): Promise<RerunResult | null>;
   /** Records a replay of a whole story, including the user's actions. */
   recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
   /** Returns that story as a shareable run, positioned at story time `at`. */
-  momentOf(plot: Plot, own: readonly RecordedAction[], at: Micros): Promise<Recording>;
+  momentOf(plot: Plot, own: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
   replayOf(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
   /** Compares two branches up to `until`, with times relative to `origin`. */
-  forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<Fork>;
+  forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<ForkComparison>;
 }
 
 export interface Coordinator extends Partial<Importer> {
@@ -107,13 +107,13 @@ export interface Coordinator extends Partial<Importer> {
     commands: readonly Recorded[],
     goal: Goal | null,
     budgetMs?: number,
-  ): Promise<Moment>;
+  ): Promise<RunUpdate>;
   /** Runs opened after this call keep their members inline, to save memory in an iframe. */
-  forgoThreads?(): Promise<void>;
+  disableWorkers?(): Promise<void>;
   /** Continues the replay to the link's position for about `budgetMs`. Any other call that moves the run cancels it. */
-  replay(world: WorldId, budgetMs: number): Promise<Moment>;
+  replay(world: WorldId, budgetMs: number): Promise<RunUpdate>;
   /** Runs to virtual time `to`, but returns early after about `budgetMs` of real time. */
-  advance(world: WorldId, to: Micros, budgetMs: number): Promise<Moment>;
+  advance(world: WorldId, to: Micros, budgetMs: number): Promise<RunUpdate>;
   /**
    * Executes a command at the current position. In the past, this starts a new branch.
    *
@@ -121,22 +121,22 @@ export interface Coordinator extends Partial<Importer> {
    */
   dispatch(world: WorldId, command: Command, plot?: Plot): Promise<Dispatched>;
   /** Finds the next event to show in slow motion, after `last` and up to `until`. Does not move the run. */
-  foresee(world: WorldId, until: Micros, last: Note | null): Promise<Highlight | null>;
+  nextHighlight(world: WorldId, until: Micros, last: Note | null): Promise<Highlight | null>;
   step(world: WorldId, kind: StepKind): Promise<Stepped>;
   /** Sets the step labels at which lab programs stop the run. */
   setBreakpoints(world: WorldId, labels: readonly string[]): Promise<void>;
   /** Moves back to just after the previous `kind`, by replaying from a checkpoint. */
-  stepBack(world: WorldId, kind: StepKind): Promise<Moment>;
+  stepBack(world: WorldId, kind: StepKind): Promise<RunUpdate>;
   /** Moves to any time up to `headAt`. */
-  seek(world: WorldId, at: Micros): Promise<Moment>;
+  seek(world: WorldId, at: Micros): Promise<RunUpdate>;
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
-  place(world: WorldId, placement: Placement): Promise<Moment>;
+  place(world: WorldId, placement: Placement): Promise<RunUpdate>;
   /** Renames, adds or deletes branches. Does not move the run. */
-  setBranches(world: WorldId, futures: Branches): Promise<Moment>;
+  setBranches(world: WorldId, futures: Branches): Promise<RunUpdate>;
   /** Swaps the current branch with this one and moves to the point where they diverge. */
-  switchBranch(world: WorldId, branch: number): Promise<Moment>;
+  switchBranch(world: WorldId, branch: number): Promise<RunUpdate>;
   /** If the run has continued past a full record, the position returned is the record's end. */
-  recording(world: WorldId): Promise<Recording>;
+  recording(world: WorldId): Promise<RunRecording>;
   /** Parses the members' disks on each call, so call it at most a few times a second. */
   disks(world: WorldId): Promise<readonly DiskView[]>;
   /** Converts a story's plot into a command log. */

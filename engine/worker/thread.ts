@@ -1,12 +1,12 @@
 /** Messages between `WorkerHost` and a process's worker. A response carries the `call` number of its request. */
 import type { RngState } from "../base/rng.ts";
 import type { StepResult } from "../sim/host.ts";
-import type { Input, ProcessSpec, Stamp } from "../sim/process.ts";
+import type { ProcessInput, ProcessSpec, Stamp } from "../sim/process.ts";
 
 export type ToThread =
   | { readonly type: "start"; readonly spec: ProcessSpec; readonly rng: RngState }
   | { readonly type: "restore"; readonly spec: ProcessSpec; readonly checkpoint: unknown }
-  | { readonly type: "step"; readonly call: number; readonly inputs: readonly Input[]; readonly stamp: Stamp }
+  | { readonly type: "step"; readonly call: number; readonly inputs: readonly ProcessInput[]; readonly stamp: Stamp }
   | { readonly type: "checkpoint"; readonly call: number }
   /** A readiness check. */
   | { readonly type: "hello"; readonly call: number };

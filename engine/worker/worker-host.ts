@@ -10,7 +10,7 @@ import type { RngState } from "../base/rng.ts";
 import type { RemoteHost } from "../scenario/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { NO_RNG, RecordedProcess, type StepResult } from "../sim/host.ts";
-import type { Build, Input, ProcessSpec, Stamp } from "../sim/process.ts";
+import type { ProcessFactory, ProcessInput, ProcessSpec, Stamp } from "../sim/process.ts";
 import { ListReceiver, withWholeLists } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 
@@ -92,7 +92,7 @@ class Thread {
 export class WorkerHost implements RemoteHost {
   readonly #make: () => Worker;
   /** For the clients, which stay in this thread. */
-  readonly #build: Build;
+  readonly #build: ProcessFactory;
   readonly #threads = new Map<ProcessId, Thread>();
   readonly #here = new Map<ProcessId, RecordedProcess>();
   /** Idle workers. */
@@ -101,7 +101,7 @@ export class WorkerHost implements RemoteHost {
   #ended = false;
   readonly #watch: ReturnType<typeof setInterval>;
 
-  constructor(make: () => Worker, build: Build) {
+  constructor(make: () => Worker, build: ProcessFactory) {
     this.#make = make;
     this.#build = build;
     this.#watch = setInterval(() => {
@@ -148,12 +148,12 @@ export class WorkerHost implements RemoteHost {
     this.#threads.delete(id);
   }
 
-  step(id: ProcessId, inputs: readonly Input[], stamp: Stamp): StepResult | Promise<StepResult> {
+  step(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): StepResult | Promise<StepResult> {
     const here = this.#here.get(id);
     return here === undefined ? this.#stepThere(id, inputs, stamp) : here.step(inputs, stamp);
   }
 
-  async #stepThere(id: ProcessId, inputs: readonly Input[], stamp: Stamp): Promise<StepResult> {
+  async #stepThere(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): Promise<StepResult> {
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
     const answer = await thread.request((call) => ({ type: "step", call, inputs, stamp }), TIMEOUT_TICKS);
     if (answer?.type === "stepped") return answer.result;

@@ -1,10 +1,10 @@
 /** Runs the stories for the build. */
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { ALL_STORIES, COURSE } from "../../engine/story/catalog.ts";
-import type { Replay } from "../../engine/story/replay.ts";
-import type { Outcome } from "../../engine/story/outcome/outcome.ts";
+import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
+import type { Replay } from "../../engine/story/replay.ts";
 import type { ScriptedStory } from "../../engine/story/story.ts";
 
 export { COURSE };
@@ -18,7 +18,7 @@ export function replayOf(story: ScriptedStory): BuiltReplay {
   return { story, replay: recordReplay(ALL_SYSTEMS, story) };
 }
 
-export function outcomes(): Outcome[] {
+export function outcomes(): RunOutcome[] {
   return ALL_STORIES.map((story) => {
     try {
       return outcomeOf(story);

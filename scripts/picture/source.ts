@@ -1,7 +1,7 @@
 /** Resolves the arguments of `npm run picture` (a story id, link or run file, and a time range) to drawable scenery. */
 import { existsSync, openAsBlob } from "node:fs";
+import { type Clip, clipOf, plainClip } from "../../app/features/export/clip.ts";
 import { runTitle } from "../../app/features/export/run-title.ts";
-import { plainClip, type Clip, clipOf } from "../../app/features/export/clip.ts";
 import type { Lang } from "../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { isAsWritten, storyNamed } from "../../app/playback/live/stories.ts";
@@ -10,7 +10,7 @@ import { decodeLink } from "../../app/shared/link/link.ts";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { describeFileProblem } from "../../app/views/panels/messages.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
-import { chapterOf, type ScriptedStory, type Span, type Story } from "../../engine/replay.ts";
+import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../engine/replay.ts";
 import { retell } from "../../engine/scenario/retell.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
@@ -33,7 +33,7 @@ export interface PictureRequest {
 
 interface Found {
   readonly clip: Clip;
-  readonly span: Span;
+  readonly span: TimeSpan;
 }
 
 /** A run without scenes. Its times are the run's own. */
@@ -58,11 +58,11 @@ function ofScript(story: ScriptedStory, request: PictureRequest): Found {
   const named = Number(/scene:(\d+)/.exec(`${request.from} ${request.to}`)?.[1] ?? 1) - 1;
   if (!(named in script.scenes)) throw new Error(`${story.id} has the scenes 1 to ${script.scenes.length}.`);
   const { replay, chapter } = solved(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
-  const marks = new Map<string, Span>();
+  const marks = new Map<string, TimeSpan>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
-  for (const { index, from, to, soAt, hasStill } of chapter.scenes)
+  for (const { index, from, to, stillTime, hasStill } of chapter.scenes)
     if (index !== null)
-      marks.set(`scene:${index + 1}`, { from, to: request.still && hasStill ? soAt : Math.max(from, to - 1) });
+      marks.set(`scene:${index + 1}`, { from, to: request.still && hasStill ? stillTime : Math.max(from, to - 1) });
   const to = request.to ?? (request.still ? "poster" : undefined);
   return { clip: clipOf(script, replay, chapter), span: spanOf({ ...request, to }, chapter, marks) };
 }
@@ -96,15 +96,15 @@ async function read(source: string): Promise<Plain> {
   return { spec, commands, endsAt: at, story, isEdited: story !== undefined && !isAsWritten(story, spec, commands) };
 }
 
-const instant = (at: Micros): Span => ({ from: at, to: at });
+const instant = (at: Micros): TimeSpan => ({ from: at, to: at });
 
 function spanOf(
   { from = "start", to = "verdict", still }: PictureRequest,
-  whole: Span,
-  own: ReadonlyMap<string, Span>,
-): Span {
+  whole: TimeSpan,
+  own: ReadonlyMap<string, TimeSpan>,
+): TimeSpan {
   const marks = new Map([["start", instant(whole.from)], ...own, ["verdict", instant(whole.to)]]);
-  const momentOf = (word: string): Span => {
+  const momentOf = (word: string): TimeSpan => {
     const moment = marks.get(word) ?? instant(Math.round(Number(word) * SECOND));
     if (whole.from <= moment.from && moment.to <= whole.to) return moment;
     const names = [...marks.keys()].join(", ");

@@ -57,7 +57,7 @@ function indexOf(stories, loader) {
 /**
  * `virtual:cases` lets an embed draw a case's poster and state its verdict without starting an engine.
  *
- * @param {readonly import("../../engine/outcomes.ts").Outcome[]} outcomes
+ * @param {readonly import("../../engine/outcomes.ts").RunOutcome[]} outcomes
  * @returns {import("vite").Plugin}
  */
 export function cases(outcomes) {

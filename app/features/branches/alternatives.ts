@@ -2,7 +2,7 @@
 import type { Both } from "../../../engine/index.ts";
 import {
   type Chapter,
-  isAsMeant,
+  isSuggestedAction,
   type Localized,
   type Plot,
   plotOf,
@@ -41,7 +41,7 @@ const without = (kind: ActionKind): Localized => localized(({ deeds }) => deeds[
 
 export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): Alternative[] {
   const currentBranch = story.script.scenes[position.chapter.first]?.future;
-  const here = { plot: plotOf(story, currentBranch), own: position.replay.own };
+  const here = { plot: plotOf(story, currentBranch), own: position.replay.userActions };
   const tries = userAlternatives(here, position);
   return isAtEnd
     ? [...tries, ...scriptedAlternatives(story, currentBranch, here, position), ...withoutFault(here)]
@@ -55,7 +55,7 @@ function withActions(label: Localized, here: BranchPlan, own: readonly RecordedA
 function userAlternatives(here: BranchPlan, { replay, chapter, undone }: StoryPosition): Alternative[] {
   const turn = chapter.scenes.findLast((scene) => scene.turn?.doneBy)?.turn;
   const done = turn?.doneBy;
-  const command = turn && done && !isAsMeant(turn, done.command) && solutionOf(turn, replay, done.at - 1);
+  const command = turn && done && !isSuggestedAction(turn, done.command) && solutionOf(turn, replay, done.at - 1);
   const tried =
     undone === null
       ? []

@@ -1,16 +1,16 @@
 /** Lists the facts about one branch at one time, the most serious first. */
 import { clientName, type Micros } from "../../../engine/index.ts";
 import {
+  activeLeader,
   callsAt,
-  type Replay,
   firstAt,
-  type Fork,
+  type ForkComparison,
   hasFile,
-  heardLeader,
   hostsAt,
   isStale,
   primaryAt,
   programsAt,
+  type Replay,
   rowAt,
   serversAt,
   storeAt,
@@ -31,7 +31,12 @@ export interface Aspect {
   readonly isAnomaly?: boolean;
 }
 
-export function aspectsOf({ replays, broken }: Fork, side: 0 | 1, at: Micros, strings: BranchStrings): Aspect[] {
+export function aspectsOf(
+  { replays, broken }: ForkComparison,
+  side: 0 | 1,
+  at: Micros,
+  strings: BranchStrings,
+): Aspect[] {
   const [replay, violation] = [replays[side], broken[side]];
   const rules = { id: "rules", kind: "rules", name: strings.rules, is: strings.hold } as const;
   return [
@@ -63,7 +68,7 @@ function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings
 function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): Aspect[] {
   const stage = stringsFor(strings.stage, replay);
   const holders = holderNames(stage, replay, at);
-  const isForOne = replay.lab?.prize === "lock" || replay.lab?.prize === "lead";
+  const isForOne = replay.lab?.goal === "lock" || replay.lab?.goal === "lead";
   const isAnomaly = isForOne && overlapIn(replay) <= at;
   const overlap = {
     id: "overlap",
@@ -133,7 +138,7 @@ function ofServers(replay: Replay, at: Micros, { stage, nobody }: BranchStrings)
         serverAspect(id, liveness === "running" ? stage.lab.hosts[role] : stage.roles[liveness]),
       ),
     ];
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   return [
     {
       id: "leader",

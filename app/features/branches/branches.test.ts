@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { both, DEFAULT_CONFIG, present, SECOND } from "../../../engine/index.ts";
+import { activeLeader, cutOff, type RecordedAction } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { COURSE } from "../../../engine/story/catalog.ts";
-import { forkOf } from "../../../engine/story/fork.ts";
+import { compareBranches } from "../../../engine/story/compare-branches.ts";
 import { momentOf, recordReplay } from "../../../engine/story/record-replay.ts";
 import { solved } from "../../../engine/story/solved.ts";
-import { cutOff, heardLeader, type RecordedAction } from "../../../engine/replay.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "./alternatives.ts";
 import { aspectsAt } from "./difference.ts";
-import { comparisonImages, comparisonOf } from "./images.ts";
 import { rowsOf } from "./forked-lanes.ts";
-import { nameOf } from "./names.ts";
+import { comparisonImages, comparisonOf } from "./images.ts";
 import { MESSAGES } from "./messages.ts";
+import { nameOf } from "./names.ts";
 
 await loadLang("en");
 const storyOf = (id: string) =>
@@ -30,7 +30,7 @@ function click(id: string, label: string, deeds: readonly RecordedAction[] = [])
     label,
   );
   const runs = both(plans, ({ plot, own }) => momentOf(ALL_SYSTEMS, plot, own, replay.endsAt));
-  const fork = forkOf(ALL_SYSTEMS, runs, story.startsAt, story.startsAt + replay.endsAt);
+  const fork = compareBranches(ALL_SYSTEMS, runs, story.startsAt, story.startsAt + replay.endsAt);
   const comparison = comparisonOf(fork, MESSAGES.en);
   return {
     ...comparison,
@@ -71,7 +71,7 @@ describe("a fence", () => {
 
 it("a leader that is cut off is, to the others, one that has crashed", () => {
   const replay = recordReplay(ALL_SYSTEMS, storyOf("crash-the-leader"));
-  const { id } = present(heardLeader(replay, SECOND), "a leader");
+  const { id } = present(activeLeader(replay, SECOND), "a leader");
   const { difference, forked } = click("crash-the-leader", "Go back and crash it", [
     { at: SECOND, command: cutOff(id, replay) },
   ]);
@@ -92,7 +92,7 @@ it("a rule names both futures, whatever else is set with it", () => {
 
 it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {
   const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
-  const fork = forkOf(ALL_SYSTEMS, [run, run], 0, 86_400 * SECOND, 500);
-  expect(fork).toMatchObject({ isCut: true, partsAt: null });
+  const fork = compareBranches(ALL_SYSTEMS, [run, run], 0, 86_400 * SECOND, 500);
+  expect(fork).toMatchObject({ isTruncated: true, divergesAt: null });
   expect(comparisonOf(fork, MESSAGES.en).difference.headline).toBe("Nothing differs.");
 });

@@ -1,7 +1,7 @@
 /** The side-by-side comparison of two branches, for both stories and the sandbox. */
 import { type ReactNode, useMemo, useState } from "react";
 import { type Both, both, MS } from "../../../engine/index.ts";
-import type { Fork } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/replay.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
@@ -9,13 +9,13 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { dataUrlOf, imageBlob } from "../export/canvas.ts";
 import css from "./branches.module.css";
 import { aspectsAt } from "./difference.ts";
-import { comparisonImages, type ComparisonData, comparisonOf } from "./images.ts";
 import { rowsOf } from "./forked-lanes.ts";
-import { formatTime, type BranchStrings } from "./messages.ts";
+import { type ComparisonData, comparisonImages, comparisonOf } from "./images.ts";
+import { type BranchStrings, formatTime } from "./messages.ts";
 
 interface Props {
   /** Undefined while the branches are being simulated. */
-  readonly fork: Fork | Error | undefined;
+  readonly fork: ForkComparison | Error | undefined;
   readonly names: Both<string>;
   readonly strings: BranchStrings;
   readonly children?: ReactNode;
@@ -32,7 +32,7 @@ export function BranchComparison({ fork, names, strings, children }: Props) {
         <h2>{comparison?.difference.headline ?? (fork === undefined ? strings.working : strings.failed)}</h2>
         <p>
           {comparison?.difference.count}{" "}
-          {comparison?.fork.isCut === true ? strings.cut(formatTime(strings, comparison.fork.to)) : null}
+          {comparison?.fork.isTruncated === true ? strings.cut(formatTime(strings, comparison.fork.to)) : null}
         </p>
       </div>
       {comparison === null ? (

@@ -1,9 +1,9 @@
 /** Summarises how the outcomes of two branches differ. */
 import { type Both, both, type Micros, type ResourceWrite } from "../../../engine/index.ts";
-import type { Fork } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/replay.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
+import { type BranchStrings, formatTime } from "./messages.ts";
 import { processName } from "./names.ts";
-import { formatTime, type BranchStrings } from "./messages.ts";
 
 export interface Difference {
   readonly headline: string;
@@ -16,8 +16,8 @@ export interface Difference {
 
 const SHOWN_MAX = 3;
 
-export function differenceOf(fork: Fork, strings: BranchStrings): Difference {
-  const { same, messages, partsAt } = fork;
+export function differenceOf(fork: ForkComparison, strings: BranchStrings): Difference {
+  const { same, messages, divergesAt } = fork;
   const ends = both(
     fork.replays,
     (_, side) => new Map(aspectsOf(fork, side, fork.to, strings).map((one) => [one.id, one])),
@@ -32,9 +32,9 @@ export function differenceOf(fork: Fork, strings: BranchStrings): Difference {
   return {
     headline: headlineOf(fork, writes.length, first ? pairOf(first) : [], differing.some(isSerious), strings),
     count:
-      partsAt === null
+      divergesAt === null
         ? strings.allSame(same)
-        : strings.someSame(same, Math.max(...messages), formatTime(strings, partsAt)),
+        : strings.someSame(same, Math.max(...messages), formatTime(strings, divergesAt)),
     about: differing.length > 0 ? differing.slice(0, SHOWN_MAX) : all.slice(1, 2),
     write: writes.length === 1 ? writes[0] : undefined,
   };
@@ -45,7 +45,7 @@ function differ(a: Aspect | undefined, b: Aspect | undefined): boolean {
 }
 
 function headlineOf(
-  fork: Fork,
+  fork: ForkComparison,
   answers: number,
   mostSerious: readonly (Aspect | undefined)[],
   isSerious: boolean,
@@ -61,7 +61,7 @@ function headlineOf(
   return strings.comesTo[isSerious && first.kind === "file" ? "lost" : first.kind];
 }
 
-function differingWrites({ replays }: Fork): Both<ResourceWrite>[] {
+function differingWrites({ replays }: ForkComparison): Both<ResourceWrite>[] {
   return replays[0].writes.flatMap((write) => {
     const twin = replays[1].writes.find(({ at, client }) => at === write.at && client === write.client);
     return twin === undefined || twin.taken === write.taken ? [] : [[write, twin] as const];
@@ -70,7 +70,7 @@ function differingWrites({ replays }: Fork): Both<ResourceWrite>[] {
 
 /** The values of these facts in one branch at a given time. */
 export function aspectsAt(
-  fork: Fork,
+  fork: ForkComparison,
   side: 0 | 1,
   at: Micros,
   about: readonly Aspect[],

@@ -1,16 +1,16 @@
 /** Draws the fork diagram: a card for the shared state, which splits into a card for each branch's outcome. */
 import { type Both, both, type Micros } from "../../../engine/index.ts";
-import type { Fork } from "../../../engine/replay.ts";
-import { type Rect, circle, cross, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
+import type { ForkComparison } from "../../../engine/replay.ts";
+import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { DrawStyle } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
 import { type Aspect, aspectsOf } from "./aspects.ts";
-import { type Difference, aspectsAt } from "./difference.ts";
-import { formatTime, type BranchStrings } from "./messages.ts";
+import { aspectsAt, type Difference } from "./difference.ts";
+import { type BranchStrings, formatTime } from "./messages.ts";
 
 export interface Ends {
-  readonly fork: Fork;
+  readonly fork: ForkComparison;
   readonly difference: Difference;
   readonly names: Both<string>;
   readonly strings: BranchStrings;
@@ -69,7 +69,7 @@ function drawShared(
   ringX: number,
 ): Shapes {
   const [write] = difference.write ?? [];
-  const sentAt = fork.replays[0].trips.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
+  const sentAt = fork.replays[0].messages.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
   const writer =
     sentAt === undefined ? [] : aspectsOf(fork, 0, sentAt, strings).filter(({ id }) => id === write?.client);
   const [right, y] = [box.x + box.width, box.y + box.height / 2];

@@ -1,7 +1,7 @@
 /** Merges the timeline lanes of two branches, and finds where each lane diverges. */
 import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
-import type { Fork } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import type { StoryBand } from "../../views/story/timeline/lane.ts";
 import type { BranchStrings } from "./messages.ts";
@@ -16,7 +16,7 @@ export interface ForkedLane {
 /** The number of times at which a lease's remaining time is compared. */
 const LEVELS = 200;
 
-export function forkedLanes({ replays, to }: Fork, strings: BranchStrings): ForkedLane[] {
+export function forkedLanes({ replays, to }: ForkComparison, strings: BranchStrings): ForkedLane[] {
   const lanes = both(replays, (replay) => lanesOf(replay, strings.stage));
   return [...new Set(lanes.flat().map(({ name }) => name))].map((name) => {
     const bands = both(lanes, (all) => all.filter((lane) => lane.name === name).flatMap((lane) => lane.bands));
@@ -30,12 +30,12 @@ const keyOf = ({ kind, from, label }: StoryBand): string => `${kind} ${from} ${l
 function agreeUntil(bands: readonly StoryBand[], others: readonly StoryBand[]): Micros {
   const twins = new Map(others.map((band) => [keyOf(band), band]));
   return bands.reduce(
-    (first, band) => Math.min(first, partsAt(band, twins.get(keyOf(band)))),
+    (first, band) => Math.min(first, divergesAt(band, twins.get(keyOf(band)))),
     Number.POSITIVE_INFINITY,
   );
 }
 
-function partsAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined): Micros {
+function divergesAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined): Micros {
   if (twin === undefined) return from;
   const end = Math.min(to, twin.to);
   const drained =

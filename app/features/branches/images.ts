@@ -1,6 +1,6 @@
 /** Builds the SVG images of a branch comparison: two for the page, and one with a headline for export. */
 import type { Both, Micros } from "../../../engine/index.ts";
-import type { Fork } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/replay.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import { joined, type Shapes, tag } from "../../shared/draw/svg.ts";
 import { drawPlayhead } from "../export/draw/lanes.ts";
@@ -14,10 +14,10 @@ import type { BranchStrings } from "./messages.ts";
 
 export type ComparisonData = ReturnType<typeof comparisonOf>;
 
-export function comparisonOf(fork: Fork, strings: BranchStrings) {
+export function comparisonOf(fork: ForkComparison, strings: BranchStrings) {
   const lanes = forkedLanes(fork, strings);
   // Replay times are rounded up, so the previous sample is the last at which both branches are known to agree.
-  const first = Math.min(fork.partsAt ?? fork.to, ...lanes.flatMap(({ forksAt }) => forksAt ?? []));
+  const first = Math.min(fork.divergesAt ?? fork.to, ...lanes.flatMap(({ forksAt }) => forksAt ?? []));
   return {
     fork,
     strings,

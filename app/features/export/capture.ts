@@ -1,12 +1,12 @@
 /** Takes images of a playback. */
 import { present } from "../../../engine/index.ts";
-import type { Localized, Span } from "../../../engine/replay.ts";
+import type { Localized, TimeSpan } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./canvas.ts";
+import { type Clip, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import { runTitle } from "./run-title.ts";
-import { imageAt, plainClip, type Clip, STILL_SECONDS } from "./clip.ts";
 
 export interface StillOptions extends Appearance {
   readonly as: "svg" | "png";
@@ -18,7 +18,7 @@ export interface StillOptions extends Appearance {
  * @param span counted from the playback's origin
  * @param seconds how long the span plays, for a run that has no scenes to set its pace
  */
-export async function captureSpan(playback: Playback, span: Span, lang: Lang, seconds: number): Promise<Clip> {
+export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang, seconds: number): Promise<Clip> {
   const { narration } = playback.info();
   const replay = await playback.replay(span);
   if (narration === undefined) return plainClip(await titleOf(playback, lang), replay, span, seconds);

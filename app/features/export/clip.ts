@@ -5,30 +5,30 @@
 import { range } from "d3-array";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import {
+  activeLeader,
   type Chapter,
-  heardLeader,
   hostsAt,
   instantAt,
   type Localized,
   playbackTimeAt,
   type Replay,
-  type Script,
   segmentAt,
   type ShownScene,
-  type Span,
+  type StoryScript,
   type TimeScale,
   timeScaleOf,
+  type TimeSpan,
 } from "../../../engine/replay.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { playbackAxis } from "../../shared/draw/lanes.ts";
 import { cellOf, joined, type Rect, type Shapes } from "../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../views/story/stage/server-state.ts";
 import { framed, type ImageFrame, WIDE } from "./draw/frame.ts";
-import { drawLogs, drawStore } from "./draw/server-data.ts";
 import { cachedLanes, drawLanes, drawPlayhead } from "./draw/lanes.ts";
-import { type Appearance, type DrawStyle, drawStyleOf } from "./draw/style.ts";
 import { drawPrograms } from "./draw/programs.ts";
+import { drawLogs, drawStore } from "./draw/server-data.ts";
 import { drawServers } from "./draw/servers.ts";
+import { type Appearance, type DrawStyle, drawStyleOf } from "./draw/style.ts";
 
 export interface Clip {
   readonly title: Localized;
@@ -37,7 +37,7 @@ export interface Clip {
   readonly scenes: readonly ShownScene[];
 }
 
-export function clipOf(script: Script, replay: Replay, chapter: Chapter): Clip {
+export function clipOf(script: StoryScript, replay: Replay, chapter: Chapter): Clip {
   return { title: chapter.heading, replay, timeScale: timeScaleOf(chapter, script.speed), scenes: chapter.scenes };
 }
 
@@ -46,8 +46,8 @@ export const PLAIN_SECONDS = 10;
 /** A still image has no time limit, so every message in flight is drawn, however fast. */
 export const STILL_SECONDS = 1e9;
 
-export function plainClip(title: Localized, replay: Replay, { from, to }: Span, lasts = PLAIN_SECONDS): Clip {
-  return { title, replay, timeScale: [{ from, to, scene: 0, starts: 0, lasts, bend: null }], scenes: [] };
+export function plainClip(title: Localized, replay: Replay, { from, to }: TimeSpan, lasts = PLAIN_SECONDS): Clip {
+  return { title, replay, timeScale: [{ from, to, scene: 0, starts: 0, lasts, speedChange: null }], scenes: [] };
 }
 
 export function imageAt(clip: Clip, at: Micros, appearance: Appearance, frame = WIDE): string {
@@ -57,12 +57,12 @@ export function imageAt(clip: Clip, at: Micros, appearance: Appearance, frame = 
 export const VIDEO_FRAMES_A_SECOND = 25;
 export const SECONDS_MAX = 120;
 
-export function secondsOf({ timeScale }: Pick<Clip, "timeScale">, { from, to }: Span): number {
+export function secondsOf({ timeScale }: Pick<Clip, "timeScale">, { from, to }: TimeSpan): number {
   return Math.min(SECONDS_MAX, playbackTimeAt(timeScale, to) - playbackTimeAt(timeScale, from));
 }
 
 /** Renders `count` frames at the story's playback pace, including both ends of the span. */
-export function framesOf(clip: Clip, span: Span, appearance: Appearance, count: number): string[] {
+export function framesOf(clip: Clip, span: TimeSpan, appearance: Appearance, count: number): string[] {
   const { timeScale } = clip;
   const paint = painterOf(clip, appearance, WIDE);
   const [first, last] = [playbackTimeAt(timeScale, span.from), playbackTimeAt(timeScale, span.to)];
@@ -118,6 +118,6 @@ const MESSAGES = defineMessages({ en: { noLeader: "No leader" }, zh: { noLeader:
 
 function whoLeads({ strings, lang }: DrawStyle, { replay, at }: ReplayFrame): string {
   if (replay.lab !== undefined) return replay.lab.system;
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   return leader === null ? MESSAGES[lang].noLeader : strings.leads(leader.id, leader.term);
 }

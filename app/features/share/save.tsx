@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { MS, present, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
-import type { Span } from "../../../engine/replay.ts";
+import type { TimeSpan } from "../../../engine/replay.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import type { Playback, RunInfo } from "../../playback/playback.ts";
@@ -8,14 +8,14 @@ import { usePlayback } from "../../playback/use.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
-import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";
+import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { imageBlob, rasterize } from "../export/canvas.ts";
 import { captureSpan, captureStill } from "../export/capture.ts";
 import { framesOf, PLAIN_SECONDS, SECONDS_MAX, secondsOf, VIDEO_FRAMES_A_SECOND } from "../export/clip.ts";
-import { snapshotOf } from "../export/snapshot.ts";
 import type { Appearance } from "../export/draw/style.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../export/gif.ts";
+import { snapshotOf } from "../export/snapshot.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
 
@@ -183,7 +183,7 @@ function useJob(strings: typeof MESSAGES.en) {
   return { ...state, stop, save };
 }
 
-interface AnimationRequest extends Span {
+interface AnimationRequest extends TimeSpan {
   readonly as: "gif" | "webm";
   readonly seconds: number;
 }

@@ -1,9 +1,9 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { Charter } from "../../../engine/chart/charter.ts";
+import { ChartBuilder } from "../../../engine/chart/builder.ts";
 import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
-import { explain, offersAt, type Question, Reader, type Wanted } from "../../../engine/explain.ts";
+import { ChartReader, type ChartRequest, explain, type Question, suggestionsAt } from "../../../engine/explain.ts";
 import { MS, present, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
@@ -15,8 +15,8 @@ import { Narrator } from "./text/narrator.ts";
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
 /** Without the lengths of waits: they are the seed's. */
-function told(run: Wanted, question: Question): string[] {
-  const reader = new Reader(chartOf(run));
+function told(run: ChartRequest, question: Question): string[] {
+  const reader = new ChartReader(chartOf(run));
   const narrator = new Narrator(reader, languageOf("en"), 0);
   const { title, gist, steps } = present(explain(reader, question, run.until), "an answer");
   return [title, gist, ...steps.map(({ phrase }) => phrase)].map((phrase) =>
@@ -24,7 +24,7 @@ function told(run: Wanted, question: Question): string[] {
   );
 }
 
-async function inquiryInto(run: Wanted, charter = new Charter()): Promise<DiagramModel> {
+async function inquiryInto(run: ChartRequest, charter = new ChartBuilder()): Promise<DiagramModel> {
   const position = { at: 0, end: run.until, origin: 0, playing: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
@@ -34,8 +34,8 @@ async function inquiryInto(run: Wanted, charter = new Charter()): Promise<Diagra
     toggle() {},
   };
   const charts = {
-    chart: async (wanted: Wanted) => chartOf(wanted, charter),
-    without: async (wanted: Wanted, left: readonly number[]) => chartWithout(wanted, left),
+    chart: async (wanted: ChartRequest) => chartOf(wanted, charter),
+    without: async (wanted: ChartRequest, left: readonly number[]) => chartWithout(wanted, left),
   };
   const model = new DiagramModel(source, charts, languageOf("en"));
   await model.start();
@@ -130,7 +130,7 @@ describe("an answer", () => {
     expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s TTL runs out.");
   });
   it("is none for what the run does not have", () => {
-    const reader = new Reader(chartOf(runOf("figure-8")));
+    const reader = new ChartReader(chartOf(runOf("figure-8")));
     const questions: Question[] = [
       { about: "event", event: 1e9 },
       { about: "event", event: Number.NaN },
@@ -149,7 +149,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
   (id) => {
     it("answers for an event of every kind with the chain that the trace has, in few whole sentences of both languages", () => {
       const run = runOf(id);
-      const [trace, reader] = [traceOf(run), new Reader(chartOf(run))];
+      const [trace, reader] = [traceOf(run), new ChartReader(chartOf(run))];
       const voices = (["en", "zh-CN"] as const).map((lang) => new Narrator(reader, languageOf(lang), 0));
       const kinds = new Map(trace.map((traced) => [traced.event.type, traced]));
       expect(kinds.size).toBeGreaterThanOrEqual(20);
@@ -170,7 +170,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
     it("answers and draws each question that it offers, under that title", async () => {
       const run = runOf(id);
       const model = await inquiryInto(run);
-      for (const { title, question } of offersAt(present(model.state.charted, "a chart").reader, run.until)) {
+      for (const { title, question } of suggestionsAt(present(model.state.charted, "a chart").reader, run.until)) {
         await model.ask(question);
         expect(model.state.answer?.title).toEqual(title);
         expect(model.state.answer?.claim?.holdsIn(present(model.state.charted, "a chart").reader)).toBe(true);
@@ -211,7 +211,7 @@ describe("the diagram", () => {
 
   it("of a run that is too long fetches the detail that a question needs", async () => {
     const run = runOf("pause-open-write");
-    const model = await inquiryInto(run, new Charter(2_000));
+    const model = await inquiryInto(run, new ChartBuilder(2_000));
     await model.ask({ about: "lost-write", at: run.until });
     expect(model.state.charted?.reader.chart.detail.from).toBeGreaterThan(0);
     expect(model.state.answer?.steps).toHaveLength(4);

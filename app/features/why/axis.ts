@@ -4,7 +4,7 @@
  */
 import { median, pairs, sum } from "d3-array";
 import { scaleLinear } from "d3-scale";
-import type { Answer, Reader, Stretch } from "../../../engine/explain.ts";
+import type { ChartInterval, ChartReader, Explanation } from "../../../engine/explain.ts";
 import { type Micros, MS } from "../../../engine/index.ts";
 
 export interface Axis {
@@ -12,7 +12,7 @@ export interface Axis {
   readonly toTime: (toAxis: number) => Micros;
   /** The times at which the scale changes, and the intervals that are compressed. */
   readonly knots: readonly Micros[];
-  readonly compressed: readonly Stretch[];
+  readonly compressed: readonly ChartInterval[];
 }
 
 export const LINEAR: Axis = { toAxis: (at) => at, toTime: (toAxis) => toAxis, knots: [], compressed: [] };
@@ -21,7 +21,11 @@ export const LINEAR: Axis = { toAxis: (at) => at, toTime: (toAxis) => toAxis, kn
 const WAIT_FLIGHTS = 8;
 
 /** Chooses the axis and the visible interval for an answer. */
-export function axisFor(reader: Reader, { steps, chains }: Answer, now: Micros): { axis: Axis; shown: Stretch } {
+export function axisFor(
+  reader: ChartReader,
+  { steps, chains }: Explanation,
+  now: Micros,
+): { axis: Axis; shown: ChartInterval } {
   const messages = chains.flat().flatMap((link) => reader.messageOf(link) ?? []);
   const flight = Math.max(MS / 10, median(messages, ({ leftAt, endsAt }) => endsAt - leftAt) ?? 10 * MS);
   const links = chains.flatMap((chain) => chain.filter((link, i) => i === 0 || reader.type(link) !== "woke"));
@@ -32,9 +36,9 @@ export function axisFor(reader: Reader, { steps, chains }: Answer, now: Micros):
   return { axis: compressed.length === 0 ? LINEAR : compressedAxis(shown, compressed), shown };
 }
 
-const length = ({ from, to }: Stretch): number => to - from;
+const length = ({ from, to }: ChartInterval): number => to - from;
 
-function compressedAxis(shown: Stretch, compressed: readonly Stretch[]): Axis {
+function compressedAxis(shown: ChartInterval, compressed: readonly ChartInterval[]): Axis {
   const room = (length(shown) - sum(compressed, length)) * Math.min(0.8, 0.3 * compressed.length);
   // Widths follow the square root of each wait, so longer waits stay wider and short ones remain visible.
   const roots = sum(compressed, (wait) => Math.sqrt(length(wait)));

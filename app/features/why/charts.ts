@@ -1,10 +1,10 @@
 /** Builds charts in a separate worker, so a long replay never blocks the run and its memory is freed on close. */
-import type { Chart, Stretch, TraceFormat, Wanted } from "../../../engine/explain.ts";
+import type { Chart, ChartInterval, ChartRequest, TraceFormat } from "../../../engine/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
 import { withTimeout } from "../../playback/engine/engine.ts";
 import { startEngine } from "../../playback/engine/loader.ts";
 
-export type RunRecord = Pick<Wanted, "spec" | "commands">;
+export type RunRecord = Pick<ChartRequest, "spec" | "commands">;
 
 const PROGRESS_MS = 200;
 
@@ -12,18 +12,18 @@ export class Charts {
   readonly #engine = startEngine();
   #isClosed = false;
 
-  async chart(wanted: Wanted, onProgress?: (part: number) => void): Promise<Chart> {
+  async chart(wanted: ChartRequest, onProgress?: (part: number) => void): Promise<Chart> {
     const made = await this.#ask((charting) => charting.chart(wanted, PROGRESS_MS));
     if (typeof made !== "number") return made;
     onProgress?.(made / wanted.until);
     return await this.chart(wanted, onProgress);
   }
 
-  async without(wanted: Wanted, left: readonly number[]): Promise<Chart | null> {
+  async without(wanted: ChartRequest, left: readonly number[]): Promise<Chart | null> {
     return await this.#ask((charting) => charting.without(wanted, left));
   }
 
-  async trace({ spec, commands }: RunRecord, stretch: Stretch, format: TraceFormat): Promise<Blob> {
+  async trace({ spec, commands }: RunRecord, stretch: ChartInterval, format: TraceFormat): Promise<Blob> {
     return await this.#ask((charting) => charting.trace({ spec, commands }, stretch, format));
   }
 

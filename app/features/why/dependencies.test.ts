@@ -1,10 +1,17 @@
 /** "Why?" after faults of the reader's own: the present state, and every fault that it depends on. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { dependenciesOf, explain, type Question, Reader, REPLAYS_MAX, type Wanted } from "../../../engine/explain.ts";
 import { chartOf, runOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
+import {
+  ChartReader,
+  type ChartRequest,
+  dependenciesOf,
+  explain,
+  type Question,
+  REPLAYS_MAX,
+} from "../../../engine/explain.ts";
 import { type Command, MS, present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { retell, type Told } from "../../../engine/scenario/retell.ts";
+import { retell, type TimedCommand } from "../../../engine/scenario/retell.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
@@ -21,7 +28,7 @@ const slowDisk = (id: string): Command => ({
 });
 
 /** The first commands of a story, then the reader's. */
-function runWith(story: string, at: number, seconds: number, own: (Command | Told)[]): Wanted {
+function runWith(story: string, at: number, seconds: number, own: (Command | TimedCommand)[]): ChartRequest {
   const { spec, commands } = runOf(story);
   const until = at + seconds * SECOND;
   const told = [
@@ -33,8 +40,8 @@ function runWith(story: string, at: number, seconds: number, own: (Command | Tol
   return { spec, commands: retold.commands, until, around: 0 };
 }
 
-async function ask(run: Wanted, question: Question) {
-  const reader = new Reader(chartOf(run));
+async function ask(run: ChartRequest, question: Question) {
+  const reader = new ChartReader(chartOf(run));
   const { title, gist, steps, claim } = present(explain(reader, question, run.until), "an answer");
   const checked =
     claim && (await checkFaults({ without: async (...given) => chartWithout(...given) }, run, claim, () => true));
@@ -55,7 +62,7 @@ async function ask(run: Wanted, question: Question) {
 
 /** A moment at which A holds the lock, and B and C wait. */
 function queued() {
-  const reader = new Reader(chartOf(runOf("three-clients-mended")));
+  const reader = new ChartReader(chartOf(runOf("three-clients-mended")));
   const at =
     Math.max(
       ...reader.chart.bands
@@ -71,7 +78,7 @@ function queued() {
 
 describe("an answer", () => {
   it("names the slow disks that keep a leader from being elected, and counts only votes that arrived", async () => {
-    const reader = new Reader(chartOf(runOf("crash-the-leader")));
+    const reader = new ChartReader(chartOf(runOf("crash-the-leader")));
     const { lane, from } = present(
       reader.chart.bands.find(({ kind }) => kind === "leads"),
       "a leader",

@@ -1,5 +1,12 @@
 /** Replays a run without its faults, to find those that an answer depends on. */
-import { type Claim, type Dependencies, dependenciesOf, faultsOf, Reader, SLACK } from "../../../engine/explain.ts";
+import {
+  ChartReader,
+  type Dependencies,
+  dependenciesOf,
+  faultsOf,
+  type OutcomeTest,
+  SLACK,
+} from "../../../engine/explain.ts";
 import type { Recorded } from "../../../engine/index.ts";
 import type { Charts, RunRecord } from "./charts.ts";
 
@@ -10,7 +17,7 @@ export type FaultCheck = "checking" | "outside" | (Dependencies & { readonly com
 export async function checkFaults(
   charts: Pick<Charts, "without">,
   { spec, commands }: RunRecord,
-  claim: Claim,
+  claim: OutcomeTest,
   isWanted: () => boolean,
 ): Promise<FaultCheck | null> {
   const { before, after } = faultsOf({ spec, commands }, claim.at);
@@ -19,7 +26,7 @@ export async function checkFaults(
   const wanted = { spec, commands, around: claim.since ?? Math.max(0, claim.at - SLACK), until: claim.at + SLACK };
   const found = await dependenciesOf(before, async (left) => {
     const chart = isWanted() ? await charts.without(wanted, [...left, ...after]) : null;
-    return chart && claim.holdsIn(new Reader(chart));
+    return chart && claim.holdsIn(new ChartReader(chart));
   });
   return { ...found, commands };
 }

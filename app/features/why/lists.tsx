@@ -1,10 +1,10 @@
 /** The diagram as accessible lists and tables: the answer, its causal chain, the bands and the events. */
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { meet } from "../../../engine/explain.ts";
+import { intersects } from "../../../engine/explain.ts";
 import type { Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import type { LoadedChart, DiagramModel } from "./model.ts";
+import type { DiagramModel, LoadedChart } from "./model.ts";
 import css from "./view.module.css";
 
 interface Props {
@@ -46,7 +46,7 @@ export function Lists({ model, charted }: Props) {
       <Table
         {...shared}
         title={strings.states}
-        items={ribbons.filter((ribbon) => meet(ribbon, { from, to }))}
+        items={ribbons.filter((ribbon) => intersects(ribbon, { from, to }))}
         rowOf={({ began, from, to, label, lane, kind }) => ({
           event: began,
           at: from,

@@ -1,27 +1,27 @@
 /** The state of the "Why?" diagram: the run's chart, the current answer, the visible window and the selected event. */
 import { createStore } from "zustand/vanilla";
 import {
-  type Answer,
+  type ChartInterval,
+  ChartReader,
   covers,
   explain,
-  type Offer,
-  offersAt,
+  type Explanation,
   type Question,
-  Reader,
-  type Stretch,
   subjectOf,
+  type SuggestedQuestion,
+  suggestionsAt,
 } from "../../../engine/explain.ts";
 import { type Micros, MS, present } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Axis, axisFor, LINEAR } from "./axis.ts";
 import type { Charts } from "./charts.ts";
-import { type FaultCheck, checkFaults } from "./dependencies.ts";
+import { checkFaults, type FaultCheck } from "./dependencies.ts";
 import type { Playhead } from "./playhead.ts";
 import { type Ribbon, ribbonsOf } from "./ribbons.ts";
 import { Narrator } from "./text/narrator.ts";
 
 export interface LoadedChart {
-  readonly reader: Reader;
+  readonly reader: ChartReader;
   readonly narrator: Narrator;
   readonly ribbons: readonly Ribbon[];
 }
@@ -31,14 +31,14 @@ export interface DiagramState {
   /** The fraction of the run that has been charted. Null unless the user is waiting for it. */
   readonly progress: number | null;
   readonly error: "failed" | "unanswered" | "unchecked" | "unsaved" | null;
-  readonly answer: Answer | null;
+  readonly answer: Explanation | null;
   readonly checked: FaultCheck | null;
-  readonly suggestions: readonly Offer[];
+  readonly suggestions: readonly SuggestedQuestion[];
   readonly axis: Axis;
   /** Whether the answer has waits that can be shortened. */
   readonly canCompress: boolean;
   /** In axis coordinates. */
-  readonly window: Stretch;
+  readonly window: ChartInterval;
   /** The selected event, or 0 for none. */
   readonly picked: number;
   readonly now: Micros;
@@ -83,7 +83,7 @@ export class DiagramModel {
   }
 
   /** The visible window, in simulated time. */
-  get shown(): Stretch {
+  get shown(): ChartInterval {
     const { axis, window } = this.state;
     return { from: axis.toTime(window.from), to: axis.toTime(window.to) };
   }
@@ -111,7 +111,7 @@ export class DiagramModel {
     await this.#check(answer);
   }
 
-  async #check(answer: Answer): Promise<void> {
+  async #check(answer: Explanation): Promise<void> {
     if (answer.claim === null) return;
     const isWanted = (): boolean => this.state.answer === answer;
     try {
@@ -225,7 +225,7 @@ export class DiagramModel {
     const make = async (): Promise<void> => {
       const { spec, commands } = present(await this.source.recording(), "a run");
       const wanted = { spec, commands, around, until: this.source.position().end };
-      const reader = new Reader(await this.#charts.chart(wanted, (progress) => this.store.setState({ progress })));
+      const reader = new ChartReader(await this.#charts.chart(wanted, (progress) => this.store.setState({ progress })));
       const narrator = new Narrator(reader, this.#language, this.source.position().origin);
       // An answer refers to events, which a chart with another detailed interval may not have.
       const answer = reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
@@ -247,7 +247,7 @@ export class DiagramModel {
   #suggest(at: Micros): void {
     const { charted } = this.state;
     if (charted !== null)
-      this.store.setState({ suggestions: offersAt(charted.reader, at, this.source.position().origin) });
+      this.store.setState({ suggestions: suggestionsAt(charted.reader, at, this.source.position().origin) });
   }
 
   #pause(): void {
@@ -259,7 +259,7 @@ export class DiagramModel {
     return (axis.toAxis(at) - window.from) / (window.to - window.from);
   }
 
-  #show(axis: Axis, { from, to }: Stretch): void {
+  #show(axis: Axis, { from, to }: ChartInterval): void {
     this.store.setState({ axis, window: { from: axis.toAxis(from), to: axis.toAxis(to) } });
   }
 }

@@ -1,13 +1,20 @@
 /** Builds the labelled intervals ("ribbons") along the lanes, for the diagram, its overview and its tables. */
 import { group } from "d3-array";
-import { type Band, type Chart, type Grant, meet, OPEN, type Stretch } from "../../../engine/explain.ts";
+import {
+  type Chart,
+  type ChartBand,
+  type ChartInterval,
+  type Grant,
+  intersects,
+  OPEN,
+} from "../../../engine/explain.ts";
 import { MS } from "../../../engine/index.ts";
 import type { Narrator } from "./text/narrator.ts";
 
-export interface Ribbon extends Stretch {
+export interface Ribbon extends ChartInterval {
   readonly lane: number;
   /** `wrong` is a false belief in holding the lock or leading. The last three are writes to the resource. */
-  readonly kind: Band["kind"] | "wrong" | "lease" | "written" | "overwritten" | "refused";
+  readonly kind: ChartBand["kind"] | "wrong" | "lease" | "written" | "overwritten" | "refused";
   readonly label: string;
   readonly began: number;
   readonly term?: number;
@@ -33,7 +40,7 @@ export function ribbonsOf(chart: Chart, narrator: Narrator): Ribbon[] {
   ].sort((a, b) => a.from - b.from);
 }
 
-function leadershipRibbons(leadership: Band, next: Band | undefined, narrator: Narrator): Ribbon[] {
+function leadershipRibbons(leadership: ChartBand, next: ChartBand | undefined, narrator: Narrator): Ribbon[] {
   const [who, term] = [narrator.name(leadership.lane), leadership.term ?? 0];
   const leads = { ...leadership, label: narrator.strings.leads(who, term) };
   if (next === undefined || (next.term ?? 0) <= term || next.from + PROPAGATION_TIME >= leadership.to) return [leads];
@@ -43,14 +50,14 @@ function leadershipRibbons(leadership: Band, next: Band | undefined, narrator: N
   ];
 }
 
-function beliefRibbons(belief: Band, grants: readonly Grant[], narrator: Narrator): Ribbon[] {
+function beliefRibbons(belief: ChartBand, grants: readonly Grant[], narrator: Narrator): Ribbon[] {
   const who = narrator.name(belief.lane);
   const right = { ...belief, label: narrator.strings.has(who) };
   if (belief.unjudged) return [right];
   const wrong = { ...belief, kind: "wrong", label: narrator.strings.thinks(who) } as const;
   const parts: Ribbon[] = [];
   let { from } = belief;
-  for (const grant of grants.filter((one) => meet(one, belief))) {
+  for (const grant of grants.filter((one) => intersects(one, belief))) {
     const to = Math.min(grant.to, belief.to);
     parts.push({ ...wrong, from, to: grant.from }, { ...right, from: Math.max(from, grant.from), to });
     from = to;

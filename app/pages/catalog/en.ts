@@ -1,10 +1,12 @@
-import type { Ending } from "../../../engine/outcomes.ts";
+import type { StoryEnding } from "../../../engine/outcomes.ts";
 import { seconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";
 
 /** For each kind of ending, the verdict and any further detail. */
 export type EndingStrings = {
-  readonly [Is in Ending["is"]]: (ending: Ending & { readonly is: Is }) => readonly [string, ...(string | false)[]];
+  readonly [Is in StoryEnding["is"]]: (
+    ending: StoryEnding & { readonly is: Is },
+  ) => readonly [string, ...(string | false)[]];
 };
 
 const ENDINGS: EndingStrings = {

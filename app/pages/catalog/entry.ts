@@ -1,19 +1,19 @@
 /** The title, topic and description of a story (which has scenes) or a case (which has none). */
-import type { CaseOutcome, Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { CaseOutcome, RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
 import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
 import { programName, variantName } from "../../views/panels/lab/names.ts";
 import type { CatalogStrings } from "./messages.tsx";
 
-export const isStory = (outcome: Outcome): outcome is StoryOutcome => "script" in outcome;
-export const isCase = (outcome: Outcome): outcome is CaseOutcome => !isStory(outcome);
+export const isStory = (outcome: RunOutcome): outcome is StoryOutcome => "script" in outcome;
+export const isCase = (outcome: RunOutcome): outcome is CaseOutcome => !isStory(outcome);
 
-const keyOf = ({ id, program }: Outcome): string => `${program === null ? "story" : "labstory"}.${id}`;
+const keyOf = ({ id, program }: RunOutcome): string => `${program === null ? "story" : "labstory"}.${id}`;
 
-export function titleOf(outcome: Outcome, strings: CatalogStrings): string {
+export function titleOf(outcome: RunOutcome, strings: CatalogStrings): string {
   return isStory(outcome) ? strings.of(outcome.script.title) : (strings.sandbox.find(keyOf(outcome)) ?? outcome.id);
 }
 
-export function textOf(outcome: Outcome, strings: CatalogStrings): string {
+export function textOf(outcome: RunOutcome, strings: CatalogStrings): string {
   if (isCase(outcome)) return strings.sandbox.find(`${keyOf(outcome)}.about`) ?? "";
   return scenesOf(outcome)
     .slice(0, 4)
@@ -23,7 +23,7 @@ export function textOf(outcome: Outcome, strings: CatalogStrings): string {
 }
 
 /** A story's topic, or the system or lock program of a case. */
-export function termOf(outcome: Outcome, strings: CatalogStrings): string {
+export function termOf(outcome: RunOutcome, strings: CatalogStrings): string {
   const { program } = outcome;
   if (isStory(outcome)) return strings.of(outcome.script.term);
   if (program === null) return "Raft";
@@ -33,9 +33,9 @@ export function termOf(outcome: Outcome, strings: CatalogStrings): string {
 }
 
 /** The catalogue lists a story under its topic, with its title as the subtitle. A case's title is its topic. */
-export const headingOf = (outcome: Outcome, strings: CatalogStrings): string =>
+export const headingOf = (outcome: RunOutcome, strings: CatalogStrings): string =>
   (isStory(outcome) ? termOf : titleOf)(outcome, strings);
-export const subtitleOf = (outcome: Outcome, strings: CatalogStrings): string =>
+export const subtitleOf = (outcome: RunOutcome, strings: CatalogStrings): string =>
   (isStory(outcome) ? titleOf : termOf)(outcome, strings);
 
 /** Extra text for the search index: the story's scenes, and its description in the sandbox. */
@@ -56,17 +56,17 @@ export function minutesOf({ chapters, script }: StoryOutcome): number {
   return Math.max(1, Math.round(seconds / 60));
 }
 
-export function toneOf(ending: Ending): "well" | "wrong" {
+export function toneOf(ending: StoryEnding): "well" | "wrong" {
   if (ending.is === "finished") return ending.count === ending.of ? "well" : "wrong";
-  const good: readonly Ending["is"][] = ["no-harm", "in-turn", "fenced", "all-found", "counted"];
+  const good: readonly StoryEnding["is"][] = ["no-harm", "in-turn", "fenced", "all-found", "counted"];
   return good.includes(ending.is) ? "well" : "wrong";
 }
 
 export function describeEnding(
-  ending: Ending,
+  ending: StoryEnding,
   { endings }: Pick<CatalogStrings, "endings">,
 ): { readonly verdict: string; readonly more: string } {
-  const render = endings[ending.is] as (of: Ending) => ReturnType<(typeof endings)["no-harm"]>;
+  const render = endings[ending.is] as (of: StoryEnding) => ReturnType<(typeof endings)["no-harm"]>;
   const [verdict, ...more] = render(ending);
   return { verdict, more: more.filter(Boolean).join(" · ") };
 }

@@ -1,14 +1,14 @@
 /** The catalogue at `stories/`. `browser/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
-import type { CaseOutcome, Outcome } from "../../../engine/outcomes.ts";
+import type { CaseOutcome, RunOutcome } from "../../../engine/outcomes.ts";
 import { axisFor } from "./axis.ts";
-import { StoryGroups, FirstStory } from "./story-cards.tsx";
 import { isCase, isStory, toneOf } from "./entry.ts";
-import { Axis, Legend } from "./thumbnail.tsx";
-import { Row } from "./rows.tsx";
 import { Bilingual } from "./messages.tsx";
+import { Row } from "./rows.tsx";
+import { FirstStory, StoryGroups } from "./story-cards.tsx";
+import { Axis, Legend } from "./thumbnail.tsx";
 
-export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }) {
+export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[] }) {
   const [stories, cases] = [outcomes.filter(isStory), outcomes.filter(isCase)];
   const [first, ...others] = stories;
   return (
@@ -59,7 +59,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly Outcome[] }
   );
 }
 
-export const groupOf = ({ program, subject }: Outcome): string => program?.lock ?? subject;
+export const groupOf = ({ program, subject }: RunOutcome): string => program?.lock ?? subject;
 
 function Search() {
   return (

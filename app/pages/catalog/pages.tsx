@@ -2,18 +2,18 @@
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
-import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { storyPath } from "../../shared/url/site.ts";
+import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
+import { storyPath } from "../../shared/url/site.ts";
 import { comparePages } from "./compare/compare-pages.tsx";
 import { isStory } from "./entry.ts";
 import { ListPage } from "./list-page.tsx";
-import { Shapes } from "./thumbnail.tsx";
+import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 import { postersOf, previewsOf } from "./posters.ts";
 import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
 import { imageTags, metas, tags, tagsOf } from "./tags.tsx";
-import { Bilingual, type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
+import { Shapes } from "./thumbnail.tsx";
 
 export interface SiteInput {
   readonly index: string;
@@ -27,7 +27,7 @@ export interface SiteInput {
 const STYLE_FILE = "stories/plain.css";
 const SCRIPT_FILE = "stories/plain.js";
 
-export function pagesOf(outcomes: readonly Outcome[], site: SiteInput): ReadonlyMap<string, string> {
+export function pagesOf(outcomes: readonly RunOutcome[], site: SiteInput): ReadonlyMap<string, string> {
   const list = body(<ListPage outcomes={outcomes} />, "../", true);
   return new Map([
     [
@@ -63,7 +63,7 @@ export function pagesOf(outcomes: readonly Outcome[], site: SiteInput): Readonly
 }
 
 /** Link previews run no script and request no language, so each language has its own page. */
-function pageOf(site: SiteInput, outcome: Outcome, strings: CatalogStrings): [string, string] {
+function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): [string, string] {
   const named = tagsOf(outcome, strings, site.url);
   const page = isStory(outcome)
     ? storyPage(site, outcome, named)
@@ -75,7 +75,7 @@ function pageOf(site: SiteInput, outcome: Outcome, strings: CatalogStrings): [st
 }
 
 /** The home page previews the first story. It has no `og:url`, which would strip the fragment from links to runs. */
-function homeOf({ index, url }: SiteInput, outcomes: readonly Outcome[]): [string, string][] {
+function homeOf({ index, url }: SiteInput, outcomes: readonly RunOutcome[]): [string, string][] {
   const first = outcomes.find(isStory);
   if (url === undefined || first === undefined) return [];
   const preview = metas({ "og:title": "Lockstep", ...imageTags(first, ENGLISH, url) });

@@ -1,17 +1,17 @@
 /** Draws each story's images: posters of its key moment for embeds, and its verdict for link previews. */
 import { present, SECOND } from "../../../engine/index.ts";
-import type { Outcome } from "../../../engine/outcomes.ts";
+import type { RunOutcome } from "../../../engine/outcomes.ts";
 import { caseImage } from "../../features/export/case.ts";
+import { clipOf, imageAt } from "../../features/export/clip.ts";
 import { type ImageFrame, NARROW, WIDE } from "../../features/export/draw/frame.ts";
 import type { Appearance } from "../../features/export/draw/style.ts";
-import { imageAt, clipOf } from "../../features/export/clip.ts";
 import { describeEnding, isCase, termOf, titleOf } from "./entry.ts";
-import { CHINESE, ENGLISH, type CatalogStrings } from "./messages.tsx";
+import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 
 /** The path is relative to the site's root. */
 type SvgFile = [path: string, svg: string];
 
-export function postersOf(outcome: Outcome): SvgFile[] {
+export function postersOf(outcome: RunOutcome): SvgFile[] {
   return [ENGLISH, CHINESE].flatMap((strings) =>
     (["light", "dark"] as const).flatMap((theme) =>
       [WIDE, NARROW].map(
@@ -24,24 +24,24 @@ export function postersOf(outcome: Outcome): SvgFile[] {
   );
 }
 
-export const previewPath = ({ id }: Outcome, { sandbox }: CatalogStrings): string =>
+export const previewPath = ({ id }: RunOutcome, { sandbox }: CatalogStrings): string =>
   `story/${id}/preview.${sandbox.lang}.png`;
 
 /** The build converts these to PNG, because link previews do not support SVG. */
-export function previewsOf(outcome: Outcome): SvgFile[] {
+export function previewsOf(outcome: RunOutcome): SvgFile[] {
   return [ENGLISH, CHINESE].map((strings) => [
     `/${previewPath(outcome, strings)}`,
     draw(outcome, "verdict", strings, "light", WIDE),
   ]);
 }
 
-export function verdictOf(outcome: Outcome, strings: CatalogStrings): string {
+export function verdictOf(outcome: RunOutcome, strings: CatalogStrings): string {
   if (isCase(outcome)) return `${termOf(outcome, strings)} → ${describeEnding(outcome.ending, strings).verdict}`;
   return strings.of(present(outcome.chapters[0]?.scenes.at(-1), "a scene").title);
 }
 
 function draw(
-  outcome: Outcome,
+  outcome: RunOutcome,
   moment: "poster" | "verdict",
   strings: CatalogStrings,
   theme: Appearance["theme"],

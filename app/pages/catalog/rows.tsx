@@ -1,14 +1,14 @@
 /** One row of the catalogue: a story's or case's description, thumbnail and verdict. */
 import type { Micros } from "../../../engine/index.ts";
-import type { Ending, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
 import { describeEnding, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
-import { RunThumbnail } from "./thumbnail.tsx";
 import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
+import { RunThumbnail } from "./thumbnail.tsx";
 
 /** Relative to `stories/`. */
-export const pageOf = ({ id }: Outcome): string => `../story/${encodeURIComponent(id)}/`;
+export const pageOf = ({ id }: RunOutcome): string => `../story/${encodeURIComponent(id)}/`;
 
-export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
+export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
   const { id, endsAt, program, subject } = outcome;
   const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((strings) => moreOf(outcome, strings));
   return (
@@ -42,7 +42,7 @@ export function Row({ outcome, axis }: { readonly outcome: Outcome; readonly axi
   );
 }
 
-export function Verdict({ ending }: { readonly ending: Ending }) {
+export function Verdict({ ending }: { readonly ending: StoryEnding }) {
   return (
     <p className="ending" data-tone={toneOf(ending)}>
       <Bilingual render={(strings) => describeEnding(ending, strings).verdict} />

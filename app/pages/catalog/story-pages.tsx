@@ -1,11 +1,11 @@
 /** The static pages at `story/ID/`: a case, a story's text for readers without JavaScript, and the 404 page. */
 import { COMPARISONS } from "../../../engine/lab-stories.ts";
-import type { CaseOutcome, Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./list-page.tsx";
-import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./thumbnail.tsx";
-import { Verdict } from "./rows.tsx";
 import { Bilingual } from "./messages.tsx";
+import { Verdict } from "./rows.tsx";
+import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./thumbnail.tsx";
 
 /** The relative path from `story/ID/` to the site's root. */
 export const UP = "../../";
@@ -93,7 +93,7 @@ export function MissingPage({ root }: { readonly root: string | undefined }) {
   );
 }
 
-function Heading({ outcome }: { readonly outcome: Outcome }) {
+function Heading({ outcome }: { readonly outcome: RunOutcome }) {
   return (
     <hgroup>
       <p className="term">

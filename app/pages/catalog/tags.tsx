@@ -1,12 +1,12 @@
 /** The title and meta tags of a static page, for search engines and link previews. */
 import { renderToStaticMarkup } from "react-dom/server";
-import type { Outcome } from "../../../engine/outcomes.ts";
+import type { RunOutcome } from "../../../engine/outcomes.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { termOf, textOf, titleOf } from "./entry.ts";
+import { type CatalogStrings, CHINESE, ENGLISH, type Translate } from "./messages.tsx";
 import { previewPath, verdictOf } from "./posters.ts";
-import { CHINESE, ENGLISH, type Translate, type CatalogStrings } from "./messages.tsx";
 
-export function tagsOf(outcome: Outcome, own: CatalogStrings, url: string | undefined): string {
+export function tagsOf(outcome: RunOutcome, own: CatalogStrings, url: string | undefined): string {
   const preview =
     url === undefined
       ? {}
@@ -21,7 +21,7 @@ export function tagsOf(outcome: Outcome, own: CatalogStrings, url: string | unde
 
 type Tags = Readonly<Record<string, string>>;
 
-export function imageTags(outcome: Outcome, strings: CatalogStrings, url: string): Tags {
+export function imageTags(outcome: RunOutcome, strings: CatalogStrings, url: string): Tags {
   return {
     "og:image": url + previewPath(outcome, strings),
     "og:image:width": "1200",

@@ -1,6 +1,6 @@
 /** Small images of runs. Positions are percentages in attributes, because the page's policy allows no inline styles. */
 import { type Micros, present } from "../../../engine/index.ts";
-import type { Outcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import { timeScaleOf } from "../../../engine/replay.ts";
 import {
   type LaneBand,
@@ -12,7 +12,7 @@ import {
 } from "../../shared/draw/lanes.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { percent, seconds, ticksOf } from "./axis.ts";
-import { Bilingual, ENGLISH, type CatalogStrings } from "./messages.tsx";
+import { Bilingual, type CatalogStrings, ENGLISH } from "./messages.tsx";
 
 type Kind = keyof CatalogStrings["legend"];
 
@@ -28,7 +28,7 @@ const NAMES_MAX = 5;
 /** A round trip of waiting precedes every grant. Waits shorter than this fraction of the run are not drawn. */
 const TOO_SHORT = 0.008;
 
-function lanesIn({ seen, endsAt }: Outcome): Lane[] {
+function lanesIn({ seen, endsAt }: RunOutcome): Lane[] {
   const lanes: readonly Lane[] =
     "replay" in seen ? lanesOf(seen.replay, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
   const isDrawn = ({ kind, from, to }: LaneBand): boolean =>
@@ -38,7 +38,7 @@ function lanesIn({ seen, endsAt }: Outcome): Lane[] {
 }
 
 /** A run in simulated time. `axis` is the length of the axis that it shares with other runs. */
-export function RunThumbnail({ outcome, axis }: { readonly outcome: Outcome; readonly axis: Micros }) {
+export function RunThumbnail({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
   const { endsAt } = outcome;
   return (
     <Thumbnail
@@ -128,7 +128,7 @@ export function Axis({ axis }: { readonly axis: Micros }) {
 }
 
 /** A legend of only the marks that these runs use. */
-export function Legend({ of }: { readonly of: readonly Outcome[] }) {
+export function Legend({ of }: { readonly of: readonly RunOutcome[] }) {
   const used = new Set(of.flatMap(lanesIn).flatMap(({ bands }) => bands.map(({ kind }) => kind)));
   return (
     <ul className="legend" aria-hidden>

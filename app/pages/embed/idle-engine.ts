@@ -2,7 +2,7 @@
  * An engine that can be stopped between any two calls. The next call starts a new one and replays each open run to the
  * same event, so callers notice no difference. All members run in one worker.
  */
-import type { Coordinator, Recording, WorldId } from "../../../engine/index.ts";
+import type { Coordinator, RunRecording, WorldId } from "../../../engine/index.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
 
 type Calls = Required<Coordinator>;
@@ -16,7 +16,7 @@ export class IdleEngine {
   });
   readonly #start: () => Promise<Engine>;
   /** The open runs. While the engine is stopped, each has the recording that restores it. */
-  readonly #runs = new Map<WorldId, Recording | null>();
+  readonly #runs = new Map<WorldId, RunRecording | null>();
   #engine: Engine | null = null;
   #tail: Promise<unknown> = Promise.resolve();
 
@@ -53,7 +53,7 @@ export class IdleEngine {
 
   async #wake(): Promise<Engine> {
     const engine = await this.#start();
-    await engine.coordinator.forgoThreads?.();
+    await engine.coordinator.disableWorkers?.();
     await Promise.all(
       [...this.#runs].map(
         async ([key, run]) =>

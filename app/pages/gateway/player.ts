@@ -42,7 +42,7 @@ export class GatewayPlayer extends LivePlayer {
     if (!(await super.restart(spec))) return false;
     const notify = proxy((status: GatewayStatus) => this.#onStatus(spec, status));
     const isShown = (): boolean => readWorld(this.world).spec === spec;
-    gatewayStore.setState({ spec, door: url === null ? "ended" : "opening", connections: 0, inherited: [] });
+    gatewayStore.setState({ spec, state: url === null ? "ended" : "opening", connections: 0, inherited: [] });
     if (url !== null)
       await this.connection.call(
         async (coordinator, key) => isShown() && (await (coordinator as GatewayCoordinator).attach(key, url, notify)),

@@ -7,14 +7,14 @@ import {
   divergenceOf,
   LINK_LIMITS,
   type Micros,
-  type Recording,
+  type RunRecording,
   SECOND,
   TIMINGS,
 } from "../../../engine/index.ts";
 import css from "../../features/branches/branches.module.css";
 import { BranchComparison } from "../../features/branches/comparison.tsx";
-import { nameOf } from "../../features/branches/names.ts";
 import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
+import { nameOf } from "../../features/branches/names.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useWorld } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
@@ -37,7 +37,7 @@ export default function BranchesDialog({ compared }: { readonly compared: number
 }
 
 interface Props {
-  readonly run: Recording;
+  readonly run: RunRecording;
   readonly compared: number;
   readonly strings: BranchStrings;
 }
@@ -104,7 +104,7 @@ function Comparison({ run, compared, strings }: Props) {
 }
 
 /** Renaming a branch does not rerun the comparison. */
-function useFork(run: Recording, { commands, n, at }: Branch) {
+function useFork(run: RunRecording, { commands, n, at }: Branch) {
   const player = usePlayer();
   return useAsync(
     useCallback(() => {
@@ -139,7 +139,7 @@ function NameField({ name = "", defaultName, strings, onChange }: NameProps) {
 const ELECTIONS = 4;
 
 /** The time up to which two branches are compared: as far as either has run, and long enough to show an effect. */
-function horizonOf({ spec, commands }: Recording, other: Branch, world: RunState): Micros {
+function horizonOf({ spec, commands }: RunRecording, other: Branch, world: RunState): Micros {
   const { headAt, headN, loadedStory, recordEndsAt } = world;
   if (recordEndsAt !== undefined) return recordEndsAt;
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];

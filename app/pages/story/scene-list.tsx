@@ -1,11 +1,11 @@
 /** The chapter's scenes, with the current one highlighted. */
 import { useEffect, useRef } from "react";
-import { describeAction, isAsMeant, type JudgedTurn } from "../../../engine/replay.ts";
+import { describeAction, isSuggestedAction, type JudgedTurn } from "../../../engine/replay.ts";
 import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { SceneNumber } from "../../views/story/scene-number.tsx";
-import css from "../../views/story/page.module.css";
 import { useStoryStrings } from "../../views/story/messages.ts";
+import css from "../../views/story/page.module.css";
+import { SceneNumber } from "../../views/story/scene-number.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 
 export function SceneList() {
@@ -73,7 +73,10 @@ function Done({ turn }: TurnProps) {
   if (!isReached || doneBy === null) return null;
   return (
     <p className={css["done"]}>
-      ✓ {isAsMeant(turn, doneBy.command) ? strings.done : `${strings.ownWay} ${strings.of(describeAction(doneBy))}`}
+      ✓{" "}
+      {isSuggestedAction(turn, doneBy.command)
+        ? strings.done
+        : `${strings.ownWay} ${strings.of(describeAction(doneBy))}`}
     </p>
   );
 }

@@ -1,20 +1,20 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE } from "virtual:course";
 import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
-import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { LANG_PARAMETER, siteUrl } from "../../shared/url/site.ts";
-import css from "../../views/story/page.module.css";
-import { Stage } from "../../views/story/stage/stage.tsx";
-import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
-import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import type { Alternative } from "../../features/branches/alternatives.ts";
-import { isAnsweredWrongly, isOver } from "../../playback/replay/state.ts";
 import { otherLang } from "../../i18n/lang.ts";
+import { inLang } from "../../i18n/messages.ts";
 import { chooseLang } from "../../i18n/store.ts";
+import { isAnsweredWrongly, isOver } from "../../playback/replay/state.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { useMedia } from "../../shared/ui/use-media.ts";
-import { inLang } from "../../i18n/messages.ts";
 import { queryParam } from "../../shared/url/location.ts";
+import { LANG_PARAMETER, siteUrl } from "../../shared/url/site.ts";
+import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
+import css from "../../views/story/page.module.css";
+import { Stage } from "../../views/story/stage/stage.tsx";
+import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 import { SceneList } from "./scene-list.tsx";
 
@@ -85,7 +85,7 @@ const BranchButtons = lazy(() =>
 function useBranches(): { readonly offers: ReactNode; readonly view: ReactNode } {
   const player = useReplayPlayback();
   const [view, setView] = useState<ReactNode>(null);
-  const hasActed = useReplayState(({ replay }) => replay.own.length > 0);
+  const hasActed = useReplayState(({ replay }) => replay.userActions.length > 0);
   const isAtEnd = useReplayState((state) => isOver(state) && !state.chapter.waits);
   useEffect(
     () =>

@@ -53,7 +53,9 @@ export class AutoSpeed {
     if (reached !== null) patchWorld(this.#world, { highlight: reached.note });
     const world = readWorld(this.#world);
     const until = world.view.at + Math.round(fastSpeedOf(world) * LOOK_SECONDS * SECOND);
-    const next = await this.#connection.call((coordinator, key) => coordinator.foresee(key, until, world.highlight));
+    const next = await this.#connection.call((coordinator, key) =>
+      coordinator.nextHighlight(key, until, world.highlight),
+    );
     if (this.#segments !== segments) return;
     this.#next = next;
     this.#segments = layOut(world, reached, next, next?.note.at ?? until);

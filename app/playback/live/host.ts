@@ -1,13 +1,13 @@
 /** The parts of the live player that the lazily loaded code for links and stories may use. */
-import type { Goal, Moment, Recorded, RunSpec } from "../../../engine/index.ts";
-import type { LoadedStory } from "../store/worlds.ts";
-import type { LivePlayback } from "./controls.ts";
-import type { EngineCall, EngineConnection, ActiveRun } from "./connection.ts";
+import type { Goal, Recorded, RunSpec, RunUpdate } from "../../../engine/index.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
+import type { LoadedStory } from "../store/worlds.ts";
+import type { ActiveRun, EngineCall, EngineConnection } from "./connection.ts";
+import type { LivePlayback } from "./controls.ts";
 
 /** The first state of a newly opened run, and the run that it replaced. */
 export interface OpenedRun {
-  readonly moment: Moment;
+  readonly moment: RunUpdate;
   readonly before: ActiveRun;
 }
 
@@ -27,6 +27,6 @@ export interface PlayerInternals extends LivePlayback {
   /** Like `restart`, but does not count as a new request. */
   start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata): Promise<boolean>;
   /** Moves the run, and resets the playback clock to its new time. */
-  jump(call: EngineCall<Moment>): Promise<void>;
-  show(moment: Moment): void;
+  jump(call: EngineCall<RunUpdate>): Promise<void>;
+  show(moment: RunUpdate): void;
 }

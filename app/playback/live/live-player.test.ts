@@ -8,9 +8,9 @@ import {
   type Goal,
   HASH_RECIPE,
   isProcessId,
-  type Moment,
   type ProcessId,
   type RunSpec,
+  type RunUpdate,
 } from "../../../engine/index.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
@@ -46,7 +46,7 @@ class Scripted implements Coordinator {
   /** What a record does not fit with, once the run has come to it. */
   misfitAt = Number.POSITIVE_INFINITY;
 
-  #moment(world: string, at: number): Moment {
+  #moment(world: string, at: number): RunUpdate {
     if (this.failing !== null) throw this.failing;
     this.at.set(world, at);
     const broken = { rule: "election-safety", event: 9, at: this.breaksAt, process: null, figures: {} };
@@ -75,14 +75,14 @@ class Scripted implements Coordinator {
       goal: this.goals.get(world) ?? null,
     };
   }
-  #towards(world: string, goal: Goal): Moment {
+  #towards(world: string, goal: Goal): RunUpdate {
     const at = Math.min(goal.at, this.#now(world) + this.reach);
     if (at >= this.misfitAt) throw new Error("a command does not fit");
     if (at < goal.at) this.goals.set(world, goal);
     else this.goals.delete(world);
     return this.#moment(world, at);
   }
-  async foresee() {
+  async nextHighlight() {
     return null;
   }
   async setBreakpoints(world: string, labels: readonly string[]) {

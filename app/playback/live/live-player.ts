@@ -5,22 +5,22 @@
 import {
   type Branches,
   type Command,
+  type CommandRefusal,
   type Coordinator,
   type DiskView,
   type Goal,
   type Micros,
-  type Moment,
   present,
   type Recorded,
-  type Recording,
-  type Refusal,
+  type RunRecording,
   type RunSpec,
+  type RunUpdate,
   share,
   type SkippedFault,
   type StepKind,
   type WorldId,
 } from "../../../engine/index.ts";
-import type { Replay, Span } from "../../../engine/replay.ts";
+import type { Replay, TimeSpan } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
 import { type Connect, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
@@ -213,7 +213,7 @@ export class LivePlayer implements PlayerInternals {
     else await this.jump((coordinator, key) => coordinator.advance(key, at, RUN_TO_MS_MAX));
   }
 
-  async dispatch(command: Command): Promise<Refusal | null> {
+  async dispatch(command: Command): Promise<CommandRefusal | null> {
     const answer = await this.connection.call((coordinator, key) =>
       coordinator.dispatch(key, command, readWorld(this.world).loadedStory?.plot),
     );
@@ -256,11 +256,11 @@ export class LivePlayer implements PlayerInternals {
     patchWorld(this.world, { problems: [...problems, problem] });
   }
 
-  async recording(): Promise<Recording | null> {
+  async recording(): Promise<RunRecording | null> {
     return await this.connection.call((coordinator, key) => coordinator.recording(key));
   }
 
-  async replay(span: Span): Promise<Replay> {
+  async replay(span: TimeSpan): Promise<Replay> {
     const { spec, commands } = present(await this.recording(), "a run");
     const { origin } = this.position();
     return await this.compute((engine) => engine.replayOf({ spec, commands }, { ...span, origin }));
@@ -378,18 +378,18 @@ export class LivePlayer implements PlayerInternals {
     });
   }
 
-  async #move(call: EngineCall<Moment>): Promise<void> {
+  async #move(call: EngineCall<RunUpdate>): Promise<void> {
     const moment = await this.connection.call(call);
     if (moment !== null) this.show(moment);
   }
 
-  async jump(call: EngineCall<Moment>): Promise<void> {
+  async jump(call: EngineCall<RunUpdate>): Promise<void> {
     await this.#move(call);
     this.#autoSpeed.forget();
     this.#frames.setClock();
   }
 
-  show(moment: Moment): void {
+  show(moment: RunUpdate): void {
     const { delta, furthest: ahead, ...facts } = moment;
     // This may only become known later, because the first updates do not wait for the members' workers.
     if (!facts.workers && readWorld(this.world).workers) this.#reportNoWorkers();

@@ -6,19 +6,19 @@ import {
   type Coordinator,
   ENGINE_VERSION,
   HASH_RECIPE,
-  type LeftOut,
   LINK_LIMITS,
-  type Moment,
   present,
   replaysExactly,
+  type RunUpdate,
+  type SkippedCommand,
   type WorldId,
 } from "../../../engine/index.ts";
-import type { LinkProblem } from "../../shared/problem.ts";
-import { patchWorld, readWorld, type LoadedStory } from "../store/worlds.ts";
-import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
-import type { PlayerInternals } from "./host.ts";
 import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
+import type { LinkProblem } from "../../shared/problem.ts";
+import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
+import { type LoadedStory, patchWorld, readWorld } from "../store/worlds.ts";
+import type { PlayerInternals } from "./host.ts";
 
 /** A shared run whose commands this engine version can replay. */
 interface Playable extends SharedRun {
@@ -27,7 +27,7 @@ interface Playable extends SharedRun {
   /** The current version of the run's story. */
   readonly currentPlot?: LoadedStory["plot"];
   /** The commands that were skipped. Only set for a run from another engine version. */
-  readonly leftOut?: readonly LeftOut[];
+  readonly leftOut?: readonly SkippedCommand[];
 }
 
 /** @param requestId the player's `latestRequest` when this link was requested */
@@ -115,9 +115,9 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
 }
 
 /** Replays in steps until the run reaches its goal or is moved. Returns null if another run replaces it. */
-async function replay(player: PlayerInternals, opened: Moment): Promise<Moment | Error | null> {
+async function replay(player: PlayerInternals, opened: RunUpdate): Promise<RunUpdate | Error | null> {
   const { key } = player.connection;
-  const advanceReplay = async (coordinator: Coordinator, shown: WorldId): Promise<Moment | Error | null> =>
+  const advanceReplay = async (coordinator: Coordinator, shown: WorldId): Promise<RunUpdate | Error | null> =>
     shown === key ? await coordinator.replay(key, PROGRESS_INTERVAL_MS).catch((error: Error) => error) : null;
   let moment = opened;
   while (moment.goal !== null) {

@@ -2,7 +2,7 @@
  * Lowers the frame rate in slow motion while only timers and heartbeats move. A frame costs the browser about the same
  * however little has changed.
  */
-import type { FlightKind, Micros, View } from "../../../engine/index.ts";
+import type { FlightKind, Micros, SimulationView } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
 
 /** The highest speed at which the frame rate is lowered. */
@@ -15,7 +15,7 @@ const STILL_REST_MS = 60;
 const ROUTINE: ReadonlySet<FlightKind> = new Set<FlightKind>(["heartbeat", "heartbeat-ok"]);
 
 /** The wall time to wait before requesting the next frame. */
-export function frameDelay(view: Pick<View, "flights" | "members" | "at">, speed: Speed): number {
+export function frameDelay(view: Pick<SimulationView, "flights" | "members" | "at">, speed: Speed): number {
   const { flights, at } = view;
   // There is no delay at time 0, so a new visitor sees movement at once.
   if (typeof speed !== "number" || speed > SLOW || at === 0) return 0;
@@ -30,7 +30,7 @@ export function frameDelay(view: Pick<View, "flights" | "members" | "at">, speed
   return Math.min(STILL_REST_MS, Math.max(0, (nextTimer(view) - at) / 1_000 / speed));
 }
 
-function nextTimer({ members, at }: Pick<View, "members" | "at">): Micros {
+function nextTimer({ members, at }: Pick<SimulationView, "members" | "at">): Micros {
   let next = Number.POSITIVE_INFINITY;
   for (const { timer } of members.values())
     if (timer !== null && timer.firesAt > at) next = Math.min(next, timer.firesAt);

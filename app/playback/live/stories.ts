@@ -1,6 +1,6 @@
 /** Finds the story that a URL or link names. This module loads on demand, because it imports every story. */
 import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
-import { ALL_STORIES, declared } from "../../../engine/lab-stories.ts";
+import { ALL_STORIES, declarationOf } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
 import type { LoadedStory } from "../store/worlds.ts";
 
@@ -24,7 +24,7 @@ export function storyForLink(story: Story, spec: RunSpec, commands: readonly Rec
 export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, commands: readonly Recorded[]): boolean {
   const { spec, startsAt, steps } = story;
   if (seed !== spec.seed || share(spec.config, config) !== spec.config) return false;
-  const revisedIn = declared(`${config.lab?.system}-${config.lab?.variant}`)?.revisedIn ?? 0;
+  const revisedIn = declarationOf(`${config.lab?.system}-${config.lab?.variant}`)?.revisedIn ?? 0;
   if (engine !== undefined && engine < revisedIn) return false;
   const rest = [...commands];
   const take = (matches: (recorded: Recorded) => boolean): boolean => {

@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
-import type { Recording } from "../../../engine/index.ts";
+import type { RunRecording } from "../../../engine/index.ts";
 import { worldIn, worldsStore } from "../store/worlds.ts";
 import { usePlayer } from "./use.ts";
 
 /** The run's recording with its branches. It is read again when the run, branch count or compared branch changes. */
-export function useRecording(): Recording | null {
+export function useRecording(): RunRecording | null {
   const player = usePlayer();
-  const [run, setRun] = useState<Recording | null>(null);
+  const [run, setRun] = useState<RunRecording | null>(null);
   useEffect(() => {
     const read = (): void => void player.recording().then(setRun);
     read();

@@ -1,5 +1,5 @@
 /** Creates a "What if" branch of the current run, and opens the comparison. Loaded on first use. */
-import { type Coordinator, divergenceOf, FILE_LIMITS, type Micros, type Recording } from "../../../engine/index.ts";
+import { type Coordinator, divergenceOf, FILE_LIMITS, type Micros, type RunRecording } from "../../../engine/index.ts";
 import { patchWorld, readWorld } from "../store/worlds.ts";
 import type { PlayerInternals } from "./host.ts";
 
@@ -26,7 +26,7 @@ export async function whatIf(player: PlayerInternals, change: Micros | string): 
   patchWorld(player.world, { compared: known < 0 ? futures.length : known });
 }
 
-async function without(engine: FullCoordinator, { spec, commands }: Recording, at: Micros) {
+async function without(engine: FullCoordinator, { spec, commands }: RunRecording, at: Micros) {
   const marked = await engine.markMessages(spec, commands);
   return marked.map((recorded) =>
     recorded.at === at && recorded.command.type !== "outside"
@@ -35,7 +35,12 @@ async function without(engine: FullCoordinator, { spec, commands }: Recording, a
   );
 }
 
-async function ofStory(engine: FullCoordinator, { spec, commands }: Recording, id: string | undefined, branch: string) {
+async function ofStory(
+  engine: FullCoordinator,
+  { spec, commands }: RunRecording,
+  id: string | undefined,
+  branch: string,
+) {
   const { storyNamed, loadStory } = await import("./stories.ts");
   const story = storyNamed(id);
   return story === undefined ? commands : await engine.perform({ ...loadStory(story, branch).plot, spec });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId } from "../../../engine/index.ts";
-import { heardLeader, serversAt } from "../../../engine/replay.ts";
+import { activeLeader, serversAt } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { COURSE } from "../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
@@ -20,7 +20,7 @@ function presentationOf(id: string): Presentation {
 const placeOf = ({ state }: Presentation) => ({
   index: sceneIndex(state),
   at: state.at,
-  own: state.replay.own,
+  own: state.replay.userActions,
   playing: state.playing,
 });
 
@@ -64,7 +64,7 @@ describe("a clicker", () => {
     await presentation.go(2);
     const { replay, at } = presentation.state;
     expect(serversAt(replay, at).map(({ role }) => role)).toEqual(Array.from({ length: 5 }, () => "candidate"));
-    const inFlight = replay.trips.filter((trip) => trip.at <= at && at < trip.at + trip.takes);
+    const inFlight = replay.messages.filter((trip) => trip.at <= at && at < trip.at + trip.takes);
     expect(inFlight.map(({ kind }) => kind)).toContain("vote-refused");
   });
 
@@ -91,7 +91,7 @@ describe("a clicker", () => {
     await presentation.dispatch({ type: "crash", process: "n1" as ProcessId });
     await presentation.showMe();
     expect(presentation.progress.getState()).toMatchObject({ stop: 2, isOffScript: false });
-    expect(presentation.state.replay.own).toHaveLength(1);
+    expect(presentation.state.replay.userActions).toHaveLength(1);
   });
 
   it("stays on the script when the speaker does the turn himself", async () => {
@@ -99,7 +99,7 @@ describe("a clicker", () => {
     await presentation.go(1);
     await presentation.dispatch({
       type: "crash",
-      process: present(heardLeader(presentation.state.replay, presentation.state.at), "a leader").id,
+      process: present(activeLeader(presentation.state.replay, presentation.state.at), "a leader").id,
     });
     expect(presentation.progress.getState()).toMatchObject({ stop: 2, isOffScript: false });
   });

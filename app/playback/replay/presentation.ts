@@ -1,6 +1,6 @@
 /** Adds stops to the replay player: it plays one scene and waits. */
 import { createStore } from "zustand/vanilla";
-import { type Command, present, type Refusal } from "../../../engine/index.ts";
+import { type Command, type CommandRefusal, present } from "../../../engine/index.ts";
 import type { Plot, RecordedAction, Replay } from "../../../engine/replay.ts";
 import type { Compute } from "../playback.ts";
 import type { PresentationOptions, PresentationPlayback, StopPosition, StoryBundle } from "./controls.ts";
@@ -117,7 +117,7 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
   }
 
   /** The action that a turn asks for leads to the next stop. Any other leaves the script. */
-  override async dispatch(command: Command): Promise<Refusal | null> {
+  override async dispatch(command: Command): Promise<CommandRefusal | null> {
     if (this.#isGoing) return null;
     const [before, askedAt] = [this.progress.getState(), this.#askedAt];
     const isAsked = this.isWaiting && isAsking(this.state);

@@ -58,7 +58,7 @@ describe("a deed", () => {
     told.pass(5);
     expect(told.state.at).toBe(at);
     await Promise.all(both);
-    expect(told.state.replay.own.map((deed) => deed.at)).toEqual([at + 1, at + 2]);
+    expect(told.state.replay.userActions.map((deed) => deed.at)).toEqual([at + 1, at + 2]);
     expect(title(told)).toBe("You crashed n2.");
   });
 
@@ -67,7 +67,7 @@ describe("a deed", () => {
     await told.dispatch(crash("n1"));
     await told.show(1);
     await told.dispatch(crash("n3"));
-    expect(told.state.replay.own.map(({ command }) => command)).toEqual([crash("n3")]);
+    expect(told.state.replay.userActions.map(({ command }) => command)).toEqual([crash("n3")]);
   });
 
   it("that the engine fails at is told of, and the story plays on", async () => {

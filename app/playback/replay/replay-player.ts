@@ -7,20 +7,20 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import {
   type Command,
+  type CommandRefusal,
   type Micros,
-  type Recording,
-  type Refusal,
+  type RunRecording,
   SECOND,
   type StepKind,
 } from "../../../engine/index.ts";
 import {
   type Chapter,
   chapterOf,
+  clampedRatio,
   instantsOf,
   layOut,
   lengthOf,
   openTurn,
-  part,
   playbackTimeAt,
   type Plot,
   plotOf,
@@ -99,7 +99,7 @@ export class ReplayPlayer implements ReplayPlayback {
     return {
       view: { story: id },
       title: script.title,
-      isEdited: replay.own.length > 0,
+      isEdited: replay.userActions.length > 0,
       span: chapter,
       narration: { heading: chapter.heading, timeScale, scenes: chapter.scenes, scene: sceneIndex(this.state) },
     };
@@ -109,9 +109,9 @@ export class ReplayPlayer implements ReplayPlayback {
     return this.store.subscribe(listener);
   }
 
-  async recording(): Promise<Recording> {
+  async recording(): Promise<RunRecording> {
     const { plot, state } = this;
-    return await this.compute((engine) => engine.momentOf(plot, state.replay.own, state.at));
+    return await this.compute((engine) => engine.momentOf(plot, state.replay.userActions, state.at));
   }
 
   async replay(): Promise<Replay> {
@@ -129,7 +129,7 @@ export class ReplayPlayer implements ReplayPlayback {
     const next = playbackTime + seconds * this.rate;
     if (opening === null)
       return this.store.setState({ ...playhead(timeScale, next), playing: next < lengthOf(timeScale) });
-    const rewound = part(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
+    const rewound = clampedRatio(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
     this.store.setState({
       ...playhead(timeScale, this.#posterTime(timeScale) * (1 - rewound)),
       opening: rewound < 1 ? opening + seconds : null,
@@ -192,10 +192,10 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   /** The user's later actions are undone. */
-  async dispatch(command: Command): Promise<Refusal | null> {
+  async dispatch(command: Command): Promise<CommandRefusal | null> {
     const { replay, pending, at: now } = this.state;
     if (pending === "chapter") return null;
-    const earlier = pending ?? replay.own.filter((action) => action.at <= now);
+    const earlier = pending ?? replay.userActions.filter((action) => action.at <= now);
     const at = Math.max(now, earlier.at(-1)?.at ?? now) + 1;
     const actions = [...earlier, { at, command }];
     const next = await this.#request(this.plot, actions);
@@ -272,10 +272,10 @@ export class ReplayPlayer implements ReplayPlayback {
 
   #continueIn(next: Replay, actions: readonly RecordedAction[]): void {
     const { replay, chapter, undone } = this.state;
-    const dropped = replay.own.find((action) => !actions.includes(action));
-    const at = (actions.findLast((action) => !replay.own.includes(action)) ?? dropped)?.at ?? 0;
+    const dropped = replay.userActions.find((action) => !actions.includes(action));
+    const at = (actions.findLast((action) => !replay.userActions.includes(action)) ?? dropped)?.at ?? 0;
     this.#switchTo(next, chapter.first, ({ scenes }) => scenes.findLastIndex(({ from }) => from <= at));
-    this.store.setState({ undone: dropped === undefined ? undone : replay.own });
+    this.store.setState({ undone: dropped === undefined ? undone : replay.userActions });
   }
 
   #switchTo(replay: Replay, index: number, sceneIn: (chapter: Chapter) => number): void {

@@ -78,8 +78,8 @@ export function sceneEntry(
   scene: number,
   playing: boolean,
 ): number {
-  const { from = 0, soAt = 0 } = chapter.scenes[scene] ?? {};
-  if (!playing && soAt > from) return exactlyAt(timeScale, soAt);
+  const { from = 0, stillTime = 0 } = chapter.scenes[scene] ?? {};
+  if (!playing && stillTime > from) return exactlyAt(timeScale, stillTime);
   return timeScale.find((segment) => segment.scene === scene)?.starts ?? 0;
 }
 

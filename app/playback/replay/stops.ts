@@ -8,10 +8,10 @@ import {
   plotOf,
   type RecordedAction,
   type Replay,
-  type Script,
   type ScriptedStory,
   solutionOf,
   stillOf,
+  type StoryScript,
 } from "../../../engine/replay.ts";
 import type { StoryBundle } from "./controls.ts";
 import type { ReplayState } from "./state.ts";
@@ -29,7 +29,7 @@ export interface Stop {
 const EPSILON = 1e-7;
 const REPLAYS_CACHED = 12;
 
-export function stopsOf(script: Script): Stop[] {
+export function stopsOf(script: StoryScript): Stop[] {
   return script.scenes.flatMap(({ turn }, index) => [
     { index, outcome: false },
     ...(turn !== undefined && chapterOf(script, index).at(-1) === index ? [{ index, outcome: true }] : []),

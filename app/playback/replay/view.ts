@@ -1,8 +1,8 @@
 /** Reads the view model from a replay. Times count from the story's start. */
 import type { Micros, StepKind } from "../../../engine/index.ts";
 import {
+  activeLeader,
   hasFile,
-  heardLeader,
   instantsOf,
   primaryAt,
   programsAt,
@@ -15,7 +15,7 @@ import type { ReplayState } from "./state.ts";
 
 export function viewOf(replay: Replay, at: Micros): RunView {
   const { broken } = replay;
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   const programs = programsAt(replay, at);
   const holds = programs.find(({ place }) => place === 0)?.id ?? null;
   const believes = programs.filter((program) => program.believes).map(({ id }) => id);
@@ -30,7 +30,7 @@ export function viewOf(replay: Replay, at: Micros): RunView {
 
 /** A replay has only the events that its stage shows. */
 export function stepTimes(replay: Replay, kind: StepKind): Micros[] {
-  const { servers, programs, trips, endsAt } = replay;
+  const { servers, programs, messages: trips, endsAt } = replay;
   const messages = trips.flatMap(({ at, takes }) => [at, at + takes]);
   if (kind === "message") return messages;
   if (kind === "event") return [...messages, ...instantsOf(replay)];
@@ -59,7 +59,9 @@ export function topicOf({ replay, at, chapter, scene }: ReplayState): Topic | nu
   if (holder !== undefined && hasFile(replay)) return { kind: "holder", process: holder.id };
   const hasExpired =
     hasFile(replay) &&
-    replay.line.some((entry) => entry.at <= at && entry.what === "expires" && entry.who === replay.line[0]?.who);
+    replay.queueChanges.some(
+      (entry) => entry.at <= at && entry.what === "expires" && entry.who === replay.queueChanges[0]?.who,
+    );
   if (hasExpired || replay.store?.leases.some((lease) => lease.at <= at && lease.state === "expired"))
     return { kind: "expiry" };
   if (replay.programs.length > 0 || leader === undefined) return null;

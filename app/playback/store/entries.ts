@@ -1,12 +1,16 @@
 /** Reads log entries for display, and finds out whether they are committed. */
-import type { LogCell, LogView, ProcessId, View } from "../../../engine/index.ts";
+import type { LogCell, LogView, ProcessId, SimulationView } from "../../../engine/index.ts";
 
 export function cellAt(log: LogView | undefined, index: number): LogCell | undefined {
   return log?.cells[index - log.firstIndex];
 }
 
 /** Whether any member knows that this member's entry is committed. The member itself may learn it later. */
-export function counts({ members, logs }: Pick<View, "members" | "logs">, id: ProcessId, index: number): boolean {
+export function counts(
+  { members, logs }: Pick<SimulationView, "members" | "logs">,
+  id: ProcessId,
+  index: number,
+): boolean {
   const term = cellAt(logs.get(id), index)?.term;
   for (const other of members.values())
     if (other.commit >= index && cellAt(logs.get(other.id), index)?.term === term) return true;

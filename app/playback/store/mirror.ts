@@ -25,11 +25,11 @@ import {
   type ProcessId,
   SCENES_KEPT,
   share,
-  type View,
+  type SimulationView,
 } from "../../../engine/index.ts";
 
 /** The engine's view, plus sorted id lists that change only when a process is added or removed. */
-export interface Mirror extends View {
+export interface Mirror extends SimulationView {
   readonly memberIds: readonly ProcessId[];
   readonly clientIds: readonly ProcessId[];
 }
@@ -44,7 +44,7 @@ export const EMPTY_MIRROR: Mirror = {
   flights: new Map(),
   cuts: new Set(),
   network: { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
-  upkeep: { lost: [], foundings: 0 },
+  recovery: { lost: [], foundings: 0 },
   slow: { disks: [], links: [] },
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   violation: null,
@@ -71,7 +71,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     flights: applyById<MessageId, Flight>(before.flights, delta.flights, delta.landed, whole),
     cuts: applyCuts(before.cuts, delta.cuts, whole),
     network: share(before.network, delta.network ?? before.network),
-    upkeep: share(before.upkeep, delta.upkeep ?? before.upkeep),
+    recovery: share(before.recovery, delta.recovery ?? before.recovery),
     slow: share(before.slow, delta.slow ?? before.slow),
     settings: share(before.settings, delta.settings ?? before.settings),
     violation: applyViolation(before, delta),

@@ -5,11 +5,11 @@
 import {
   type ConfView,
   isDown,
-  type Liveness,
+  type MemberRole,
   type MemberView,
   type Micros,
   type ProcessId,
-  type Role,
+  type ProcessLiveness,
   type StepKind,
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
@@ -21,11 +21,11 @@ export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
 
 export const livenessOf =
   (id: ProcessId) =>
-  (view: Mirror): Liveness =>
+  (view: Mirror): ProcessLiveness =>
     view.members.get(id)?.liveness ?? view.clients.get(id)?.liveness ?? "crashed";
 export const roleOf =
   (id: ProcessId) =>
-  (view: Mirror): Role =>
+  (view: Mirror): MemberRole =>
     view.members.get(id)?.role ?? "follower";
 
 /** Whether a leader has ever been elected. Some views load only then. */
@@ -34,7 +34,7 @@ export const everLed = (view: Mirror): boolean => view.leaderships.length > 0;
 export const hasStarted = (view: Mirror): boolean => everLed(view) || (view.lab?.servers.length ?? 0) > 0;
 /** A cheap test of whether the recovery actions may be needed. */
 export const mayNeedRecovery = (view: Mirror): boolean => {
-  if (view.upkeep.lost.length > 0 || (view.etcd !== null && view.lab === null)) return true;
+  if (view.recovery.lost.length > 0 || (view.etcd !== null && view.lab === null)) return true;
   for (const { liveness } of view.members.values()) if (liveness === "panicked") return true;
   return false;
 };

@@ -6,12 +6,12 @@ import { createStore } from "zustand/vanilla";
 import {
   type BreakpointHit,
   type Command,
+  type CommandRefusal,
   DEFAULT_CONFIG,
   type Goal,
   type Micros,
   type Note,
   type Placement,
-  type Refusal,
   type RunSpec,
   type WorldId,
 } from "../../../engine/index.ts";
@@ -24,7 +24,7 @@ export interface RefusedCommand {
   /** Increments with each refusal, so that a repeated one is shown again. */
   readonly serial: number;
   readonly command: Command;
-  readonly why: Refusal;
+  readonly why: CommandRefusal;
 }
 
 export interface LoadedStory {

@@ -27,7 +27,7 @@ it("a lease drains, jumps back at its renewal, and stays empty after it expires"
 });
 
 it("a fill has a corner where the playback speed changes", () => {
-  const segment = { scene: 0, bend: null, lasts: 1 };
+  const segment = { scene: 0, speedChange: null, lasts: 1 };
   const axis = playbackAxis(
     [
       { ...segment, from: 0, to: 100_000, starts: 0 },

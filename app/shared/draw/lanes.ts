@@ -4,7 +4,7 @@
  * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
  */
 import type { Micros } from "../../../engine/index.ts";
-import { lengthOf, playbackTimeAt, type Span, type TimeScale } from "../../../engine/replay.ts";
+import { lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
 
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
 export interface Fill {
@@ -12,13 +12,13 @@ export interface Fill {
   readonly breaks: readonly Micros[];
 }
 
-export interface LaneBand<Kind extends string = string> extends Span {
+export interface LaneBand<Kind extends string = string> extends TimeSpan {
   readonly kind: Kind;
   readonly fill?: Fill;
 }
 
 /** Maps times to positions, in any unit. It is linear between its breaks. */
-export interface TimeAxis extends Span {
+export interface TimeAxis extends TimeSpan {
   readonly xOf: (at: Micros) => number;
   readonly breaks: readonly Micros[];
 }
@@ -31,7 +31,7 @@ export interface PlacedBand<Item> {
   readonly fill: readonly (readonly [x: number, y: number])[] | null;
 }
 
-export function linearAxis({ from, to }: Span, left: number, width: number): TimeAxis {
+export function linearAxis({ from, to }: TimeSpan, left: number, width: number): TimeAxis {
   const scale = width / Math.max(1, to - from);
   return { from, to, xOf: (at) => left + (at - from) * scale, breaks: [] };
 }
@@ -48,7 +48,7 @@ export function playbackAxis(timeScale: TimeScale, left: number, width: number):
 }
 
 /** Drops the bands that are outside the axis, and clips the others to it. */
-export function layoutLane<Item extends Span & Pick<LaneBand, "fill">>(
+export function layoutLane<Item extends TimeSpan & Pick<LaneBand, "fill">>(
   bands: readonly Item[],
   axis: TimeAxis,
   minWidth = 0,
@@ -63,7 +63,7 @@ export function layoutLane<Item extends Span & Pick<LaneBand, "fill">>(
     });
 }
 
-function fillPolygon({ levelAt, breaks }: Fill, { from, to }: Span, axis: TimeAxis): [number, number][] {
+function fillPolygon({ levelAt, breaks }: Fill, { from, to }: TimeSpan, axis: TimeAxis): [number, number][] {
   const inside = [...new Set([...breaks, ...axis.breaks])].filter((at) => at > from && at < to).sort((a, b) => a - b);
   const times = [from, ...inside.flatMap((at) => [at - 1, at]), Math.max(from, to - 1)];
   return [

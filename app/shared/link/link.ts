@@ -12,9 +12,9 @@ import {
   LINK_LIMITS,
   type Marked,
   type Micros,
-  type Recording,
   replaysExactly,
   type RunLimits,
+  type RunRecording,
   type RunSpec,
   SECOND,
 } from "../../../engine/index.ts";
@@ -38,7 +38,7 @@ export interface SharedRun extends Branches {
   readonly view: SharedView;
 }
 
-export async function encodeLink(run: Recording & { readonly view?: SharedView }): Promise<LinkResult<string>> {
+export async function encodeLink(run: RunRecording & { readonly view?: SharedView }): Promise<LinkResult<string>> {
   const body = bodyOf(run);
   // Never issue a link that could not be opened again.
   const checked = runIn(body, LINK_LIMITS);

@@ -2,12 +2,12 @@
 import {
   type ConfView,
   isDown,
+  type LabServerView,
   linkKey,
   type MemberView,
   type ProcessId,
-  type ServerView,
   share,
-  type View,
+  type SimulationView,
 } from "../../../engine/index.ts";
 import { currentConf, isQuorum, majority } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
@@ -41,7 +41,7 @@ export interface Headline {
   readonly groups: readonly (readonly ProcessId[])[];
 }
 
-type Facts = Pick<View, "members" | "cuts"> & { readonly servers?: readonly ServerView[] };
+type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: readonly LabServerView[] };
 
 const isUp = (member: MemberView): boolean => !isDown(member.liveness);
 
@@ -102,7 +102,7 @@ const everybody = (members: Facts["members"]): ConfView => ({
   learnersNext: [],
 });
 
-function primariesOf(members: Facts["members"], servers: readonly ServerView[]): ClusterStatus {
+function primariesOf(members: Facts["members"], servers: readonly LabServerView[]): ClusterStatus {
   const up = servers.filter(({ id }) => {
     const member = members.get(id);
     return member !== undefined && isUp(member);
@@ -131,22 +131,22 @@ export function headline({ members, cuts, servers = [] }: Facts): Headline {
   };
 }
 
-const NO_SERVERS: readonly ServerView[] = [];
+const NO_SERVERS: readonly LabServerView[] = [];
 
 /** Returns the same object while the headline is unchanged. */
-export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "upkeep">) => Headline {
+export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "recovery">) => Headline {
   let last: Headline | null = null;
   let seen = 0;
   let foundings = 0;
-  const make = memoLast((members: Mirror["members"], cuts: Mirror["cuts"], servers: readonly ServerView[]) =>
+  const make = memoLast((members: Mirror["members"], cuts: Mirror["cuts"], servers: readonly LabServerView[]) =>
     headline({ members, cuts, servers }),
   );
-  return ({ at, members, cuts, lab, upkeep }) => {
+  return ({ at, members, cuts, lab, recovery }) => {
     const next = make(members, cuts, lab?.servers ?? NO_SERVERS);
     // The only member that knew of a commit may restart without that knowledge. The entry is still committed.
-    const known = at < seen || upkeep.foundings !== foundings ? 0 : (last?.commit ?? 0);
+    const known = at < seen || recovery.foundings !== foundings ? 0 : (last?.commit ?? 0);
     seen = at;
-    foundings = upkeep.foundings;
+    foundings = recovery.foundings;
     last = share(last, { ...next, commit: Math.max(next.commit, known) });
     return last;
   };

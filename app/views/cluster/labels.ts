@@ -1,21 +1,28 @@
 /** Formats the stage's labels for messages, members and the cluster's status. */
-import type { Flight, Liveness, LogCell, Role, ServerView, View } from "../../../engine/index.ts";
+import type {
+  Flight,
+  LabServerView,
+  LogCell,
+  MemberRole,
+  ProcessLiveness,
+  SimulationView,
+} from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, entryLabel } from "../../playback/store/entries.ts";
-import { isOver, requestScenes } from "../../playback/store/request-scenes.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { sidesOf } from "../../playback/store/sides.ts";
+import { isOver, requestScenes } from "../../playback/store/request-scenes.ts";
 import type { ConfPlace } from "../../playback/store/selectors.ts";
-import type { Headline, ClusterStatus } from "./headline.ts";
+import { sidesOf } from "../../playback/store/sides.ts";
+import type { ClusterStatus, Headline } from "./headline.ts";
 
 export interface NamedMember {
   readonly id: string;
-  readonly role: Role;
+  readonly role: MemberRole;
   readonly term: number;
-  readonly liveness: Liveness;
+  readonly liveness: ProcessLiveness;
   readonly place: ConfPlace;
   /** The role of a server that holds no elections. */
-  readonly server: ServerView["role"] | null;
+  readonly server: LabServerView["role"] | null;
 }
 
 /** A message's short label on the stage. Null if its icon is enough. */
@@ -53,7 +60,7 @@ export function cellLabel({ text }: Language, cell: LogCell | undefined): string
 /** The first entry of an append, and how many follow. */
 export function carriedLabel(
   language: Language,
-  view: View,
+  view: SimulationView,
   { from, figures, entryTerms, entryCount }: Flight,
 ): string | null {
   const cell = cellAt(view.logs.get(from), Number(figures["prevIndex"]) + 1);
@@ -83,12 +90,12 @@ export function statusText({ text }: Language, view: Mirror, leader: string, slo
 }
 
 /** A learner is shown as one even before it has learned that itself. */
-export function displayRole(role: Role, place: ConfPlace): Role {
+export function displayRole(role: MemberRole, place: ConfPlace): MemberRole {
   return place === "learner" && role === "follower" ? "learner" : role;
 }
 
 /** The label inside a member's circle. */
-export function roleLabel({ text }: Language, role: Role, place: ConfPlace): string {
+export function roleLabel({ text }: Language, role: MemberRole, place: ConfPlace): string {
   return place === "outside" ? text("member.outside") : text(`role.${displayRole(role, place)}`);
 }
 

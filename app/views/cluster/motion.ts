@@ -1,5 +1,5 @@
 /** Draws messages in flight and members' timers on a canvas. It keeps no state between frames. */
-import type { Flight, MemberView, MessageId, View } from "../../../engine/index.ts";
+import type { Flight, MemberView, MessageId, SimulationView } from "../../../engine/index.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawChip, fitChip } from "./chip.ts";
 import { flightPoint } from "./flight-point.ts";
@@ -7,7 +7,7 @@ import { type StageBox, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geome
 import { drawEntries, drawGlyph, GLYPHS, LOST, RESPONSE_REFUSED } from "./glyphs.ts";
 
 export interface MotionInput {
-  readonly view: Pick<View, "flights" | "members">;
+  readonly view: Pick<SimulationView, "flights" | "members">;
   readonly now: number;
   readonly layout: StageLayout;
   readonly palette: Palette;
@@ -72,13 +72,13 @@ export function drawClientMotion(context: CanvasRenderingContext2D, input: Motio
   drawFlights(context, clientFlights(view), layout.width, input);
 }
 
-export function clientFlights({ flights, members }: Pick<View, "flights" | "members">): readonly Flight[] {
+export function clientFlights({ flights, members }: Pick<SimulationView, "flights" | "members">): readonly Flight[] {
   const found: Flight[] = [];
   for (const flight of flights.values()) if (!members.has(flight.from) || !members.has(flight.to)) found.push(flight);
   return found;
 }
 
-export interface Drawn extends Pick<View, "flights" | "members"> {
+export interface Drawn extends Pick<SimulationView, "flights" | "members"> {
   readonly now: number;
   readonly pointedAt: MessageId | null;
 }
@@ -95,7 +95,7 @@ const HEARTBEAT_STEP = 26;
  */
 export function looksTheSame(
   drawn: Drawn | null,
-  view: Pick<View, "flights" | "members">,
+  view: Pick<SimulationView, "flights" | "members">,
   now: number,
   pointedAt: MessageId | null,
   layout: StageLayout,

@@ -1,13 +1,13 @@
 /** Connects the gesture recogniser to the stage: DOM events in, and menus, drawn paths and commands out. */
-import { isProcessId, type MessageId, type ProcessId, type View } from "../../../engine/index.ts";
+import { isProcessId, type MessageId, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { interactionOf } from "../../playback/store/interaction.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
+import { flightPoint } from "./flight-point.ts";
 import type { Point, StageLayout } from "./geometry.ts";
 import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
-import { type Contact, Pointer, type PointerHandlers } from "./pointer.ts";
-import { flightPoint } from "./flight-point.ts";
 import { laneAside } from "./motion.ts";
+import { type Contact, Pointer, type PointerHandlers } from "./pointer.ts";
 
 export interface DrawnPath {
   readonly path: readonly Point[];
@@ -109,7 +109,7 @@ const HIT_RADIUS = 14;
 /** Finds the message nearest to a point, within `reach` pixels. */
 function flightAt(
   point: Point,
-  view: Pick<View, "flights">,
+  view: Pick<SimulationView, "flights">,
   now: number,
   layout: StageLayout,
   reach = HIT_RADIUS,

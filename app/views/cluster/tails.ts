@@ -1,12 +1,12 @@
 /** Draws the last entries of each member's log below the member. It is redrawn only when they or the layout change. */
-import { isDown, type LogCell, type MemberView, type View } from "../../../engine/index.ts";
+import { isDown, type LogCell, type MemberView, type SimulationView } from "../../../engine/index.ts";
 import { cellAt, counts } from "../../playback/store/entries.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
 import { type Chip, type ChipStyle, drawChip, fitChip } from "./chip.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 
 export interface TailsInput {
-  readonly view: Pick<View, "members" | "logs">;
+  readonly view: Pick<SimulationView, "members" | "logs">;
   readonly layout: StageLayout;
   readonly palette: Palette;
   /** Labels an entry, or the snapshot that has replaced it if `cell` is undefined. */
@@ -16,7 +16,7 @@ export interface TailsInput {
 const GAP = 4;
 
 /** Everything that the drawing depends on, for detecting changes. */
-export function tailFacts(view: Pick<View, "members" | "logs">): readonly unknown[] {
+export function tailFacts(view: Pick<SimulationView, "members" | "logs">): readonly unknown[] {
   const facts: unknown[] = [view.logs];
   for (const { lastIndex, commit, durable, fsyncs, liveness } of view.members.values())
     facts.push(lastIndex, commit, durable, fsyncs > 0, liveness);

@@ -1,7 +1,7 @@
 /** Whether the gateway accepts external clients. Only the gateway page writes this. Other pages replay clients. */
 import { create } from "zustand";
-import type { ProcessId, RunSpec } from "../../../engine/index.ts";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
+import type { ProcessId, RunSpec } from "../../../engine/index.ts";
 import { useWorld } from "../../playback/live/use.ts";
 
 export interface GatewayState extends GatewayStatus {
@@ -11,15 +11,15 @@ export interface GatewayState extends GatewayStatus {
 
 export const gatewayStore = create<GatewayState>(() => ({
   spec: null,
-  door: "opening",
+  state: "opening",
   connections: 0,
   inherited: [],
 }));
 
 /** Null if the current run is not attached to the gateway. */
-export function useGateway(): GatewayStatus["door"] | null {
+export function useGateway(): GatewayStatus["state"] | null {
   const spec = useWorld((world) => world.spec);
-  return gatewayStore((state) => (state.spec === spec ? state.door : null));
+  return gatewayStore((state) => (state.spec === spec ? state.state : null));
 }
 
 /** Whether the process in this slot suffers a fault that was there before it connected. */

@@ -1,6 +1,6 @@
 /** The locks of external clients over time, one row per client. A lease's fill drains until its next renewal. */
 import type { ClaimView, Micros } from "../../../engine/index.ts";
-import type { Span } from "../../../engine/replay.ts";
+import type { TimeSpan } from "../../../engine/replay.ts";
 import { useWorld } from "../../playback/live/use.ts";
 import { layoutLane } from "../../shared/draw/lanes.ts";
 import { useThrottled } from "../../shared/ui/throttle.ts";
@@ -35,7 +35,7 @@ export function LocksLane({ x, end }: LaneProps) {
   );
 }
 
-function leasePolygon(renewals: ClaimView["counts"], held: Span, x: LaneProps["x"]): string {
+function leasePolygon(renewals: ClaimView["counts"], held: TimeSpan, x: LaneProps["x"]): string {
   const levelAt = (at: Micros): number => {
     const renewal = renewals.findLast((each) => each.at <= at);
     return renewal === undefined ? 1 : Math.max(0, 1 - (at - renewal.at) / renewal.left);

@@ -1,12 +1,12 @@
 import { type FormEvent, useState } from "react";
 import {
+  type EtcdRelease,
   MEMBERS_MAX,
   NEWEST,
-  type Release,
+  type RaftSettings,
   RELEASES,
   type RunConfig,
   type RunSpec,
-  type Settings,
   type Timing,
   type TimingProfile,
   TIMINGS,
@@ -53,7 +53,7 @@ function LiveSettings() {
   const { text } = useLanguage();
   const player = usePlayer();
   const settings = useView((view) => view.settings);
-  const set = (part: Partial<Settings>): void =>
+  const set = (part: Partial<RaftSettings>): void =>
     void player.dispatch({ type: "settings", settings: { ...settings, ...part } });
   return (
     <section className={css["part"]} aria-label={text("settings.heading")}>
@@ -180,10 +180,10 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
 }
 
 interface EtcdRunFieldsProps {
-  readonly release: Release | undefined;
+  readonly release: EtcdRelease | undefined;
   /** The raw input. */
   readonly quota: string;
-  readonly onRelease: (release: Release) => void;
+  readonly onRelease: (release: EtcdRelease) => void;
   readonly onQuota: (quota: string) => void;
 }
 

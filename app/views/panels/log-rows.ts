@@ -1,9 +1,15 @@
 /** Builds the rows of the log grid, with a row per index and a column per member. */
-import { LOG_WINDOW, type LogView, type MemberView, type ProcessId, type View } from "../../../engine/index.ts";
+import {
+  LOG_WINDOW,
+  type LogView,
+  type MemberView,
+  type ProcessId,
+  type SimulationView,
+} from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
 
-type Logs = Pick<View, "members" | "logs" | "leaderships">;
+type Logs = Pick<SimulationView, "members" | "logs" | "leaderships">;
 
 export interface LogBox {
   readonly id: ProcessId;

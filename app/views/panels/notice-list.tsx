@@ -1,19 +1,19 @@
 /** The contents of the notices over the stage. Loaded with the first notice. */
 import { type ReactNode, useEffect } from "react";
-import { type Goal, type LeftOut, mainCommand, SECOND, type SkippedFault } from "../../../engine/index.ts";
-import { originOf, stepKey } from "../../playback/store/selectors.ts";
+import { type Goal, mainCommand, SECOND, type SkippedCommand, type SkippedFault } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
-import type { LinkProblem, Problem } from "../../shared/problem.ts";
+import { originOf, stepKey } from "../../playback/store/selectors.ts";
 import type { RefusedCommand } from "../../playback/store/worlds.ts";
+import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { describeFileProblem } from "./messages.ts";
-import css from "./panels.module.css";
-import { SiteLink } from "./site-link.tsx";
 import { processName } from "./note-line.tsx";
+import css from "./panels.module.css";
 import skippedCss from "./retold-words.module.css";
+import { SiteLink } from "./site-link.tsx";
 
 const SHOWN_MS = 8_000;
 /** The messages for parameters that name an unknown story or language. */
@@ -182,7 +182,7 @@ function lineOf({ text, translateText, seconds }: Language, { at, fault, why }: 
 
 interface ReinterpretedProps {
   readonly by: "older" | "newer";
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedCommand[];
 }
 
 /** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
@@ -202,7 +202,7 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
   );
 }
 
-function skippedLine({ text, translateText, seconds }: Language, { at, command, mark, why }: LeftOut): string {
+function skippedLine({ text, translateText, seconds }: Language, { at, command, mark, why }: SkippedCommand): string {
   const title = text(`command.${command.type}`);
   return text("problem.retold.line", {
     time: seconds(at),

@@ -1,6 +1,6 @@
 /** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
-import type { Story, StoryId, Telling } from "../../../engine/index.ts";
+import type { RuleStory, StoryId, StoryVariant } from "../../../engine/index.ts";
 import { STORIES } from "../../../engine/stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useWorld } from "../../playback/live/use.ts";
@@ -19,7 +19,7 @@ export default function RuleCases() {
   );
 }
 
-function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } }) {
+function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryId } }) {
   const { text } = useLanguage();
   const player = usePlayer();
   const title = text(`story.${story.id}`);
@@ -28,7 +28,7 @@ function StoryRow({ story }: { readonly story: Story & { readonly id: StoryId } 
   useEffect(() => {
     if (told) shown.current?.scrollIntoView({ block: "nearest" });
   }, [told]);
-  const tell = (telling: Telling) => {
+  const tell = (telling: StoryVariant) => {
     const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
     return (
       <Button

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from "react";
-import { invariantsOf, type RuleName, RULES, type ViolationView } from "../../../engine/index.ts";
+import { type InvariantName, invariantsOf, RULES, type ViolationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { originOf } from "../../playback/store/selectors.ts";
 import { usePauseAt, useView, useWorld } from "../../playback/live/use.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { describeViolation } from "./violation.ts";
 import css from "./rules.module.css";
+import { describeViolation } from "./violation.ts";
 
-const NAMES = Object.keys(RULES) as readonly RuleName[];
+const NAMES = Object.keys(RULES) as readonly InvariantName[];
 
 /** Lists the invariants, and whether each holds. */
 export default function RulesPanel() {

@@ -1,32 +1,32 @@
 /** Grammar rules for the action in a fault line, such as "isolate the leader". */
 import { type Micros, MILLION, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../scenario/config.ts";
-import type { CommandTemplate, Metadata } from "../../sim/commands/entry.ts";
+import type { CommandMetadata, CommandTemplate } from "../../sim/commands/entry.ts";
 import { FSYNC_MAX, LATENCY_MAX } from "../../sim/commands/ranges.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";
 import type { Action } from "../../verify/fault.ts";
-import type { Target } from "../../verify/target.ts";
+import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
 import { within } from "./values.ts";
 
 export function actionForms({ network, disk }: RunConfig): Forms<Action> {
-  const slowLinks = (target: Target, latency: Micros): Action => ({
+  const slowLinks = (target: FaultTarget, latency: Micros): Action => ({
     do: "slow-links",
     target,
     latency: within(latency, MS, LATENCY_MAX),
   });
   return {
     ...commandForms(),
-    "isolate TARGET | partition/disconnect TARGET | cut off TARGET | cut TARGET off": (target: Target) => ({
+    "isolate TARGET | partition/disconnect TARGET | cut off TARGET | cut TARGET off": (target: FaultTarget) => ({
       do: "cut",
       target,
       from: "all",
     }),
     "partition TARGET from the other members | partition/isolate/disconnect/cut [off] TARGET [off] from the rest/others/peers | partition/isolate TARGET from the rest of the cluster | partition/isolate TARGET from the cluster":
-      (target: Target) => ({ do: "cut", target, from: "others" }),
+      (target: FaultTarget) => ({ do: "cut", target, from: "others" }),
     "partition TARGET from TARGET | isolate/disconnect/cut [off] TARGET [off] from TARGET": (
-      target: Target,
-      from: Target,
+      target: FaultTarget,
+      from: FaultTarget,
     ) => ({
       do: "cut",
       target,
@@ -34,9 +34,12 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
     }),
     "heal | heal [all] network/partition/partitions": () => ({ do: "commands", commands: [{ type: "heal" }] }),
     "delay TARGET by TIME | slow [down] [network/link/links/line] [of] TARGET to TIME": slowLinks,
-    "add TIME of latency to TARGET | add TIME [of] latency/delay to TARGET": (latency: Micros, target: Target) =>
+    "add TIME of latency to TARGET | add TIME [of] latency/delay to TARGET": (latency: Micros, target: FaultTarget) =>
       slowLinks(target, latency),
-    "slow the disk of MEMBER to TIME | slow [down] disk [of/on] MEMBER to TIME": (target: Target, time: Micros) => {
+    "slow the disk of MEMBER to TIME | slow [down] disk [of/on] MEMBER to TIME": (
+      target: FaultTarget,
+      time: Micros,
+    ) => {
       const fsync = within(time, MS, FSYNC_MAX);
       return { do: "each", target, command: { type: "disk", quality: { ...disk, fsyncMin: fsync, fsyncMax: fsync } } };
     },
@@ -51,10 +54,10 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
 
 /** The faults that commands declare in their metadata. */
 function commandForms(): Forms<Action> {
-  const metadata: readonly Pick<Metadata<never>, "phrases" | "storms">[] = Object.values(COMMANDS);
+  const metadata: readonly Pick<CommandMetadata<never>, "phrases" | "storms">[] = Object.values(COMMANDS);
   const build =
     (command: CommandTemplate) =>
-    (target: Target): Action =>
+    (target: FaultTarget): Action =>
       command.type === "restart" ? { do: "restart", target } : { do: "each", target, command };
   return Object.fromEntries(
     metadata.flatMap(({ phrases = {} }) => Object.entries(phrases).map(([form, command]) => [form, build(command)])),

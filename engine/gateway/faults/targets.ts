@@ -1,9 +1,9 @@
 /** Grammar rules for the target in a fault line: members and clients. */
 import type { ProcessId } from "../../sim/command.ts";
-import type { Target } from "../../verify/target.ts";
+import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
 
-export const MEMBER_FORMS: Forms<Target> = {
+export const MEMBER_FORMS: Forms<FaultTarget> = {
   "the leader | current leader | etcd/raft/cluster leader | leader node": () => "leader",
   "a follower | one/any follower | one of the followers": () => "follower",
   "the followers | all/both followers | every follower": () => "followers",
@@ -11,22 +11,22 @@ export const MEMBER_FORMS: Forms<Target> = {
   ID: (process: ProcessId) => ({ process }),
 };
 
-export const CLIENT_FORMS: Forms<Target> = {
+export const CLIENT_FORMS: Forms<FaultTarget> = {
   "the holder | lock/current holder | lock owner": () => "holder",
   "every client | [all] clients | the client": () => "clients",
   "client NAME": (client: string) => ({ client }),
 };
 
 /** "n1 and n2", or "n1, n2 and n3". */
-export function listForms(item: string, list: string): Forms<Target> {
+export function listForms(item: string, list: string): Forms<FaultTarget> {
   return {
-    [item]: (target: Target) => target,
-    [`${item} [,] and ${list} | ${item} , ${list}`]: (first: Target, rest: Target) => ({
+    [item]: (target: FaultTarget) => target,
+    [`${item} [,] and ${list} | ${item} , ${list}`]: (first: FaultTarget, rest: FaultTarget) => ({
       union: [first, ...partsOf(rest)],
     }),
   };
 }
 
-export function partsOf(target: Target): readonly Target[] {
+export function partsOf(target: FaultTarget): readonly FaultTarget[] {
   return typeof target === "object" && "union" in target ? target.union : [target];
 }

@@ -3,7 +3,7 @@ import { isEqual } from "../../base/share.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { type Action, mainCommand } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
-import type { Target } from "../../verify/target.ts";
+import type { FaultTarget } from "../../verify/target.ts";
 import { atomsOf } from "./conditions.ts";
 import type { ParsedFault } from "./file.ts";
 import { partsOf } from "./targets.ts";
@@ -110,7 +110,7 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
 
 /** The fault waits for a state that only another fault can cause. */
 function lackOfCause(atoms: readonly Predicate[], action: Action, others: readonly Action[]): string | null {
-  const does = (types: readonly Command["type"][], target: Target = "members"): boolean =>
+  const does = (types: readonly Command["type"][], target: FaultTarget = "members"): boolean =>
     others.some(
       (other) => types.includes(mainCommand(other).type) && "target" in other && mayOverlap(other.target, target),
     );
@@ -129,24 +129,24 @@ function lackOfCause(atoms: readonly Predicate[], action: Action, others: readon
   return null;
 }
 
-function mayOverlap(a: Target, b: Target): boolean {
-  const differ = (x: Target, y: Target): boolean =>
+function mayOverlap(a: FaultTarget, b: FaultTarget): boolean {
+  const differ = (x: FaultTarget, y: FaultTarget): boolean =>
     (processOf(x) !== null && processOf(y) !== null && processOf(x) !== processOf(y)) ||
     (x === "leader" && isFollower(y)) ||
     (y === "leader" && isFollower(x));
   return partsOf(a).some((x) => partsOf(b).some((y) => !differ(x, y)));
 }
 
-function processOf(target: Target): ProcessId | null {
+function processOf(target: FaultTarget): ProcessId | null {
   return typeof target === "object" && "process" in target ? target.process : null;
 }
 
-function isFollower(target: Target): boolean {
+function isFollower(target: FaultTarget): boolean {
   return target === "follower" || target === "followers";
 }
 
 /** Whether it names only clients. */
-export function isClient(target: Target): boolean {
+export function isClient(target: FaultTarget): boolean {
   return partsOf(target).every(
     (one) => one === "holder" || one === "clients" || (typeof one === "object" && "client" in one),
   );

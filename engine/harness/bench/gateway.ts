@@ -1,17 +1,17 @@
 /** Benchmarks the gateway over real connections, with and without its page, and a single real etcd for comparison. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
-import { NEWEST } from "../../systems/etcd/core/releases.ts";
-import { Session } from "../../gateway/session.ts";
+import { GatewaySession } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { Run } from "../../scenario/run.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
+import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
+import { NEWEST } from "../../systems/etcd/core/releases.ts";
 import { findEtcd } from "../conformance/etcd/installed.ts";
 import { RealEtcd } from "../conformance/etcd/real-server.ts";
-import { bytesOf, Client } from "../gateway/client.ts";
+import { bytesOf, TestGrpcClient } from "../gateway/client.ts";
 import { launch, WITH_PAGE } from "../gateway/launch.ts";
 import { type Benchmark, type Measurement, median, stopwatch } from "./benchmark.ts";
 import { withBrowser } from "./browser.ts";
@@ -55,7 +55,7 @@ async function load(endpoints: readonly string[]): Promise<Load> {
   const took: number[] = [];
   const elapsed = stopwatch();
   const puts = async (i: number): Promise<void> => {
-    const client = new Client(endpoints[i % endpoints.length] ?? "");
+    const client = new TestGrpcClient(endpoints[i % endpoints.length] ?? "");
     for (let from = 0; from < WARM_MS + MEASURED_MS; from = elapsed()) {
       await client.call("KV/Put", { key: `key-${i}`, value: "x".repeat(100) });
       if (from > WARM_MS) took.push(elapsed() - from);
@@ -97,8 +97,8 @@ async function hourOfRenewals(): Promise<Measurement> {
   setFlagsFromString("--expose-gc");
   const run = new Run(gatewaySpec(1, [1, 2, 3]), [], undefined, ALL_SYSTEMS);
   let [second, renewed] = [0, 0];
-  const session = new Session(run, () => second * 1_000);
-  const log = (input: OutsideInput): void => session.say([{ type: "outside", client: "p1" as ProcessId, input }]);
+  const session = new GatewaySession(run, () => second * 1_000);
+  const log = (input: OutsideInput): void => session.receive([{ type: "outside", client: "p1" as ProcessId, input }]);
   const [id, call] = ["1" as LeaseId, { do: "call", connection: 1, token: null, hasLeader: false } as const];
   const heapAfter = async (seconds: number): Promise<number> => {
     for (const end = second + seconds; second < end; second += 1) {

@@ -8,9 +8,6 @@
 import { assert, present } from "../../base/assert.ts";
 import { rngFor } from "../../base/rng.ts";
 import { MS } from "../../base/units.ts";
-import { PutRequest } from "../../systems/etcd/core/api/messages.ts";
-import { create } from "../../systems/etcd/core/api/proto.ts";
-import { EtcdMember } from "../../systems/etcd/core/member/member.ts";
 import type { NodeId } from "../../raft/types.ts";
 import { Register } from "../../replica/register.ts";
 import { Replica } from "../../replica/replica.ts";
@@ -18,10 +15,13 @@ import type { Service } from "../../replica/service.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { Disk } from "../../sim/disk.ts";
-import type { Input, Out, Stamp } from "../../sim/process.ts";
+import type { Out, ProcessInput, Stamp } from "../../sim/process.ts";
 import { startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 import { etcdMemberConfig } from "../../systems/etcd/cluster.ts";
+import { PutRequest } from "../../systems/etcd/core/api/messages.ts";
+import { create } from "../../systems/etcd/core/api/proto.ts";
+import { EtcdMember } from "../../systems/etcd/core/member/member.ts";
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 
 const IDS = ["n1", "n2", "n3"] as readonly string[] as readonly ProcessId[];
@@ -63,7 +63,7 @@ class Member {
   readonly id: ProcessId;
   readonly disk = new Disk();
   readonly stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
-  readonly inbox: Input[] = [];
+  readonly inbox: ProcessInput[] = [];
   readonly replica: Replica;
   writtenBytes = 0;
   answered = 0;

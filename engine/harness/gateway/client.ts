@@ -1,10 +1,10 @@
 /** A minimal gRPC client on Node's HTTP/2, for tests and benchmarks of the gateway and of a real etcd. */
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http2";
+import { framed } from "../../node/wire/grpc-messages.ts";
+import { pathOf } from "../../node/wire/grpc.ts";
 import { fromArray } from "../../systems/etcd/core/api/bytes.ts";
 import { type AnyMethod, METHODS, type RequestOf, type ResponseOf } from "../../systems/etcd/core/api/methods.ts";
 import { create, decode, encode } from "../../systems/etcd/core/api/proto.ts";
-import { pathOf } from "../../node/wire/grpc.ts";
-import { framed } from "../../node/wire/grpc-messages.ts";
 
 export interface GrpcCallResult {
   /** NaN when the connection ended first. */
@@ -18,7 +18,7 @@ export function bytesOf<Method extends AnyMethod>(method: Method, fields: Partia
   return fromArray(encode(request, create(request, fields)));
 }
 
-export class Client {
+export class TestGrpcClient {
   readonly session: ClientHttp2Session;
 
   constructor(endpoint: string) {

@@ -1,14 +1,10 @@
 /** A gateway session on a manual clock, for tests. Client `n` is named A, B or C and uses connection `n`. */
 import * as v from "valibot";
-import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
-import * as m from "../../systems/etcd/core/api/messages.ts";
-import { type AnyMethod, isStream, type RequestOf } from "../../systems/etcd/core/api/methods.ts";
-import { create } from "../../systems/etcd/core/api/proto.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
 import { HeadlessRun } from "../../gateway/headless-run.ts";
-import type { Notice } from "../../gateway/notices.ts";
-import type { ServerMessage } from "../../gateway/protocol.ts";
-import { Session, type SessionRun } from "../../gateway/session.ts";
+import type { RunNotice } from "../../gateway/notices.ts";
+import type { GatewayOutput } from "../../gateway/protocol.ts";
+import { GatewaySession, type SessionRun } from "../../gateway/session.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import type { RunLimits, RunToShare } from "../../scenario/run-file.ts";
 import { Run } from "../../scenario/run.ts";
@@ -16,6 +12,10 @@ import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { OutsideInput } from "../../sim/commands/outside.ts";
 import { CommandSchema } from "../../sim/commands/schema.ts";
+import type { LeaseId } from "../../systems/etcd/core/api/ids.ts";
+import * as m from "../../systems/etcd/core/api/messages.ts";
+import { type AnyMethod, isStream, type RequestOf } from "../../systems/etcd/core/api/methods.ts";
+import { create } from "../../systems/etcd/core/api/proto.ts";
 import { bytesOf } from "./client.ts";
 
 export const SPEC = gatewaySpec(7, [1, 2, 3]);
@@ -24,14 +24,14 @@ export const lease = (n: number): LeaseId => String(n) as LeaseId;
 export class TestSession<R extends SessionRun> {
   ms = 0;
   calls = 0;
-  readonly heard: ServerMessage[] = [];
+  readonly received: GatewayOutput[] = [];
   readonly inheritors: string[] = [];
   readonly run: R;
-  readonly session: Session;
+  readonly session: GatewaySession;
 
   constructor(run: R) {
     this.run = run;
-    this.session = new Session(
+    this.session = new GatewaySession(
       run,
       () => this.ms,
       (name) => this.inheritors.push(name),
@@ -40,20 +40,20 @@ export class TestSession<R extends SessionRun> {
 
   /** The client slots that the session last reported as faulted, which new connections avoid. */
   get faulted(): readonly string[] {
-    return this.heard.findLast((one) => one.is === "faulted")?.slots ?? [];
+    return this.received.findLast((one) => one.is === "faulted")?.slots ?? [];
   }
 
   async pass(ms: number): Promise<void> {
-    for (const end = this.ms + ms; this.ms < end; this.ms += 20) this.heard.push(...(await this.session.turn()));
+    for (const end = this.ms + ms; this.ms < end; this.ms += 20) this.received.push(...(await this.session.turn()));
   }
 
-  async say(input: OutsideInput & { connection: number }, slot = input.connection): Promise<void> {
-    this.session.say([{ type: "outside", client: `p${slot}` as ProcessId, input }]);
+  async sendInput(input: OutsideInput & { connection: number }, slot = input.connection): Promise<void> {
+    this.session.receive([{ type: "outside", client: `p${slot}` as ProcessId, input }]);
     await this.pass(40);
   }
 
   open(connection: number, to = "n1"): Promise<void> {
-    return this.say({
+    return this.sendInput({
       do: "open",
       connection,
       to: to as ProcessId,
@@ -65,7 +65,7 @@ export class TestSession<R extends SessionRun> {
   /** @returns the bytes of the response, if it has arrived */
   async send(connection: number, method: AnyMethod, bytes: string, token: string | null = null): Promise<string> {
     const call = (this.calls += 1);
-    await this.say({
+    await this.sendInput({
       bytes: isStream(method) ? null : bytes,
       do: "call",
       connection,
@@ -74,8 +74,8 @@ export class TestSession<R extends SessionRun> {
       token,
       hasLeader: false,
     });
-    if (isStream(method)) await this.say({ do: "send", connection, call, bytes });
-    return this.heard.flatMap((one) => (one.is === "message" && one.call === call ? [one.bytes] : [])).join("");
+    if (isStream(method)) await this.sendInput({ do: "send", connection, call, bytes });
+    return this.received.flatMap((one) => (one.is === "message" && one.call === call ? [one.bytes] : [])).join("");
   }
 
   ask<Method extends AnyMethod>(
@@ -109,9 +109,9 @@ export class TestSession<R extends SessionRun> {
 export async function headless(
   faults = "",
   limits?: RunLimits,
-): Promise<TestSession<HeadlessRun> & { notices: Notice[] }> {
-  const notices: Notice[] = [];
-  const onNotice = (notice: Notice): void => void notices.push(notice);
+): Promise<TestSession<HeadlessRun> & { notices: RunNotice[] }> {
+  const notices: RunNotice[] = [];
+  const onNotice = (notice: RunNotice): void => void notices.push(notice);
   const run = new HeadlessRun(ALL_SYSTEMS, SPEC, { faults: readFaults(faults, SPEC.config), onNotice, limits });
   run.warmUp();
   const test = Object.assign(new TestSession(run), { notices });

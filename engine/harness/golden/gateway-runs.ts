@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import type { Etcd3 } from "etcd3";
 import type { Etcd } from "../../../bin/etcd.mjs";
-import { type Release, RELEASES } from "../../systems/etcd/core/releases.ts";
 import { startEtcd } from "../../node/cluster.ts";
+import { type EtcdRelease, RELEASES } from "../../systems/etcd/core/releases.ts";
 import type { NamedRun } from "./golden.ts";
 
 type Workload = (client: Etcd3, etcd: Etcd) => Promise<void>;
@@ -51,7 +51,7 @@ export function gatewayRuns(): Promise<NamedRun>[] {
   );
 }
 
-async function record(name: string, release: Release, workload: Workload): Promise<NamedRun> {
+async function record(name: string, release: EtcdRelease, workload: Workload): Promise<NamedRun> {
   const { Etcd3 } = await import("etcd3");
   const etcd = await startEtcd({ seed: 7, release });
   const followers = etcd.endpoints.filter((_, i) => `n${i + 1}` !== etcd.leader);

@@ -1,7 +1,7 @@
 /** Generates the golden runs, a dozen or more per kind. Golden files that already exist do not depend on this code. */
 import { SECOND } from "../../base/units.ts";
 import { LAB_STORIES } from "../../labs/all-stories.ts";
-import { familyOf, type LabConfig } from "../../labs/config.ts";
+import { backingSystemOf, type LabConfig } from "../../labs/config.ts";
 import { programNamed } from "../../labs/systems.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
@@ -61,7 +61,7 @@ async function typed(name: string, etcd: RunConfig["etcd"], text: string): Promi
 
 /** A lock with its own client library is a separate kind. */
 function libraryOf({ system, variant }: LabConfig): string {
-  return programNamed(`${system}-${variant}`).driver === undefined ? familyOf(system) : system;
+  return programNamed(`${system}-${variant}`).driver === undefined ? backingSystemOf(system) : system;
 }
 
 /** For each lock program, the story with the most steps, plus further stories up to a dozen. */

@@ -5,11 +5,11 @@
  * invariants of `check/`, `liveness` (the cluster makes no progress after all faults end), or `transcripts` (those of
  * go.etcd.io/raft, for bugs that violate no invariant). `stage` names a scenario in `cases.ts` that exposes the bug.
  */
-import type { RuleName } from "../../check/violation.ts";
+import type { InvariantName } from "../../check/violation.ts";
 import type { CaseName } from "./cases.ts";
-import type { SourceMutation } from "./change.ts";
+import type { SourceMutation } from "./mutation.ts";
 
-export type Catcher = RuleName | "liveness" | "transcripts";
+export type Catcher = InvariantName | "liveness" | "transcripts";
 
 export interface Mutant extends SourceMutation {
   readonly meant: readonly Catcher[];
@@ -388,7 +388,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: "reads without a quorum round (thesis §6.4)",
-    file: "raft/reading.ts",
+    file: "raft/read-index.ts",
     find: 'if (peer.readOnly === "lease-based" || ',
     replace: "if (index >= 0 || ",
     meant: ["linearizable-read"],
@@ -396,7 +396,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: "reads before an entry of the own term is committed (§8)",
-    file: "raft/reading.ts",
+    file: "raft/read-index.ts",
     find: "export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {\n  if (!committedInOwnTerm(peer)) {",
     replace:
       "export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {\n  if (!committedInOwnTerm(peer) && peer.log.commit < 0) {",

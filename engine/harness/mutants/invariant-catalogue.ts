@@ -1,12 +1,12 @@
 /** For each invariant, a mutant that it catches by itself on every system whose reports count that invariant. */
 import { present } from "../../base/assert.ts";
-import type { RuleName } from "../../check/violation.ts";
+import type { InvariantName } from "../../check/violation.ts";
 import { MUTANTS } from "./catalogue.ts";
-import type { SourceMutation } from "./change.ts";
 import type { InvariantRequest, RaftSystem } from "./invariant-trial.ts";
+import type { SourceMutation } from "./mutation.ts";
 
 export interface InvariantMutant extends SourceMutation {
-  readonly meant: RuleName;
+  readonly meant: InvariantName;
   readonly request: InvariantRequest;
 }
 
@@ -26,7 +26,7 @@ const REUSES_INDEXES: SourceMutation = {
 
 /** A mutant without `systems` is tried on all systems that no other mutant of the invariant lists. */
 const BY_INVARIANT: Readonly<
-  Record<RuleName, readonly (SourceMutation & { readonly systems?: readonly RaftSystem[] })[]>
+  Record<InvariantName, readonly (SourceMutation & { readonly systems?: readonly RaftSystem[] })[]>
 > = {
   "election-safety": [known("stands for election without raising the term")],
   "leader-append-only": [REUSES_INDEXES],
@@ -56,7 +56,7 @@ const BY_INVARIANT: Readonly<
   "linearizable-read": [
     {
       name: "reads at the entry before the commit index",
-      file: "raft/reading.ts",
+      file: "raft/read-index.ts",
       find: "  const index = peer.log.commit;\n  if (isAlone",
       replace: "  const index = peer.log.commit - 1;\n  if (isAlone",
     },
@@ -76,7 +76,7 @@ const BY_INVARIANT: Readonly<
 
 export const INVARIANT_MUTANTS: readonly InvariantMutant[] = Object.entries(BY_INVARIANT).flatMap(([key, changes]) =>
   changes.map(({ systems, name, file, find, replace }) => {
-    const rule = key as RuleName;
+    const rule = key as InvariantName;
     const except = changes.flatMap((other) => other.systems ?? []);
     const request = { rule, ...(systems === undefined ? { except } : { systems }) };
     return { name: `${rule}: ${name}`, meant: rule, request, file, find, replace };

@@ -2,7 +2,7 @@
 import { argv } from "node:process";
 import { rngFor } from "../../base/rng.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import type { RuleName } from "../../check/violation.ts";
+import type { InvariantName } from "../../check/violation.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { invariantsOf } from "../../scenario/invariants.ts";
 import type { Command, MembershipStep, ProcessId } from "../../sim/command.ts";
@@ -10,11 +10,11 @@ import { commandsAt, type Fault } from "../../verify/fault.ts";
 import { lockScenario } from "../../verify/fuzz/locks.ts";
 import { Nemesis } from "../../verify/fuzz/nemesis.ts";
 import { run } from "../../verify/run.ts";
-import type { CasesResult } from "./plant.ts";
+import type { CasesResult } from "./runner.ts";
 
 export interface InvariantRequest {
   /** Default: all invariants, on a few seeds. */
-  readonly rule?: RuleName;
+  readonly rule?: InvariantName;
   readonly systems?: readonly RaftSystem[];
   readonly except?: readonly RaftSystem[];
 }
@@ -70,7 +70,7 @@ function labConfig(seed: number, program: string): RunConfig {
     : { ...config, lab: { ...lab, params: { ...lab.params, work: 500 * MS, rounds: 50 } } };
 }
 
-function violationOn(system: RaftSystem, seed: number, only: RuleName | undefined): string | undefined {
+function violationOn(system: RaftSystem, seed: number, only: InvariantName | undefined): string | undefined {
   const config = CONFIGS[system](seed);
   const faults = SCHEDULES[seed - 1];
   const properties = [{ is: "invariants", ...(only !== undefined && { only }) } as const];

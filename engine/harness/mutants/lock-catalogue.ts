@@ -1,6 +1,6 @@
 /** Bugs planted in lock programs. The lock fuzzer must find each within 200 seeds and shrink it to at most two faults. */
-import type { SourceMutation } from "./change.ts";
 import type { LockTrialRequest } from "./lock-trial.ts";
+import type { SourceMutation } from "./mutation.ts";
 
 export interface LockMutant extends SourceMutation {
   /** The property that must be violated. */

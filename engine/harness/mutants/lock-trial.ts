@@ -3,7 +3,7 @@ import { argv } from "node:process";
 import { lockScenario } from "../../verify/fuzz/locks.ts";
 import { run } from "../../verify/run.ts";
 import { shrink } from "../../verify/shrink.ts";
-import type { CasesResult } from "./plant.ts";
+import type { CasesResult } from "./runner.ts";
 
 export interface LockTrialRequest {
   /** Seeds that run another lock's programs are skipped. */

@@ -3,14 +3,14 @@
  * scripted members, and compare with explicit expected results.
  */
 import { MS, SECOND } from "../../base/units.ts";
-import { CODES, etcdError } from "../../systems/etcd/core/api/errors.ts";
-import { create } from "../../systems/etcd/core/api/proto.ts";
-import { Bench } from "../../systems/etcd/core/client/testing.ts";
-import { Concurrency } from "../../systems/etcd/core/concurrency/client.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { Cluster, eventsOf, lease, N1, N2, N3 } from "../conformance/etcd/probe.ts";
-import { firstMismatch, type CaseFailure } from "./wrong.ts";
+import { CODES, etcdError } from "../../systems/etcd/core/api/errors.ts";
 import * as m from "../../systems/etcd/core/api/messages.ts";
+import { create } from "../../systems/etcd/core/api/proto.ts";
+import { EtcdClientFixture } from "../../systems/etcd/core/client/testing.ts";
+import { Concurrency } from "../../systems/etcd/core/concurrency/client.ts";
+import { eventsOf, lease, N1, N2, N3, ProbedCluster } from "../conformance/etcd/probe.ts";
+import { type CaseFailure, firstMismatch } from "./failure.ts";
 
 const REQUIRE_LEADER = { token: null, hasLeader: true };
 const messageOf = (answer: object | null): string | null =>
@@ -21,18 +21,18 @@ function others(than: ProcessId): ProcessId[] {
   return [N1, N2, N3].filter((member) => member !== than);
 }
 
-function isolate(cluster: Cluster, member: ProcessId): void {
+function isolate(cluster: ProbedCluster, member: ProcessId): void {
   cluster.order({ type: "partition", groups: [[member], others(member)] });
 }
 
-function eventsNamed(cluster: Cluster, type: string): readonly object[] {
+function eventsNamed(cluster: ProbedCluster, type: string): readonly object[] {
   return cluster.events.filter(({ event }) => event.type === type);
 }
 
 const CASES = {
   /** A write is answered once this member has applied it, and never before a quorum has it. */
   replies(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "KV/Put", { key: "a", value: "1" });
     const seen = cluster.call<m.RangeResponse>(follower, "KV/Range", { key: "a", serializable: true });
@@ -48,7 +48,7 @@ const CASES = {
 
   /** An isolated member must not serve a linearizable read from its local state. */
   "linearizable reads"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "KV/Put", { key: "a", value: "old" });
     cluster.pass(1 * SECOND);
@@ -66,7 +66,7 @@ const CASES = {
    * A read that arrives during a ReadIndex round must wait for the next round, because this one may be stale for it.
    */
   "read rounds"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     const leader = cluster.leader as ProcessId;
     cluster.call(follower, "KV/Put", { key: "a", value: "old" });
@@ -90,7 +90,7 @@ const CASES = {
 
   /** A read that waits on the old leader fails with "leader changed" once there is a new one. */
   "leader changes"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     const old = cluster.leader as ProcessId;
     cluster.order({ type: "crash", process: old });
@@ -105,7 +105,7 @@ const CASES = {
 
   /** A follower forwards renewals to the leader. The lease lives as long as it is renewed, and no longer. */
   renewals(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 5 });
     const alive = cluster.open(follower, "Lease/LeaseKeepAlive");
@@ -126,7 +126,7 @@ const CASES = {
 
   /** A leader that does not know that it was deposed must not renew leases. */
   "deposed leader"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const old = cluster.leader as ProcessId;
     cluster.call(old, "Lease/LeaseGrant", { id: lease(7), ttl: 60 });
     const alive = cluster.open(old, "Lease/LeaseKeepAlive");
@@ -142,7 +142,7 @@ const CASES = {
 
   /** An expired lease is revoked once, however long the revocation takes. */
   expiry(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 2 });
     cluster.call(follower, "KV/Put", { key: "a", lease: lease(7) });
@@ -156,7 +156,7 @@ const CASES = {
 
   /** A leader that was paused for longer than a lease's TTL confirms that it is still the leader. */
   "paused leader"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const old = cluster.leader as ProcessId;
     cluster.call(old, "Lease/LeaseGrant", { id: lease(7), ttl: 3 });
     isolate(cluster, old);
@@ -171,7 +171,7 @@ const CASES = {
 
   /** A member generates different lease ids after each restart. */
   "generated ids"(): CaseFailure {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const grant = (): unknown => cluster.call<m.LeaseGrantResponse>(N1, "Lease/LeaseGrant", { ttl: 600 });
     // A restart uses a serial number to publish the member, so only ids after two restarts are comparable.
     const [one, two] = [1, 2].map(() => {
@@ -186,7 +186,7 @@ const CASES = {
 
   /** The quota alarm stays active until it is disarmed, even if there is space again. */
   quota(): CaseFailure {
-    const cluster = new Cluster(1, { etcd: { quotaBytes: 64 * 1024 } });
+    const cluster = new ProbedCluster(1, { etcd: { quotaBytes: 64 * 1024 } });
     const value = "x".repeat(10_000);
     for (let i = 0; i < 9; i += 1) {
       cluster.call(N1, "KV/Put", { key: "k", value });
@@ -210,7 +210,7 @@ const CASES = {
 
   /** Without a leader, require-leader requests fail at once, and such streams end after three election timeouts. */
   "no leader"(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const stream = cluster.open(N1, "Watch/Watch", REQUIRE_LEADER);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(2_500 * MS);
@@ -230,7 +230,7 @@ const CASES = {
 
   /** A write sent while there is no leader succeeds once one is elected, and otherwise times out. */
   waiting(): CaseFailure {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
     const inVain = cluster.start(N1, "KV/Put", { key: "a" });
@@ -248,7 +248,7 @@ const CASES = {
 
   /** A disconnected client is removed from the lock's queue. */
   "abandoned waiters"(): CaseFailure {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     cluster.call(N1, "Lock/Lock", { name: "m", lease: lease(1) });
     const second = cluster.start(N1, "Lock/Lock", { name: "m", lease: lease(2) });
@@ -261,7 +261,7 @@ const CASES = {
 
   /** A watch on a member that catches up from a snapshot receives each event once. */
   "restored watches"(): CaseFailure {
-    const cluster = new Cluster(3, { snapshotEntries: 20 });
+    const cluster = new ProbedCluster(3, { snapshotEntries: 20 });
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "a" });
     cluster.pass(500 * MS);
@@ -275,14 +275,14 @@ const CASES = {
 
   /** A client that does not read its watch stream uses bounded memory and misses no events. */
   "slow watches"(): CaseFailure {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
     const value = "x".repeat(1_000);
     for (let i = 0; i < 400; i += 1) cluster.call(N1, "KV/Put", { key: "a", value });
     const inFlight = eventsOf(stream).length;
     const slowed = eventsNamed(cluster, "etcd-watch-slowed").length;
-    cluster.takeUp(stream);
+    cluster.resumeReading(stream);
     cluster.pass(1 * SECOND);
     const all = Array.from({ length: 400 }, (_, i) => `PUT a@${i + 2}`);
     return firstMismatch(
@@ -294,7 +294,7 @@ const CASES = {
 
   /** A client returns flow-control credit for the data that it has read. */
   "client windows"(): CaseFailure {
-    const fixture = new Bench(["n1"]);
+    const fixture = new EtcdClientFixture(["n1"]);
     fixture.client.watch("k");
     fixture.settle();
     fixture.message(
@@ -314,7 +314,7 @@ const CASES = {
 
   /** A learner serves only local reads and its status. */
   learners(): CaseFailure {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const n4 = "n4" as ProcessId;
     cluster.call(N1, "Cluster/MemberAdd", { peerUrls: ["http://n4:2380"], isLearner: true });
     cluster.order({ type: "spawn", process: n4 });
@@ -332,7 +332,7 @@ const CASES = {
 
   /** A watch resumes after the last event that its client received. */
   "client watches"(): CaseFailure {
-    const fixture = new Bench(["n1", "n2"]);
+    const fixture = new EtcdClientFixture(["n1", "n2"]);
     fixture.client.watch("k");
     fixture.settle();
     const event = create(m.Event, { type: "PUT", kv: create(m.KeyValue, { key: "k", modRevision: 8 }) });
@@ -359,7 +359,7 @@ const CASES = {
 
   /** The client retries reads, but never a write that it has already sent. */
   "client retries"(): CaseFailure {
-    const fixture = new Bench(["n1", "n2"]);
+    const fixture = new EtcdClientFixture(["n1", "n2"]);
     fixture.client.call("KV/Put", { key: "a" });
     fixture.settle();
     fixture.lose(fixture.sent.at(-1)?.to ?? "");
@@ -382,7 +382,7 @@ const CASES = {
 
   /** A snapshot stream is reopened until it has delivered data. The 3.4 client tries each endpoint for a token. */
   "client streams"(): CaseFailure {
-    const fixture = new Bench(["n1", "n2"]);
+    const fixture = new EtcdClientFixture(["n1", "n2"]);
     fixture.client.open("Maintenance/Snapshot");
     fixture.settle();
     fixture.lose(fixture.sent.at(-1)?.to ?? "");
@@ -391,7 +391,7 @@ const CASES = {
     fixture.message(fixture.last("open").call, { header: null, remainingBytes: 0, blob: "x", version: "" });
     fixture.lose(fixture.sent.at(-1)?.to ?? "");
     fixture.pass(1 * SECOND);
-    const older = new Bench(["n1", "n2"], { user: { name: "u", password: "p" }, release: "3.4.23" });
+    const older = new EtcdClientFixture(["n1", "n2"], { user: { name: "u", password: "p" }, release: "3.4.23" });
     older.client.call("KV/Put", { key: "a" });
     older.settle();
     older.lose("n1");
@@ -404,7 +404,7 @@ const CASES = {
 
   /** A client times its leases by its own clock, and stops renewing a lease that was closed. */
   "client leases"(): CaseFailure {
-    const fixture = new Bench(["n1"]);
+    const fixture = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(fixture.client, null);
     const session = concurrency.session({ ttl: 9 });
     fixture.settle();
@@ -419,7 +419,7 @@ const CASES = {
     fixture.settle();
     fixture.pass(8 * SECOND);
     const afterClose = fixture.frames("send").length - countBefore;
-    const silent = new Bench(["n1"]);
+    const silent = new EtcdClientFixture(["n1"]);
     silent.client.keepAlive(lease(7));
     silent.settle();
     silent.message(silent.last("open").call, kept);
@@ -433,15 +433,15 @@ const CASES = {
 
   /** A client's deadlines and pings. */
   "client deadlines"(): CaseFailure {
-    const fixture = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const fixture = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     fixture.client.call("KV/Put", { key: "a" });
     fixture.settle();
     fixture.pass(5 * SECOND);
-    const quiet = new Bench(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
+    const quiet = new EtcdClientFixture(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
     quiet.client.call("KV/Put", { key: "a" });
     quiet.settle();
     quiet.pass(9 * SECOND);
-    const refused = new Bench(["n1"]);
+    const refused = new EtcdClientFixture(["n1"]);
     refused.client.call("KV/Put", { key: "a" });
     refused.settle();
     refused.error(refused.last("call").call, etcdError("NoLeader"));
@@ -472,7 +472,7 @@ export function runMemberCase(name: MemberCase): CaseFailure {
 
 /** The leader's response to a write that it accepted just before it lost its quorum. */
 function uncommitted(): string | null {
-  const cluster = new Cluster(3);
+  const cluster = new ProbedCluster(3);
   const leader = cluster.leader as ProcessId;
   for (const process of [N1, N2, N3]) if (process !== leader) cluster.order({ type: "crash", process });
   const put = cluster.start(leader, "KV/Put", { key: "a" });

@@ -2,8 +2,8 @@
  * Known bugs of an etcd member and client for mutation testing, in the format of `catalogue.ts`. `meant` names the case
  * in `member-cases.ts` that must catch the mutant.
  */
-import type { SourceMutation } from "./change.ts";
 import type { MemberCase } from "./member-cases.ts";
+import type { SourceMutation } from "./mutation.ts";
 
 export interface MemberMutant extends SourceMutation {
   readonly meant: MemberCase;
@@ -172,7 +172,7 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   },
   {
     name: "a stream takes whatever there is, however slow its client",
-    file: "systems/etcd/core/member/outlet.ts",
+    file: "systems/etcd/core/member/watch-send-buffer.ts",
     find: "if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;",
     replace: "",
     meant: "slow watches",
@@ -194,7 +194,7 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   },
   {
     name: "the window is not held to",
-    file: "systems/etcd/core/member/outlet.ts",
+    file: "systems/etcd/core/member/watch-send-buffer.ts",
     find: "      if (this.#inFlight >= WINDOW_BYTES) break;\n",
     replace: "",
     meant: "slow watches",
@@ -203,8 +203,8 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a client gives no room back",
     file: "systems/etcd/core/client/channel.ts",
-    find: "const isDue = bytes >= GIVE_BACK_BYTES;",
-    replace: "const isDue = bytes >= 99 * GIVE_BACK_BYTES;",
+    find: "const isDue = bytes >= WINDOW_UPDATE_BYTES;",
+    replace: "const isDue = bytes >= 99 * WINDOW_UPDATE_BYTES;",
     meant: "client windows",
   },
   {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { MEMBER_CASES, runMemberCase } from "./member-cases.ts";
 import { MEMBER_MUTANTS } from "./member-catalogue.ts";
-import { matches } from "./plant.ts";
+import { matches } from "./runner.ts";
 
 describe("the member's catalogue", () => {
   it("has twenty mutants at least, each with a name of its own", () => {

@@ -7,7 +7,7 @@ import { CASE_NAMES, runRaftCase } from "./cases.ts";
 import { MUTANTS } from "./catalogue.ts";
 import { INVARIANT_MUTANTS } from "./invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./lock-catalogue.ts";
-import { matches, bundleMutant, runTrial } from "./plant.ts";
+import { bundleMutant, matches, runTrial } from "./runner.ts";
 
 describe("the catalogue", () => {
   it("has forty mutants at least, each with a name of its own", () => {

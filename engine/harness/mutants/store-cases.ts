@@ -4,8 +4,10 @@
  */
 import { crc32c } from "../../base/bytes.ts";
 import { SECOND } from "../../base/units.ts";
-import { checkTxn } from "../../systems/etcd/core/api/check.ts";
+import type { NodeId } from "../../raft/types.ts";
 import { toArray } from "../../systems/etcd/core/api/bytes.ts";
+import { checkTxn } from "../../systems/etcd/core/api/check.ts";
+import type { MemberId } from "../../systems/etcd/core/api/ids.ts";
 import {
   AuthRoleGrantPermissionRequest,
   InternalRaftRequest,
@@ -16,25 +18,33 @@ import {
   type WatchResponse,
 } from "../../systems/etcd/core/api/messages.ts";
 import { create, encode } from "../../systems/etcd/core/api/proto.ts";
-import type { MemberId } from "../../systems/etcd/core/api/ids.ts";
 import { type ClusterMember, Membership } from "../../systems/etcd/core/cluster/membership.ts";
 import { Lessor } from "../../systems/etcd/core/lease/lessor.ts";
-import { Bench, compareOf, lease, op, putOf, rangeOf, RULES, textOf, txnOf } from "../../systems/etcd/core/testing.ts";
-import { type Told, Watchable } from "../../systems/etcd/core/watch/watchable.ts";
-import type { NodeId } from "../../raft/types.ts";
-import { firstMismatch, type CaseFailure } from "./wrong.ts";
+import {
+  compareOf,
+  EtcdStateFixture,
+  lease,
+  op,
+  putOf,
+  rangeOf,
+  RULES,
+  textOf,
+  txnOf,
+} from "../../systems/etcd/core/testing.ts";
+import { Watchable, type WatchDelivery } from "../../systems/etcd/core/watch/watchable.ts";
+import { type CaseFailure, firstMismatch } from "./failure.ts";
 
 /** A store with one watch stream. */
-class WatchFixture extends Bench {
+class WatchFixture extends EtcdStateFixture {
   readonly watchable = new Watchable(this.state.mvcc, RULES);
-  readonly #deliveries: Told[] = [];
+  readonly #deliveries: WatchDelivery[] = [];
 
   constructor() {
     super();
     this.watchable.openStream("s");
   }
 
-  override apply(request: Parameters<Bench["apply"]>[0]): ReturnType<Bench["apply"]> {
+  override apply(request: Parameters<EtcdStateFixture["apply"]>[0]): ReturnType<EtcdStateFixture["apply"]> {
     const outcome = super.apply(request);
     this.#deliveries.push(...this.watchable.notify(outcome.changes));
     return outcome;
@@ -79,7 +89,7 @@ function hashOf(
   return crc32c(toArray(String.fromCharCode(...bytes)));
 }
 
-function hashAt(fixture: Bench, revision: number): unknown {
+function hashAt(fixture: EtcdStateFixture, revision: number): unknown {
   const found = fixture.state.mvcc.hash(revision);
   return "hash" in found ? found.hash : textOf(found);
 }
@@ -109,7 +119,7 @@ const RETRY = 7 * SECOND;
 
 const CASES = {
   revisions: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a");
     fixture.put("b");
     const two = fixture.revision;
@@ -118,7 +128,7 @@ const CASES = {
     return firstMismatch(["after two puts", two, 3], ["after what changes nothing", fixture.revision, 3]);
   },
   generations: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a", "1");
     fixture.put("a", "2");
     fixture.del("a");
@@ -130,7 +140,7 @@ const CASES = {
     );
   },
   reads: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     for (const key of ["a", "b", "c"]) fixture.put(key, key);
     const at = (revision: number) => {
       const found = fixture.state.range(rangeOf("a", { revision }));
@@ -147,7 +157,7 @@ const CASES = {
     );
   },
   ranges: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     for (const key of ["c", "b", "a", "d"]) fixture.put(key, key);
     const cut = fixture.get("a", { ...ALL, limit: 2 });
     const byMod = fixture.get("a", { ...ALL, limit: 2, sortTarget: "MOD", sortOrder: "DESCEND" });
@@ -161,7 +171,7 @@ const CASES = {
     );
   },
   compaction: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a", "1");
     fixture.put("a", "2");
     fixture.put("b", "1");
@@ -192,7 +202,7 @@ const CASES = {
     );
   },
   hash: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a", "1");
     fixture.txn({ success: [op.put("b", "1"), op.put("c", "1")] });
     fixture.del("b");
@@ -219,7 +229,7 @@ const CASES = {
     );
   },
   txn: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     const isNew = compareOf("a", { target: "CREATE", createRevision: 0 });
     const { responses, header } = fixture.txn({
       success: [
@@ -238,7 +248,7 @@ const CASES = {
     );
   },
   "txn-checks": () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.grant(1);
     const noLease = textOf(
       fixture.apply({ txn: txnOf({ success: [op.put("a"), op.put("b", "", { lease: lease(9) })] }) }).response,
@@ -267,7 +277,7 @@ const CASES = {
     );
   },
   compares: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a", "1");
     fixture.put("b", "2");
     const holds = (...given: Parameters<typeof compareOf>) => fixture.txn({ compare: [compareOf(...given)] }).succeeded;
@@ -298,7 +308,7 @@ const CASES = {
     );
   },
   "lease-grants": () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     return firstMismatch(
       [
         "below the minimum",
@@ -422,7 +432,7 @@ const CASES = {
   },
   /** When a lagging member receives a snapshot, its watches resume where they were. */
   "watch-restored": () => {
-    const ahead = new Bench();
+    const ahead = new EtcdStateFixture();
     const behind = new WatchFixture();
     for (const fixture of [ahead, behind]) fixture.put("a");
     behind.watch("a");
@@ -453,11 +463,11 @@ const CASES = {
     );
   },
   alarms: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.put("a");
     fixture.apply({ alarm: { action: "ACTIVATE", memberId: "1" as MemberId, alarm: "NOSPACE" } });
     const refused = textOf(fixture.apply({ put: putOf("b") }).response);
-    const full = new Bench({ quotaBytes: 1 });
+    const full = new EtcdStateFixture({ quotaBytes: 1 });
     return firstMismatch(
       ["a put", refused, "mvcc: database space exceeded"],
       ["a delete", fixture.del("a").deleted, 1],
@@ -465,7 +475,7 @@ const CASES = {
     );
   },
   permissions: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     const user = (name: string) => ({
       authUserAdd: { name, password: "p", options: { noPassword: false }, hashedPassword: "" },
     });
@@ -478,7 +488,7 @@ const CASES = {
     const perm = create(Permission, { permType: "WRITE", key: "mine" });
     fixture.apply({ authRoleGrantPermission: create(AuthRoleGrantPermissionRequest, { name: "r", perm }) });
     fixture.apply({ authEnable: {} });
-    const as = (request: Parameters<Bench["apply"]>[0], revision = fixture.state.auth.revision) =>
+    const as = (request: Parameters<EtcdStateFixture["apply"]>[0], revision = fixture.state.auth.revision) =>
       textOf(fixture.apply({ ...request, header: { id: "1", username: "u", authRevision: revision } }).response);
     return firstMismatch(
       ["what is granted", as({ put: putOf("mine") }), null],
@@ -509,13 +519,13 @@ const CASES = {
     );
   },
   snapshot: () => {
-    const one = new Bench();
+    const one = new EtcdStateFixture();
     one.grant(1);
     for (const key of ["a", "b"]) one.put(key, key, { lease: lease(1) });
     one.del("b");
     one.put("c");
     one.compact(3);
-    const other = new Bench();
+    const other = new EtcdStateFixture();
     other.state.restore(one.state.snapshot());
     const same = [[...one.state.snapshot()], hashAt(one, 0)];
     const restored = [[...other.state.snapshot()], hashAt(other, 0)];
@@ -523,7 +533,7 @@ const CASES = {
     return firstMismatch(["bytes and hash", restored, same], ["its lease knows its keys", other.all(), ["c="]]);
   },
   checkpoint: () => {
-    const fixture = new Bench();
+    const fixture = new EtcdStateFixture();
     fixture.grant(1);
     for (const key of ["a", "b", "a"]) fixture.put(key, key, { lease: lease(1) });
     const before = [fixture.all(), fixture.all(3), fixture.revision, fixture.state.lessor.keysOf(lease(1))];
@@ -532,13 +542,13 @@ const CASES = {
     fixture.put("late", "", { lease: lease(1) });
     fixture.del("a");
     fixture.compact(fixture.revision);
-    const other = new Bench();
+    const other = new EtcdStateFixture();
     other.state.resume(saved);
     const after = [other.all(), other.all(3), other.revision, other.state.lessor.keysOf(lease(1))];
     const itsHash = hashAt(other, 0);
     const again = other.state.checkpoint();
     other.put("other");
-    const third = new Bench();
+    const third = new EtcdStateFixture();
     third.state.resume(again);
     return firstMismatch(
       ["as it was", after, before],

@@ -2,7 +2,7 @@
  * Known bugs of etcd's store for mutation testing, in the format of `catalogue.ts`. `meant` names the case in
  * `store-cases.ts` that must catch the mutant.
  */
-import type { SourceMutation } from "./change.ts";
+import type { SourceMutation } from "./mutation.ts";
 import type { StoreCase } from "./store-cases.ts";
 
 export interface StoreMutant extends SourceMutation {

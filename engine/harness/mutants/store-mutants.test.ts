@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { matches } from "./plant.ts";
+import { matches } from "./runner.ts";
 import { runStoreCase, STORE_CASES } from "./store-cases.ts";
 import { STORE_MUTANTS } from "./store-catalogue.ts";
 

@@ -6,22 +6,22 @@
  */
 import { share } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
-import { isDown } from "../../sim/cell.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import { isDown } from "../../sim/sim-process.ts";
 import type { PartFold } from "../../systems/contract/fold.ts";
+import type { Oracle, QueueEntry } from "../../systems/contract/oracle.ts";
 import type { LockSystem } from "../../systems/contract/system.ts";
-import type { QueueEntry, Oracle } from "../../systems/contract/oracle.ts";
 import {
   type Hold,
   HOLDS_SHOWN,
   type LabClientView,
+  type LabServerView,
   type LabView,
   type Overlap,
   type PrimarySpan,
   type QueuePlace,
   type ResourceView,
-  type ServerView,
   WRITES_SHOWN,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
@@ -29,9 +29,9 @@ import type { Note, NoteContent } from "../../trace/view.ts";
 import { isLock, lockNamed } from "../catalog.ts";
 import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
 import { labNote } from "../notes.ts";
-import { systemOf, oracleOf } from "../systems.ts";
+import { oracleOf, systemOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
-import { type TrackedClient, clientFrom, applyClientEvent, isWanted, newClient, shown } from "./client.ts";
+import { applyClientEvent, clientFrom, isWanted, newClient, shown, type TrackedClient } from "./client.ts";
 import { ended, renewed } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
 import { labScenes } from "./scenes.ts";
@@ -41,7 +41,7 @@ import { withPrinted } from "./terminals.ts";
 /** Copied when it is saved or restored. Except for the maps, the values in it are immutable. */
 interface State {
   at: Micros;
-  servers: readonly ServerView[];
+  servers: readonly LabServerView[];
   primaries: readonly PrimarySpan[];
   readonly clients: Map<ProcessId, TrackedClient>;
   readonly watches: Map<ProcessId, string | null>;
@@ -153,7 +153,7 @@ export class LabFold implements PartFold<LabView> {
     return null;
   }
 
-  tellScenes(listener: (scene: Note) => void): void {
+  setSceneListener(listener: (scene: Note) => void): void {
     this.#onScene = listener;
   }
 

@@ -1,9 +1,9 @@
 /** Tracks the roles of servers in a primary-replica system, and each primary's time span. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import { HOLDS_SHOWN, type PrimarySpan, type ServerView } from "../../trace/lab-view.ts";
+import { HOLDS_SHOWN, type LabServerView, type PrimarySpan } from "../../trace/lab-view.ts";
 
-export function withServer(servers: readonly ServerView[], server: ServerView): readonly ServerView[] {
+export function withServer(servers: readonly LabServerView[], server: LabServerView): readonly LabServerView[] {
   const at = servers.findIndex(({ id }) => id === server.id);
   return at < 0 ? [...servers, server] : servers.with(at, server);
 }

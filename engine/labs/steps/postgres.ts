@@ -1,17 +1,17 @@
 /** Steps shared by the PostgreSQL programs: queries, and the life cycle of a session-held lock. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import { type Answer, resultIn, type TextRow } from "../../systems/postgres/core/protocol.ts";
+import { type PgResponse, resultIn, type TextRow } from "../../systems/postgres/core/protocol.ts";
 import type { PostgresRequest } from "../../systems/postgres/driver.ts";
 import {
-  type StepAction,
   type ActionResult,
-  type StepContext,
   hexId,
   type Label,
   type LockParams,
   NEW_LOCALS,
   type Program,
   type ProgramStep,
+  type StepAction,
+  type StepContext,
   type StepTransition,
 } from "../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "./work.ts";
@@ -63,11 +63,12 @@ export function anySession(name: string, sql: string): StepAction<PostgresReques
 }
 
 export function firstRow(got: ActionResult): TextRow | undefined {
-  return got.type === "answer" ? resultIn(got.body as Answer)?.rows?.[0] : undefined;
+  return got.type === "answer" ? resultIn(got.body as PgResponse)?.rows?.[0] : undefined;
 }
 
 export function noted({ told }: SqlLocals, got: ActionResult, { mono }: StepContext): Partial<SqlLocals> {
-  const warning = got.type === "answer" ? (got.body as Answer).said.find((one) => "code" in one)?.message : undefined;
+  const warning =
+    got.type === "answer" ? (got.body as PgResponse).said.find((one) => "code" in one)?.message : undefined;
   return { sentAt: mono, told: got.type === "error" ? got.error : (warning ?? told) };
 }
 

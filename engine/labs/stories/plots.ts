@@ -4,8 +4,8 @@ import { NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { LabStory, StoryStep } from "../story.ts";
-import { call, etcdctlClient } from "./hand.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
+import { call, etcdctlClient } from "./terminal.ts";
 
 export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
 

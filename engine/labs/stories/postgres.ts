@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
-import { declared } from "../catalog.ts";
+import { declarationOf } from "../catalog.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
 import type { LabStory, StoryStep } from "../story.ts";
 import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
@@ -15,7 +15,7 @@ export function sqlLab(
   clients: readonly LabClientSpec[],
   { servers = 1, fenced = false, ...options }: More = {},
 ): LabConfig {
-  const { lock, variant, params } = present(declared(program), `program ${program}`);
+  const { lock, variant, params } = present(declarationOf(program), `program ${program}`);
   return labOf(lock.id, variant, clients, params, { lock: params.lock ?? "", servers, fenced, setup: { options } });
 }
 

@@ -10,7 +10,7 @@ import {
   create,
   type Descriptor,
   enumName,
-  type Field,
+  type ProtoField,
   protoName,
   safe,
   UNRECOGNIZED,
@@ -50,12 +50,12 @@ export function camel(name: string): string {
   return name.replace(/_(\w)/gu, (_match, letter: string) => letter.toUpperCase());
 }
 
-function listOf(field: Field, given: JsonValue): readonly unknown[] {
+function listOf(field: ProtoField, given: JsonValue): readonly unknown[] {
   if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
   return (given as readonly JsonValue[]).map((item) => valueOf(field, item));
 }
 
-function valueOf(field: Field, given: JsonValue): unknown {
+function valueOf(field: ProtoField, given: JsonValue): unknown {
   switch (field.kind) {
     case "bytes":
       return bytesOf(given);
@@ -118,7 +118,7 @@ export function literalOf(given: JsonValue): NumberLiteral | null {
 }
 
 /** Accepts an enum value's name or number. */
-function enumOf(field: Field, given: JsonValue): string {
+function enumOf(field: ProtoField, given: JsonValue): string {
   const written = literalOf(given);
   if (written !== null) return enumName(field, Number(integerOf(written, true)));
   const known = field.names?.find((name) => name === given && name !== UNRECOGNIZED);
@@ -143,7 +143,7 @@ export function writeMessage(of: Descriptor, value: object): { readonly [key: st
   return json;
 }
 
-function jsonOf(field: Field, value: unknown): Json {
+function jsonOf(field: ProtoField, value: unknown): Json {
   switch (field.kind) {
     case "bytes":
       return Buffer.from(toArray(value as Bytes)).toString("base64");

@@ -10,7 +10,7 @@ import {
   create,
   type Descriptor,
   enumName,
-  type Field,
+  type ProtoField,
   protoName,
   safe,
   UNRECOGNIZED,
@@ -54,13 +54,13 @@ function messageOf(of: Descriptor, fields: JsonValue): object {
   return value;
 }
 
-function listOf(field: Field, given: JsonValue): readonly unknown[] {
+function listOf(field: ProtoField, given: JsonValue): readonly unknown[] {
   if (!Array.isArray(given)) throw new JsonProblem("a list is needed");
   return (given as readonly JsonValue[]).map((item) => valueOf(field, item)).filter((item) => item !== undefined);
 }
 
 /** Returns undefined for a value that is ignored. */
-function valueOf(field: Field, given: JsonValue): unknown {
+function valueOf(field: ProtoField, given: JsonValue): unknown {
   switch (field.kind) {
     case "bytes":
       return bytesOf(given);

@@ -1,7 +1,7 @@
 /** Routes of etcd's JSON gateway, and its mapping from gRPC codes to HTTP statuses (grpc-gateway 1.9). */
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import type { StreamMethod, UnaryMethod } from "../../systems/etcd/core/api/methods.ts";
-import type { Rules } from "../../systems/etcd/core/releases.ts";
+import type { EtcdRules } from "../../systems/etcd/core/releases.ts";
 
 const LEASE_CALLS = {
   revoke: "Lease/LeaseRevoke",
@@ -64,7 +64,7 @@ const PATHS: Readonly<Record<string, UnaryMethod>> = {
 };
 
 /** The unary method at a path. The legacy `/v3beta/` prefix is accepted too. */
-export function unaryAt(path: string, rules: Rules): UnaryMethod | undefined {
+export function unaryAt(path: string, rules: EtcdRules): UnaryMethod | undefined {
   const method = PATHS[path.replace(/^\/v3beta\//u, "/v3/")];
   if (method === "Auth/AuthStatus" && !rules.authStatusCall) return undefined;
   return method === "Maintenance/Downgrade" && !rules.downgradeCall ? undefined : method;

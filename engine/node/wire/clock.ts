@@ -2,13 +2,13 @@
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
 
-export interface Clock {
+export interface ProtocolClock {
   nowMs(): number;
   /** @returns a function that cancels the timer */
   after(ms: number, fire: () => void): () => void;
 }
 
-export const WALL_CLOCK: Clock = {
+export const WALL_CLOCK: ProtocolClock = {
   nowMs: () => performance.now(),
   after: (ms, fire) => {
     const timer = setTimeout(fire, ms).unref();

@@ -2,16 +2,16 @@
 import { createServer, IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { ClientConnection } from "../client-connection.ts";
-import type { Clock } from "./clock.ts";
-import { serveJson } from "./json.ts";
+import type { ProtocolClock } from "./clock.ts";
 import { isGatewayPath, JSON_TYPE, TEXT_TYPE } from "./json-messages.ts";
+import { serveJson } from "./json.ts";
 import { probeAt } from "./probes.ts";
 import { serveWebSocket } from "./websocket.ts";
 
 export interface HttpOptions {
   /** Names that the Host header may carry besides those of loopback. */
   readonly allowedHosts: readonly string[];
-  readonly clock: Clock;
+  readonly clock: ProtocolClock;
 }
 
 const IDLE_MS = 120_000;

@@ -5,7 +5,7 @@
 import type { Socket } from "node:net";
 import hpack from "hpack.js";
 import type { ClientConnection } from "../client-connection.ts";
-import type { Clock } from "./clock.ts";
+import type { ProtocolClock } from "./clock.ts";
 import {
   ConnectionError,
   contentOf,
@@ -13,15 +13,15 @@ import {
   ERROR,
   firstFrame,
   FLAG,
-  type Http2Frame,
   frame,
   FRAME_HEADER_BYTES,
+  type Http2Frame,
   PREFACE,
   TYPE,
   uint32s,
 } from "./frames.ts";
 import { PingPolicy } from "./ping-policy.ts";
-import { type ResponseWriter, Replies } from "./replies.ts";
+import { Replies, type ResponseWriter } from "./replies.ts";
 
 export type Http2Headers = ReadonlyMap<string, string>;
 
@@ -48,7 +48,7 @@ export class Http2Connection {
   readonly #socket: Socket;
   readonly #connection: ClientConnection;
   readonly #serve: (headers: Http2Headers, reply: ResponseWriter) => StreamHandler;
-  readonly #clock: Clock;
+  readonly #clock: ProtocolClock;
   readonly #pingPolicy = new PingPolicy();
   readonly #replies: Replies;
   readonly #hpack = hpack.decompressor.create({ table: { maxSize: 4_096 } });
@@ -63,7 +63,7 @@ export class Http2Connection {
   constructor(
     socket: Socket,
     connection: ClientConnection,
-    clock: Clock,
+    clock: ProtocolClock,
     serve: (headers: Http2Headers, reply: ResponseWriter) => StreamHandler,
   ) {
     this.#socket = socket;

@@ -1,15 +1,15 @@
 /** Request and response bodies of etcd's JSON gateway, shared by HTTP and WebSocket. */
 import { STATUS_CODES } from "node:http";
+import { MESSAGE_BYTES_MAX } from "../../sim/commands/outside.ts";
 import { type Bytes, fromArray, toArray } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream, METHODS } from "../../systems/etcd/core/api/methods.ts";
 import { decode, encode } from "../../systems/etcd/core/api/proto.ts";
-import { type Release, rulesOf } from "../../systems/etcd/core/releases.ts";
-import { MESSAGE_BYTES_MAX } from "../../sim/commands/outside.ts";
-import { httpStatus, STREAM_PATHS, unaryAt } from "../json/routes.ts";
+import { type EtcdRelease, rulesOf } from "../../systems/etcd/core/releases.ts";
 import * as jsonpb from "../json/codec.ts";
-import { JsonProblem } from "../json/text.ts";
 import * as protojson from "../json/protojson.ts";
+import { httpStatus, STREAM_PATHS, unaryAt } from "../json/routes.ts";
+import { JsonProblem } from "../json/text.ts";
 import { gatewayOf } from "../release.ts";
 import { tooLarge } from "./grpc-messages.ts";
 
@@ -30,7 +30,7 @@ export function isGatewayPath(path: string): boolean {
   return /^\/v3(?:beta)?\//.test(path);
 }
 
-export function methodAt(path: string, release: Release): AnyMethod | undefined {
+export function methodAt(path: string, release: EtcdRelease): AnyMethod | undefined {
   return unaryAt(path, rulesOf(release)) ?? STREAM_PATHS[path.replace("/v3beta/", "/v3/")];
 }
 
@@ -38,7 +38,7 @@ export function takesManyRequests(method: AnyMethod): boolean {
   return method === "Watch/Watch" || method === "Lease/LeaseKeepAlive";
 }
 
-export function requestsIn(text: string, method: AnyMethod, release: Release): readonly Bytes[] | EtcdError {
+export function requestsIn(text: string, method: AnyMethod, release: EtcdRelease): readonly Bytes[] | EtcdError {
   const { request } = METHODS[method];
   const reader = gatewayOf(release) === 1 ? jsonpb : protojson;
   try {
@@ -61,14 +61,14 @@ export function responseText(method: AnyMethod, bytes: Bytes): string {
 }
 
 /** For a unary call, and for a request that could not be read. */
-export function requestFailure(error: EtcdError, release: Release): Failure {
+export function requestFailure(error: EtcdError, release: EtcdRelease): Failure {
   const gateway = gatewayOf(release);
   const body = JSON.stringify(gateway === 1 ? { error: error.message, ...error } : error);
   return { status: httpStatus(error, gateway), type: JSON_TYPE, body };
 }
 
 /** A stream's error is one more chunk of the stream, even if it is the first. */
-export function callFailure(method: AnyMethod, error: EtcdError, release: Release): Failure {
+export function callFailure(method: AnyMethod, error: EtcdError, release: EtcdRelease): Failure {
   if (!isStream(method)) return requestFailure(error, release);
   const gateway = gatewayOf(release);
   const status = httpStatus(error, gateway);
@@ -81,7 +81,7 @@ export function callFailure(method: AnyMethod, error: EtcdError, release: Releas
 }
 
 /** For a path without a call (404), or an HTTP method other than POST (405). */
-export function routingFailure(status: 404 | 405, release: Release): Failure {
+export function routingFailure(status: 404 | 405, release: EtcdRelease): Failure {
   const message = STATUS_CODES[status] ?? "";
   if (gatewayOf(release) === 1) return { status, type: TEXT_TYPE, body: `${message}\n` };
   return requestFailure({ code: status === 404 ? CODES.NotFound : CODES.Unimplemented, message }, release);

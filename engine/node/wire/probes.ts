@@ -10,13 +10,13 @@ import {
   type UnaryMethod,
 } from "../../systems/etcd/core/api/methods.ts";
 import { create, decode, encode } from "../../systems/etcd/core/api/proto.ts";
-import { type Release, rulesOf } from "../../systems/etcd/core/releases.ts";
+import { type EtcdRelease, rulesOf } from "../../systems/etcd/core/releases.ts";
 import type { ClientConnection } from "../client-connection.ts";
-import type { Clock } from "./clock.ts";
+import type { ProtocolClock } from "./clock.ts";
 
 interface ProbeRequest {
   readonly connection: ClientConnection;
-  readonly clock: Clock;
+  readonly clock: ProtocolClock;
   readonly query: URLSearchParams;
 }
 
@@ -44,7 +44,7 @@ const PROBES = new Map<string, Probe>([
 ]);
 const CHECK_PROBES = new Map([...probesOf("/livez", LIVE_CHECKS), ...probesOf("/readyz", READY_CHECKS)]);
 
-export function probeAt(path: string, release: Release): Probe | undefined {
+export function probeAt(path: string, release: EtcdRelease): Probe | undefined {
   return PROBES.get(path) ?? (rulesOf(release).livezAndReadyz ? CHECK_PROBES.get(path) : undefined);
 }
 

@@ -5,9 +5,9 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
-import { type AnyMethod, isStream, type Metadata } from "../../systems/etcd/core/api/methods.ts";
+import { type AnyMethod, type GrpcMetadata, isStream } from "../../systems/etcd/core/api/methods.ts";
+import type { ClientConnection, ResponseSink } from "../client-connection.ts";
 import { gatewayOf } from "../release.ts";
-import type { ResponseSink, ClientConnection } from "../client-connection.ts";
 import {
   BODY_BYTES_MAX,
   callFailure,
@@ -69,7 +69,7 @@ class WebSocketProxy {
     this.#webSocket = webSocket;
   }
 
-  serveRequests(method: AnyMethod, metadata: Metadata): void {
+  serveRequests(method: AnyMethod, metadata: GrpcMetadata): void {
     const connection = this.#connection;
     const webSocket = this.#webSocket;
     const call = connection.call(method, metadata, null, this.#sinkOf(method));
@@ -87,7 +87,7 @@ class WebSocketProxy {
     });
   }
 
-  serveOneRequest(method: AnyMethod, metadata: Metadata): void {
+  serveOneRequest(method: AnyMethod, metadata: GrpcMetadata): void {
     const connection = this.#connection;
     this.#webSocket.once("message", (data: Buffer) => {
       const requests = requestsIn(data.toString(), method, connection.release);

@@ -1,4 +1,4 @@
-import type { Meanings } from "../../sim/meaning.ts";
+import type { NoteCategories } from "../../sim/note-category.ts";
 
 /** The category of each note that any cluster can produce. Commands and systems define further notes. */
 export const CLUSTER_NOTES = {
@@ -61,4 +61,4 @@ export const CLUSTER_NOTES = {
   "write-asked": "quiet",
   "read-asked": "quiet",
   "read-answered": "quiet",
-} as const satisfies Meanings;
+} as const satisfies NoteCategories;

@@ -1,15 +1,15 @@
 /** Reduces trace events to the cluster's environment: cut links, slow links and disks, and member settings. */
 import { byLengthThenUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
-import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type Settings } from "../../sim/command.ts";
+import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
-import type { MemberView, SlowView, RecoveryView } from "../../trace/view.ts";
+import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 import type { MemberViews } from "./members.ts";
 import type { Notes } from "./notes.ts";
-import { NO_RECOVERY, recoveryAfter } from "./upkeep.ts";
+import { NO_RECOVERY, recoveryAfter } from "./recovery.ts";
 
 /** Fields are immutable, so changes are detected by identity. */
 export interface ConditionsView {
@@ -17,7 +17,7 @@ export interface ConditionsView {
   readonly network: LinkQuality;
   readonly slow: SlowView;
   readonly upkeep: RecoveryView;
-  readonly settings: Settings;
+  readonly settings: RaftSettings;
 }
 
 export function startConditions(config: RunConfig): ConditionsView {

@@ -1,5 +1,5 @@
 /** Tracks messages in flight. Each is stored as its trace event and labelled only if a frame shows it. */
-import { SequentialMap } from "../../base/passing.ts";
+import { SequentialMap } from "../../base/sequential-map.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";

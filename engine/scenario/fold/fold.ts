@@ -11,26 +11,26 @@ import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
 import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
-import type { Liveness } from "../../trace/liveness.ts";
+import type { ProcessLiveness } from "../../trace/liveness.ts";
 import {
   type Delta,
+  type LeadershipInterval,
   type LogCell,
   type MemberView,
   newMember,
-  type LeadershipInterval,
   type NoteContent,
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
-import { SceneDetector, type SceneDetectorState } from "./chronicle.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type Travelling } from "./flights.ts";
+import { Leaderships } from "./leaderships.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, MemberViews } from "./members.ts";
 import { Notes, type NotesState } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
-import { Leaderships } from "./leaderships.ts";
+import { SceneDetector, type SceneDetectorState } from "./scene-detector.ts";
 
 /** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
@@ -81,7 +81,7 @@ export class Fold {
     this.#messages = state.counts.messages;
     const cluster = () => ({ members: this.#members.all(), cuts: this.#conditions.view.cuts });
     this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster);
-    this.#folds.at(-1)?.tellScenes?.((scene) => this.#sceneDetector.addCandidate(scene));
+    this.#folds.at(-1)?.setSceneListener?.((scene) => this.#sceneDetector.addCandidate(scene));
     this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
     this.#leaderships = new Leaderships(state.leaderships);
     this.#logs = new Logs(state.logs);
@@ -255,7 +255,7 @@ export class Fold {
 }
 
 /** The liveness of a member or client after each of these events. */
-const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], Liveness>>> = {
+const LIVENESS: Readonly<Partial<Record<AnyEvent["type"], ProcessLiveness>>> = {
   booted: "running",
   resumed: "running",
   paused: "paused",

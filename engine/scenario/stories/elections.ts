@@ -5,16 +5,16 @@ import {
   at,
   breakRule,
   cluster,
+  configure,
   crash,
   heal,
   N1,
   N2,
   N3,
+  partition,
   read,
   restart,
-  configure,
-  split,
-  type Story,
+  type RuleStory,
   write,
 } from "./story.ts";
 
@@ -32,10 +32,10 @@ export const ELECTION_STORIES = [
     commands: [
       breakRule(0, "forget-vote"),
       // n3 is partitioned. n1 wins term 1 with the vote of n2.
-      split(0, [N1, N2], [N3]),
+      partition(0, [N1, N2], [N3]),
       // n2 crashes right after voting, before it hears from the leader. Then n1 is partitioned instead of n3.
       crash(190, N2),
-      split(190, [N1], [N2, N3]),
+      partition(190, [N1], [N2, N3]),
       // n2 restarts before n3 times out and campaigns in term 1. n2 may now vote a second time.
       restart(200, N2),
     ],
@@ -50,7 +50,7 @@ export const ELECTION_STORIES = [
     commands: [
       breakRule(0, "vote-without-log-check"),
       // n3 misses a write that n1 and n2 commit and acknowledge to the client.
-      split(250, [N1, N2], [N3]),
+      partition(250, [N1, N2], [N3]),
       write(260, "x", N1),
       // The leader crashes and the partition heals. Only n2 has x, but n3 times out first.
       crash(350, N1),
@@ -98,7 +98,7 @@ export const ELECTION_STORIES = [
     commands: [
       configure(0, { preVote: false, checkQuorum: false }),
       // n3 is partitioned and campaigns repeatedly, raising its term. n1 keeps leading with n2.
-      split(300, [N1, N2], [N3]),
+      partition(300, [N1, N2], [N3]),
       // n3 rejoins with a higher term than the healthy leader.
       heal(1_500),
     ],
@@ -106,4 +106,4 @@ export const ELECTION_STORIES = [
     endsAt: 2_500 * MS,
     expect: { leaders: [N1, N3], violation: null, harm: { type: "leader-deposed" } },
   },
-] as const satisfies readonly Story[];
+] as const satisfies readonly RuleStory[];

@@ -1,7 +1,7 @@
 /** Stories about the log rules: when an entry is committed, and which entries a follower may accept. */
 import { MS } from "../../base/units.ts";
 import { DEFAULT_CONFIG } from "../config.ts";
-import { at, breakRule, cluster, crash, heal, N1, N2, N3, restart, split, type Story, write } from "./story.ts";
+import { at, breakRule, cluster, crash, heal, N1, N2, N3, partition, restart, type RuleStory, write } from "./story.ts";
 
 /** An fsync slow enough for a crash to interrupt it. */
 const SLOW_DISK = { fsyncMin: 300 * MS, fsyncMax: 300 * MS, tornWrites: false };
@@ -15,7 +15,7 @@ export const LOG_STORIES = [
       breakRule(300, "answer-before-fsync"),
       // The only available majority is the leader n1 and n2, whose disk is slow.
       at(310, { type: "disk", process: N2, quality: SLOW_DISK }),
-      split(310, [N1, N2], [N3]),
+      partition(310, [N1, N2], [N3]),
       write(320, "x", N1),
       // Both crash, before x is on the disk of n2.
       crash(400, N1),
@@ -36,7 +36,7 @@ export const LOG_STORIES = [
     commands: [
       breakRule(240, "commit-without-majority"),
       // The leader is cut off, and is asked to write.
-      split(250, [N1], [N2, N3]),
+      partition(250, [N1], [N2, N3]),
       write(260, "x", N1),
       // The others have elected n2, which never heard of x. n1 comes back.
       heal(600),
@@ -53,7 +53,7 @@ export const LOG_STORIES = [
     commands: [
       breakRule(250, "commit-old-term-by-counting"),
       // (a) n1 leads term 1 and appends x, alone; then it crashes.
-      split(260, [N1], [N2, N3]),
+      partition(260, [N1], [N2, N3]),
       write(260, "x", N1),
       crash(330, N1),
       // (b) n3 votes for n2 in term 2, then the link from n2 to n3 is cut. Only n2 appends y.
@@ -78,7 +78,7 @@ export const LOG_STORIES = [
     commands: [
       breakRule(0, "append-without-matching"),
       // The partitioned leader appends x at index 2, where the others have the no-op entry of n2.
-      split(250, [N1], [N2, N3]),
+      partition(250, [N1], [N2, N3]),
       write(260, "x", N1),
       // n2 crashes and n1 rejoins. n3 becomes leader and sends the entries after index 2.
       crash(600, N2),
@@ -95,7 +95,7 @@ export const LOG_STORIES = [
     commands: [
       breakRule(0, "keep-conflicting-entries"),
       // The partitioned leader appends x at index 2, where the others have the no-op entry of n2.
-      split(250, [N1], [N2, N3]),
+      partition(250, [N1], [N2, N3]),
       write(260, "x", N1),
       // n1 is back, and n2 sends it the entry of index 2.
       heal(600),
@@ -104,4 +104,4 @@ export const LOG_STORIES = [
     endsAt: 900 * MS,
     expect: { leaders: [N1, N2], violation: "state-machine-safety", harm: { type: "machines-differ" } },
   },
-] as const satisfies readonly Story[];
+] as const satisfies readonly RuleStory[];

@@ -4,16 +4,16 @@ import {
   at,
   breakRule,
   cluster,
+  configure,
   heal,
   N1,
   N2,
   N3,
   N4,
   N5,
+  partition,
   read,
-  configure,
-  split,
-  type Story,
+  type RuleStory,
   write,
 } from "./story.ts";
 
@@ -37,7 +37,7 @@ export const MAJORITY_STORIES = [
         ],
       }),
       // n1 and the new members are three of the new five. n2 and n3 are two of the old three.
-      split(335, [N1, N4, N5], [N2, N3]),
+      partition(335, [N1, N4, N5], [N2, N3]),
       write(400, "x", N1),
       // n2 and n3 have elected their own leader.
       heal(800),
@@ -56,7 +56,7 @@ export const MAJORITY_STORIES = [
       at(250, { type: "spawn", process: N4 }),
       at(300, { type: "membership", member: N1, transition: "auto", steps: [{ operation: "add-learner", id: N4 }] }),
       // The leader is left with the learner alone.
-      split(500, [N1, N4], [N2, N3]),
+      partition(500, [N1, N4], [N2, N3]),
       write(510, "x", N1),
       // The two voters on the other side have elected their own leader.
       heal(900),
@@ -74,7 +74,7 @@ export const MAJORITY_STORIES = [
       breakRule(0, "read-without-quorum", { checkQuorum: false }),
       write(300, "old", N1),
       // It is cut off. The others elect n2, which takes a write.
-      split(400, [N1], [N2, N3]),
+      partition(400, [N1], [N2, N3]),
       write(800, "new", N2),
       // The client still reaches n1.
       read(900, N1),
@@ -92,7 +92,7 @@ export const MAJORITY_STORIES = [
       write(300, "old", N1),
       // The leader is paused, as in a long GC, and partitioned. Its ticks stop while its lease runs out.
       at(400, { type: "pause", process: N1 }),
-      split(400, [N1], [N2, N3]),
+      partition(400, [N1], [N2, N3]),
       // The others elect n2, which takes a write.
       write(900, "new", N2),
       // A read reaches n1 during the pause. After it resumes, n1 still considers its lease valid.
@@ -103,4 +103,4 @@ export const MAJORITY_STORIES = [
     endsAt: 1_200 * MS,
     expect: { leaders: [N1, N2], violation: "linearizable-read", harm: { type: "stale-read", value: "old" } },
   },
-] as const satisfies readonly Story[];
+] as const satisfies readonly RuleStory[];

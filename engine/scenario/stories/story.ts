@@ -6,13 +6,13 @@
  * follows. In the control, "kept", that command takes the settings in `kept`, and no anomaly occurs.
  */
 import { assert } from "../../base/assert.ts";
-import { MS, type Micros } from "../../base/units.ts";
-import type { RuleName } from "../../check/violation.ts";
-import type { BrokenRule, Command, ProcessId, Recorded, Settings } from "../../sim/command.ts";
+import { type Micros, MS } from "../../base/units.ts";
+import type { InvariantName } from "../../check/violation.ts";
+import type { BrokenRule, Command, ProcessId, RaftSettings, Recorded } from "../../sim/command.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../config.ts";
 
 /** A visible failure, whether or not an invariant check caught its cause. */
-export type Harm =
+export type Anomaly =
   | { readonly type: "two-leaders-of-a-term" }
   /** No leader is ever elected, although a majority is running and connected. */
   | { readonly type: "no-leader" }
@@ -36,7 +36,7 @@ export interface StoryCommand {
   readonly command: Command;
 }
 
-export interface Story {
+export interface RuleStory {
   readonly id: string;
   /** The rule that the story disables; null if it compares two supported settings. */
   readonly rule: BrokenRule | null;
@@ -44,21 +44,21 @@ export interface Story {
   /** In order of time. The first is a `settings`. */
   readonly commands: readonly StoryCommand[];
   /** The settings that the control variant overrides. */
-  readonly kept: Partial<Settings>;
+  readonly kept: Partial<RaftSettings>;
   readonly endsAt: Micros;
   readonly expect: {
     /** The sequence of leaders that the story's text describes. */
     readonly leaders?: readonly ProcessId[];
     /** The first invariant violated; null if the anomaly violates none. */
-    readonly violation: RuleName | null;
-    readonly harm: Harm;
+    readonly violation: InvariantName | null;
+    readonly harm: Anomaly;
   };
 }
 
-export type Telling = "broken" | "kept";
+export type StoryVariant = "broken" | "kept";
 
 /** The commands of one variant. */
-export function commandsOf({ commands, kept }: Story, variant: Telling): readonly StoryCommand[] {
+export function commandsOf({ commands, kept }: RuleStory, variant: StoryVariant): readonly StoryCommand[] {
   const [first, ...rest] = commands;
   assert(first?.command.type === "settings", "a story must begin with a settings command");
   if (variant === "broken") return commands;
@@ -85,14 +85,14 @@ export function at(ms: number, command: Command): StoryCommand {
   return { at: ms * MS, command };
 }
 
-const DEFAULT_SETTINGS: Settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
+const DEFAULT_SETTINGS: RaftSettings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 
 /** A story's first command: applies the default settings with these overrides at `ms`. */
-export function configure(ms: number, settings: Partial<Settings>): StoryCommand {
+export function configure(ms: number, settings: Partial<RaftSettings>): StoryCommand {
   return at(ms, { type: "settings", settings: { ...DEFAULT_SETTINGS, ...settings } });
 }
 
-export function breakRule(ms: number, rule: BrokenRule, settings: Partial<Settings> = {}): StoryCommand {
+export function breakRule(ms: number, rule: BrokenRule, settings: Partial<RaftSettings> = {}): StoryCommand {
   return configure(ms, { ...settings, broken: [rule] });
 }
 
@@ -104,7 +104,7 @@ export function read(ms: number, member: ProcessId, client = C1): StoryCommand {
   return at(ms, { type: "read", client, member, serializable: false });
 }
 
-export function split(ms: number, ...groups: (readonly ProcessId[])[]): StoryCommand {
+export function partition(ms: number, ...groups: (readonly ProcessId[])[]): StoryCommand {
   return at(ms, { type: "partition", groups });
 }
 

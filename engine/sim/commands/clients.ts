@@ -1,6 +1,6 @@
 /** Commands addressed to clients. The simulator only forwards them. */
-import type { ConsoleInput, ProcessId, Refusal } from "../command.ts";
-import type { SimContext } from "../insides.ts";
+import type { CommandRefusal, ConsoleInput, ProcessId } from "../command.ts";
+import type { SimContext } from "../context.ts";
 import { memberIsUp, unless, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
@@ -58,7 +58,7 @@ export const CLIENTS = {
 } as const satisfies Partial<Handlers>;
 
 /** @param at the member that the request must go to, or null for any */
-function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimContext): Refusal | null {
+function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimContext): CommandRefusal | null {
   const cell = world.core.cells.get(process);
   if (cell === undefined) return { rule: "unknown-process", process };
   if (cell.spec.kind !== "client") return { rule: "not-a-client", process };
@@ -66,7 +66,7 @@ function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimConte
   return problem ?? unless(cell.state === "running", { rule: "already-down", process });
 }
 
-function withinSizeLimits(input: ConsoleInput): Refusal | null {
+function withinSizeLimits(input: ConsoleInput): CommandRefusal | null {
   const texts = input.do === "run" ? [...input.args, input.stdin ?? ""] : "text" in input ? [input.text] : [];
   const length = texts.reduce((sum, typed) => sum + typed.length, 0);
   return (

@@ -1,8 +1,8 @@
 /** Commands that slow down, wipe or corrupt a member's disk. */
 import { present } from "../../base/assert.ts";
-import { isDown } from "../cell.ts";
-import type { ProcessId, Refusal } from "../command.ts";
-import type { SimContext } from "../insides.ts";
+import type { CommandRefusal, ProcessId } from "../command.ts";
+import type { SimContext } from "../context.ts";
+import { isDown } from "../sim-process.ts";
 import { member, unless, within } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 import { FSYNC_MAX } from "./ranges.ts";
@@ -62,6 +62,6 @@ export const DISKS = {
   },
 } as const satisfies Partial<Handlers>;
 
-function memberIsDown(process: ProcessId, world: SimContext): Refusal | null {
+function memberIsDown(process: ProcessId, world: SimContext): CommandRefusal | null {
   return member(process, world) ?? unless(isDown(world.core.cell(process).state), { rule: "must-be-down", process });
 }

@@ -3,16 +3,16 @@
  * field names are public, because users add commands of their own.
  */
 import type { GenericSchema } from "valibot";
-import type { Command, CommandOf, Commands, CommandType, DiskQuality, ProcessId, Refusal } from "../command.ts";
+import type { Command, CommandOf, CommandRefusal, Commands, CommandType, DiskQuality, ProcessId } from "../command.ts";
+import type { SimContext } from "../context.ts";
 import type { AnyEvent } from "../events.ts";
-import type { SimContext } from "../insides.ts";
-import type { Meaning } from "../meaning.ts";
+import type { NoteCategory } from "../note-category.ts";
 import type { Act, RandomFault } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
 export interface CommandHandler<Given> {
   /** Returns why the command is invalid in the current state, or null. Must have no side effects. */
-  check(command: Given, world: SimContext): Refusal | null;
+  check(command: Given, world: SimContext): CommandRefusal | null;
   /** Executes the command. Called only after `check` has returned null. */
   carryOut(command: Given, world: SimContext): void;
   /**
@@ -23,7 +23,7 @@ export interface CommandHandler<Given> {
   /**
    * Trace events to show directly as notes. The note takes the event's type as its name and its fields as parameters.
    */
-  readonly notes?: { readonly [Type in AnyEvent["type"]]?: Meaning };
+  readonly notes?: { readonly [Type in AnyEvent["type"]]?: NoteCategory };
 }
 
 type WithoutProcess<Given> = Given extends { readonly process: ProcessId } ? Omit<Given, "process"> : never;
@@ -33,7 +33,7 @@ export type CommandTemplate = WithoutProcess<Command> | { readonly type: "transf
 type Localized = readonly [english: string, chinese: string];
 
 /** The part that links, fuzz runs and the UI use. */
-export interface Metadata<Type extends CommandType> {
+export interface CommandMetadata<Type extends CommandType> {
   /** The schema of each field, used to validate shared links. */
   readonly range: { readonly [Field in keyof Commands[Type]]-?: GenericSchema<unknown, Commands[Type][Field]> };
   /** Its forms in a fault file, such as "crash MEMBER". Alternative spellings follow after " | ". */
@@ -47,5 +47,7 @@ export interface Metadata<Type extends CommandType> {
 }
 
 /** Metadata may also be written inline with its handler. It is then bundled into the workers. */
-export type Handlers = { readonly [Type in CommandType]: CommandHandler<CommandOf<Type>> & Partial<Metadata<Type>> };
-export type MetadataTable = { readonly [Type in CommandType]: Metadata<Type> };
+export type Handlers = {
+  readonly [Type in CommandType]: CommandHandler<CommandOf<Type>> & Partial<CommandMetadata<Type>>;
+};
+export type MetadataTable = { readonly [Type in CommandType]: CommandMetadata<Type> };

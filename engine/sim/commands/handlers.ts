@@ -1,11 +1,11 @@
 /** The handler of every command. Fuzz runs draw commands in this order, so seeds depend on it. */
 import type { Command } from "../command.ts";
-import type { Meanings } from "../meaning.ts";
+import type { NoteCategories } from "../note-category.ts";
 import { CLIENTS } from "./clients.ts";
 import { CLOCKS } from "./clocks.ts";
 import { DISKS } from "./disks.ts";
 import type { CommandHandler, Handlers } from "./entry.ts";
-import { LIFECYCLE } from "./life.ts";
+import { LIFECYCLE } from "./lifecycle.ts";
 import { LINKS } from "./links.ts";
 import { MEMBERS } from "./members.ts";
 import { MESSAGES } from "./messages.ts";
@@ -27,7 +27,7 @@ export function handlerOf({ type }: Command): CommandHandler<Command> {
 }
 
 /** The events that commands show as notes. */
-export function commandNotes(): Meanings {
+export function commandNotes(): NoteCategories {
   return Object.fromEntries(
     Object.values<CommandHandler<Command>>(HANDLERS).flatMap(({ notes = {} }) => Object.entries(notes)),
   );

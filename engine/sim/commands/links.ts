@@ -1,7 +1,7 @@
 /** Network commands: partition, cut and heal links, and change their latency and loss. */
 import { MILLION } from "../../base/units.ts";
-import type { LinkEnds, LinkQuality, ProcessId, Refusal } from "../command.ts";
-import type { SimContext } from "../insides.ts";
+import type { CommandRefusal, LinkEnds, LinkQuality, ProcessId } from "../command.ts";
+import type { SimContext } from "../context.ts";
 import { each, known, namedOnce, unless, valid, within } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 import { LATENCY_MAX } from "./ranges.ts";
@@ -73,7 +73,7 @@ export function linksAcross(groups: readonly (readonly ProcessId[])[]): LinkEnds
   return groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other))));
 }
 
-function exist(links: readonly LinkEnds[], { core: { cells } }: SimContext): Refusal | null {
+function exist(links: readonly LinkEnds[], { core: { cells } }: SimContext): CommandRefusal | null {
   return (
     valid(links.length > 0, "links", "empty") ??
     each(links, ({ from, to }) =>
@@ -82,11 +82,11 @@ function exist(links: readonly LinkEnds[], { core: { cells } }: SimContext): Ref
   );
 }
 
-function anyCut(links: readonly LinkEnds[], { traffic }: SimContext): Refusal | null {
+function anyCut(links: readonly LinkEnds[], { traffic }: SimContext): CommandRefusal | null {
   return links.some((link) => traffic.network.isCut(link)) ? null : { rule: "nothing-to-mend" };
 }
 
-function validQuality(quality: LinkQuality): Refusal | null {
+function validQuality(quality: LinkQuality): CommandRefusal | null {
   const chances = ["lossPerMillion", "duplicatePerMillion", "reorderPerMillion"] as const;
   return (
     within("latencyMin", quality.latencyMin, 1, LATENCY_MAX) ??

@@ -1,6 +1,6 @@
 /** Commands addressed to members. The simulator only forwards them. */
-import { isUp } from "../cell.ts";
 import { BROKEN_RULES } from "../command.ts";
+import { isUp } from "../sim-process.ts";
 import { each, machine, memberIsUp, namedOnce, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
@@ -11,7 +11,7 @@ declare module "../command.ts" {
     /** The member takes a snapshot and compacts its log. */
     snapshot: { process: ProcessId };
     /** Changes the settings of all members. */
-    settings: { settings: Settings };
+    settings: { settings: RaftSettings };
     /** The member proposes a membership change. Empty `steps` leaves a joint configuration. */
     membership: { member: ProcessId; transition: MembershipTransition; steps: readonly MembershipStep[] };
   }

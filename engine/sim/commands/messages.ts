@@ -1,8 +1,8 @@
 /** Commands that hold, drop or duplicate one message. As in TCP, held or lost data blocks the data behind it. */
 import type { Micros } from "../../base/units.ts";
-import type { SimProcess, Pending } from "../cell.ts";
-import type { MessageId, Refusal } from "../command.ts";
-import type { SimContext } from "../insides.ts";
+import type { CommandRefusal, MessageId } from "../command.ts";
+import type { SimContext } from "../context.ts";
+import type { Pending, SimProcess } from "../sim-process.ts";
 import { unless } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
@@ -58,7 +58,7 @@ export const MESSAGES = {
 } as const satisfies Partial<Handlers>;
 
 /** Checks that the message can be intercepted. On a connection, only data segments can. */
-function interceptable(message: MessageId, { traffic }: SimContext): Refusal | null {
+function interceptable(message: MessageId, { traffic }: SimContext): CommandRefusal | null {
   const state = traffic.messageState(message);
   if (state === "gone") return { rule: "no-such-message", message };
   return unless(state !== "on-connection", { rule: "message-on-connection", message });

@@ -4,8 +4,8 @@
  */
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import type { LifecycleState } from "../cell.ts";
-import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, Settings } from "../command.ts";
+import type { Command, DiskQuality, LinkQuality, MessageId, ProcessId, RaftSettings } from "../command.ts";
+import type { LifecycleState } from "../sim-process.ts";
 
 export interface RandomFaultContext {
   stateOf(id: ProcessId): LifecycleState | null;
@@ -27,7 +27,7 @@ export interface RandomFault {
   /** The initial members. */
   readonly members: readonly ProcessId[];
   readonly clients: readonly ProcessId[];
-  readonly settings: Settings;
+  readonly settings: RaftSettings;
   readonly network: LinkQuality;
   readonly disk: DiskQuality;
   /** The shortest election timeout. */

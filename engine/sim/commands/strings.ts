@@ -1,6 +1,6 @@
 /** Collects the UI strings of all commands for the app's dictionaries. */
 import type { CommandType } from "../command.ts";
-import type { NoteKeys } from "../meaning.ts";
+import type { NoteKeys } from "../note-category.ts";
 import { COMMANDS } from "./table.ts";
 
 type AnyEntry = (typeof COMMANDS)[CommandType];
@@ -9,7 +9,7 @@ type NotesOf<Entry> = Entry extends { readonly notes: infer Notes } ? NoteKeys<N
 
 export type CommandNoteKey = NotesOf<AnyEntry>;
 
-export function commandWords(lang: "en" | "zh"): Readonly<Record<KeysOf<AnyEntry>, string>> {
+export function commandStrings(lang: "en" | "zh"): Readonly<Record<KeysOf<AnyEntry>, string>> {
   const all = Object.values(COMMANDS).flatMap(({ words }) => Object.entries<readonly [string, string]>(words));
   const words = Object.fromEntries(all.map(([key, [en, zh]]) => [key, lang === "en" ? en : zh]));
   return words as Record<KeysOf<AnyEntry>, string>;

@@ -5,7 +5,7 @@ import { HANDLERS } from "./handlers.ts";
 import { CLIENTS_METADATA } from "./metadata/clients.ts";
 import { CLOCKS_METADATA } from "./metadata/clocks.ts";
 import { DISKS_METADATA } from "./metadata/disks.ts";
-import { LIFECYCLE_METADATA } from "./metadata/life.ts";
+import { LIFECYCLE_METADATA } from "./metadata/lifecycle.ts";
 import { LINKS_METADATA } from "./metadata/links.ts";
 import { MEMBERS_METADATA } from "./metadata/members.ts";
 import { MESSAGES_METADATA } from "./metadata/messages.ts";

@@ -2,10 +2,10 @@
 import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
-import type { Liveness } from "../../trace/liveness.ts";
-import { type Replay, spansOf, valueAt } from "../replay.ts";
+import type { ProcessLiveness } from "../../trace/liveness.ts";
 import type { HostSample, ProgramSample } from "../lab-replay.ts";
-import type { Evaluators } from "./judges.ts";
+import { type Replay, spansOf, valueAt } from "../replay.ts";
+import type { Evaluators } from "./evaluators.ts";
 
 export type ProgramFact =
   /** About one client: its own belief, its position according to the servers, or the result of its last write. */
@@ -93,8 +93,8 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   },
   "in-line": ({ count }, replay, at) => programsAt(replay, at).filter(({ place }) => place !== null).length === count,
   renewed: ({ who }, replay, at) => renewedAt(replay, who, at) !== null,
-  writing: ({ who }, { trips }, at) =>
-    trips.some((message) => message.from === who && message.at <= at && at < message.at + message.takes),
+  writing: ({ who }, { messages }, at) =>
+    messages.some((message) => message.from === who && message.at <= at && at < message.at + message.takes),
   state: ({ who, state }, replay, at) => programAt(replay, who, at)?.state === state,
   knows: ({ who, name, value }, replay, at) => knownAt(replay, who, at)[name] === value,
   numbered: ({ who, order }, replay, at) => programAt(replay, who, at)?.order === order,
@@ -110,7 +110,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
     return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
   },
   left: ({ who, seconds }, replay, at) => secondsLeft(programAt(replay, who, at)?.lease ?? null, at) === seconds,
-  sees: ({ who, whom }, replay, at) => sightOf(replay, who, at).whom.join() === whom.join(),
+  sees: ({ who, whom }, replay, at) => observedBy(replay, who, at).whom.join() === whom.join(),
   unreachable: ({ who, from }, { servers, cuts }, at) =>
     (from === undefined ? servers.map(({ id }) => id) : [from]).every(
       (to) => to === who || valueAt(cuts, at).includes(linkKey({ from: who, to })),
@@ -128,8 +128,8 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   row: ({ value, version }, replay, at) =>
     rowAt(replay, at)?.value === value && (version === undefined || rowAt(replay, at)?.version === version),
   "lost-update": (_, { writes }, at) => writes.some((write) => write.at <= at && write.lostUpdate),
-  listed({ who, what, count }, { line, servers }, at) {
-    const entry = line.find((one) => one.who === who && one.what === what);
+  listed({ who, what, count }, { queueChanges, servers }, at) {
+    const entry = queueChanges.find((one) => one.who === who && one.what === what);
     return (
       entry !== undefined &&
       servers.filter(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term).length >= count
@@ -138,29 +138,29 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
 };
 
 /** The times at which a `ProgramFact` can change. */
-export function programInstants({ programs, writes, trips, lab }: Replay): Micros[] {
+export function programInstants({ programs, writes, messages, lab }: Replay): Micros[] {
   if (lab === undefined) return [];
   const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, knows }) => [samples, knows])];
-  const sent = [...programs.flatMap(({ wire }) => wire), ...trips.filter(({ kind }) => kind === "request")];
+  const sent = [...programs.flatMap(({ wire }) => wire), ...messages.filter(({ kind }) => kind === "request")];
   return [
     ...tracks.flat().map(([at]) => at),
     ...[...writes, ...sent].map(({ at }) => at),
-    ...programs.flatMap(({ woken }) => woken),
+    ...programs.flatMap(({ notifiedAt }) => notifiedAt),
   ];
 }
 
 const programReplayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
 
 /** Whether the lab's clients need mutual exclusion to protect a shared file. */
-export const hasFile = ({ lab }: Replay): boolean => lab?.prize === "lock" || lab?.prize === "lead";
+export const hasFile = ({ lab }: Replay): boolean => lab?.goal === "lock" || lab?.goal === "lead";
 
 function overlaps(replay: Replay, at: Micros): boolean {
   return hasFile(replay) && replay.programs.filter(({ samples }) => valueAt(samples, at).believes).length > 1;
 }
 
-export type Program = ProgramSample & { readonly id: ProcessId };
+export type ProgramSnapshot = ProgramSample & { readonly id: ProcessId };
 
-export function programsAt(replay: Replay, at: Micros): Program[] {
+export function programsAt(replay: Replay, at: Micros): ProgramSnapshot[] {
   return replay.programs.map(({ id, samples }) => ({ ...valueAt(samples, at), id }));
 }
 
@@ -179,8 +179,8 @@ export function secondsLeft(lease: ProgramSample["lease"], at: Micros): number {
 }
 
 /** When the servers removed the client from the queue because its lease expired, or null if they have not. */
-export function expiredAt({ line }: Replay, who: ProcessId, at: Micros): Micros | null {
-  const last = line.findLast((entry) => entry.who === who && entry.at <= at);
+export function expiredAt({ queueChanges }: Replay, who: ProcessId, at: Micros): Micros | null {
+  const last = queueChanges.findLast((entry) => entry.who === who && entry.at <= at);
   return last?.what === "expires" ? last.at : null;
 }
 
@@ -189,7 +189,7 @@ export function renewedAt(replay: Replay, who: ProcessId, at: Micros): Micros | 
   const lease = programAt(replay, who, at)?.lease ?? null;
   if (lease === null) return null;
   const countedAt = lease.endsAt - lease.span;
-  const joinedAt = replay.line.findLast((entry) => entry.who === who && entry.at <= at)?.at ?? at;
+  const joinedAt = replay.queueChanges.findLast((entry) => entry.who === who && entry.at <= at)?.at ?? at;
   return countedAt > joinedAt && countedAt <= at ? countedAt : null;
 }
 
@@ -203,7 +203,7 @@ export function knownAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Re
 }
 
 /** The value that an observer sees, and the clients named in that value. */
-export function sightOf(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
+export function observedBy(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
   const text = knownAt(replay, who, at)[programReplayOf(replay, who)?.sees ?? ""] ?? "";
   return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
@@ -211,14 +211,14 @@ export function sightOf(replay: Replay, who: ProcessId, at: Micros): { text: str
 export function wakeUpsAt({ programs }: Replay, at: Micros, who?: ProcessId): number {
   return programs
     .filter(({ id }) => id === (who ?? id))
-    .reduce((sum, { woken }) => sum + woken.findLastIndex((one) => one <= at) + 1, 0);
+    .reduce((sum, { notifiedAt }) => sum + notifiedAt.findLastIndex((one) => one <= at) + 1, 0);
 }
 
 export function rowAt({ lab }: Replay, at: Micros): VersionedRow | null {
   return lab === undefined ? null : valueAt(lab.row, at);
 }
 
-export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { readonly liveness: Liveness })[] {
+export function hostsAt({ lab, servers }: Replay, at: Micros): (HostSample & { readonly liveness: ProcessLiveness })[] {
   const hosts = lab === undefined ? [] : valueAt(lab.hosts, at);
   return servers.flatMap(({ id, samples }) =>
     hosts.filter((host) => host.id === id).map((host) => ({ ...host, liveness: valueAt(samples, at).liveness })),

@@ -1,9 +1,9 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
 import { linkKey, type ProcessId } from "../../sim/command.ts";
-import type { FlightKind, LogCell, Role } from "../../trace/view.ts";
-import { type Call, type Replay, type ServerSample, valueAt } from "../replay.ts";
-import type { Evaluators } from "./judges.ts";
+import type { FlightKind, LogCell, MemberRole } from "../../trace/view.ts";
+import { type RegisterCall, type Replay, type ServerSample, valueAt } from "../replay.ts";
+import type { Evaluators } from "./evaluators.ts";
 import { hostsAt } from "./programs.ts";
 
 export type ServerFact =
@@ -12,7 +12,7 @@ export type ServerFact =
   /** The latest leader is down, paused or partitioned from the majority. Losing its followers does not count. */
   | { readonly is: "leader-stopped" }
   /** The number of running servers in this role. */
-  | { readonly is: "roles"; readonly role: Role; readonly count: number; readonly term?: number }
+  | { readonly is: "roles"; readonly role: MemberRole; readonly count: number; readonly term?: number }
   /** The server's vote count; the number of servers it can reach, itself included. */
   | { readonly is: "votes" | "reaches"; readonly who: ProcessId; readonly count: number }
   /** The number of votes, its own included, that have reached the leader since its last vote request. */
@@ -22,7 +22,12 @@ export type ServerFact =
   /** A matching message has been sent, at any time so far. */
   | { readonly is: "sent"; readonly kind: FlightKind; readonly from?: ProcessId; readonly to?: ProcessId }
   /** The outcome of a client's write or read. */
-  | { readonly is: "call"; readonly does: Call["does"]; readonly value?: string; readonly outcome: Call["outcome"] }
+  | {
+      readonly is: "call";
+      readonly does: RegisterCall["does"];
+      readonly value?: string;
+      readonly outcome: RegisterCall["outcome"];
+    }
   /** The role of one server, or of any server if `who` is omitted. */
   | { readonly is: "leads" | "asks" | "follows"; readonly who?: ProcessId; readonly term?: number }
   | { readonly is: "refuses-vote"; readonly who: ProcessId; readonly rule: string }
@@ -39,11 +44,11 @@ export type ServerFact =
     };
 
 export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
-  leaderless: (_, replay, at) => heardLeader(replay, at) === null,
+  leaderless: (_, replay, at) => activeLeader(replay, at) === null,
   majority: (_, replay, at) =>
     // Servers that do not run Raft have no voter configuration.
     hostsAt(replay, at).length > 0
-      ? serversAt(replay, at).some((server) => hearersOf(server, replay, at).length >= majorityOf(replay))
+      ? serversAt(replay, at).some((server) => reachableFrom(server, replay, at).length >= majorityOf(replay))
       : valueAt(replay.cluster, at).hasQuorum,
   "leader-stopped"(_, replay, at) {
     const [, { leader = null } = {}] =
@@ -63,11 +68,11 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
       .length === fact.count,
   votes: (fact, replay, at) => matchingServers(fact, replay, at).some(({ votes }) => votes === fact.count),
   elected({ votes }, replay, at) {
-    const id = heardLeader(replay, at)?.id;
-    const askedAt = replay.trips.findLast(
+    const id = activeLeader(replay, at)?.id;
+    const askedAt = replay.messages.findLast(
       (message) => message.kind === "vote-request" && message.from === id && message.at <= at,
     )?.at;
-    const granted = replay.trips.filter(
+    const granted = replay.messages.filter(
       (message) =>
         message.kind === "vote-granted" &&
         message.to === id &&
@@ -78,13 +83,13 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
     return id !== undefined && granted.length + 1 === votes;
   },
   reaches: (fact, replay, at) =>
-    matchingServers(fact, replay, at).some((server) => hearersOf(server, replay, at).length === fact.count),
+    matchingServers(fact, replay, at).some((server) => reachableFrom(server, replay, at).length === fact.count),
   timers({ fromMs, toMs }, { servers }, at) {
     const spans = servers.flatMap(({ timer }) => valueAt(timer, at) ?? []).map((span) => Math.round(span / MS));
     return spans.length > 0 && spans.every((span) => fromMs <= span && span <= toMs);
   },
-  sent: (fact, { trips }, at) =>
-    trips.some(
+  sent: (fact, { messages }, at) =>
+    messages.some(
       ({ kind, from, to, at: left }) =>
         left <= at && kind === fact.kind && from === (fact.from ?? from) && to === (fact.to ?? to),
     ),
@@ -95,7 +100,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   follows: (fact, replay, at) =>
     matchingServers(fact, replay, at).some(({ role, liveness }) => role === "follower" && liveness === "running"),
   leads: (fact, replay, at) => matchingServers(fact, replay, at).some(({ role }) => role === "leader"),
-  asks: (fact, replay, at) => matchingServers(fact, replay, at).some(asks),
+  asks: (fact, replay, at) => matchingServers(fact, replay, at).some(isCampaigning),
   "refuses-vote": ({ who, rule }, { refusals }, at) =>
     refusals.some((one) => one.at <= at && one.by === who && one.rule === rule),
   committed: (fact, replay, at) =>
@@ -105,8 +110,8 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
         .some(({ label }) => label === fact.entry),
     ),
   applied: (fact, replay, at) => matchingServers(fact, replay, at).some(({ value }) => value === fact.entry),
-  acknowledged({ who, entry, count }, { servers, trips }, at) {
-    const acks = trips.filter(
+  acknowledged({ who, entry, count }, { servers, messages }, at) {
+    const acks = messages.filter(
       (message) =>
         message.kind === "append-ok" && message.to === who && !message.lost && message.at + message.takes <= at,
     );
@@ -124,9 +129,9 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
 };
 
 /** The times at which a `ServerFact` can change. */
-export function serverInstants({ servers, cluster, cuts, refusals, trips, calls = [] }: Replay): Micros[] {
+export function serverInstants({ servers, cluster, cuts, refusals, messages, calls = [] }: Replay): Micros[] {
   const tracks = [cluster, cuts, ...servers.flatMap(({ samples, log }) => [samples, log])];
-  const firstSent = new Map(trips.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
+  const firstSent = new Map(messages.toReversed().map(({ kind, from, to, at }) => [kind + from + to, at]));
   return [
     ...tracks.flat().map(([at]) => at),
     ...firstSent.values(),
@@ -139,22 +144,22 @@ function matchingServers(
   fact: { readonly who?: ProcessId; readonly term?: number },
   replay: Replay,
   at: Micros,
-): Server[] {
+): ServerSnapshot[] {
   return serversAt(replay, at).filter(({ id, term }) => id === (fact.who ?? id) && term === (fact.term ?? term));
 }
 
-export function logOf({ place }: Server, { servers }: Replay, at: Micros): readonly LogCell[] {
+export function logOf({ place }: ServerSnapshot, { servers }: Replay, at: Micros): readonly LogCell[] {
   const log = servers[place]?.log;
   return log === undefined ? [] : valueAt(log, at);
 }
 
-export type Server = ServerSample & { readonly id: ProcessId; readonly place: number };
+export type ServerSnapshot = ServerSample & { readonly id: ProcessId; readonly place: number };
 
-export function serversAt(replay: Replay, at: Micros): Server[] {
+export function serversAt(replay: Replay, at: Micros): ServerSnapshot[] {
   return replay.servers.map(({ id, samples }, place) => ({ ...valueAt(samples, at), id, place }));
 }
 
-export function asks({ role, liveness }: ServerSample): boolean {
+export function isCampaigning({ role, liveness }: ServerSample): boolean {
   return liveness === "running" && (role === "candidate" || role === "pre-candidate");
 }
 
@@ -163,7 +168,7 @@ export function majorityOf({ servers }: Replay): number {
 }
 
 /** The running servers that can receive this server's messages, itself included. */
-export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Micros): Server[] {
+export function reachableFrom({ id: from, liveness }: ServerSnapshot, replay: Replay, at: Micros): ServerSnapshot[] {
   const cuts = valueAt(replay.cuts, at);
   if (liveness !== "running") return [];
   return serversAt(replay, at).filter(
@@ -172,18 +177,18 @@ export function hearersOf({ id: from, liveness }: Server, replay: Replay, at: Mi
 }
 
 /** The leader that reaches a quorum in its term, or null. Any other server in the leader role is stale. */
-export function heardLeader(replay: Replay, at: Micros): Server | null {
+export function activeLeader(replay: Replay, at: Micros): ServerSnapshot | null {
   const { leader } = valueAt(replay.cluster, at);
   return serversAt(replay, at).find(({ id }) => id === leader) ?? null;
 }
 
 /** The calls started by time `at`, with the outcome they had at that time. */
-export function callsAt({ calls = [] }: Replay, at: Micros): Call[] {
+export function callsAt({ calls = [] }: Replay, at: Micros): RegisterCall[] {
   return calls.filter(({ from }) => from <= at).map((call) => (at < call.to ? { ...call, outcome: "pending" } : call));
 }
 
 /** Whether a read returned neither the last write acknowledged before it nor any write that may be concurrent. */
-export function isStale({ does, value, outcome, from, to }: Call, replay: Replay): boolean {
+export function isStale({ does, value, outcome, from, to }: RegisterCall, replay: Replay): boolean {
   const writes = callsAt(replay, to).filter((call) => call.does === "write");
   const settled = writes.findLastIndex((write) => write.outcome === "done" && write.to <= from);
   const possible = writes.filter((write, i) => i >= settled || write.outcome !== "done");
@@ -191,9 +196,9 @@ export function isStale({ does, value, outcome, from, to }: Call, replay: Replay
 }
 
 /** The servers grouped by network partition. A fully connected cluster is one group. */
-export function sidesOf(replay: Replay, at: Micros): Server[][] {
+export function partitionsOf(replay: Replay, at: Micros): ServerSnapshot[][] {
   const cuts = valueAt(replay.cuts, at);
-  return serversAt(replay, at).reduce<Server[][]>((sides, server) => {
+  return serversAt(replay, at).reduce<ServerSnapshot[][]>((sides, server) => {
     const joined = sides.filter((side) => side.some(({ id }) => !cuts.includes(linkKey({ from: id, to: server.id }))));
     return [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), server]];
   }, []);

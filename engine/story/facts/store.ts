@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
-import type { Evaluators } from "./judges.ts";
+import type { Evaluators } from "./evaluators.ts";
 
 export type StoreFact =
   /** The last command has this text; its output has these lines, in this order. */

@@ -1,12 +1,12 @@
 /** Classifies how a lab's run ended. If several endings apply, the most severe is chosen. */
 import { SECOND } from "../../base/units.ts";
-import { declared, isLock } from "../../labs/catalog.ts";
+import { declarationOf, isLock } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
-import { isDown } from "../../sim/cell.ts";
+import { isDown } from "../../sim/sim-process.ts";
 import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
 import { covers, type SelfWait, waits } from "./lanes.ts";
-import type { Ending, ProgramLane } from "./outcome.ts";
+import type { ProgramLane, StoryEnding } from "./outcome.ts";
 
 /** A shorter wait on a client's own lock is ignored, because the notification may take a while to arrive. */
 const SELF_WAIT_MIN = 2 * SECOND;
@@ -18,12 +18,12 @@ export function endingOf(
   view: LabView,
   lanes: readonly ProgramLane[],
   selfWaits: readonly SelfWait[],
-): Ending {
+): StoryEnding {
   if (!isLock(lab.system)) return ofRegistry(view) ?? ofCounter(lab, view) ?? ofWork(view);
   return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view) ?? ofWaste(view, selfWaits) ?? inTurn(view);
 }
 
-function ofWrites({ resource, held }: LabView): Ending | null {
+function ofWrites({ resource, held }: LabView): StoryEnding | null {
   const writes = resource?.writes ?? [];
   const isHolders = ({ client, at }: ResourceWrite): boolean =>
     held.some((hold) => hold.client === client && covers(hold, at));
@@ -34,7 +34,7 @@ function ofWrites({ resource, held }: LabView): Ending | null {
   return { is: isHolders(write) ? "holder-refused" : "fenced", who: clientName(write.client) };
 }
 
-function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly ProgramLane[]): Ending | null {
+function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly ProgramLane[]): StoryEnding | null {
   const counts = overlaps.map(({ from }) => Math.max(2, believed.filter((hold) => covers(hold, from)).length));
   const count = Math.max(...counts);
   const worst = overlaps[counts.indexOf(count)];
@@ -51,11 +51,11 @@ function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly Pr
   return mistaken === undefined ? null : { is: "without-lock", who: mistaken.name, from: mistaken.from };
 }
 
-function ofProgress({ clients, believed }: LabView): Ending | null {
+function ofProgress({ clients, believed }: LabView): StoryEnding | null {
   const failed = clients.find(({ state }) => state === "failed");
   if (failed !== undefined) return { is: "fails", who: clientName(failed.id) };
   const rivals = clients.filter(
-    ({ liveness, program }) => liveness === "running" && declared(program)?.looksAt === undefined,
+    ({ liveness, program }) => liveness === "running" && declarationOf(program)?.looksAt === undefined,
   );
   const waiter = rivals.find(({ state }) => waits(state));
   if (waiter !== undefined && rivals.every(({ state }) => state !== "working"))
@@ -64,7 +64,7 @@ function ofProgress({ clients, believed }: LabView): Ending | null {
 }
 
 /** Endings in which mutual exclusion held but time was wasted or nobody took over. */
-function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): Ending | null {
+function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): StoryEnding | null {
   const wait = selfWaits.find(({ span }) => span >= SELF_WAIT_MIN);
   if (wait !== undefined) return { is: "own-lock", ...wait };
   // A lock taken from a terminal has no client, so no belief records it.
@@ -73,7 +73,7 @@ function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): En
   return last?.liveness === "crashed" && clients.some(({ state }) => state === "gave-up") ? { is: "no-heir" } : null;
 }
 
-function inTurn({ clients, believed, withoutHolder, notifications }: LabView): Ending {
+function inTurn({ clients, believed, withoutHolder, notifications }: LabView): StoryEnding {
   const herd = believed.length > 3 && notifications >= HERD_MIN * believed.length ? notifications : null;
   const gaveUp = clients.filter(({ state }) => state === "gave-up").map(({ id }) => clientName(id));
   return { is: "in-turn", unused: withoutHolder, gaveUp, herd };
@@ -85,7 +85,7 @@ function known({ knows }: LabClientView, fact: string): string | undefined {
   return knows.find(({ name }) => name === fact)?.value;
 }
 
-function ofRegistry({ clients }: LabView): Ending | null {
+function ofRegistry({ clients }: LabView): StoryEnding | null {
   const lists = clients.flatMap((client) => known(client, "known") ?? []);
   const missing = clients
     .filter((client) => client.state === "working" && known(client, "registered") !== undefined)
@@ -99,7 +99,7 @@ function ofRegistry({ clients }: LabView): Ending | null {
 /**
  * A client that crashed may or may not have committed its last increment, so the count is known only within a range.
  */
-function ofCounter(lab: LabConfig, { clients }: LabView): Ending | null {
+function ofCounter(lab: LabConfig, { clients }: LabView): StoryEnding | null {
   const value = Math.max(
     ...clients.flatMap((client) => (client.state === "done" ? Number(known(client, "value")) : [])),
   );
@@ -112,6 +112,6 @@ function ofCounter(lab: LabConfig, { clients }: LabView): Ending | null {
   return { is: value === meant ? "counted" : "miscounted", value, meant };
 }
 
-function ofWork({ clients }: LabView): Ending {
+function ofWork({ clients }: LabView): StoryEnding {
   return { is: "finished", count: clients.filter(({ state }) => state === "done").length, of: clients.length };
 }

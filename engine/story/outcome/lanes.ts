@@ -1,13 +1,13 @@
 /** Builds a timeline lane for each client of a lab: what it was doing, and whether its belief in the lock was right. */
 import type { Micros } from "../../base/units.ts";
-import { isLock, goalOf } from "../../labs/catalog.ts";
+import { goalOf, isLock } from "../../labs/catalog.ts";
 import { type LabConfig, lockOf, serverIds } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Hold, LabClientView, LabView } from "../../trace/lab-view.ts";
-import { type Span, spansOf } from "../replay.ts";
-import type { Doing, LabCourse, ProgramLane } from "./outcome.ts";
+import { spansOf, type TimeSpan } from "../replay.ts";
+import type { Activity, LabSummary, ProgramLane } from "./outcome.ts";
 
 interface Change<Value> {
   readonly at: Micros;
@@ -48,12 +48,12 @@ export class ProgramLanes {
       name: clientName(id),
       bands: [this.#activities(id, view), this.#faults.filter(({ process }) => process === id)]
         .map((changes) => changes.map(({ at, value }) => [Math.max(0, at - view.startsAt), value] as const))
-        .flatMap((track) => spansOf<Doing | false, Doing>(track, endsAt, (kind) => kind))
+        .flatMap((track) => spansOf<Activity | false, Activity>(track, endsAt, (kind) => kind))
         .map(({ key: kind, ...span }) => ({ kind, ...span })),
     }));
   }
 
-  outages(endsAt: Micros): LabCourse["outages"] {
+  outages(endsAt: Micros): LabSummary["outages"] {
     return serverIds(this.#lab).flatMap((server) =>
       this.#while(this.#faults, server, "down", endsAt).map(({ from, to }) => ({ server, from, to })),
     );
@@ -68,20 +68,20 @@ export class ProgramLanes {
     );
   }
 
-  #while<Value>(changes: readonly Change<Value>[], id: ProcessId | null, wanted: Value, endsAt: Micros): Span[] {
+  #while<Value>(changes: readonly Change<Value>[], id: ProcessId | null, wanted: Value, endsAt: Micros): TimeSpan[] {
     const track = changes
       .filter(({ process }) => process === id)
       .map(({ at, value }) => [at - this.#lab.warmUp, value] as const);
     return spansOf(track, endsAt, (value) => value === wanted);
   }
 
-  #activities(id: ProcessId, view: LabView): Change<Doing | false>[] {
+  #activities(id: ProcessId, view: LabView): Change<Activity | false>[] {
     const states = this.#states.filter(({ process }) => process === id);
     const believed = view.believed.filter(({ client }) => client === id);
     const held = view.held.filter(({ client }) => client === id);
     // The oracle tracks only the lab's own lock.
     const isJudged = isLock(this.#lab.system) && lockOf(this.#lab, id) === view.lock;
-    const activityAt = (at: Micros): Doing | false => {
+    const activityAt = (at: Micros): Activity | false => {
       const holds = held.some((hold) => covers(hold, at));
       if (isJudged && believed.some((hold) => covers(hold, at))) return holds ? "holds" : "wrong";
       const state = states.findLast((change) => change.at <= at)?.value;

@@ -4,12 +4,12 @@ import { A, at } from "../../labs/stories/parts.ts";
 import { caseNamed } from "../cases.ts";
 import { COURSE } from "../catalog.ts";
 import { plotOf, type Story } from "../story.ts";
-import type { CaseOutcome, Ending, StoryOutcome } from "./outcome.ts";
+import type { CaseOutcome, StoryEnding, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";
 
 const run = (story: Story) => outcomeOf(story) as CaseOutcome;
 
-it.each<[string, Partial<Ending>]>([
+it.each<[string, Partial<StoryEnding>]>([
   ["pause-open-write", { is: "lost-update" }],
   ["pause-fenced-write", { is: "fenced", who: "A" }],
   ["container-number", { is: "holder-refused", who: "C" }],

@@ -1,23 +1,23 @@
 /** The outcome of a story's run, as plain data for the story catalogue. Times are relative to the story's start. */
 import type { Micros } from "../../base/units.ts";
-import type { Harm } from "../../scenario/stories/story.ts";
+import type { Anomaly } from "../../scenario/stories/story.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
 import type { HoldLease } from "../../trace/lab-view.ts";
 import type { Chapter } from "../chapter.ts";
-import type { Replay, Span } from "../replay.ts";
-import type { Script } from "../story.ts";
+import type { Replay, TimeSpan } from "../replay.ts";
+import type { StoryScript } from "../story.ts";
 
 /** `wrong`: the client believes that it holds the lock but does not. `unaware`: it holds the lock without knowing. */
-export type Doing = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";
+export type Activity = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";
 
 export interface ProgramLane {
   readonly name: string;
-  readonly bands: readonly (Span & { readonly kind: Doing })[];
+  readonly bands: readonly (TimeSpan & { readonly kind: Activity })[];
 }
 
 /** `who` is a program's name. */
-export type Ending =
-  | { readonly is: Harm["type"] | "no-harm" | "lost-update" | "nobody-holds" | "no-heir" | "runs-out" | "all-found" }
+export type StoryEnding =
+  | { readonly is: Anomaly["type"] | "no-harm" | "lost-update" | "nobody-holds" | "no-heir" | "runs-out" | "all-found" }
   | { readonly is: "overlap"; readonly count: number; readonly from: Micros; readonly times: number }
   | { readonly is: "own-lock"; readonly who: string; readonly span: Micros }
   | {
@@ -43,7 +43,7 @@ interface Run {
 }
 
 /** The data that a comparison shows for a lab's run, in addition to the client lanes. */
-export interface LabCourse {
+export interface LabSummary {
   /** The display name of the backing system. */
   readonly system: string;
   readonly servers: number;
@@ -56,7 +56,7 @@ export interface LabCourse {
     readonly who: string;
     readonly came: "taken" | "refused" | "lost";
   }[];
-  readonly outages: readonly (Span & { readonly server: string })[];
+  readonly outages: readonly (TimeSpan & { readonly server: string })[];
   /** The total time during which a client wanted the lock and no live client held it. */
   readonly unused: Micros;
   readonly messages: number;
@@ -66,12 +66,12 @@ export interface LabCourse {
 export interface CaseOutcome extends Run {
   /** Labs use lanes, because a replay takes far longer to record and there are many labs. */
   readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly replay: Replay };
-  readonly ending: Ending;
-  readonly course?: LabCourse;
+  readonly ending: StoryEnding;
+  readonly course?: LabSummary;
 }
 
 export interface StoryOutcome extends Run {
-  readonly script: Script;
+  readonly script: StoryScript;
   /** Set if the story's run is also a row in a comparison. */
   readonly asCase?: CaseOutcome;
   /** The replay of the first chapter. */
@@ -80,4 +80,4 @@ export interface StoryOutcome extends Run {
   readonly chapters: readonly Chapter[];
 }
 
-export type Outcome = CaseOutcome | StoryOutcome;
+export type RunOutcome = CaseOutcome | StoryOutcome;

@@ -1,7 +1,7 @@
 /** Runs a story to its end and computes its outcome for the story catalogue. */
 import { present } from "../../base/assert.ts";
 import { inMicros } from "../../base/units.ts";
-import { familyOf } from "../../labs/catalog.ts";
+import { backingSystemOf } from "../../labs/catalog.ts";
 import { COMPARISONS } from "../../labs/compare.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { STORIES } from "../../scenario/stories.ts";
@@ -12,20 +12,20 @@ import { faultsOf } from "../../verify/story-steps.ts";
 import { recordReplay } from "../record-replay.ts";
 import { solved } from "../solved.ts";
 import type { Story } from "../story.ts";
-import { summaryOf } from "./course.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
-import type { CaseOutcome, Outcome } from "./outcome.ts";
+import type { CaseOutcome, RunOutcome } from "./outcome.ts";
+import { summaryOf } from "./summary.ts";
 
 type RunResult = Pick<CaseOutcome, "seen" | "ending" | "course">;
 
-export function outcomeOf(story: Story): Outcome {
+export function outcomeOf(story: Story): RunOutcome {
   const { id, script } = story;
   const { lab, system } = story.spec.config;
   const about = {
     id,
     subject: lab !== undefined ? "lock" : system === "etcd" ? "etcd" : "raft",
-    program: lab === undefined ? null : { lock: lab.system, variant: lab.variant, system: familyOf(lab.system) },
+    program: lab === undefined ? null : { lock: lab.system, variant: lab.variant, system: backingSystemOf(lab.system) },
     endsAt: inMicros(story.endsAt),
   } as const;
   if (script === undefined) return { ...about, ...(lab === undefined ? ofRule(story) : ofLab(story, lab)) };

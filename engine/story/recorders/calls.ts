@@ -1,14 +1,14 @@
 /** Records the writes and reads of a register's clients. It reads the trace, because the view keeps only the latest. */
 import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { Call, Replay } from "../replay.ts";
+import type { RegisterCall, Replay } from "../replay.ts";
 
 export class CallsRecorder {
-  readonly #calls = new Map<string, Call>();
+  readonly #calls = new Map<string, RegisterCall>();
 
   /** @param at the event's time on the story's clock */
   add({ process, event }: TraceEvent, at: Micros): void {
-    const update = (does: Call["does"], request: number, change: Partial<Call>): void => {
+    const update = (does: RegisterCall["does"], request: number, change: Partial<RegisterCall>): void => {
       const key = `${process} ${does} ${request}`;
       const call = this.#calls.get(key);
       if (call?.outcome === "pending") this.#calls.set(key, { ...call, ...change, to: at });
@@ -18,7 +18,7 @@ export class CallsRecorder {
       case "read-asked": {
         const [does, value] =
           event.type === "write-asked" ? (["write", event.value] as const) : (["read", null] as const);
-        const call: Call = { from: at, to: at, does, member: event.member, value, outcome: "pending" };
+        const call: RegisterCall = { from: at, to: at, does, member: event.member, value, outcome: "pending" };
         this.#calls.set(`${process} ${does} ${event.request}`, call);
         return;
       }

@@ -1,7 +1,7 @@
 /** Converts one frame of a lab's view to the samples that a replay stores. */
 import type { Micros } from "../../base/units.ts";
-import { type LabSystem, goalOf } from "../../labs/catalog.ts";
-import { isDown } from "../../sim/cell.ts";
+import { goalOf, type LabSystem } from "../../labs/catalog.ts";
+import { isDown } from "../../sim/sim-process.ts";
 import type { LabClientView, LabView } from "../../trace/lab-view.ts";
 import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
 

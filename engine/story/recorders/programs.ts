@@ -1,14 +1,14 @@
 /** Records the lock-lab part of a replay: the client programs, the lock queue and the writes to the shared file. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
-import { declared, familyOf, type LabSystem, goalOf } from "../../labs/catalog.ts";
+import { backingSystemOf, declarationOf, goalOf, type LabSystem } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
-import { SERVERS_OF } from "../../systems/all/about.ts";
+import { SYSTEM_INFO } from "../../systems/all/about.ts";
 import type { LabClientView, LabView, ResourceWrite, VersionedRow } from "../../trace/lab-view.ts";
 import type { Delta, Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
-import type { Replay, QueueChange } from "../replay.ts";
-import type { HostSample, ProgramSample, ClientServerMessage } from "../lab-replay.ts";
+import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
+import type { QueueChange, Replay } from "../replay.ts";
 import { hostsOf, isCrowded, knownBy, sampleOf } from "./program-sample.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
@@ -17,7 +17,7 @@ interface ProgramTracks {
   readonly sees: string | null;
   readonly samples: TrackWriter<ProgramSample>;
   readonly knows: TrackWriter<Readonly<Record<string, string>>>;
-  readonly woken: Micros[];
+  readonly notifiedAt: Micros[];
   readonly wire: Map<MessageId, ClientServerMessage>;
 }
 
@@ -59,34 +59,39 @@ export class ProgramsRecorder {
       if (flight.from !== lab.resource?.id && flight.to !== lab.resource?.id) this.#recordMessage(flight);
   }
 
-  replay(): Pick<Replay, "programs" | "writes" | "fenced" | "line" | "lab"> {
+  replay(): Pick<Replay, "programs" | "writes" | "fenced" | "queueChanges" | "lab"> {
     const lock = this.#lock;
     return {
       programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
       writes: [...this.#writes.values()],
       fenced: this.#fenced,
-      line: this.#queueChanges,
+      queueChanges: this.#queueChanges,
       ...(lock !== null && {
-        lab: { prize: goalOf(lock), system: SERVERS_OF[familyOf(lock)].name, hosts: this.#hosts, row: this.#row },
+        lab: {
+          goal: goalOf(lock),
+          system: SYSTEM_INFO[backingSystemOf(lock)].name,
+          hosts: this.#hosts,
+          row: this.#row,
+        },
       }),
     };
   }
 
   #program(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
-    const { id, samples, knows, woken } = this.#programs.get(client.id) ?? this.#load(client);
+    const { id, samples, knows, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const sample = sampleOf(client, lab, this.#startsAt);
     appendIfChanged(samples, this.#now, sample);
     appendIfChanged(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
-    while (woken.length < client.notifications) woken.push(this.#now);
+    while (notifiedAt.length < client.notifications) notifiedAt.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
     this.#queueChanged(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", frame, logs);
   }
 
   #load({ id, program }: LabClientView): ProgramTracks {
-    const sees = declared(program)?.sees ?? null;
-    const tracks: ProgramTracks = { id, sees, samples: [], knows: [], woken: [], wire: new Map() };
+    const sees = declarationOf(program)?.sees ?? null;
+    const tracks: ProgramTracks = { id, sees, samples: [], knows: [], notifiedAt: [], wire: new Map() };
     this.#programs.set(id, tracks);
     return tracks;
   }

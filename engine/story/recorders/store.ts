@@ -3,10 +3,10 @@
  * events from the trace, because the view drops and shortens all three.
  */
 import type { Micros } from "../../base/units.ts";
-import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
-import type { Change } from "../../systems/etcd/core/mvcc/history.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { emptyConsole, ConsoleScreen } from "../../systems/etcd/fold/screen.ts";
+import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
+import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";
+import { ConsoleScreen, emptyConsole } from "../../systems/etcd/fold/screen.ts";
 import { keyText, shortText, textOf } from "../../systems/etcd/key-text.ts";
 import { VALUE_SHOWN } from "../../systems/etcd/view.ts";
 import type { Delta } from "../../trace/view.ts";
@@ -22,7 +22,7 @@ export class StoreRecorder {
   readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], told: [] };
   readonly #seen = new Set<string>();
   #screen: ConsoleScreen | null = null;
-  #recorded: readonly Change[] = [];
+  #recorded: readonly MvccChange[] = [];
   #firstRequest: string | undefined;
 
   /** @param at the event's time on the story's clock */
@@ -80,7 +80,7 @@ export class StoreRecorder {
   }
 }
 
-function changeOf({ main, tombstone, kv }: Change, at: Micros): StoreReplay["changes"][number] {
+function changeOf({ main, tombstone, kv }: MvccChange, at: Micros): StoreReplay["changes"][number] {
   const bytes = tombstone ? "" : kv.value;
   const [key, value] = [keyText(kv.key), shortText(bytes, VALUE_SHOWN)];
   const full = { key: textOf(kv.key), value: textOf(bytes) };

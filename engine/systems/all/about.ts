@@ -13,12 +13,12 @@ export const SYSTEM_NAMES = ["register", "etcd"] as const;
 export type SystemName = (typeof SYSTEM_NAMES)[number];
 
 /** The systems that can back a lock lab. */
-export const SERVERS_OF = {
+export const SYSTEM_INFO = {
   etcd: ABOUT_ETCD,
   zookeeper: ABOUT_ZOOKEEPER,
   redis: ABOUT_REDIS,
   postgres: ABOUT_POSTGRES,
   kubernetes: ABOUT_KUBERNETES,
 };
-export type BackingSystem = keyof typeof SERVERS_OF;
-export const BACKING_SYSTEMS = Object.keys(SERVERS_OF) as readonly BackingSystem[];
+export type BackingSystem = keyof typeof SYSTEM_INFO;
+export const BACKING_SYSTEMS = Object.keys(SYSTEM_INFO) as readonly BackingSystem[];

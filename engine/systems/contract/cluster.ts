@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { ReplicaConfig } from "../../replica/replica.ts";
-import { MEMBERS_MAX, type ProcessId, processIds, type Settings } from "../../sim/command.ts";
+import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import type { WorldConfig } from "../../sim/world.ts";
 import { type ClusterConfig, TIMINGS } from "./config.ts";
@@ -27,7 +27,7 @@ export function clientTimeout(config: ClusterConfig): Micros {
   return 4 * (electionTicks + electionSpreadTicks) * tick;
 }
 
-export function startSettings({ preVote, checkQuorum }: ClusterConfig): Settings {
+export function startSettings({ preVote, checkQuorum }: ClusterConfig): RaftSettings {
   return { preVote, checkQuorum, readOnly: "safe", broken: [] };
 }
 

@@ -1,8 +1,8 @@
 /** The configuration that a run passes to a system, and the metadata that a system declares. */
 import { type Micros, MS } from "../../base/units.ts";
-import type { RuleName } from "../../check/violation.ts";
+import type { InvariantName } from "../../check/violation.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
-import type { Options, OptionValues } from "./options.ts";
+import type { OptionSpecs, OptionValues } from "./options.ts";
 
 /** Timing of a Raft member. One tick is the unit in which Raft counts. */
 export interface Timing {
@@ -62,7 +62,7 @@ export interface LabServers {
 }
 
 /** A system's metadata, for forms and links. It is plain data and imports no runtime code. */
-export interface About {
+export interface SystemInfo {
   readonly name: string;
   /** The newest first. */
   readonly releases: readonly [string, ...string[]];
@@ -70,10 +70,10 @@ export interface About {
   readonly compatReleases?: Readonly<Record<string, string>>;
   /** The `LabSetup` fields that the form shows as switches. */
   readonly switches: readonly (keyof LabSetup)[];
-  readonly options?: Options;
+  readonly options?: OptionSpecs;
   readonly console?: LabConsole;
   /** Set if its servers run Raft. `unchecked` lists the invariants that its trace cannot violate. */
-  readonly raft?: { readonly unchecked: readonly RuleName[] };
+  readonly raft?: { readonly unchecked: readonly InvariantName[] };
 }
 
 /**

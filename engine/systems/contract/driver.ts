@@ -1,7 +1,7 @@
 /** The interface between a lab client and a system's client library: numbered calls and watches, and their outcomes. */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Input, Stamp } from "../../sim/process.ts";
+import type { ProcessInput, Stamp } from "../../sim/process.ts";
 
 /** Copies the current input's clock readings, because the simulator reuses its own object for the next input. */
 export function keepStamp(kept: Stamp, { mono, wall, awake }: Stamp): void {
@@ -32,7 +32,7 @@ export interface Driver {
   forget(ticket: number): void;
   /** Discards the call's outcome, and aborts the call as far as the protocol allows. */
   cancel(ticket: number): void;
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[];
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[];
   /** Returns the outcomes that became ready without new input. */
   take(): readonly DriverOutcome[];
   /** The deadlines of the library's timers, on the `awake` clock, which stops while the process is paused. */

@@ -3,7 +3,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { Meaning } from "../../sim/meaning.ts";
+import type { NoteCategory } from "../../sim/note-category.ts";
 import type { PartChange, PartId, PartViews } from "../../trace/part.ts";
 import type { Note, NoteContent } from "../../trace/view.ts";
 
@@ -11,7 +11,7 @@ export interface PartFold<Shown> {
   /** @returns a note for the event log, or null */
   add(traced: TraceEvent): NoteContent | null;
   /** Registers a listener for the key events of the run. Used for the run's main part only. */
-  tellScenes?(listener: (scene: Note) => void): void;
+  setSceneListener?(listener: (scene: Note) => void): void;
   /** Advances the fold to time `at`. It has received every event up to then. */
   settle(at: Micros): void;
   /** What changed since the last call; null when nothing did. */
@@ -27,6 +27,6 @@ export type PartFolds = { readonly [Id in PartId]?: PartFold<PartViews[Id]> };
 export type PartStates = { readonly [Id in PartId]?: unknown };
 
 /** Returns a note constructor that accepts only the names in `meanings`. */
-export function notesOf<Name extends string>(meanings: Readonly<Record<Name, Meaning>>) {
+export function notesOf<Name extends string>(meanings: Readonly<Record<Name, NoteCategory>>) {
   return (what: Name, figures: NoteContent["figures"]): NoteContent => ({ what, means: meanings[what], figures });
 }

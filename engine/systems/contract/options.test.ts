@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { badOption, resolveOptions, type Options } from "./options.ts";
+import { badOption, type OptionSpecs, resolveOptions } from "./options.ts";
 
 const OPTIONS = {
   fair: { kind: "switch", usual: true },
   mode: { kind: "choice", of: ["a", "b"], usual: "a" },
   size: { kind: "count", min: 1, max: 3, step: 1, usual: 2 },
-} as const satisfies Options;
+} as const satisfies OptionSpecs;
 
 it("omitted options take their defaults", () => {
   expect(resolveOptions(OPTIONS, { fair: false })).toEqual({ fair: false, mode: "a", size: 2 });

@@ -15,12 +15,12 @@ export type Option =
       readonly usual: number;
     };
 
-export type Options = Readonly<Record<string, Option>>;
+export type OptionSpecs = Readonly<Record<string, Option>>;
 export type OptionValue = Option["usual"];
 /** Values by option name. Omitted options take their default. */
 export type OptionValues = Readonly<Record<string, OptionValue>>;
 
-export type ResolvedOptions<All extends Options> = {
+export type ResolvedOptions<All extends OptionSpecs> = {
   readonly [Name in keyof All]: All[Name] extends { readonly of: readonly (infer Word)[] }
     ? Word
     : All[Name]["kind"] extends "switch"
@@ -28,7 +28,7 @@ export type ResolvedOptions<All extends Options> = {
       : number;
 };
 
-export function resolveOptions<All extends Options>(options: All, given: OptionValues = {}): ResolvedOptions<All> {
+export function resolveOptions<All extends OptionSpecs>(options: All, given: OptionValues = {}): ResolvedOptions<All> {
   const values = Object.entries(options).map(([name, { usual }]) => [name, given[name] ?? usual]);
   return Object.fromEntries(values) as ResolvedOptions<All>;
 }
@@ -41,7 +41,7 @@ export interface BadOption {
   readonly may: string | null;
 }
 
-export function badOption(options: Options = {}, given: OptionValues = {}): BadOption | null {
+export function badOption(options: OptionSpecs = {}, given: OptionValues = {}): BadOption | null {
   for (const [option, value] of Object.entries(given)) {
     const known = Object.hasOwn(options, option) ? options[option] : undefined;
     if (known === undefined || !allows(known, value))

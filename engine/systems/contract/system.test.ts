@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, expectTypeOf, it } from "vitest";
 import { LAB_PROGRAMS } from "../../labs/world.ts";
-import type { Core } from "../../sim/core.ts";
+import type { SimCore } from "../../sim/core.ts";
 import type { Out } from "../../sim/process.ts";
 import { BACKING_SYSTEMS } from "../all/about.ts";
 import { CLUSTER_SYSTEMS } from "../all/running.ts";
@@ -32,7 +32,7 @@ it("no two programs share a name", () => {
 });
 
 it("an event that nobody declared does not compile", () => {
-  type Taken = Parameters<Core["tell"]>[1];
+  type Taken = Parameters<SimCore["tell"]>[1];
   expectTypeOf<Parameters<NonNullable<Out["emit"]>>[0]>().toEqualTypeOf<Taken>();
   expectTypeOf<{ type: "held-back"; on: true }>().toExtend<Taken>();
   expectTypeOf<{ type: "held-back" }>().not.toExtend<Taken>();

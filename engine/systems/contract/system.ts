@@ -3,7 +3,7 @@ import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import type { Env, ProcessSpec } from "../../sim/process.ts";
 import type { ProcessProgram } from "../../sim/program.ts";
-import type { ServerView } from "../../trace/lab-view.ts";
+import type { LabServerView } from "../../trace/lab-view.ts";
 import type { ClusterConfig, LabServers } from "./config.ts";
 import type { DescribeData } from "./describe.ts";
 import type { Driver, DriverConfig } from "./driver.ts";
@@ -43,7 +43,7 @@ export interface LockSystem extends System {
   readonly driver: (config: DriverConfig, env: Env) => Driver;
   readonly terminal: TerminalAdapter;
   /** For primary-replica systems: the role that a server takes with this event, or null. */
-  readonly roleIn?: (event: AnyEvent) => ServerView["role"] | null;
+  readonly roleIn?: (event: AnyEvent) => LabServerView["role"] | null;
   /** Present if the system has leases. */
   readonly leases?: () => LeaseFacts;
 }

@@ -1,11 +1,11 @@
 /** etcd's metadata and options, for forms and links. */
 import type { Micros } from "../../base/units.ts";
-import { NEWEST, type Release, RELEASES } from "./core/releases.ts";
-import type { About } from "../contract/config.ts";
+import type { SystemInfo } from "../contract/config.ts";
+import { type EtcdRelease, NEWEST, RELEASES } from "./core/releases.ts";
 
 export interface EtcdOptions {
   /** The release of the servers and of etcdctl. Default: the newest. */
-  readonly release?: Release;
+  readonly release?: EtcdRelease;
   /** Bytes; --quota-backend-bytes. */
   readonly quotaBytes?: number;
   /** The interval of progress notifications to idle watches that requested them. */
@@ -32,7 +32,7 @@ declare module "../contract/config.ts" {
   }
 }
 
-const COMPAT_RELEASES = { "3.4": "3.4.23", "3.5": NEWEST } as const satisfies Record<string, Release>;
+const COMPAT_RELEASES = { "3.4": "3.4.23", "3.5": NEWEST } as const satisfies Record<string, EtcdRelease>;
 type Compat = keyof typeof COMPAT_RELEASES;
 
 export const ABOUT_ETCD = {
@@ -41,4 +41,4 @@ export const ABOUT_ETCD = {
   compatReleases: COMPAT_RELEASES,
   raft: { unchecked: [] },
   switches: ["checkpoints"],
-} as const satisfies About;
+} as const satisfies SystemInfo;

@@ -1,23 +1,23 @@
 /** Whole etcd clusters in a world, spoken to as a client's connections do. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
-import { Cluster, eventsOf, id, lease, N1, N2, N3, PLAIN } from "../../harness/conformance/etcd/probe.ts";
-import type { EtcdError } from "./core/api/errors.ts";
-import { WINDOW_BYTES } from "./core/api/flow.ts";
-import type { Metadata, RequestOf } from "./core/api/methods.ts";
-import { create } from "./core/api/proto.ts";
-import { hashProblem, stateOf } from "./core/ctl/snapshot-file.ts";
+import { eventsOf, id, lease, N1, N2, N3, PLAIN, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
+import type { EtcdError } from "./core/api/errors.ts";
+import { WINDOW_BYTES } from "./core/api/flow.ts";
 import * as m from "./core/api/messages.ts";
+import type { GrpcMetadata, RequestOf } from "./core/api/methods.ts";
+import { create } from "./core/api/proto.ts";
+import { hashProblem, stateOf } from "./core/ctl/snapshot-file.ts";
 
 const failure = (name: string): object => expect.objectContaining({ message: `etcdserver: ${name}` }) as object;
 describe("a follower", () => {
   it("takes writes: they come back through the leader's log, and all members hold the same", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     const put = cluster.call<m.PutResponse>(follower, "KV/Put", { key: "a", value: "1" });
     expect(put.header?.revision).toBe(2);
@@ -28,7 +28,7 @@ describe("a follower", () => {
   });
 
   it("forwards keep-alives and time-to-live requests to the leader", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 5 });
     const alive = cluster.open(follower, "Lease/LeaseKeepAlive");
@@ -46,7 +46,7 @@ describe("a follower", () => {
   });
 
   it("promotes no learner itself: the leader judges whether it has caught up", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.pass(5 * SECOND); // until then the others have not been connected for long enough
     const added = cluster.call<{ readonly member: m.Member }>(follower, "Cluster/MemberAdd", {
@@ -61,7 +61,7 @@ describe("a follower", () => {
 
 describe("without a leader", () => {
   it("local reads are answered, linearizable ones and writes wait until the request timeout", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "KV/Put", { key: "a", value: "1" });
     cluster.pass(1 * SECOND);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
@@ -77,7 +77,7 @@ describe("without a leader", () => {
   });
 
   it("a write that waits goes through when a leader is found in time", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
     const call = cluster.start(N1, "KV/Put", { key: "a", value: "late" });
@@ -88,7 +88,7 @@ describe("without a leader", () => {
   });
 
   it("a stream that demands a leader ends after three election timeouts", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const stream = cluster.open(N1, "Watch/Watch", { token: null, hasLeader: true });
     cluster.pass(1 * SECOND);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
@@ -101,7 +101,7 @@ describe("a restart", () => {
   it.each([1, 3])(
     "of all %i members at once brings back keys, leases and their bindings, also over a snapshot",
     (members) => {
-      const cluster = new Cluster(members, { snapshotEntries: 20 });
+      const cluster = new ProbedCluster(members, { snapshotEntries: 20 });
       cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 600 });
       for (let i = 0; i < 50; i += 1) cluster.call(N1, "KV/Put", { key: `k${i % 9}`, value: `${i}`, lease: lease(7) });
       cluster.pass(1 * SECOND);
@@ -124,7 +124,7 @@ describe("a restart", () => {
 
 describe("a watch", () => {
   it("goes on over a change of leader: nothing is missing, doubled or out of order", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "k", rangeEnd: "l" });
     for (let i = 0; i < 5; i += 1) cluster.call(watching, "KV/Put", { key: `k${i}` });
@@ -137,7 +137,7 @@ describe("a watch", () => {
   });
 
   it("reopened after its member's restart replays history from its start revision", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     for (let i = 0; i < 4; i += 1) cluster.call(N1, "KV/Put", { key: "a", value: `${i}` });
     cluster.order({ type: "crash", process: N1 });
     cluster.order({ type: "restart", process: N1 });
@@ -149,7 +149,7 @@ describe("a watch", () => {
   });
 
   it("on a member that caught up by snapshot receives all events in between", () => {
-    const cluster = new Cluster(3, { snapshotEntries: 20 });
+    const cluster = new ProbedCluster(3, { snapshotEntries: 20 });
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "a" });
     cluster.pass(500 * MS);
@@ -167,13 +167,13 @@ describe("a watch", () => {
 
 describe("a client that stops reading", () => {
   const value = "x".repeat(1_000);
-  const putMany = (cluster: Cluster, from: number, to: number): void => {
+  const putMany = (cluster: ProbedCluster, from: number, to: number): void => {
     for (let i = from; i < to; i += 1) cluster.call(N1, "KV/Put", { key: "a", value });
   };
   const told = (count: number): string[] => Array.from({ length: count }, (_, i) => `PUT a@${i + 2}`);
 
   it("gets a window full; 128 responses wait for it, then its watch is a victim, and later nothing is missing", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
     putMany(cluster, 0, 400);
@@ -182,7 +182,7 @@ describe("a client that stops reading", () => {
     expect(eventsOf(stream)).toEqual(told(window));
     const slowed = () => cluster.events.flatMap(({ event }) => (event.type === "etcd-watch-slowed" ? [event] : []));
     expect(slowed()).toMatchObject([{ slow: true }]);
-    cluster.takeUp(stream);
+    cluster.resumeReading(stream);
     cluster.pass(1 * SECOND);
     expect(eventsOf(stream)).toEqual(told(400));
     expect(slowed()).toMatchObject([{ slow: true }, { slow: false }]);
@@ -192,7 +192,7 @@ describe("a client that stops reading", () => {
   });
 
   it("holds up no other stream, and no write", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const slow = cluster.watch(N1, { key: "a" });
     slow.slow = true;
     const quick = cluster.watch(N1, { key: "a" });
@@ -203,12 +203,12 @@ describe("a client that stops reading", () => {
   });
 
   it("whose watch is compacted meanwhile receives the buffered events, then the cancellation", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
     putMany(cluster, 0, 300);
     cluster.call(N1, "KV/Compact", { revision: 290 });
-    cluster.takeUp(stream);
+    cluster.resumeReading(stream);
     cluster.pass(1 * SECOND);
     const seen = eventsOf(stream);
     expect(seen).toEqual(told(seen.length));
@@ -218,7 +218,7 @@ describe("a client that stops reading", () => {
 
 describe("leases and leaders", () => {
   it("expire by the leader's count, their keys in one revision", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 2 });
     for (const key of ["b", "a"]) cluster.call(N1, "KV/Put", { key, lease: lease(7) });
     const stream = cluster.watch(N1, { key: "a", rangeEnd: "c" });
@@ -227,7 +227,7 @@ describe("leases and leaders", () => {
   });
 
   it("a new leader resets each lease to its TTL plus one election timeout", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.call(follower, "Lease/LeaseGrant", { id: lease(7), ttl: 10 });
     cluster.call(follower, "KV/Put", { key: "a", lease: lease(7) });
@@ -246,7 +246,7 @@ describe("leases and leaders", () => {
 
 describe("locks in the server", () => {
   it("a waiter gets the lock when the holder's key goes, through any member", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     const first = cluster.call<{ readonly key: string }>(N1, "Lock/Lock", { name: "m", lease: lease(1) });
     const second = cluster.start(N2, "Lock/Lock", { name: "m", lease: lease(2) });
@@ -258,7 +258,7 @@ describe("locks in the server", () => {
   });
 
   it("a waiter that is cancelled has its key deleted", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     cluster.call(N1, "Lock/Lock", { name: "m", lease: lease(1) });
     const second = cluster.start(N1, "Lock/Lock", { name: "m", lease: lease(2) });
@@ -272,7 +272,7 @@ describe("locks in the server", () => {
 
 describe("the quota", () => {
   it("raises the alarm through the log when it is used up; deletes go on", () => {
-    const cluster = new Cluster(3, { etcd: { quotaBytes: 64 * 1024 } });
+    const cluster = new ProbedCluster(3, { etcd: { quotaBytes: 64 * 1024 } });
     const value = "x".repeat(10_000);
     let refused: object | null = null;
     for (let i = 0; i < 10 && refused === null; i += 1) {
@@ -287,10 +287,10 @@ describe("the quota", () => {
 });
 
 describe("the size of the database", () => {
-  const sizeOf = (cluster: Cluster) => cluster.call<m.StatusResponse>(N1, "Maintenance/Status").dbSize;
+  const sizeOf = (cluster: ProbedCluster) => cluster.call<m.StatusResponse>(N1, "Maintenance/Status").dbSize;
 
   it("includes a write once the backend has committed it, every 100 ms", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     cluster.pass(200 * MS);
     const before = sizeOf(cluster);
     // Just behind a commit, so that the next one is not over yet.
@@ -303,7 +303,7 @@ describe("the size of the database", () => {
   });
 
   it("a defragmentation and a backup commit what is pending", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const before = sizeOf(cluster);
     cluster.call(N1, "KV/Put", { key: "a", value: "x".repeat(100_000) });
     cluster.call(N1, "Maintenance/Defragment");
@@ -317,7 +317,7 @@ describe("the size of the database", () => {
 });
 
 describe("a downgrade", () => {
-  const ask = (cluster: Cluster, member: ProcessId, action: string, version = "") =>
+  const ask = (cluster: ProbedCluster, member: ProcessId, action: string, version = "") =>
     cluster.call(member, "Maintenance/Downgrade", { action, version });
   const [FORMAT, TARGET] = ["wrong downgrade target version format", "invalid downgrade target version"].map(
     (text) => ({ code: 3, message: `etcdserver: ${text}` }),
@@ -326,7 +326,7 @@ describe("a downgrade", () => {
   const GOOD = { header: { revision: 1 }, version: "3.7" };
 
   it("is possible by one minor version, and asking changes nothing", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const version of ["3.6", "3.6.0", "3.6.17", "3.6.0-rc.1", "3.6.1+git"])
       expect(ask(cluster, N1, "VALIDATE", version)).toMatchObject(GOOD);
     for (const version of ["3.7.0", "3.8.0", "3.5", "2.6.0", "4.6.0"])
@@ -337,7 +337,7 @@ describe("a downgrade", () => {
   });
 
   it("once enabled is under way for all members, until it is cancelled through any of them", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     expect(ask(cluster, N1, "ENABLE", "3.5")).toEqual(TARGET);
     expect(ask(cluster, N1, "ENABLE", "3.6.0")).toMatchObject(GOOD);
     for (const member of [N1, N2, N3]) {
@@ -352,7 +352,7 @@ describe("a downgrade", () => {
 
   it("takes the cluster's version down and up again, over restarts with and without a snapshot", () => {
     for (const snapshotEntries of [1_000, 5]) {
-      const cluster = new Cluster(1, { snapshotEntries });
+      const cluster = new ProbedCluster(1, { snapshotEntries });
       const restart = (): void => {
         for (let i = 0; i < 10; i += 1) cluster.call(N1, "KV/Put", { key: "a" });
         cluster.pass(1 * SECOND);
@@ -371,7 +371,7 @@ describe("a downgrade", () => {
   });
 
   it("is looked up with the leader: without a quorum there is no answer but to a malformed version", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
     expect(ask(cluster, N1, "VALIDATE", "x")).toEqual(FORMAT);
@@ -379,12 +379,12 @@ describe("a downgrade", () => {
   });
 
   it("is unknown to 3.4", () => {
-    const cluster = new Cluster(1, { etcd: { release: "3.4.23" } });
+    const cluster = new ProbedCluster(1, { etcd: { release: "3.4.23" } });
     expect(ask(cluster, N1, "VALIDATE", "3.3")).toMatchObject({ code: 12 });
   });
 
   it("requires the root role", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     for (const name of ["root", "eve"]) {
       cluster.call(N1, "Auth/UserAdd", { name, password: name });
       cluster.call(N1, "Auth/RoleAdd", { name });
@@ -409,7 +409,7 @@ describe("users and roles", () => {
       ["3.7.4", "rpc error: code = PermissionDenied desc = etcdserver: permission denied"],
       ["3.4.23", ""],
     ] as const) {
-      const cluster = new Cluster(1, { etcd: { release } });
+      const cluster = new ProbedCluster(1, { etcd: { release } });
       for (const name of ["root", "eve"]) {
         cluster.call(N1, "Auth/UserAdd", { name, password: name });
         cluster.call(N1, "Auth/RoleAdd", { name });
@@ -431,7 +431,7 @@ describe("users and roles", () => {
   });
 
   it("a user without permission for a key is rejected, and root may do everything", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     for (const name of ["root", "eve"]) {
       cluster.call(N1, "Auth/UserAdd", { name, password: name });
       cluster.call(N1, "Auth/RoleAdd", { name });
@@ -440,7 +440,7 @@ describe("users and roles", () => {
     const perm = create(m.Permission, { permType: "READWRITE", key: "e" });
     cluster.call(N1, "Auth/RoleGrantPermission", { name: "eve", perm });
     cluster.call(N1, "Auth/AuthEnable");
-    const tokenOf = (name: string): Metadata => ({
+    const tokenOf = (name: string): GrpcMetadata => ({
       token: cluster.call<{ readonly token: string }>(N2, "Auth/Authenticate", { name, password: name }).token,
       hasLeader: false,
     });
@@ -458,13 +458,13 @@ describe("users and roles", () => {
 });
 
 it("a token holds for its time since it was last used at a member, and others go on", () => {
-  const cluster = new Cluster(3, { etcd: { authTokenTtl: 10 * SECOND } });
+  const cluster = new ProbedCluster(3, { etcd: { authTokenTtl: 10 * SECOND } });
   cluster.call(N1, "Auth/UserAdd", { name: "root", password: "pw" });
   cluster.call(N1, "Auth/RoleAdd", { name: "root" });
   cluster.call(N1, "Auth/UserGrantRole", { user: "root", role: "root" });
   cluster.call(N1, "Auth/AuthEnable");
   const { token } = cluster.call<{ readonly token: string }>(N1, "Auth/Authenticate", { name: "root", password: "pw" });
-  const root: Metadata = { token, hasLeader: false };
+  const root: GrpcMetadata = { token, hasLeader: false };
   for (let i = 0; i < 3; i += 1) {
     cluster.pass(8 * SECOND);
     expect(cluster.call(N1, "KV/Put", { key: "a" }, root)).toMatchObject({ header: { revision: i + 2 } });
@@ -477,7 +477,7 @@ it("a token holds for its time since it was last used at a member, and others go
 
 describe("renewing a lease that is over and not ended yet", () => {
   /** Nothing is committed for a while, so that the revocation waits. */
-  function over(cluster: Cluster, member: ProcessId): ReturnType<Cluster["open"]> {
+  function over(cluster: ProbedCluster, member: ProcessId): ReturnType<ProbedCluster["open"]> {
     const leader = cluster.leader as ProcessId;
     cluster.call(member, "Lease/LeaseGrant", { id: lease(7), ttl: 3 });
     const alive = cluster.open(member, "Lease/LeaseKeepAlive");
@@ -492,7 +492,7 @@ describe("renewing a lease that is over and not ended yet", () => {
   }
 
   it("is answered with 0 once it is ended", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const alive = over(cluster, cluster.leader as ProcessId);
     cluster.order({ type: "heal" });
     cluster.pass(2 * SECOND);
@@ -501,7 +501,7 @@ describe("renewing a lease that is over and not ended yet", () => {
 });
 
 it("a backup is whole pages plus their SHA-256, which detects a changed byte", () => {
-  const cluster = new Cluster(1);
+  const cluster = new ProbedCluster(1);
   for (let i = 0; i < 50; i += 1) cluster.call(N1, "KV/Put", { key: `k${i}`, value: "x".repeat(2_000) });
   const stream = cluster.open(N1, "Maintenance/Snapshot");
   cluster.send(N1, { type: "send", call: stream.call, body: {} });
@@ -523,7 +523,7 @@ describe("membership", () => {
       ["3.7.4", { member: { name: "" } }],
       ["3.4.23", failure("unhealthy cluster")],
     ] as const) {
-      const cluster = new Cluster(5, { etcd: { release } });
+      const cluster = new ProbedCluster(5, { etcd: { release } });
       cluster.order({ type: "crash", process: cluster.follower });
       cluster.pass(8 * SECOND);
       const leader = cluster.leader as ProcessId;
@@ -533,7 +533,7 @@ describe("membership", () => {
   });
 
   it("a machine that joins as a learner publishes its name, catches up and is promoted", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const N4 = id("n4");
     for (let i = 0; i < 20; i += 1) cluster.call(N1, "KV/Put", { key: "a", value: `${i}` });
     cluster.pass(5 * SECOND);
@@ -557,7 +557,7 @@ describe("membership", () => {
   });
 
   it("leadership moves where the leader is told to move it", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const { leader, follower } = cluster;
     const { members } = cluster.call<{ readonly members: readonly m.Member[] }>(N1, "Cluster/MemberList");
     const target = members.find(({ name }) => name === (follower as string))?.id;

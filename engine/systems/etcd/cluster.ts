@@ -1,5 +1,12 @@
 /** Defines etcd's simulated processes (member, workload, console, relay) and builds a cluster or a lab from them. */
 import { MS } from "../../base/units.ts";
+import type { NodeId } from "../../raft/types.ts";
+import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
+import { type ProcessId, processIds } from "../../sim/command.ts";
+import type { ProcessSpec } from "../../sim/process.ts";
+import { processProgram } from "../../sim/program.ts";
+import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
+import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Relay } from "./core/client/relay.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
@@ -12,14 +19,7 @@ import {
   PROGRESS_EVERY,
 } from "./core/member/config.ts";
 import { EtcdMember } from "./core/member/member.ts";
-import { NEWEST, type Release } from "./core/releases.ts";
-import type { NodeId } from "../../raft/types.ts";
-import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
-import { type ProcessId, processIds } from "../../sim/command.ts";
-import type { ProcessSpec } from "../../sim/process.ts";
-import { processProgram } from "../../sim/program.ts";
-import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
-import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
+import { type EtcdRelease, NEWEST } from "./core/releases.ts";
 import { SLOTS } from "./external/view.ts";
 
 export interface EtcdProcessConfig {
@@ -81,7 +81,7 @@ export function cluster(config: ClusterConfig): readonly ProcessSpec[] {
 
 /** A lab has no spare machines, so there are no addresses at which a member could be added. */
 export function servers({ cluster: config, release, setup }: LabServers): readonly ProcessSpec[] {
-  const options = { release: release as Release, leaseCheckpoints: setup.checkpoints ?? false };
+  const options = { release: release as EtcdRelease, leaseCheckpoints: setup.checkpoints ?? false };
   const etcd = { ...etcdMemberConfig({ ...config, etcd: options }), addresses: {}, names: {} };
   return memberIds(config).map((id) => MEMBER.spec(id, { replica: replicaConfig(config), etcd }));
 }

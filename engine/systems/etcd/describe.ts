@@ -1,4 +1,6 @@
 /** Describes etcd's client and peer messages for display. */
+import { type Described, plain } from "../contract/describe.ts";
+import type { CallInfo } from "../contract/system.ts";
 import { leaseHex, memberHex } from "./core/api/ids.ts";
 import type {
   LeaderResponse,
@@ -8,14 +10,12 @@ import type {
   WatchResponse,
 } from "./core/api/messages.ts";
 import type { ClientFrame, RequestOf, ServerFrame } from "./core/api/methods.ts";
-import type { LeaseQuestion, LeaseReply, PeerMessage } from "./core/member/peer-messages.ts";
+import type { EtcdPeerMessage, LeaseQuestion, LeaseReply } from "./core/member/peer-messages.ts";
 import { callLabel } from "./core/member/requests.ts";
 import { spanText } from "./core/mvcc/span.ts";
-import { type Described, plain } from "../contract/describe.ts";
-import type { CallInfo } from "../contract/system.ts";
 import { keyText } from "./key-text.ts";
 
-type EtcdMessage = ClientFrame | ServerFrame | PeerMessage;
+type EtcdMessage = ClientFrame | ServerFrame | EtcdPeerMessage;
 
 export function describeEtcd(data: unknown): Described {
   const message = data as EtcdMessage;

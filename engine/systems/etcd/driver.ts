@@ -2,6 +2,9 @@
  * The etcd client for lab programs: unary calls, a single keep-alive like jetcd's `keepAliveOnce`, and watch events.
  */
 import { type Micros, SECOND } from "../../base/units.ts";
+import type { ProcessId } from "../../sim/command.ts";
+import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
+import { type Driver, type DriverOutcome, NO_OUTCOMES } from "../contract/driver.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import type { LeaseId } from "./core/api/ids.ts";
 import { LeaseKeepAliveRequest } from "./core/api/messages.ts";
@@ -10,9 +13,6 @@ import { create } from "./core/api/proto.ts";
 import { type ClientOutcome, EtcdClient } from "./core/client/client.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import type { WatchOptions } from "./core/client/watcher.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { Env, Input, Stamp } from "../../sim/process.ts";
-import { type Driver, type DriverOutcome, NO_OUTCOMES } from "../contract/driver.ts";
 
 export type EtcdRequest =
   | {
@@ -97,7 +97,7 @@ export class EtcdDriver implements Driver {
     else if (ticket < BEATS_FROM) this.#client.discard(ticket);
   }
 
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     const outcomes = this.#translate(this.#client.on(input, stamp));
     return this.#beats.length === 0 ? outcomes : [...outcomes, ...this.#lateBeats()];
   }

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
 import { id, N2, N3 } from "../../harness/conformance/etcd/probe.ts";
-import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/lines.ts";
-import { NEWEST, RELEASES } from "./core/releases.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import type { Command, ConsoleInput } from "../../sim/command.ts";
 import type { EtcdOptions } from "./about.ts";
+import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/command-lines.ts";
+import { NEWEST, RELEASES } from "./core/releases.ts";
 import { listed } from "./fold/testing.ts";
 
 const FROM = { file: "n1.db", folder: "new", machine: "n1", bump: false };
@@ -149,7 +149,7 @@ describe("a restore", () => {
     }
     expect(await operator.type("put c 3; get a d")).toBe("OK\na\n1\nc\n3\n");
     expect(operator.view.etcd.keys.map((key) => key.id).filter((key) => key.length === 1)).toEqual(["a", "c"]);
-    expect(operator.view.upkeep).toEqual({ lost: [], foundings: 1 });
+    expect(operator.view.recovery).toEqual({ lost: [], foundings: 1 });
     operator.expectSound();
   });
 
@@ -176,7 +176,7 @@ describe("a restore", () => {
 
   it("leaves an open watch silent about all changes up to the revision that it had reached", async () => {
     const operator = await playbackTimeAcross(false);
-    await operator.until(() => operator.view.upkeep?.foundings === 1);
+    await operator.until(() => operator.view.recovery?.foundings === 1);
     const restored = operator.view.etcd.revision;
     await operator.until(() => operator.output.includes("mod_revision"));
     expect(Number(/"mod_revision":(\d+)/u.exec(operator.output)?.[1])).toBeGreaterThan(restored + 8);
@@ -212,11 +212,11 @@ it("a wiped member panics at each start, until it is removed and added anew", as
   const process = operator.view.members?.find(({ role }) => role === "follower")?.id ?? N3;
   operator.order({ type: "crash", process }, { type: "wipe", process }, { type: "restart", process });
   await operator.until(() => operator.view.members?.some(({ liveness }) => liveness === "panicked") === true);
-  expect(operator.view.upkeep?.lost).toEqual([process]);
+  expect(operator.view.recovery?.lost).toEqual([process]);
   const old = new RegExp(`(\\w+), started, ${process}`, "u").exec(list)?.[1];
   await operator.type(`member remove ${old} && ${joinLine(process)}`);
   expect(await operator.type(`get a --endpoints=${process}:2379`)).toBe("a\n1\n");
-  expect(operator.view.upkeep?.lost).toEqual([]);
+  expect(operator.view.recovery?.lost).toEqual([]);
   operator.expectSound();
 });
 

@@ -1,5 +1,5 @@
 /** English of the etcd page: keys, leases, watches, requests, storage, the console. */
-import type { WordsFor } from "../../sim/meaning.ts";
+import type { StringsFor } from "../../sim/note-category.ts";
 import type { ETCD_NOTES } from "./notes.ts";
 
 export const enEtcd = {
@@ -183,4 +183,4 @@ export const enEtcd = {
   "lab.field.ttl.etcd": "etcd's minimum TTL is 2 s.",
   "lab.checkpoints": "Lease checkpoints",
   "lab.checkpoints.what": "The leader periodically replicates the remaining TTL of long leases.",
-} as const satisfies WordsFor<typeof ETCD_NOTES>;
+} as const satisfies StringsFor<typeof ETCD_NOTES>;

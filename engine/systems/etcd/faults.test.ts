@@ -1,16 +1,16 @@
 /** Behaviour under faults that the recorded fault matrix cannot produce: partitions, and lossy or slow links. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { Cluster, lease, N1, N2, N3 } from "../../harness/conformance/etcd/probe.ts";
-import { etcdError } from "./core/api/errors.ts";
-import type * as m from "./core/api/messages.ts";
+import { lease, N1, N2, N3, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
+import { etcdError } from "./core/api/errors.ts";
+import type * as m from "./core/api/messages.ts";
 
 const LEASE = { id: lease(7), ttl: 600 };
 
-function threeMembers(): { cluster: Cluster; leader: ProcessId; follower: ProcessId; other: ProcessId } {
-  const cluster = new Cluster(3);
+function threeMembers(): { cluster: ProbedCluster; leader: ProcessId; follower: ProcessId; other: ProcessId } {
+  const cluster = new ProbedCluster(3);
   const [leader, follower] = [cluster.leader as ProcessId, cluster.follower];
   const other = [N1, N2, N3].find((member) => member !== leader && member !== follower) as ProcessId;
   cluster.call(follower, "Lease/LeaseGrant", LEASE);

@@ -1,9 +1,9 @@
 /** The invariants on answers and state machines, for members that run etcd's store. */
 import { mixString } from "../../base/hash.ts";
+import type { ClusterModel } from "../../check/cluster.ts";
+import type { MemberModel } from "../../check/member.ts";
+import { violated, type ViolatedInvariant } from "../../check/violation.ts";
 import type { AnyEvent } from "../../sim/events.ts";
-import type { Cluster } from "../../check/cluster.ts";
-import type { Member } from "../../check/member.ts";
-import { type ViolatedInvariant, violated } from "../../check/violation.ts";
 
 type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;
 
@@ -12,22 +12,22 @@ const PROPOSALS_KEPT = 1_000;
 /** The digest of an entry that the store does not apply, such as a new leader's no-op. */
 const NO_CHANGES = 0;
 
-export function checkStore(cluster: Cluster, member: Member, event: AnyEvent): ViolatedInvariant | null {
+export function checkStore(cluster: ClusterModel, member: MemberModel, event: AnyEvent): ViolatedInvariant | null {
   if (event.type === "etcd-applied") return onStoreApplied(cluster, member, event);
   if (event.type === "etcd-answered") return onStoreAnswered(member, event);
   if (event.type === "etcd-proposed") onProposed(member, event);
   return null;
 }
 
-function onProposed({ proposals }: Member, { call, key }: EventOf<"etcd-proposed">): void {
+function onProposed({ proposals }: MemberModel, { call, key }: EventOf<"etcd-proposed">): void {
   proposals.set(call, key);
   if (proposals.size > PROPOSALS_KEPT) proposals.delete(proposals.keys().next().value ?? "");
 }
 
 /** Every member makes the same changes to its keys and leases at the same log index. */
 function onStoreApplied(
-  { changes }: Cluster,
-  { proposals }: Member,
+  { changes }: ClusterModel,
+  { proposals }: MemberModel,
   event: EventOf<"etcd-applied">,
 ): ViolatedInvariant | null {
   for (const [call, key] of proposals) if (key === event.key && proposals.delete(call)) break;
@@ -41,7 +41,7 @@ function onStoreApplied(
 
 /** A member reports a write as successful only after applying it. */
 function onStoreAnswered(
-  { proposals, commit }: Member,
+  { proposals, commit }: MemberModel,
   { call, error }: EventOf<"etcd-answered">,
 ): ViolatedInvariant | null {
   if (!proposals.delete(call) || error !== null) return null;

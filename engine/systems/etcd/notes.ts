@@ -1,5 +1,5 @@
 /** The names and categories of etcd's event log notes. The type checker requires a string for each in `en.ts`. */
-import type { Meanings } from "../../sim/meaning.ts";
+import type { NoteCategories } from "../../sim/note-category.ts";
 
 export const ETCD_NOTES = {
   "etcd-alarm": "news",
@@ -24,4 +24,4 @@ export const ETCD_NOTES = {
   "outside-revoked": "news",
   "outside-stuck": "news",
   "outside-write": "news",
-} as const satisfies Meanings;
+} as const satisfies NoteCategories;

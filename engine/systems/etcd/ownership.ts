@@ -4,12 +4,12 @@
  * It follows the entry with the highest index that any member has applied. A request that failed, or a transaction
  * branch that was not taken, therefore has no effect on it.
  */
+import type { RequestKey } from "../../replica/events.ts";
+import type { AnyEvent } from "../../sim/events.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "./core/api/ids.ts";
 import type { CallId, EtcdEvent } from "./core/events.ts";
-import type { Change } from "./core/mvcc/history.ts";
-import type { RequestKey } from "../../replica/events.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { MvccChange } from "./core/mvcc/history.ts";
 
 export interface OwnedKey<Client> {
   /** The client that put the key on its lease, or else the one that was granted the lease. Without a lease: the writer. */
@@ -27,14 +27,14 @@ export interface OwnedKey<Client> {
  * `released`: the owner deleted the key or revoked its lease. `revoked` and `deleted`: another client did.
  * `overwritten`: another client put the key on a different lease. `forgotten`: a restored snapshot lacks the key.
  */
-export type Ending = "released" | "expired" | "revoked" | "deleted" | "overwritten" | "forgotten";
+export type OwnershipEnding = "released" | "expired" | "revoked" | "deleted" | "overwritten" | "forgotten";
 
 export interface OwnershipChange<Client> {
   readonly key: Bytes;
   readonly before: OwnedKey<Client> | null;
   readonly after: OwnedKey<Client> | null;
   /** Null if `before` is null or still has its owner. */
-  readonly ending: Ending | null;
+  readonly ending: OwnershipEnding | null;
   readonly by: Client | null;
 }
 
@@ -49,10 +49,10 @@ export interface AppliedEntry<Client> {
 
 export interface OwnershipScope<Client> {
   /** Whether to start following this key. */
-  follows(kv: Change["kv"]): boolean;
+  follows(kv: MvccChange["kv"]): boolean;
   clientOf(call: CallId): Client | null;
   /** Members run the Lock and Election services themselves, so the trace has no call for those entries. */
-  serviceClient?(change: Change): Client | null;
+  serviceClient?(change: MvccChange): Client | null;
 }
 
 export interface OwnershipState<Client> {
@@ -113,7 +113,7 @@ export class Ownership<Client> {
     return { call, endsLease, revision, changes: followed };
   }
 
-  #put(before: OwnedKey<Client> | null, { kv, main }: Change, writer: Client | null): OwnedKey<Client> {
+  #put(before: OwnedKey<Client> | null, { kv, main }: MvccChange, writer: Client | null): OwnedKey<Client> {
     const { lease, value, createRevision } = kv;
     const isStuck = lease === NO_LEASE && before !== null && (before.isStuck || before.lease !== NO_LEASE);
     const keepsOwner = before !== null && (isStuck || (lease !== NO_LEASE && lease === before.lease));
@@ -150,7 +150,7 @@ function endingOf<Client>(
   after: OwnedKey<Client> | null,
   by: Client | null,
   endsLease: boolean,
-): Ending | null {
+): OwnershipEnding | null {
   if (before === null) return null;
   if (after !== null) return after.owner === before.owner ? null : "overwritten";
   // Without a client, the leader ended an expired lease, or the Lock service withdrew a waiter that gave up.

@@ -1,18 +1,18 @@
 /** What changed between etcd's releases and can be seen by a client. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { Cluster, id, N1 } from "../../harness/conformance/etcd/probe.ts";
-import { create } from "./core/api/proto.ts";
-import type { Release } from "./core/releases.ts";
+import { id, N1, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import * as m from "./core/api/messages.ts";
+import { create } from "./core/api/proto.ts";
+import type { EtcdRelease } from "./core/releases.ts";
 
 const DENIED = { message: "etcdserver: permission denied" };
 const put = (given: Partial<m.PutRequest>) => create(m.RequestOp, { requestPut: create(m.PutRequest, given) });
 
 /** Carries out a transaction as somebody who may write `e` and nothing else. */
-function asWriter(release: Release, operation: m.RequestOp): object {
-  const cluster = new Cluster(1, { etcd: { release } });
+function asWriter(release: EtcdRelease, operation: m.RequestOp): object {
+  const cluster = new ProbedCluster(1, { etcd: { release } });
   for (const name of ["root", "eve"]) {
     cluster.call(N1, "Auth/UserAdd", { name, password: name });
     cluster.call(N1, "Auth/RoleAdd", { name });
@@ -44,7 +44,7 @@ describe("rights in a transaction", () => {
 
 describe("a leader that is paused in the middle of a read", () => {
   it.each([10, 20, 30, 40])("answers no later read with the old value (after %i ms)", (after) => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const old = cluster.leader as ProcessId;
     cluster.call(old, "KV/Put", { key: "a", value: "old" });
     cluster.start(old, "KV/Range", { key: "a" });
@@ -65,7 +65,7 @@ describe("a learner", () => {
     ["3.7.4", 9],
     ["3.4.23", 14],
   ] as const)("of %s refuses a write with code %i", (release, code) => {
-    const cluster = new Cluster(1, { etcd: { release } });
+    const cluster = new ProbedCluster(1, { etcd: { release } });
     cluster.call(N1, "Cluster/MemberAdd", { peerUrls: ["http://n2:2380"], isLearner: true });
     cluster.order({ type: "spawn", process: id("n2") });
     cluster.pass(2 * SECOND);
@@ -75,8 +75,8 @@ describe("a learner", () => {
 });
 
 describe("a range as a stream", () => {
-  function streamed(release: Release, given: Partial<m.RangeRequest>) {
-    const cluster = new Cluster(1, { etcd: { release } });
+  function streamed(release: EtcdRelease, given: Partial<m.RangeRequest>) {
+    const cluster = new ProbedCluster(1, { etcd: { release } });
     cluster.call(N1, "KV/Txn", { success: Array.from({ length: 40 }, (_, i) => put({ key: `k${i}` })) });
     const { call, got } = cluster.open(N1, "KV/RangeStream");
     cluster.send(N1, { type: "send", call, body: create(m.RangeRequest, { key: "k", rangeEnd: "l", ...given }) });

@@ -1,7 +1,7 @@
 /** Validates manual etcd requests from stories and links, and formats their responses. */
+import { isRecord, type RawRequest, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 import { UNARY } from "./core/api/methods.ts";
-import { type Descriptor, type Field, zeroOf } from "./core/api/proto.ts";
-import { type RawRequest, isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
+import { type Descriptor, type ProtoField, zeroOf } from "./core/api/proto.ts";
 
 export const TERMINAL: TerminalAdapter = { order: etcdOrder, inOneLine: ofEtcd, revisionIn };
 
@@ -22,14 +22,14 @@ function completeMessage(of: Descriptor, given: unknown, path: string): object {
   );
 }
 
-function valueOf(field: Field, given: unknown, path: string): unknown {
+function valueOf(field: ProtoField, given: unknown, path: string): unknown {
   if (given === undefined || (given === null && field.nullable)) return zeroOf(field);
   if (!field.repeated) return oneOf(field, given, path);
   if (!Array.isArray(given)) return refuse(path, "a list");
   return given.map((item, i) => oneOf(field, item, `${path}.${i}`));
 }
 
-function oneOf({ kind, names, message }: Field, given: unknown, path: string): unknown {
+function oneOf({ kind, names, message }: ProtoField, given: unknown, path: string): unknown {
   switch (kind) {
     case "message":
       return message === null ? null : completeMessage(message(), given, path);

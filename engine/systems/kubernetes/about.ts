@@ -1,9 +1,9 @@
 /** Kubernetes's metadata, for forms and links. */
-import type { About } from "../contract/config.ts";
+import type { SystemInfo } from "../contract/config.ts";
 
 export const ABOUT_KUBERNETES = {
   name: "Kubernetes",
   releases: ["1.34.3"],
   raft: { unchecked: [] },
   switches: [],
-} as const satisfies About;
+} as const satisfies SystemInfo;

@@ -2,10 +2,10 @@
  * A control plane node in kubeadm's stacked topology: an API server and the etcd member that it reaches over loopback.
  * Client connections go to the API server and all other input to the member. A fault affects both.
  */
-import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../../sim/process.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../sim/process.ts";
 import { type EtcdProcessConfig, MEMBER } from "../etcd/cluster.ts";
+import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import { ApiServer, type ApiServerCheckpoint } from "./core/api-server.ts";
 import type { ApiFrame } from "./core/api.ts";
 
@@ -21,7 +21,7 @@ export class ControlPlaneNode implements Process {
   readonly #api: ApiServer;
   #loopback: ConnectionId = "";
   /** Messages on the loopback connection. It has no latency, so both queues are empty after a flush. */
-  readonly #toEtcd: Input[] = [];
+  readonly #toEtcd: ProcessInput[] = [];
   readonly #fromEtcd: ServerFrame[] = [];
 
   constructor(config: EtcdProcessConfig, env: Env) {
@@ -31,7 +31,7 @@ export class ControlPlaneNode implements Process {
     this.#api = new ApiServer(out, (data) => this.#toEtcd.push({ type: "received", connection: this.#loopback, data }));
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     if (input.type === "received") this.#api.fromClient(input.connection, input.data as ApiFrame);
     else if (input.type === "closed") this.#api.giveUp(input.connection, null);
     else if (input.type !== "accepted") this.#member.step(input, stamp);

@@ -5,7 +5,7 @@
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, Input, Stamp } from "../../sim/process.ts";
+import type { ConnectionId, Env, ProcessInput, Stamp } from "../../sim/process.ts";
 import { running } from "../../sim/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
 import type { ApiFrame, ApiRequest } from "./core/api.ts";
@@ -69,7 +69,7 @@ export class KubernetesDriver implements Driver {
     this.#transmit({ type: "http-reset", stream });
   }
 
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     keepStamp(this.#stamp, stamp);
     if (input.type === "boot") this.#state.incarnation = input.incarnation;
     const late = this.#timeOut();
@@ -95,7 +95,7 @@ export class KubernetesDriver implements Driver {
     this.#state = { ...(checkpoint as State) };
   }
 
-  #onInput(input: Input): readonly DriverOutcome[] {
+  #onInput(input: ProcessInput): readonly DriverOutcome[] {
     const state = this.#state;
     if (input.type === "closed") return this.#closed();
     state.heardAt = this.#stamp.mono;

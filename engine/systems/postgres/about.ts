@@ -1,9 +1,9 @@
 /** PostgreSQL's metadata and server options, for forms and links. */
 import { SECOND } from "../../base/units.ts";
-import { RELEASE } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { About, LabSetup } from "../contract/config.ts";
+import type { LabSetup, SystemInfo } from "../contract/config.ts";
 import type { ResolvedOptions } from "../contract/options.ts";
+import { RELEASE } from "./core/protocol.ts";
 
 const TIMEOUT = { kind: "time", min: 0, max: 60 * SECOND, step: SECOND / 2, usual: 0 } as const;
 
@@ -31,7 +31,7 @@ export const ABOUT_POSTGRES = {
       "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE granted AND mode = 'ExclusiveLock' AND locktype <> 'tuple'",
     ],
   },
-} as const satisfies About;
+} as const satisfies SystemInfo;
 
 export type PostgresOptions = Partial<ResolvedOptions<typeof ABOUT_POSTGRES.options>>;
 

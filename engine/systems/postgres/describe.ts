@@ -1,12 +1,12 @@
 /** Describes PostgreSQL's client and replication messages for display. */
-import type { Check, Health } from "./core/monitor.ts";
-import { inOneLine } from "./core/printing.ts";
-import type { ClientMessage, ServerMessage } from "./core/protocol.ts";
-import type { StreamMessage } from "./core/replication.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallInfo } from "../contract/system.ts";
+import type { Check, PgHealth } from "./core/failover-manager.ts";
+import { inOneLine } from "./core/printing.ts";
+import type { PgClientMessage, PgServerMessage } from "./core/protocol.ts";
+import type { StreamMessage } from "./core/replication.ts";
 
-type PgMessage = ClientMessage | ServerMessage | StreamMessage | Check | Health;
+type PgMessage = PgClientMessage | PgServerMessage | StreamMessage | Check | PgHealth;
 
 const SHOWN = 32;
 const ASKS: ReadonlySet<PgMessage["type"]> = new Set([

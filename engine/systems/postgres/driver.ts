@@ -3,13 +3,13 @@
  * error.
  */
 import type { Micros } from "../../base/units.ts";
-import { type Asked, type Came, type ClientState, PostgresClient } from "./core/client.ts";
-import { errorIn } from "./core/protocol.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Env, Input, Stamp } from "../../sim/process.ts";
+import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
 import type { Driver, DriverOutcome } from "../contract/driver.ts";
+import { type ClientState, type PgQueryOutcome, type PgQueryRequest, PostgresClient } from "./core/client.ts";
+import { errorIn } from "./core/protocol.ts";
 
-export type PostgresRequest = Asked | { readonly close: true };
+export type PostgresRequest = PgQueryRequest | { readonly close: true };
 
 export class PostgresDriver implements Driver {
   readonly #client: PostgresClient;
@@ -21,7 +21,7 @@ export class PostgresDriver implements Driver {
   }
 
   call(request: object, timeout: Micros | null): number {
-    return "close" in request ? this.#client.close() : this.#client.query(request as Asked, timeout);
+    return "close" in request ? this.#client.close() : this.#client.query(request as PgQueryRequest, timeout);
   }
 
   watch(): number {
@@ -37,7 +37,7 @@ export class PostgresDriver implements Driver {
     this.#client.cancel(ticket);
   }
 
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     this.#paused = stamp.mono - stamp.awake;
     this.#client.on(input, stamp);
     return this.take();
@@ -60,7 +60,7 @@ export class PostgresDriver implements Driver {
   }
 }
 
-function outcomeOf(result: Came): DriverOutcome {
+function outcomeOf(result: PgQueryOutcome): DriverOutcome {
   const ticket = result.n;
   if ("failure" in result) return { type: "error", ticket, error: result.failure, unknown: result.wasSent };
   const error = errorIn(result.answer)?.message;

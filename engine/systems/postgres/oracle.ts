@@ -3,15 +3,15 @@
  * primary.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ToldSession } from "./core/events.ts";
-import type { TextRow } from "./core/protocol.ts";
-import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
+import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
+import type { ReportedSession } from "./core/events.ts";
+import type { TextRow } from "./core/protocol.ts";
 
 export interface PgServerState {
-  readonly sessions: readonly ToldSession[];
+  readonly sessions: readonly ReportedSession[];
   readonly row: TextRow | null;
   readonly clock: ClockState;
 }
@@ -24,7 +24,7 @@ interface Facts {
   readonly gone: ReadonlyMap<string, LossReason>;
 }
 
-const NEW_SERVER: PgServerState = { sessions: [], row: null, clock: Clock.started(0, WALL_AT_START).state() };
+const NEW_SERVER: PgServerState = { sessions: [], row: null, clock: ProcessClock.started(0, WALL_AT_START).state() };
 
 /** A program's application_name begins with its client id. Any other name belongs to a terminal. */
 export const ownerOf = (name: string): ProcessId | null => (/^c\d+\//.test(name) ? clientOf(name) : null);
@@ -110,7 +110,7 @@ export abstract class PostgresOracle implements Oracle {
         return row !== null || event.gone.includes(this.lock) ? { ...server, row } : null;
       }
       case "clock": {
-        const clock = new Clock(server.clock);
+        const clock = new ProcessClock(server.clock);
         clock.drift(at, event.driftPpm);
         clock.jump(event.jumpUs);
         return { ...server, clock: clock.state() };

@@ -1,10 +1,10 @@
 /** The simulated psql terminal. Each input is sent as one query, as with `psql -c`, so it needs no semicolon. */
-import { type Came, type ClientState, PostgresClient } from "./core/client.ts";
-import { printed } from "./core/printing.ts";
-import type { Answer } from "./core/protocol.ts";
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
-import { type Env, type Input, predates, type Process, type Stamp } from "../../sim/process.ts";
+import { type Env, predates, type Process, type ProcessInput, type Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";
+import { type ClientState, type PgQueryOutcome, PostgresClient } from "./core/client.ts";
+import { printed } from "./core/printing.ts";
+import type { PgResponse } from "./core/protocol.ts";
 
 export interface PsqlConfig {
   readonly servers: readonly ProcessId[];
@@ -15,7 +15,7 @@ interface State {
   readonly direct: boolean;
   readonly host: { readonly server?: number };
   /** The last transaction status received. Null if the next query must connect first. */
-  readonly status: Answer["status"];
+  readonly status: PgResponse["status"];
 }
 
 const PROMPTS = { I: "postgres=#", T: "postgres=*#", E: "postgres=!#" };
@@ -38,7 +38,7 @@ export class Psql implements Process {
     this.#client = new PostgresClient(config.servers, env);
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#client.on(input, stamp);
     if (input.type === "asked" && input.ask.type === "console") this.#typed(input.ask.input);
     for (const result of this.#client.take()) this.#show(result);
@@ -104,7 +104,7 @@ export class Psql implements Process {
     return "";
   }
 
-  #show(result: Came): void {
+  #show(result: PgQueryOutcome): void {
     this.#state = { ...this.#state, status: "answer" in result ? result.answer.status : null };
     this.#print("answer" in result ? printed(result.answer) : result.failure);
   }

@@ -2,11 +2,11 @@
  * The oracle for a session-held lock. The holder is the client that took it, even if the pool has reassigned the
  * session.
  */
-import type { ToldSession } from "./core/events.ts";
-import { Clock } from "../../sim/clock.ts";
+import { ProcessClock } from "../../sim/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";
 import { clientOf, type LossReason, type QueueEntry } from "../contract/oracle.ts";
-import { ownerOf, PostgresOracle, type PgServerState } from "./oracle.ts";
+import type { ReportedSession } from "./core/events.ts";
+import { ownerOf, type PgServerState, PostgresOracle } from "./oracle.ts";
 
 const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
 
@@ -35,7 +35,7 @@ export class SessionOracle extends PostgresOracle {
       .flatMap(({ waits }) => (waits?.lock === this.lock ? [waits] : []))
       .sort((a, b) => a.since - b.since);
     const [first = "", ...rest] = new Set([...this.#takers(holder).slice(0, 1), ...waiters.map(({ by }) => by)]);
-    const own = new Clock(clock);
+    const own = new ProcessClock(clock);
     const ends = holder.timeout && {
       expiresAt: own.instantOf(holder.timeout.at),
       renewedAt: own.instantOf(holder.timeout.at - holder.timeout.span),
@@ -53,7 +53,7 @@ export class SessionOracle extends PostgresOracle {
     return this.primary.sessions.some(({ pid }) => pid === had?.pid) ? "released" : "session-ended";
   }
 
-  #takers({ holds }: ToldSession): string[] {
+  #takers({ holds }: ReportedSession): string[] {
     return holds.filter(({ lock }) => lock === this.lock).map(({ by }) => by);
   }
 }

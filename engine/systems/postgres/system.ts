@@ -2,9 +2,6 @@
  * Registers PostgreSQL as a backing system for lock labs: a primary, replicas, a failover monitor and two terminals.
  */
 import { MS } from "../../base/units.ts";
-import { Monitor, type MonitorConfig } from "./core/monitor.ts";
-import { quoted } from "./core/protocol.ts";
-import { PostgresServer, type ServerConfig } from "./core/server.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
 import { processProgram } from "../../sim/program.ts";
@@ -13,13 +10,20 @@ import type { LabServers } from "../contract/config.ts";
 import { resolveOptions } from "../contract/options.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { ABOUT_POSTGRES } from "./about.ts";
+import { FailoverManager, type MonitorConfig } from "./core/failover-manager.ts";
+import { quoted } from "./core/protocol.ts";
+import { PostgresServer, type ServerConfig } from "./core/server.ts";
 import { callIn, describePostgres } from "./describe.ts";
 import { PostgresDriver } from "./driver.ts";
 import { Psql, type PsqlConfig } from "./psql.ts";
 import { TERMINAL } from "./terminal.ts";
 
 const SERVER = processProgram("postgres", "member", (config: ServerConfig, env) => new PostgresServer(config, env));
-const MONITOR = processProgram("postgres-monitor", "client", (config: MonitorConfig, env) => new Monitor(config, env));
+const MONITOR = processProgram(
+  "postgres-monitor",
+  "client",
+  (config: MonitorConfig, env) => new FailoverManager(config, env),
+);
 const PSQL = processProgram("psql", "client", (config: PsqlConfig, env) => new Psql(config, env));
 
 const SHORT_KEEPALIVES = {

@@ -1,6 +1,6 @@
 /** Redis's metadata and options, for forms and links. */
+import type { SystemInfo } from "../contract/config.ts";
 import { RELEASES } from "./core/releases.ts";
-import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {
   interface LabSetup {
@@ -9,4 +9,4 @@ declare module "../contract/config.ts" {
   }
 }
 
-export const ABOUT_REDIS = { name: "Redis", releases: RELEASES, switches: ["durable"] } as const satisfies About;
+export const ABOUT_REDIS = { name: "Redis", releases: RELEASES, switches: ["durable"] } as const satisfies SystemInfo;

@@ -1,12 +1,12 @@
 /** Describes Redis commands and replies for display. */
-import type { ClientCommand, ServerMessage } from "./core/protocol.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallInfo } from "../contract/system.ts";
+import type { ClientCommand, RedisServerMessage } from "./core/protocol.ts";
 
 const SHOWN = 32;
 
 export function describeRedis(data: unknown): Described {
-  const message = data as ClientCommand | ServerMessage | { readonly type: string };
+  const message = data as ClientCommand | RedisServerMessage | { readonly type: string };
   if (message.type === "cmd" && "args" in message)
     return plain("request", 0, { value: commandWords(message.args).slice(0, SHOWN) });
   if (message.type === "reply" && "reply" in message) {
@@ -27,7 +27,7 @@ function commandWords(args: readonly string[]): string {
 }
 
 export function callIn(data: unknown): CallInfo {
-  const message = data as ClientCommand | ServerMessage;
+  const message = data as ClientCommand | RedisServerMessage;
   return {
     name: "args" in message ? String(message.args[0]) : message.type,
     number: "n" in message ? message.n : null,

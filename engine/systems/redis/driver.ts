@@ -3,12 +3,12 @@
  * presumed primary. If that server is unreachable or replies READONLY, the client moves on to the next.
  */
 import { type Micros, MS } from "../../base/units.ts";
-import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
-import type { Reply } from "./core/reply.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { Env, Input, Stamp } from "../../sim/process.ts";
+import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
 import { running } from "../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../contract/driver.ts";
+import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
+import type { RedisReply } from "./core/reply.ts";
 
 export interface RedisRequest {
   readonly args: readonly string[];
@@ -18,7 +18,7 @@ export interface RedisRequest {
 
 /** The body of a successful call. */
 export interface RedisAnswer {
-  readonly reply: Reply;
+  readonly reply: RedisReply;
 }
 
 interface Asked {
@@ -78,7 +78,7 @@ export class RedisDriver implements Driver {
     this.forget(number);
   }
 
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     this.#now = stamp.awake;
     if (input.type === "boot") this.#incarnation = input.incarnation;
     const outcomes: DriverOutcome[] = [];

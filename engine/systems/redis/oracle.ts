@@ -1,11 +1,11 @@
 /** The oracle for Redis locks: the holder according to the current primary, or to a majority of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
-import { textToBytes } from "./core/bytes.ts";
-import type { RedisEvent } from "./core/events.ts";
-import { Clock, type ClockState, WALL_AT_START } from "../../sim/clock.ts";
+import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type LossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
+import { textToBytes } from "./core/bytes.ts";
+import type { RedisEvent } from "./core/events.ts";
 
 interface RedisFacts {
   primary: ProcessId;
@@ -163,9 +163,9 @@ export class RedisOracle implements Oracle {
     return wall === null ? null : clock.instantOf(wall * MS - clock.state().wallOffset);
   }
 
-  #clockOf(server: ProcessId): Clock {
+  #clockOf(server: ProcessId): ProcessClock {
     const state = this.#facts.clocks.get(server);
-    return state === undefined ? Clock.started(0, WALL_AT_START) : new Clock(state);
+    return state === undefined ? ProcessClock.started(0, WALL_AT_START) : new ProcessClock(state);
   }
 
   /**

@@ -1,6 +1,6 @@
 /** Validates manual Redis commands from stories and links, and formats their replies. */
-import { inOneLine } from "./core/wording.ts";
 import { type RawRequest, refuse, type TerminalAdapter } from "../contract/terminal.ts";
+import { inOneLine } from "./core/messages.ts";
 import type { RedisAnswer } from "./driver.ts";
 
 export const TERMINAL: TerminalAdapter = {

@@ -1,11 +1,11 @@
 /** Describes the register's requests and responses for display. */
-import type { Request, Response } from "../../replica/protocol.ts";
+import type { RegisterMessage, Response } from "../../replica/protocol.ts";
 import type { RegisterAnswer, RegisterRequest } from "../../replica/register.ts";
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallInfo } from "../contract/system.ts";
 
 export function describeRegister(data: unknown): Described {
-  const message = data as Request | Response;
+  const message = data as RegisterMessage | Response;
   if (message.type === "request") {
     const body = message.body as RegisterRequest;
     return plain("request", 0, {
@@ -19,6 +19,6 @@ export function describeRegister(data: unknown): Described {
 }
 
 export function callIn(data: unknown): CallInfo {
-  const { type, request } = data as Request | Response;
+  const { type, request } = data as RegisterMessage | Response;
   return { name: type, number: request };
 }

@@ -1,6 +1,6 @@
 /** ZooKeeper's metadata and options, for forms and links. */
+import type { SystemInfo } from "../contract/config.ts";
 import { RELEASES } from "./core/releases.ts";
-import type { About } from "../contract/config.ts";
 
 declare module "../contract/config.ts" {
   interface LabSetup {
@@ -15,4 +15,4 @@ export const ABOUT_ZOOKEEPER = {
   // Its reads are local, and its trace does not tie a response to a log entry.
   raft: { unchecked: ["linearizable-read", "acknowledged-write"] },
   switches: [],
-} as const satisfies About;
+} as const satisfies SystemInfo;

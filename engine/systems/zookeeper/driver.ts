@@ -4,13 +4,13 @@
  */
 import { rngFromState } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import { type Env, type Input, predates, type Stamp } from "../../sim/process.ts";
-import type { Answer, Call, SessionId } from "./core/api.ts";
-import { type ZkCheckpoint, type ZkConfig, ZkConn } from "./core/client.ts";
+import { type Env, predates, type ProcessInput, type Stamp } from "../../sim/process.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
+import type { SessionId, ZkCall, ZkResponse } from "./core/api.ts";
+import { type ZkCheckpoint, type ZkConfig, ZkConn } from "./core/client.ts";
 
 export type ZkRequest =
-  | { readonly type: "call"; readonly call: Call }
+  | { readonly type: "call"; readonly call: ZkCall }
   /** Completes with a `ZkRenewed` once the server has answered a message that was sent after `after`. */
   | { readonly type: "renewed"; readonly after: Micros }
   | { readonly type: "listen"; readonly path: string };
@@ -102,7 +102,7 @@ export class ZkDriver implements Driver {
     this.forget(ticket);
   }
 
-  on(input: Input, stamp: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     keepStamp(this.#stamp, stamp);
     if (input.type === "boot") this.#conn.start(input.incarnation, stamp);
     this.#conn.step(input, stamp);
@@ -146,7 +146,7 @@ export class ZkDriver implements Driver {
           const { xid: ticket, answer } = notice;
           this.#deadlines.delete(ticket);
           if (this.#forgotten.delete(ticket)) break;
-          if (answer.err === "OK") outcomes.push({ type: "answer", ticket, body: answer satisfies Answer });
+          if (answer.err === "OK") outcomes.push({ type: "answer", ticket, body: answer satisfies ZkResponse });
           else outcomes.push({ type: "error", ticket, error: answer.err, unknown: answer.err === "ConnectionLoss" });
           break;
         }

@@ -1,12 +1,12 @@
 /** Registers ZooKeeper as a backing system for lock labs. */
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
 import { processProgram } from "../../sim/program.ts";
-import { ZK_ROOT } from "./core/recipes.ts";
-import type { Release } from "./core/releases.ts";
-import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "./core/server.ts";
-import { ZooKeeperService } from "./core/service.ts";
 import { memberIds, replicaConfig } from "../contract/cluster.ts";
 import type { LockSystem } from "../contract/system.ts";
+import { ZK_ROOT } from "./core/recipes.ts";
+import type { ZkRelease } from "./core/releases.ts";
+import { DEFAULT_ZOOKEEPER, type ZooKeeperConfig } from "./core/server.ts";
+import { ZooKeeperService } from "./core/service.ts";
 import { callIn, describeZooKeeper } from "./describe.ts";
 import { ZkDriver } from "./driver.ts";
 import { TERMINAL } from "./terminal.ts";
@@ -27,7 +27,7 @@ export const ZOOKEEPER: LockSystem = {
   describe: describeZooKeeper,
   servers({ cluster, release, setup }) {
     const tree = { ...DEFAULT_ZOOKEEPER.tree, counters: { [ZK_ROOT]: setup.sequenceFrom ?? 0 } };
-    const zookeeper = { ...DEFAULT_ZOOKEEPER, release: release as Release, tree };
+    const zookeeper = { ...DEFAULT_ZOOKEEPER, release: release as ZkRelease, tree };
     return memberIds(cluster).map((id) => SERVER.spec(id, { replica: replicaConfig(cluster), zookeeper }));
   },
   anyServer: true,

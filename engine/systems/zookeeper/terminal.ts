@@ -1,10 +1,10 @@
 /** Validates manual ZooKeeper requests from stories and links, and formats their responses. */
-import type { Answer } from "./core/api.ts";
 import { isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
+import type { ZkResponse } from "./core/api.ts";
 
 export const TERMINAL: TerminalAdapter = {
   order: ({ call }) => ({ type: "call", call: zooKeeperCall(call, "call") }),
-  inOneLine: (body) => ofZooKeeper(body as Answer),
+  inOneLine: (body) => ofZooKeeper(body as ZkResponse),
 };
 
 const MODES: readonly unknown[] = ["PERSISTENT", "EPHEMERAL", "PERSISTENT_SEQUENTIAL", "EPHEMERAL_SEQUENTIAL"];
@@ -40,7 +40,7 @@ function zooKeeperCall(given: unknown, path: string): object {
   return given;
 }
 
-function ofZooKeeper(answer: Answer): string {
+function ofZooKeeper(answer: ZkResponse): string {
   if (answer.err !== "OK") return answer.err;
   const { path, data, children, stat } = answer.result;
   if (children !== undefined) return `[${children.join(", ")}]`;

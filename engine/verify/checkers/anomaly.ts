@@ -1,7 +1,7 @@
 /** Detects the visible consequence of a broken Raft rule in a register cluster, such as a lost write. */
 import type { Micros } from "../../base/units.ts";
 import type { EntryShown } from "../../replica/events.ts";
-import type { Harm } from "../../scenario/stories/story.ts";
+import type { Anomaly } from "../../scenario/stories/story.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { State } from "../state.ts";
@@ -15,7 +15,7 @@ interface Replica {
 }
 
 export class AnomalyChecker implements Checker {
-  readonly #anomaly: Harm;
+  readonly #anomaly: Anomaly;
   readonly #state: State;
   readonly #elected: { readonly leader: ProcessId; readonly term: number }[] = [];
   readonly #replicas = new Map<ProcessId, Replica>();
@@ -24,7 +24,7 @@ export class AnomalyChecker implements Checker {
   readonly #overwritten = new Map<ProcessId, readonly string[]>();
   readonly #staleReads = new Set<string>();
 
-  constructor(anomaly: Harm, state: State) {
+  constructor(anomaly: Anomaly, state: State) {
     this.#anomaly = anomaly;
     this.#state = state;
   }
@@ -67,7 +67,7 @@ export class AnomalyChecker implements Checker {
     return this.#occurred(this.#anomaly) ? { rule: this.#anomaly.type, at } : "holds";
   }
 
-  #occurred(anomaly: Harm): boolean {
+  #occurred(anomaly: Anomaly): boolean {
     const elected = this.#elected;
     const running = this.#state.members.filter(({ status }) => status === "running");
     switch (anomaly.type) {

@@ -2,7 +2,7 @@
 import type { Rng } from "../../base/rng.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import type { Command } from "../../sim/command.ts";
-import type { Metadata } from "../../sim/commands/entry.ts";
+import type { CommandMetadata } from "../../sim/commands/entry.ts";
 import type { Act, RandomFault } from "../../sim/commands/random-fault.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
@@ -10,7 +10,7 @@ import { TIMINGS } from "../../systems/contract/config.ts";
 
 export type FaultGenerator = Act & { readonly name: string };
 
-const METADATA: readonly Pick<Metadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
+const METADATA: readonly Pick<CommandMetadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
 
 export const GENERATORS: readonly FaultGenerator[] = METADATA.flatMap(({ storms }) =>
   typeof storms === "string" ? [] : Object.entries(storms).map(([name, act]) => ({ name, ...act })),

@@ -4,7 +4,7 @@
 import { present } from "../../base/assert.ts";
 import { type Rng, rngFor } from "../../base/rng.ts";
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import { declared, type Declared, DECLARED } from "../../labs/catalog.ts";
+import { declarationOf, DECLARED, type DeclaredProgram } from "../../labs/catalog.ts";
 import { clientIds, DEFAULT_PARAMS, type LabConfig } from "../../labs/config.ts";
 import type { Between } from "../../labs/lock.ts";
 import { programNamed } from "../../labs/systems.ts";
@@ -15,7 +15,7 @@ import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
 import { drawGenerator, generatorContext, GENERATORS } from "./generators.ts";
 
-export const FUZZED_PROGRAMS: readonly Declared[] = DECLARED.filter(({ promises }) => promises !== undefined);
+export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(({ promises }) => promises !== undefined);
 
 const LAB_GENERATORS = GENERATORS.filter(({ clusterOnly }) => !clusterOnly);
 const LAST_START = 25 * SECOND;
@@ -27,7 +27,7 @@ const RECOVERY = 20 * SECOND;
 export function lockScenario(seed: number, program?: string): Scenario {
   const rng = rngFor(seed, "lock-fuzz");
   const chosen = present(
-    program === undefined ? FUZZED_PROGRAMS[seed % FUZZED_PROGRAMS.length] : declared(program),
+    program === undefined ? FUZZED_PROGRAMS[seed % FUZZED_PROGRAMS.length] : declarationOf(program),
     `program ${program}`,
   );
   const lab = randomLab(chosen, rng);
@@ -50,7 +50,7 @@ function progressBound({ clients, params }: LabConfig): Micros {
 }
 
 function propertiesOf(
-  { promises = [], lacks = [], lock }: Declared,
+  { promises = [], lacks = [], lock }: DeclaredProgram,
   lab: LabConfig,
   faults: readonly Fault[],
 ): Property[] {
@@ -96,7 +96,7 @@ function stallHolder({ params: { ttl, work } }: LabConfig, rng: Rng): Fault {
       };
 }
 
-function randomFault({ id, lock }: Declared, lab: LabConfig, rng: Rng): Fault {
+function randomFault({ id, lock }: DeclaredProgram, lab: LabConfig, rng: Rng): Fault {
   const at = rng.between(200, LAST_START / MS) * MS;
   const duration = rng.between(300, LONGEST_FAULT / MS) * MS;
   const clients = clientIds(lab);
@@ -123,7 +123,10 @@ function draw([min, max]: Between, rng: Rng): number {
   return min === max ? min : rng.between(min, max);
 }
 
-function randomLab({ lock, variant, params, fields, promises = [], campaign, ...own }: Declared, rng: Rng): LabConfig {
+function randomLab(
+  { lock, variant, params, fields, promises = [], campaign, ...own }: DeclaredProgram,
+  rng: Rng,
+): LabConfig {
   const setup = own.campaignSetups?.[rng.below(own.campaignSetups.length)] ?? own.setup;
   const counts = promises.includes("exclusion");
   const ttl = draw(lock.campaign?.ttlSeconds ?? [2, 6], rng) * SECOND;

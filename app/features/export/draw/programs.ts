@@ -3,16 +3,16 @@ import { clientName } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
   hasFile,
+  holdsAt,
   hostsAt,
-  isSo,
-  type Program,
   programsAt,
+  type ProgramSnapshot,
   rowAt,
   wakeUpsAt,
 } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { fileAt, levelOf } from "../../../views/story/stage/file-state.ts";
 import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
+import { fileAt, levelOf } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
@@ -40,7 +40,7 @@ export function drawPrograms(style: DrawStyle, moment: ReplayFrame, box: Rect): 
   ];
 }
 
-function background(style: DrawStyle, program: Program, { at }: ReplayFrame, box: Rect): Shapes {
+function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFrame, box: Rect): Shapes {
   const isWrong = program.believes && program.place !== 0;
   const height = box.height * levelOf(program, at);
   const round = Math.min(12, box.height / 5);
@@ -56,12 +56,17 @@ function background(style: DrawStyle, program: Program, { at }: ReplayFrame, box
   ];
 }
 
-function tile(style: DrawStyle, { id, state }: Program, _: ReplayFrame, { x, y, width, height }: Rect): Shapes {
+function tile(style: DrawStyle, { id, state }: ProgramSnapshot, _: ReplayFrame, { x, y, width, height }: Rect): Shapes {
   const type = { size: 14, bold: state !== "done", fill: state === "done" ? style.mark : style.ink, room: width - 4 };
   return text(clientName(id), x + width / 2, y + height / 2, { ...type, anchor: "middle" });
 }
 
-function card(style: DrawStyle, program: Program, { replay, at }: ReplayFrame, { x, y, width, height }: Rect): Shapes {
+function card(
+  style: DrawStyle,
+  program: ProgramSnapshot,
+  { replay, at }: ReplayFrame,
+  { x, y, width, height }: Rect,
+): Shapes {
   const { id, believes, place, liveness } = program;
   const [says, verdict] = cardText(style.strings, program, replay, at);
   const tone = believes ? (place === 0 ? style.keeping : style.harm) : style["ink-2"];
@@ -80,7 +85,7 @@ function card(style: DrawStyle, program: Program, { replay, at }: ReplayFrame, {
   const fault =
     liveness === "paused"
       ? style.strings.roles.paused
-      : isSo({ is: "unreachable", who: id }, replay, at)
+      : holdsAt({ is: "unreachable", who: id }, replay, at)
         ? style.strings.split
         : "";
   const type = { bold: true, room: width - 32, fill: style.ink };

@@ -1,7 +1,15 @@
 /** Draws the servers' data for exported images: their Raft logs, or etcd's console and keys. */
 import { SECOND } from "../../../../engine/index.ts";
-import { callsAt, isStale, leaseLeft, logOf, type Server, serversAt, storeAt } from "../../../../engine/replay.ts";
-import { type Rect, cellOf, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import {
+  callsAt,
+  isStale,
+  leaseLeft,
+  logOf,
+  serversAt,
+  type ServerSnapshot,
+  storeAt,
+} from "../../../../engine/replay.ts";
+import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { answerOf } from "../../../views/story/stage/cluster/call-text.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
@@ -33,7 +41,13 @@ export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shap
 }
 
 /** Uncommitted entries are dashed. */
-function log(style: DrawStyle, server: Server, { replay, at }: ReplayFrame, skipped: number, row: Rect): Shapes {
+function log(
+  style: DrawStyle,
+  server: ServerSnapshot,
+  { replay, at }: ReplayFrame,
+  skipped: number,
+  row: Rect,
+): Shapes {
   const y = row.y + row.height / 2;
   const type = { size: Math.min(15, row.height * 0.8), fill: style.ink, bold: true };
   const entries = logOf(server, replay, at)

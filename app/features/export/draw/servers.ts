@@ -1,17 +1,23 @@
 /** Draws the ring of servers, with their links and messages, for exported images. */
-import { hearersOf, part, type ReplayMessage, type Server, serversAt } from "../../../../engine/replay.ts";
-import { type Rect, circle, cross, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import {
+  clampedRatio,
+  reachableFrom,
+  type ReplayMessage,
+  serversAt,
+  type ServerSnapshot,
+} from "../../../../engine/replay.ts";
+import { circle, cross, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
 import {
+  displayStateOf,
   entryIn,
   isVisible,
   linkBetween,
-  displayStateOf,
+  type ReplayFrame,
   timerLeft,
   visibleMessages,
-  type ReplayFrame,
 } from "../../../views/story/stage/server-state.ts";
-import { type Color, HATCHING, type DrawStyle } from "./style.ts";
+import { type Color, type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 /** With more messages than this, there is no room for labels. */
@@ -29,32 +35,37 @@ export function drawServers(style: DrawStyle, moment: ReplayFrame, box: Rect): S
     "g",
     { transform: `translate(${box.x} ${box.y})` },
     servers.map((a) => servers.slice(a.place + 1).map((b) => link(style, a, b, ring, moment))),
-    !isVisible(moment.replay.trips[0]?.takes ?? 0, moment) &&
+    !isVisible(moment.replay.messages[0]?.takes ?? 0, moment) &&
       servers.map((server) => heartbeats(style, server, ring, moment)),
     servers.map((server) => disc(style, server, ring, moment)),
     messages.map((sent) => message(style, sent, ring, moment, messages.length <= LABELLED_MAX)),
   );
 }
 
-function linkPath(ring: Ring, a: Server, b: Server, from = 0, to = 1): string {
+function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to = 1): string {
   const [start, end] = [ring.between(a.id, b.id, from), ring.between(a.id, b.id, to)];
   return `M${start?.x} ${start?.y}L${end?.x} ${end?.y}`;
 }
 
-function link(style: DrawStyle, a: Server, b: Server, ring: Ring, moment: ReplayFrame): Shapes {
+function link(style: DrawStyle, a: ServerSnapshot, b: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
   const state = linkBetween(a, b, moment);
   if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.harm));
   return path(linkPath(ring, a, b), stroke(style["line-strong"], 1.2, state === "down" && "2 6"));
 }
 
-function heartbeats(style: DrawStyle, leader: Server, ring: Ring, { replay, at, playbackTime }: ReplayFrame): Shapes {
+function heartbeats(
+  style: DrawStyle,
+  leader: ServerSnapshot,
+  ring: Ring,
+  { replay, at, playbackTime }: ReplayFrame,
+): Shapes {
   if (leader.role !== "leader") return null;
   const grain = {
     ...stroke(style.leading, 4, "0.1 17.9"),
     "stroke-linecap": "round",
     "stroke-dashoffset": 18 - ((playbackTime * 36) % 18),
   };
-  return hearersOf(leader, replay, at).map(
+  return reachableFrom(leader, replay, at).map(
     (other) => other.id !== leader.id && path(linkPath(ring, leader, other), grain),
   );
 }
@@ -67,7 +78,7 @@ const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: C
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
 
-function disc(style: DrawStyle, server: Server, ring: Ring, moment: ReplayFrame): Shapes {
+function disc(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
   const { displayState, look, remark } = displayStateOf(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
@@ -96,7 +107,7 @@ function message(
   { replay, at }: ReplayFrame,
   isLabelled: boolean,
 ): Shapes {
-  const point = ring.between(sent.from, sent.to, part(at - sent.at, sent.takes));
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.takes));
   if (point === null) return null;
   const { x, y, angle } = point;
   const entry = entryIn(sent, replay);

@@ -1,12 +1,12 @@
 /** Draws the bands along the diagram's lanes. A band narrower than a pixel is widened, so it shows at every zoom. */
 import { cross } from "d3-array";
-import { meet, type Stretch } from "../../../../engine/explain.ts";
+import { type ChartInterval, intersects } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { ColorToken } from "../../../shared/ui/palette.ts";
 import type { Ribbon } from "../ribbons.ts";
+import { type DrawContext, isFree } from "./context.ts";
 import { type Paint, segment } from "./renderer.ts";
-import { isFree, type DrawContext } from "./context.ts";
 
 export interface Placed {
   readonly ribbon: Ribbon;
@@ -18,11 +18,11 @@ const NARROWEST = 2;
 const CROSS = "M-6-6 6 6M6-6-6 6";
 
 /** Places the visible bands. If several of one kind share the same pixels, only the first is kept. */
-export function placeRibbons(ribbons: readonly Ribbon[], shown: Stretch, x: (at: Micros) => number): Placed[] {
+export function placeRibbons(ribbons: readonly Ribbon[], shown: ChartInterval, x: (at: Micros) => number): Placed[] {
   const reached: Partial<Record<Ribbon["kind"], number[]>> = {};
   const placed: Placed[] = [];
   for (const ribbon of ribbons) {
-    if (!meet(ribbon, shown)) continue;
+    if (!intersects(ribbon, shown)) continue;
     const [left, end, ends] = [x(ribbon.from), x(ribbon.to), (reached[ribbon.kind] ??= [])];
     if (end - left < NARROWEST && left < (ends[ribbon.lane] ?? -Infinity)) continue;
     const right = Math.max(end, left + NARROWEST);

@@ -1,11 +1,11 @@
 /** The layout of one rendering of the diagram, with its click targets and the space already used by labels. */
 import { cumsum, sum } from "d3-array";
-import type { Chart, Spot, Stretch } from "../../../../engine/explain.ts";
+import type { Chart, ChartInterval, Spot } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
-import type { LoadedChart, DiagramState } from "../model.ts";
-import { around, overlap, type Renderer, type XY, type CanvasTextStyle } from "./renderer.ts";
+import type { DiagramState, LoadedChart } from "../model.ts";
+import { around, type CanvasTextStyle, overlap, type Renderer, type XY } from "./renderer.ts";
 
 export type DiagramInput = LoadedChart & Pick<DiagramState, "answer" | "axis" | "window" | "picked" | "now">;
 
@@ -24,7 +24,7 @@ export interface DrawContext extends DiagramInput {
   /** The area of the lanes, and that of the overview below them. */
   readonly plot: Rect;
   readonly overview: Rect;
-  readonly shown: Stretch;
+  readonly shown: ChartInterval;
   /** The lanes that are drawn in full, the distance between them, and the height of a band. */
   readonly lanes: readonly number[];
   readonly pitch: number;

@@ -1,9 +1,9 @@
 /** Draws the diagram's messages. As they get denser, they lose their icons, and then merge into shaded columns. */
-import { cell, OPEN, type Passage } from "../../../../engine/explain.ts";
+import { cell, type ChartMessage, OPEN } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import { GLYPHS, LOST, type GlyphStroke } from "../../../views/cluster/glyphs.ts";
+import { GLYPHS, type GlyphStroke, LOST } from "../../../views/cluster/glyphs.ts";
+import { type DrawContext, isFree, shortened, within } from "./context.ts";
 import { around, type XY } from "./renderer.ts";
-import { isFree, type DrawContext, shortened, within } from "./context.ts";
 
 /** In pixels: the minimum width of a message in each style, and the share of the diagram's width that it needs. */
 const SLANT = { width: 3, room: 3.5 };
@@ -32,7 +32,7 @@ export function drawMessages(ctx: DrawContext): void {
     gfx.line([from, to], { stroke: colors.mark, alpha: answer || message.kind.startsWith("heartbeat") ? 0.3 : 0.7 });
     ctx.targets.push({ from, to, event: message.ended || message.sent, rank: 4 });
   }
-  const isRoomy = ({ sentAt, endsAt }: Passage): boolean => !(x(endsAt) - x(sentAt) < GLYPH.width);
+  const isRoomy = ({ sentAt, endsAt }: ChartMessage): boolean => !(x(endsAt) - x(sentAt) < GLYPH.width);
   const hasGlyphs = slanted.filter(({ message }) => isRoomy(message)).length * GLYPH.room <= plot.width;
   const alpha = answer ? 0.4 : 1;
   for (const { message, to } of slanted) {
@@ -45,7 +45,7 @@ export function drawMessages(ctx: DrawContext): void {
 /** From the departure to the arrival, or to the message's current position. */
 export function endpointsOf(
   ctx: DrawContext,
-  { from, to, sentAt, leftAt, endsAt, lost }: Passage,
+  { from, to, sentAt, leftAt, endsAt, lost }: ChartMessage,
 ): { from: XY; to: XY } {
   const { x, y, reader } = ctx;
   const rise = y(to) - y(from);
@@ -60,7 +60,7 @@ export function endpointsOf(
 }
 
 /** Draws a message's icon between two lanes. An append shows its entries instead. */
-export function drawPayload(ctx: DrawContext, message: Passage, scale: number, alpha: number): XY {
+export function drawPayload(ctx: DrawContext, message: ChartMessage, scale: number, alpha: number): XY {
   const { gfx, colors, pitch, showsEntries } = ctx;
   const { from, to } = endpointsOf(ctx, message);
   const rise = Math.abs(to[1] - from[1]) || 1;

@@ -1,18 +1,18 @@
 /** Draws the time axis under the lanes, and below it an overview of the whole run with the visible window. */
 import { pairs, ticks, tickStep } from "d3-array";
 import { scaleLinear } from "d3-scale";
-import { covers, type Stretch } from "../../../../engine/explain.ts";
+import { type ChartInterval, covers } from "../../../../engine/explain.ts";
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { drawBar, placeRibbons } from "./bands.ts";
+import { type DrawContext, label } from "./context.ts";
 import { segment } from "./renderer.ts";
-import { label, type DrawContext } from "./context.ts";
 
 const DIAMOND = "M0-5 5 0 0 5-5 0Z";
 const IN_OVERVIEW = { leaders: new Set(["leads", "primary"]), holders: new Set(["believes", "wrong"]) };
 
 function drawTicks(
   ctx: DrawContext,
-  { from, to }: Stretch,
+  { from, to }: ChartInterval,
   x: (at: Micros) => number,
   y: number,
   named: boolean,

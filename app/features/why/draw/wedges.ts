@@ -1,9 +1,9 @@
 /** Draws election timers and leases as wedges that show their remaining time, and fsyncs as bars. */
-import { cell, type Grant, meet, type Stretch } from "../../../../engine/explain.ts";
+import { cell, type ChartInterval, type Grant, intersects } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
+import { type DrawContext, label, within } from "./context.ts";
 import type { XY } from "./renderer.ts";
-import { label, type DrawContext, within } from "./context.ts";
 
 /** The minimum widths that are drawn, in pixels. */
 const [TIMER_MIN, SYNC_MIN, TOOTH_MIN] = [14, 1.5, 3];
@@ -11,7 +11,7 @@ const [TIMER_MIN, SYNC_MIN, TOOTH_MIN] = [14, 1.5, 3];
 /** The visible part of a wedge's upper edge. It has a corner wherever the axis changes scale. */
 function edgeOf(
   { axis, shown, reader, x }: DrawContext,
-  stretch: Stretch,
+  stretch: ChartInterval,
   floor: number,
   level: (at: Micros) => number,
 ): XY[] {
@@ -24,7 +24,13 @@ function closed(edge: readonly XY[], floor: number): XY[] {
   return [[edge[0]?.[0] ?? 0, floor], ...edge, [edge.at(-1)?.[0] ?? 0, floor]];
 }
 
-export function drawWedge(ctx: DrawContext, lane: number, stretch: Stretch, firesAt: Micros, isLoud: boolean): void {
+export function drawWedge(
+  ctx: DrawContext,
+  lane: number,
+  stretch: ChartInterval,
+  firesAt: Micros,
+  isLoud: boolean,
+): void {
   const { gfx, colors, y, band } = ctx;
   const edge = edgeOf(ctx, stretch, y(lane), (at) => (0.7 * band * (firesAt - at)) / (firesAt - stretch.from));
   gfx.line(
@@ -77,7 +83,7 @@ export function drawGrants(ctx: DrawContext): void {
   const { reader, shown, gfx, colors, y, band } = ctx;
   const reached: number[] = [];
   for (const grant of reader.chart.grants) {
-    if (!meet(grant, shown) || !ctx.lanes.includes(grant.lane)) continue;
+    if (!intersects(grant, shown) || !ctx.lanes.includes(grant.lane)) continue;
     const right = within(ctx, grant.to);
     if (right - within(ctx, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
     reached[grant.lane] = right + TOOTH_MIN;

@@ -1,5 +1,5 @@
 /** Describes a chart's events, faults and answers in the page's language. */
-import type { Phrase, Reader } from "../../../../engine/explain.ts";
+import type { AnswerPhrase, ChartReader } from "../../../../engine/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
@@ -17,10 +17,10 @@ const OF_MESSAGES = new Set(["sent", "delivered", "buffered", "lost"]);
 export class Narrator {
   readonly strings: WhyStrings;
   readonly origin: Micros;
-  readonly #reader: Reader;
+  readonly #reader: ChartReader;
   readonly #language: Language;
 
-  constructor(reader: Reader, language: Language, origin: Micros) {
+  constructor(reader: ChartReader, language: Language, origin: Micros) {
     this.strings = MESSAGES[language.lang];
     this.origin = origin;
     this.#reader = reader;
@@ -47,7 +47,7 @@ export class Narrator {
     return `${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)}\u00a0${unit}`;
   }
 
-  phrase(phrase: Phrase): string {
+  phrase(phrase: AnswerPhrase): string {
     const { find } = this.#language;
     if (phrase.says === "event") return this.event(phrase.event);
     if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});

@@ -1,11 +1,11 @@
 /** The script of the static pages. It runs in the head, so language and theme are set before the first paint. */
-import { currentTheme, resolvedTheme } from "../../../shared/ui/theme.ts";
-import { parseParams, setQuery, withAppearance } from "../../../shared/url/location.ts";
-import { pickLang } from "../../../i18n/lang.ts";
-import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { imageBlob } from "../../../features/export/canvas.ts";
 import { snapshotOf } from "../../../features/export/snapshot.ts";
+import { pickLang } from "../../../i18n/lang.ts";
 import { saveFile } from "../../../shared/ui/save-file.ts";
+import { currentTheme, resolvedTheme } from "../../../shared/ui/theme.ts";
+import { parseParams, queryParam, setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
 import { initSearch } from "./results.ts";
 
@@ -58,6 +58,7 @@ function initLanguageSwitch(): void {
 }
 
 function propagateAppearance(): void {
+  if ((queryParam("lang") ?? queryParam("theme")) === null) return;
   for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withAppearance(link.href);
 }
 

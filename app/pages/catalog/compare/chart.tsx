@@ -1,11 +1,11 @@
 /** A comparison chart: several runs on one time axis, each with its verdict, and the same data as a table. */
-import type { Span } from "../../../../engine/replay.ts";
+import type { TimeSpan } from "../../../../engine/replay.ts";
 import { seconds } from "../axis.ts";
 import { termOf, textOf, titleOf } from "../entry.ts";
-import { Axis, Legend } from "../thumbnail.tsx";
+import { Bilingual, type CatalogStrings, ENGLISH } from "../messages.tsx";
 import { Verdict } from "../rows.tsx";
-import { Bilingual, ENGLISH, type CatalogStrings } from "../messages.tsx";
-import { type ComparisonResult, type LabCase, loses, type ComparisonRow } from "./compared.ts";
+import { Axis, Legend } from "../thumbnail.tsx";
+import { type ComparisonResult, type ComparisonRow, type LabCase, loses } from "./compared.ts";
 import { Lanes, programsOf } from "./lanes.tsx";
 import { describeDurability, describeExpiry } from "./settings.ts";
 
@@ -133,7 +133,7 @@ function Table({ compared, root }: ChartProps) {
 /** A text alternative to the chart, with one line per lane. */
 function describeLanes(run: LabCase, { legend, view, compare }: CatalogStrings): string {
   const { writes, outages } = run.course;
-  const during = ({ from, to }: Span) => `${seconds(from)}–${seconds(to)}`;
+  const during = ({ from, to }: TimeSpan) => `${seconds(from)}–${seconds(to)}`;
   const remarks = { taken: "", refused: ` (${view.refused})`, lost: ` (${compare.lost})` };
   const lanes: (readonly [string, string[]])[] = [
     ...programsOf(run).map(({ name, bands }): [string, string[]] => [

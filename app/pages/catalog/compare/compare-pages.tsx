@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { present } from "../../../../engine/index.ts";
 import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lab-stories.ts";
-import type { Outcome } from "../../../../engine/outcomes.ts";
+import type { RunOutcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
-import { Bilingual, ENGLISH, type Translate, type CatalogStrings } from "../messages.tsx";
+import { Bilingual, type CatalogStrings, ENGLISH, type Translate } from "../messages.tsx";
 import { Chart, lockName, Verdicts } from "./chart.tsx";
-import { type ComparisonResult, comparedOf, goesWrong, systemsOf, summaryOf } from "./compared.ts";
+import { comparedOf, type ComparisonResult, goesWrong, summaryOf, systemsOf } from "./compared.ts";
 import { describeCell } from "./settings.ts";
 
 interface Page {
@@ -28,7 +28,7 @@ const nameOf =
   ({ sandbox }) =>
     sandbox.find(`lab.compare.${id}`) ?? id;
 
-export function comparePages(outcomes: readonly Outcome[]): Page[] {
+export function comparePages(outcomes: readonly RunOutcome[]): Page[] {
   const all = COMPARISONS.map((comparison) => comparedOf(comparison, outcomes));
   return [
     {

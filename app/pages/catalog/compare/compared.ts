@@ -1,10 +1,10 @@
 /** Joins a comparison with the outcomes of its runs, and summarises them. */
 import { type Micros, present, SECOND } from "../../../../engine/index.ts";
 import type { Comparison } from "../../../../engine/lab-stories.ts";
-import type { CaseOutcome, LabCourse, Outcome } from "../../../../engine/outcomes.ts";
+import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/outcomes.ts";
 import { isCase, toneOf } from "../entry.ts";
 
-export type LabCase = CaseOutcome & { readonly course: LabCourse };
+export type LabCase = CaseOutcome & { readonly course: LabSummary };
 
 export interface ComparisonRow {
   readonly run: LabCase;
@@ -26,7 +26,7 @@ export type ComparisonSummary =
 /** Smaller differences in idle time depend only on when a client happens to retry. */
 const IDLE_MIN: Micros = 2 * SECOND;
 
-export function comparedOf({ id, rows }: Comparison, outcomes: readonly Outcome[]): ComparisonResult {
+export function comparedOf({ id, rows }: Comparison, outcomes: readonly RunOutcome[]): ComparisonResult {
   const caseOf = (story: string): LabCase => {
     const found = outcomes.find((outcome) => outcome.id === story);
     const run = present(found === undefined || isCase(found) ? found : found.asCase, `case ${story} of ${id}`);

@@ -1,13 +1,13 @@
 /** Draws one row of a comparison: lanes for its clients, the shared file and server crashes. */
 import type { ReactNode } from "react";
 import type { Micros } from "../../../../engine/index.ts";
-import type { LabCourse, ProgramLane } from "../../../../engine/outcomes.ts";
-import { part } from "../../../../engine/replay.ts";
+import type { LabSummary, ProgramLane } from "../../../../engine/outcomes.ts";
+import { clampedRatio } from "../../../../engine/replay.ts";
 import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
-import { Marks, RunThumbnail } from "../thumbnail.tsx";
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
-import { type LabCase, loses, type ComparisonRow } from "./compared.ts";
+import { Marks, RunThumbnail } from "../thumbnail.tsx";
+import { type ComparisonRow, type LabCase, loses } from "./compared.ts";
 
 const LANES_MAX = 5;
 /** As fractions of the axis: the narrowest band with a label, and the shortest wait that is more than a round trip. */
@@ -54,7 +54,7 @@ function Lane({ name, children }: { readonly name: ReactNode; readonly children:
   );
 }
 
-interface ProgramProps extends Pick<LabCourse, "leases"> {
+interface ProgramProps extends Pick<LabSummary, "leases"> {
   readonly lane: ProgramLane;
   readonly axis: Micros;
 }
@@ -62,7 +62,7 @@ interface ProgramProps extends Pick<LabCourse, "leases"> {
 function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
   const levelAt = (at: Micros): number => {
     const { expiresAt = null, span = null } = leases.findLast(({ from }) => from <= at) ?? {};
-    return expiresAt === null || span === null ? 1 : part(expiresAt - at, span);
+    return expiresAt === null || span === null ? 1 : clampedRatio(expiresAt - at, span);
   };
   const fill = { levelAt, breaks: leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]) };
   return bands.map((band) => {

@@ -7,9 +7,9 @@ import { createPresentation } from "../../../playback/replay/create-presentation
 import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
+import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
-import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
 import { hold, reportAction, useFrame } from "../state.ts";
 import { Marks } from "./marks.ts";
 import { StoryView, whyStopped } from "./view.tsx";
@@ -36,7 +36,7 @@ export class StoryContent implements EmbedContent {
 
   get acceptsCommands(): boolean {
     const { replay, at } = this.playback.state;
-    return replay.own.filter((action) => action.at <= at).length < COMMANDS_MAX;
+    return replay.userActions.filter((action) => action.at <= at).length < COMMANDS_MAX;
   }
 
   about() {

@@ -1,7 +1,7 @@
 /** etcd's recovery actions. Each button types an operator's commands into the console, to show how it is done. */
 import { type ReactNode, useState } from "react";
-import { NEWEST, type ProcessId } from "../../../../engine/index.ts";
 import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../engine/console.ts";
+import { NEWEST, type ProcessId } from "../../../../engine/index.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
@@ -26,7 +26,7 @@ export function Recover({
   const [bump, setBump] = useState(false);
   const release = useWorld(({ spec }) => spec.config.etcd?.release ?? NEWEST);
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
-  const folder = useView(({ upkeep }) => `restored-${upkeep.foundings + 1}.etcd`);
+  const folder = useView(({ recovery }) => `restored-${recovery.foundings + 1}.etcd`);
   if (useView(foldersOf).includes(folder)) return null;
   if (survivor === null && backups.length === 0) return <RecoveryRow label={text("way.majority.nothing")} />;
   const machine = survivor ?? "n1";

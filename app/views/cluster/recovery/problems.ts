@@ -22,17 +22,17 @@ const isUp = (member: MemberView | undefined): boolean => member !== undefined &
 /** The configured members that were never started. A member with an unreachable address has no machine to start. */
 export function unstarted(view: Mirror): readonly ProcessId[] {
   const conf = confOf(view);
-  const isMissing = (id: ProcessId): boolean => !view.members.has(id) && !view.upkeep.lost.includes(id);
+  const isMissing = (id: ProcessId): boolean => !view.members.has(id) && !view.recovery.lost.includes(id);
   return conf === null ? [] : MACHINES.filter((id) => placeIn(conf, id) !== "outside" && isMissing(id));
 }
 
 /** @param size how many members the run began with */
 export function problemsOf(view: Mirror, size: number): readonly RecoveryProblem[] {
-  const { members, upkeep, etcd } = view;
+  const { members, recovery, etcd } = view;
   const majority = lostMajority(view);
   if (majority !== null) return [majority];
   const conf = confOf(view);
-  const problems = upkeep.lost.flatMap((id): RecoveryProblem[] => {
+  const problems = recovery.lost.flatMap((id): RecoveryProblem[] => {
     if (placeIn(conf, id) !== "outside") return [{ is: "disk-lost", id }];
     return members.has(id) ? [{ is: "removed", id }] : [];
   });
@@ -40,17 +40,17 @@ export function problemsOf(view: Mirror, size: number): readonly RecoveryProblem
   const counts = (id: ProcessId): boolean => isUp(members.get(id)) && placeIn(conf, id) !== "outside";
   if (stores.some(({ id, alarms }) => counts(id) && alarms.includes("NOSPACE"))) problems.push({ is: "full" });
   const free = MACHINES.find((id) => !members.has(id));
-  if (upkeep.foundings > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
+  if (recovery.foundings > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
     problems.push({ is: "small", id: free });
   return problems;
 }
 
 function lostMajority(view: Mirror): RecoveryProblem | null {
-  const { members, upkeep } = view;
+  const { members, recovery } = view;
   const conf = confOf(view);
-  if (conf === null) return upkeep.lost.length > 0 ? { is: "majority-lost", survivor: null, forGood: true } : null;
+  if (conf === null) return recovery.lost.length > 0 ? { is: "majority-lost", survivor: null, forGood: true } : null;
   const waiting = unstarted(view);
-  const whole = [...members.values()].filter(({ id }) => !upkeep.lost.includes(id));
+  const whole = [...members.values()].filter(({ id }) => !recovery.lost.includes(id));
   const suffice = (some: readonly MemberView[]): boolean =>
     isQuorum(conf, (id) => waiting.includes(id) || some.some((member) => member.id === id));
   if (suffice(whole.filter(isUp))) return null;

@@ -16,7 +16,7 @@ import {
   completions,
   EMPTY_HISTORY,
   entered,
-  type History,
+  type ShellHistory,
   type ShellRule,
   shownLine,
   walked,
@@ -121,7 +121,7 @@ function Prompt({ console, field }: PromptProps) {
   const release = useWorld(({ spec }) => spec.config.etcd?.release);
   useFullSpeed(waiting);
   const [typed, setTyped] = useState("");
-  const [history, setHistory] = useState<History>(EMPTY_HISTORY);
+  const [history, setHistory] = useState<ShellHistory>(EMPTY_HISTORY);
   /** The completions, or the reason that a line was rejected. */
   const [offered, setOffered] = useState<readonly string[]>([]);
 

@@ -5,7 +5,7 @@ import {
   type LabConfig,
   type LabField,
   type Option,
-  type Options,
+  type OptionSpecs,
   type OptionValue,
   type OptionValues,
 } from "../../../../engine/lab-stories.ts";
@@ -78,7 +78,7 @@ export function inSeconds({ text, number }: Language, micros: number): string {
 }
 
 interface OptionFieldsProps {
-  readonly options: Options;
+  readonly options: OptionSpecs;
   readonly values: OptionValues | undefined;
   readonly onChange: (part: OptionValues) => void;
 }

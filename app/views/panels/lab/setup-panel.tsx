@@ -1,25 +1,26 @@
 /** The form that sets up a lock run: the lock, clients and timings. An invalid value is rejected with its range. */
 import { type FormEvent, Fragment, useMemo, useState } from "react";
+import { SECOND } from "../../../../engine/index.ts";
 import {
+  backingSystemOf,
   checkLab,
   DECLARED,
-  type Exception,
-  exceptionsOf,
-  familyOf,
   fieldsOf,
-  figure,
+  formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   type LabClientSpec,
   type LabConfig,
+  type LabOverride,
   type LabProblem,
   labProblem,
   labRunConfig,
   optionsOf,
   type OptionValues,
+  overridesOf,
   releaseOf,
   serverOptionsOf,
-  SERVERS_OF,
+  SYSTEM_INFO,
   withClients,
   withOptions,
   without,
@@ -27,14 +28,13 @@ import {
   withProgram,
   withServers,
 } from "../../../../engine/lab-stories.ts";
-import { SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { FaultForm } from "./fault-form.tsx";
 import { Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
 import css from "./lab.module.css";
@@ -134,7 +134,7 @@ function Programs({ lab, onChange }: Props) {
 
 function Servers({ lab, onChange }: Props) {
   const { text } = useLanguage();
-  const { name, releases, switches } = SERVERS_OF[familyOf(lab.system)];
+  const { name, releases, switches } = SYSTEM_INFO[backingSystemOf(lab.system)];
   const setUp = (part: LabConfig["setup"]): void => onChange({ ...lab, setup: { ...lab.setup, ...part } });
   return (
     <>
@@ -175,7 +175,7 @@ function Servers({ lab, onChange }: Props) {
 function ParamFields({ lab, onChange }: Props) {
   const { find } = useLanguage();
   return fieldsOf(lab).map((field) => {
-    const note = find(`lab.field.${field}.${familyOf(lab.system)}`);
+    const note = find(`lab.field.${field}.${backingSystemOf(lab.system)}`);
     return (
       <Fragment key={field}>
         <Field field={field} params={lab.params} onChange={(part) => onChange(withParams(lab, part))} />
@@ -193,9 +193,9 @@ function problemOf({ text }: Language, bad: LabProblem): string {
   const { field, given, min, max, unit } = bad;
   return text("lab.out-of-range", {
     field,
-    given: figure(given, unit),
-    min: figure(min, unit),
-    max: figure(max, unit),
+    given: formatValue(given, unit),
+    min: formatValue(min, unit),
+    max: formatValue(max, unit),
   });
 }
 
@@ -257,7 +257,7 @@ interface ExceptionsProps {
 function Exceptions({ lab, onChange }: ExceptionsProps) {
   const language = useLanguage();
   const { text } = language;
-  const exceptions = exceptionsOf(lab);
+  const exceptions = overridesOf(lab);
   if (exceptions.length === 0) return null;
   return (
     <fieldset className={css["one"]}>
@@ -277,7 +277,7 @@ function Exceptions({ lab, onChange }: ExceptionsProps) {
   );
 }
 
-function sentenceOf(language: Language, lab: LabConfig, one: Exception): string {
+function sentenceOf(language: Language, lab: LabConfig, one: LabOverride): string {
   const { text, list } = language;
   const who =
     one.clients.length === 0 ? text("lab.exception.all") : list(one.clients.map((i) => letterOf(`c${i + 1}`)));
@@ -293,7 +293,7 @@ function sentenceOf(language: Language, lab: LabConfig, one: Exception): string 
   return text("lab.exception", { who, name: text(`lab.field.${one.name}`), value: valueOf(language, one) });
 }
 
-function valueOf(language: Language, { name, value }: Exception): string {
+function valueOf(language: Language, { name, value }: LabOverride): string {
   const { text, list } = language;
   if (name === "server") return `n${Number(value) + 1}`;
   if (name === "program") {

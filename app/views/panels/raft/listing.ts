@@ -1,5 +1,5 @@
 /** Raft's pseudo-code, condensed from Figure 2 of the paper, and the line that each member ran last. */
-import { type BrokenRule, isDown, type ProcessId, type View } from "../../../../engine/index.ts";
+import { type BrokenRule, isDown, type ProcessId, type SimulationView } from "../../../../engine/index.ts";
 import type { Localized } from "../../../../engine/replay.ts";
 
 export interface PseudoCodeLine {
@@ -113,7 +113,7 @@ export function lastLines({
   notes,
   members,
   logs,
-}: Pick<View, "notes" | "members" | "logs">): Map<ProcessId, PseudoCodeLine> {
+}: Pick<SimulationView, "notes" | "members" | "logs">): Map<ProcessId, PseudoCodeLine> {
   const lines = new Map<ProcessId, PseudoCodeLine>();
   for (const { process, what, figures } of notes) {
     const line = LINE_OF.get(`${what} ${figures["rule"]}`) ?? LINE_OF.get(what);

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, type ProcessId, type RunScene, type RunSpec } from "../../../../engine/index.ts";
-import { Live } from "../../../../engine/scenario/live.ts";
+import { holdsAt, type Plot } from "../../../../engine/replay.ts";
+import { RunExecution } from "../../../../engine/scenario/execution.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
 import { ALL_STORIES, COURSE } from "../../../../engine/story/catalog.ts";
 import { perform } from "../../../../engine/story/perform.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
-import { isSo, type Plot } from "../../../../engine/replay.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
@@ -34,7 +34,7 @@ const txn = (value: string) => typed(`txn\nvalue("a") = "${value}"\n\nput b 1\n\
 
 function endOf(run: Plot): Mirror {
   const { commands, endsAt } = perform(ALL_SYSTEMS, run, []);
-  const live = new Live(run.spec, null, ALL_SYSTEMS);
+  const live = new RunExecution(run.spec, null, ALL_SYSTEMS);
   while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
 }
@@ -85,7 +85,7 @@ describe("a run that nobody scripted", () => {
       expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
       // A film has one picture of an instant: after the last deed in it.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
-      expect([title, says.filter((fact) => !isSo(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
+      expect([title, says.filter((fact) => !holdsAt(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
     }
   });
 

@@ -1,18 +1,18 @@
 /** Every action that a story's stage offers. The buttons and the narration test both read it from here. */
 import { clientName, type Command, isDown, type Micros } from "../../../../engine/index.ts";
 import {
+  activeLeader,
   cutOff,
-  type Replay,
-  heardLeader,
+  holdsAt,
   hostsAt,
-  isSo,
   primaryAt,
-  type Program,
   programsAt,
-  type Script,
-  type Server,
+  type ProgramSnapshot,
+  type Replay,
   serversAt,
+  type ServerSnapshot,
   type ShownScene,
+  type StoryScript,
   valueAt,
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
@@ -28,13 +28,13 @@ export function isOpen(scene: ShownScene | undefined, replay: Replay): boolean {
 }
 
 /** The command for a click on a server. */
-export function toggle({ id: process, liveness }: Pick<Server, "id" | "liveness">): Command {
+export function toggle({ id: process, liveness }: Pick<ServerSnapshot, "id" | "liveness">): Command {
   return { type: isDown(liveness) ? "restart" : liveness === "paused" ? "resume" : "crash", process };
 }
 
 export function buttonsAt(
   strings: StoryStrings,
-  { staging }: Script,
+  { staging }: StoryScript,
   replay: Replay,
   at: Micros,
   open: boolean,
@@ -44,7 +44,7 @@ export function buttonsAt(
 }
 
 function ofServers(strings: StoryStrings, replay: Replay, at: Micros, open: boolean): Fault[] {
-  const leader = heardLeader(replay, at);
+  const leader = activeLeader(replay, at);
   const away = serversAt(replay, at).find(({ liveness }) => liveness !== "running");
   const faults = [crash(strings, replay, at)];
   if (replay.programs.length === 0)
@@ -58,7 +58,7 @@ function ofServers(strings: StoryStrings, replay: Replay, at: Micros, open: bool
 }
 
 function crash(strings: StoryStrings, replay: Replay, at: Micros): Fault {
-  const [leader, primary] = [heardLeader(replay, at), primaryAt(replay, at)];
+  const [leader, primary] = [activeLeader(replay, at), primaryAt(replay, at)];
   if (leader !== null) return [strings.crashLeader, toggle(leader)];
   if (primary !== null) return [strings.lab.crashPrimary, { type: "crash", process: primary }];
   const running = serversAt(replay, at).filter(({ liveness }) => liveness === "running");
@@ -67,11 +67,11 @@ function crash(strings: StoryStrings, replay: Replay, at: Micros): Fault {
   return hostsAt(replay, at).length > 0 ? [strings.lab.crashServer, any] : [strings.crashLeader, null];
 }
 
-function ofProgram(strings: StoryStrings, program: Program, replay: Replay, at: Micros): Fault[] {
+function ofProgram(strings: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Fault[] {
   const { id: process, liveness } = program;
   const name = clientName(process);
   const back: Fault = [strings.bringBack(name), toggle(program)];
-  const isCut = isSo({ is: "unreachable", who: process }, replay, at);
+  const isCut = holdsAt({ is: "unreachable", who: process }, replay, at);
   return [
     isDown(liveness) ? back : [strings.crash(name), { type: "crash", process }],
     liveness === "paused" ? back : [strings.lab.freeze(name), isDown(liveness) ? null : { type: "pause", process }],

@@ -3,17 +3,17 @@ import { clientName, isDown, type Micros, SECOND } from "../../../../engine/inde
 import {
   CARDS_MAX,
   expiredAt,
-  type Replay,
   hasBelieved,
+  holdsAt,
   hostsAt,
-  isSo,
   knownAt,
-  type Program,
+  observedBy,
   programsAt,
+  type ProgramSnapshot,
   renewedAt,
+  type Replay,
   rowAt,
   secondsLeft,
-  sightOf,
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
 
@@ -22,7 +22,7 @@ type Card = readonly [says: string, verdict: string];
 
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
 export function stringsFor<All extends StoryStrings>(words: All, { lab }: Replay): All {
-  const own = words.lab.prizes[lab?.prize ?? "lock"];
+  const own = words.lab.prizes[lab?.goal ?? "lock"];
   return { ...words, ...own, says: { ...words.says, ...own.says } };
 }
 
@@ -32,20 +32,20 @@ export function holderNames({ lab }: StoryStrings, replay: Replay, at: Micros): 
   return rowAt(replay, at) !== null ? "" : names.length > CARDS_MAX ? lab.programs(names.length) : lab.names(names);
 }
 
-export function cardText(defaults: StoryStrings, program: Program, replay: Replay, at: Micros): Card {
+export function cardText(defaults: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const strings = stringsFor(defaults, replay);
   const { id, believes, liveness, state } = program;
   if (isDown(liveness)) return [strings.lab.crashed, leftBehind(strings, program, at)];
   if (state === "not-started") return [strings.says.nothing, ""];
   if (replay.programs.some((one) => one.id === id && one.sees !== null))
     return ofObserver(strings, program, replay, at);
-  if (replay.lab?.prize === "version") return ofCounter(strings, program, replay, at);
+  if (replay.lab?.goal === "version") return ofCounter(strings, program, replay, at);
   return believes
     ? [strings.says.has, verdict(strings, program, replay, at)]
     : ofContender(strings, program, replay, at);
 }
 
-function ofContender(strings: StoryStrings, program: Program, replay: Replay, at: Micros): Card {
+function ofContender(strings: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { id, state } = program;
   if (state === "acquiring") return [strings.says.wants, ""];
   if (state === "waiting") return [strings.says.waits, queueText(strings, program, replay)];
@@ -55,56 +55,61 @@ function ofContender(strings: StoryStrings, program: Program, replay: Replay, at
   if (state === "failed") return [strings.lab.failed, left];
   if (!hasBelieved(replay, id, at)) return [state === "working" ? strings.says.nothing : strings.lab.gaveUp, left];
   const since = expiredAt(replay, id, at) ?? at;
-  const wroteSince = replay.trips.some((sent) => sent.from === id && sent.at > since && sent.at <= at);
-  const refused = isSo({ is: "refused", who: id }, replay, at);
+  const wroteSince = replay.messages.some((sent) => sent.from === id && sent.at > since && sent.at <= at);
+  const refused = holdsAt({ is: "refused", who: id }, replay, at);
   return [strings.says.lost, refused ? strings.noHarm : wroteSince ? strings.tooLate : left];
 }
 
-function queueText(strings: StoryStrings, { place, watches = "all" }: Program, { programs }: Replay): string {
+function queueText(strings: StoryStrings, { place, watches = "all" }: ProgramSnapshot, { programs }: Replay): string {
   if (place === 0) return strings.notToldYet;
   if (programs.length > 2 && watches !== "all") return strings.lab.watches(clientName(watches));
   return place === 1 ? strings.nextInLine : "";
 }
 
-function leftBehind({ lab }: StoryStrings, { place, lease }: Program, at: Micros): string {
+function leftBehind({ lab }: StoryStrings, { place, lease }: ProgramSnapshot, at: Micros): string {
   if (place !== 0) return "";
   return lab.stillHas(lease === null || lease.endsAt <= at ? null : Math.max(1, secondsLeft(lease, at)));
 }
 
-function verdict(strings: StoryStrings, { id, place, lease, liveness }: Program, replay: Replay, at: Micros): string {
+function verdict(
+  strings: StoryStrings,
+  { id, place, lease, liveness }: ProgramSnapshot,
+  replay: Replay,
+  at: Micros,
+): string {
   if (place !== 0) {
     const since = expiredAt(replay, id, at);
     if (since !== null) return strings.expired(Math.floor((at - since) / SECOND));
-    const hadIt = place === null && replay.line.some((entry) => entry.who === id && entry.at <= at);
+    const hadIt = place === null && replay.queueChanges.some((entry) => entry.who === id && entry.at <= at);
     // Raft does not lose committed data, so there the lock must have been deleted rather than forgotten.
     return hadIt && hostsAt(replay, at).length > 0 ? strings.lab.forgotten : strings.no;
   }
   if (lease === null) return strings.yes;
   if (lease.endsAt <= at) return strings.timeUp;
   const left = Math.max(1, secondsLeft(lease, at));
-  const canRenew = liveness === "running" && !isSo({ is: "unreachable", who: id }, replay, at);
+  const canRenew = liveness === "running" && !holdsAt({ is: "unreachable", who: id }, replay, at);
   const renewed = canRenew ? renewedAt(replay, id, at) : null;
   return renewed === null ? strings.yesFor(left) : strings.yesRenewed(Math.floor((at - renewed) / SECOND));
 }
 
-function ofObserver(strings: StoryStrings, { id }: Program, replay: Replay, at: Micros): Card {
+function ofObserver(strings: StoryStrings, { id }: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { lab } = strings;
-  const { whom } = sightOf(replay, id, at);
+  const { whom } = observedBy(replay, id, at);
   const dead = programsAt(replay, at).find((one) => whom.includes(one.id) && isDown(one.liveness));
   const missed = programsAt(replay, at).find((one) => !whom.includes(one.id) && one.believes);
   return [
-    lab.sees(observedText(strings, sightOf(replay, id, at))),
+    lab.sees(observedText(strings, observedBy(replay, id, at))),
     dead ? lab.seesDead(clientName(dead.id)) : missed ? lab.misses(clientName(missed.id)) : "",
   ];
 }
 
-export function observedText({ lab }: StoryStrings, { whom, text }: ReturnType<typeof sightOf>): string {
+export function observedText({ lab }: StoryStrings, { whom, text }: ReturnType<typeof observedBy>): string {
   return whom.length === 0 ? text : lab.names(whom.map(clientName));
 }
 
 function ofCounter(
   { lab, yes }: StoryStrings,
-  { id, believes, place, state }: Program,
+  { id, believes, place, state }: ProgramSnapshot,
   replay: Replay,
   at: Micros,
 ): Card {

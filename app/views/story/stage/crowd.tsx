@@ -1,7 +1,7 @@
 /** Shows many clients as small tiles instead of cards. A tile lights up when its client is notified. */
 import { memo } from "react";
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { hasBelieved, type ProgramSample, valueAt, wakeUpsAt, playbackTimeAt } from "../../../../engine/replay.ts";
+import { hasBelieved, playbackTimeAt, type ProgramSample, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import { cardText } from "./card-text.ts";
@@ -16,9 +16,9 @@ export function Crowd() {
   return (
     <div className={css["crowd"]}>
       <ul aria-label={strings.lab.programs(replay.programs.length)}>
-        {replay.programs.map(({ id, samples, woken }) => {
+        {replay.programs.map(({ id, samples, notifiedAt }) => {
           const sample = valueAt(samples, at);
-          const last = woken.findLast((one) => one <= at);
+          const last = notifiedAt.findLast((one) => one <= at);
           const count = wakeUpsAt(replay, at, id);
           return (
             <Tile

@@ -1,5 +1,5 @@
 import type { Micros } from "../../../../engine/index.ts";
-import { part, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
+import { clampedRatio, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
 
 /** The shared file's last accepted write, the update that it overwrote, and any write refused since. */
 export function fileAt({ writes }: Replay, at: Micros) {
@@ -15,5 +15,5 @@ export function fileAt({ writes }: Replay, at: Micros) {
 /** The remaining fraction of the holder's lease, from 1 to 0. It is 0 for a client that does not hold the lock. */
 export function levelOf({ place, lease }: ProgramSample, at: Micros): number {
   if (place !== 0) return 0;
-  return lease === null ? 1 : part(lease.endsAt - at, lease.span);
+  return lease === null ? 1 : clampedRatio(lease.endsAt - at, lease.span);
 }

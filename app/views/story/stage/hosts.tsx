@@ -1,7 +1,7 @@
 import { clientName, isDown, type SessionView } from "../../../../engine/index.ts";
-import { hostsAt, isSo } from "../../../../engine/replay.ts";
-import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { holdsAt, hostsAt } from "../../../../engine/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
 import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
@@ -22,7 +22,7 @@ export function Hosts() {
         const displayState = runs ? strings.lab.hosts[role] : strings.roles[liveness];
         const owner = isDown(liveness) ? undefined : keeps && clientName(keeps);
         const from = role === "alone" ? undefined : all[i - 1]?.id;
-        const isCut = from !== undefined && isSo({ is: "unreachable", who: id, from }, replay, at);
+        const isCut = from !== undefined && holdsAt({ is: "unreachable", who: id, from }, replay, at);
         const description = [displayState, owner !== undefined && strings.lab.keeps(owner), isCut && strings.split];
         return (
           <button

@@ -12,7 +12,7 @@ export function LockQueueTable() {
   const { replay, at } = useReplayFrame();
   const strings = stringsFor(useStoryStrings(), replay);
   const servers = serversAt(replay, at);
-  const rows = replay.line
+  const rows = replay.queueChanges
     .map((entry) => ({
       ...entry,
       copies: replay.servers.map(({ log }) => valueAt(log, at)[entry.index - 1]?.term === entry.term),

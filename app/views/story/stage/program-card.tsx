@@ -1,19 +1,19 @@
 /** One client's card: its belief, whether that is true, its current step, and its links to the lock and the file. */
+import "../../../shared/ui/css.ts";
 import { clientName, isDown } from "../../../../engine/index.ts";
 import {
+  clampedRatio,
   hasFile,
-  isSo,
+  holdsAt,
   knownAt,
-  part,
   playbackTimeAt,
   type ProgramReplay,
   valueAt,
 } from "../../../../engine/replay.ts";
-import "../../../shared/ui/css.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
-import { levelOf } from "./file-state.ts";
 import { cardText } from "./card-text.ts";
+import { levelOf } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
 
@@ -33,7 +33,7 @@ export function ProgramCard({ program, side }: Props) {
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
   const version =
-    replay.lab?.prize === "version" && sample.believes ? knownAt(replay, program.id, at)["version"] : undefined;
+    replay.lab?.goal === "version" && sample.believes ? knownAt(replay, program.id, at)["version"] : undefined;
   return (
     <div className={css["program"]} data-side={side}>
       <Wire program={program} />
@@ -61,9 +61,9 @@ export function ProgramCard({ program, side }: Props) {
 function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> & { readonly token: string | null }) {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
-  const sent = replay.trips.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
-  const gone = sent === undefined ? 0 : part(at - sent.at, sent.takes);
-  const refused = isSo({ is: "refused", who: id }, replay, at);
+  const sent = replay.messages.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
+  const gone = sent === undefined ? 0 : clampedRatio(at - sent.at, sent.takes);
+  const refused = holdsAt({ is: "refused", who: id }, replay, at);
   const shown = refused || (sent === undefined ? valueAt(samples, at).step === "write" : sent.from === id && gone < 1);
   return (
     <div className={css["toFile"]} data-used={sent !== undefined && !refused ? "" : undefined} aria-hidden>
@@ -96,14 +96,14 @@ function Wire({ program: { id, samples, wire } }: { readonly program: ProgramRep
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
   // Requests are labelled if the story shows the program's own lines.
   const named = useReplayPlayback().story.script.staging?.lines !== undefined;
-  const isCut = isSo({ is: "unreachable", who: id }, replay, at);
+  const isCut = holdsAt({ is: "unreachable", who: id }, replay, at);
   const isLost = wire.some(
     (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_STAYS,
   );
   const signal = wire.find((one) => one.at <= at && at < one.at + one.takes);
   const isVisible =
     signal && playbackTimeAt(timeScale, signal.at + signal.takes) - playbackTimeAt(timeScale, signal.at) >= SEEN_MIN;
-  const gone = signal ? part(at - signal.at, signal.takes) : 0;
+  const gone = signal ? clampedRatio(at - signal.at, signal.takes) : 0;
   return (
     <div
       className={css["toLock"]}

@@ -1,15 +1,15 @@
 /** Derives how servers and messages appear at one moment, for both the stage and exported images. */
 import { isDown, linkKey, type Micros } from "../../../../engine/index.ts";
 import {
-  asks,
+  activeLeader,
+  clampedRatio,
   entryAt,
+  isCampaigning,
   type Replay,
-  heardLeader,
-  part,
-  type TimeScale,
-  type Server,
-  segmentAt,
   type ReplayMessage,
+  segmentAt,
+  type ServerSnapshot,
+  type TimeScale,
   valueAt,
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
@@ -31,7 +31,7 @@ export function isVisible(span: number, { timeScale, playbackTime }: ReplayFrame
 
 export function visibleMessages(moment: ReplayFrame): ReplayMessage[] {
   const { replay, at } = moment;
-  return replay.trips.filter(
+  return replay.messages.filter(
     (sent) => sent.at <= at && at < sent.at + sent.takes / (sent.lost ? 2 : 1) && isVisible(sent.takes, moment),
   );
 }
@@ -42,30 +42,34 @@ export function entryIn({ carries }: ReplayMessage, { programs, store }: Replay)
   return programs.length > 0 ? "≡" : store === undefined ? carries : carries.split(" ")[0];
 }
 
-export function linkBetween(a: Server, b: Server, { replay, at }: ReplayFrame): "cut" | "down" | undefined {
+export function linkBetween(
+  a: ServerSnapshot,
+  b: ServerSnapshot,
+  { replay, at }: ReplayFrame,
+): "cut" | "down" | undefined {
   const cuts = valueAt(replay.cuts, at);
   if (cuts.includes(linkKey({ from: a.id, to: b.id })) || cuts.includes(linkKey({ from: b.id, to: a.id })))
     return "cut";
   return isDown(a.liveness) || isDown(b.liveness) ? "down" : undefined;
 }
 
-export function displayStateOf(server: Server, { replay, at }: ReplayFrame, strings: typeof EN) {
+export function displayStateOf(server: ServerSnapshot, { replay, at }: ReplayFrame, strings: typeof EN) {
   const { id, liveness, role, votes } = server;
   const displayState = liveness === "running" ? role : liveness;
-  const unheard = displayState === "leader" && heardLeader(replay, at)?.id !== id;
+  const unheard = displayState === "leader" && activeLeader(replay, at)?.id !== id;
   const counted = displayState === "candidate" && votes > 0 ? strings.votes(votes, replay.servers.length) : null;
   return {
     displayState,
-    look: unheard ? "unheard" : asks(server) ? "asks" : isDown(liveness) ? "down" : displayState,
+    look: unheard ? "unheard" : isCampaigning(server) ? "asks" : isDown(liveness) ? "down" : displayState,
     remark: unheard ? strings.unheard : counted,
   };
 }
 
-export function timerLeft({ place }: Server, moment: ReplayFrame): number {
+export function timerLeft({ place }: ServerSnapshot, moment: ReplayFrame): number {
   const { replay, at } = moment;
   const timer = replay.servers[place]?.timer ?? [];
   const [setAt, span] = entryAt(timer, at);
   if (span === null) return 0;
   const runsFor = (timer.find(([next]) => next > at)?.[0] ?? replay.endsAt) - setAt;
-  return isVisible(runsFor, moment) ? 1 - part(at - setAt, span) : 1;
+  return isVisible(runsFor, moment) ? 1 - clampedRatio(at - setAt, span) : 1;
 }

@@ -1,22 +1,22 @@
 /** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
 import type { ProcessId } from "../../../../engine/index.ts";
 import {
-  hearersOf,
+  clampedRatio,
   majorityOf,
-  part,
+  partitionsOf,
+  reachableFrom,
   type ReplayMessage,
-  type Server,
   serversAt,
-  sidesOf,
+  type ServerSnapshot,
   targetOf,
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
+import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
 import { displayStateOf, entryIn, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
-import css from "./servers.module.css";
 import sidesCss from "./cluster/sides.module.css";
 
 /** With more messages than this, labels would overlap. */
@@ -42,14 +42,14 @@ export function Servers({ open }: { readonly open: boolean }) {
       className={css["servers"]}
       data-small={open ? undefined : ""}
       data-crowded={messages.length > LABELLED_MAX ? "" : undefined}
-      data-split={open && sidesOf(replay, at).length > 1 ? "" : undefined}
+      data-split={open && partitionsOf(replay, at).length > 1 ? "" : undefined}
     >
       {ring === null ? null : (
         <>
           {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {messages.map((sent) => (
-            <Message key={replay.trips.indexOf(sent)} trip={sent} ring={ring} />
+            <Message key={replay.messages.indexOf(sent)} trip={sent} ring={ring} />
           ))}
           {servers.map((server) => (
             <ServerButton key={server.id} server={server} ring={ring} />
@@ -60,14 +60,16 @@ export function Servers({ open }: { readonly open: boolean }) {
   );
 }
 
-function Links({ ring, servers }: { readonly ring: Ring; readonly servers: readonly Server[] }) {
+function Links({ ring, servers }: { readonly ring: Ring; readonly servers: readonly ServerSnapshot[] }) {
   const moment = useReplayFrame();
   const { replay, at, playbackTime, opening } = moment;
   const line = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
   };
-  const beating = isVisible(replay.trips[0]?.takes ?? 0, moment) ? [] : servers.filter(({ role }) => role === "leader");
+  const beating = isVisible(replay.messages[0]?.takes ?? 0, moment)
+    ? []
+    : servers.filter(({ role }) => role === "leader");
   return (
     <svg className={css["links"]} aria-hidden>
       {servers.flatMap((a) =>
@@ -84,7 +86,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
         }),
       )}
       {beating.flatMap((leader) =>
-        hearersOf(leader, replay, at)
+        reachableFrom(leader, replay, at)
           .filter(({ id }) => id !== leader.id)
           .map(({ id }) => (
             <line
@@ -102,7 +104,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
 function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
   const says: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const point = ring.between(sent.from, sent.to, part(at - sent.at, sent.takes));
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.takes));
   if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
   const entry = entryIn(sent, replay);
@@ -119,7 +121,7 @@ function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly 
   );
 }
 
-function ServerButton({ server, ring }: { readonly server: Server; readonly ring: Ring }) {
+function ServerButton({ server, ring }: { readonly server: ServerSnapshot; readonly ring: Ring }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
@@ -160,7 +162,7 @@ const GROUND = 1.16;
 function Sides({ ring }: { readonly ring: Ring }) {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
-  const sides = sidesOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
+  const sides = partitionsOf(replay, at).map((side) => side.toSorted((a, b) => a.place - b.place));
   if (sides.length < 2) return null;
   const grounds = sides.map((side) => {
     const running = side.filter(({ liveness }) => liveness === "running").length;

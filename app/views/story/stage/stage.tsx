@@ -1,17 +1,17 @@
 /** A story's stage. It shows the lock between its clients, or the servers and their data. */
-import { CARDS_MAX, hasFile, hostsAt, programsAt, rowAt, valueAt } from "../../../../engine/replay.ts";
 import { clientName } from "../../../../engine/index.ts";
+import { CARDS_MAX, hasFile, hostsAt, programsAt, rowAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
-import { SceneNumber } from "../scene-number.tsx";
 import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
+import { SceneNumber } from "../scene-number.tsx";
 import { buttonsAt, isOpen } from "./actions.ts";
-import { LockQueueTable } from "./lists.tsx";
-import { ProgramCard } from "./program-card.tsx";
-import { Servers } from "./servers.tsx";
-import css from "./stage.module.css";
 import { holderNames, stringsFor } from "./card-text.ts";
 import { fileAt } from "./file-state.ts";
+import { LockQueueTable } from "./lists.tsx";
+import { ProgramCard } from "./program-card.tsx";
+import css from "./stage.module.css";
+import { Servers } from "./servers.tsx";
 import fileCss from "./programs.module.css";
 
 let extra: typeof import("./extra-views.ts") | undefined;
@@ -110,7 +110,7 @@ function LockStatusBadge() {
   const strings = stringsFor(useStoryStrings(), replay);
   const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
   const row = useReplayState(({ at }) => rowAt(replay, at));
-  const prize = replay.lab?.prize ?? "lock";
+  const prize = replay.lab?.goal ?? "lock";
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
     <p className={css["lock"]} data-prize={prize}>

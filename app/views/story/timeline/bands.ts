@@ -1,14 +1,14 @@
 /** Builds the timeline's lanes from a replay: leaders, crashes, partitions, lock holders and writes. */
 import { isDown, type Micros } from "../../../../engine/index.ts";
 import {
-  asks,
-  heardLeader,
-  hearersOf,
+  activeLeader,
   instantsOf,
+  isCampaigning,
   majorityOf,
+  reachableFrom,
   type Replay,
-  type Server,
   serversAt,
+  type ServerSnapshot,
   spansOf,
   valueAt,
 } from "../../../../engine/replay.ts";
@@ -35,16 +35,16 @@ export function lanesOf(replay: Replay, strings: typeof EN): StoryLane[] {
 }
 
 function serverBands(replay: Replay, place: number, strings: typeof EN): StoryBand[] {
-  const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as Server] as const);
-  const kindOf = (server: Server, at: Micros) => {
+  const track = instantsOf(replay).map((at) => [at, serversAt(replay, at)[place] as ServerSnapshot] as const);
+  const kindOf = (server: ServerSnapshot, at: Micros) => {
     if (isDown(server.liveness)) return "down";
-    if (server.role === "leader") return heardLeader(replay, at)?.id === server.id ? "leads" : "wrong";
-    return asks(server) && "asks";
+    if (server.role === "leader") return activeLeader(replay, at)?.id === server.id ? "leads" : "wrong";
+    return isCampaigning(server) && "asks";
   };
-  const isCutOff = (server: Server, at: Micros): boolean =>
+  const isCutOff = (server: ServerSnapshot, at: Micros): boolean =>
     server.liveness === "running" &&
     valueAt(replay.cuts, at).some((link) => link.startsWith(server.id)) &&
-    hearersOf(server, replay, at).length < majorityOf(replay);
+    reachableFrom(server, replay, at).length < majorityOf(replay);
   return [
     ...spansOf(track, replay.endsAt, kindOf),
     ...spansOf(track, replay.endsAt, (server, at) => isCutOff(server, at) && "split"),

@@ -3,19 +3,19 @@ import { clientName, isDown, type Micros } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
   hasFile,
+  holdsAt,
   instantsOf,
-  isSo,
+  observedBy,
   primaryAt,
   type ProgramReplay,
   type ProgramSample,
   type Replay,
-  sightOf,
   spansOf,
   valueAt,
 } from "../../../../engine/replay.ts";
 import type { EN } from "../en.ts";
-import { levelOf } from "../stage/file-state.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
+import { levelOf } from "../stage/file-state.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
 type StoryStrings = typeof EN;
@@ -30,14 +30,14 @@ export function labLanes(replay: Replay, defaults: StoryStrings, servers: StoryL
       ...(program.sees !== null ? sightBands(replay, program, strings) : beliefBands(replay, program, strings)),
       ...faultBands(replay, program, strings),
       ...(replay.programs.length > 2 && program.sees === null
-        ? [...new Set(program.woken)].map((at) => mark("woken", at))
+        ? [...new Set(program.notifiedAt)].map((at) => mark("woken", at))
         : []),
     ],
     main: true,
     thin,
   }));
   const kept = [...fileBands(replay, strings), ...rowBands(replay)];
-  const file = (hasFile(replay) && !thin) || replay.lab?.prize === "version";
+  const file = (hasFile(replay) && !thin) || replay.lab?.goal === "version";
   return [
     ...programs,
     ...(file ? [{ name: strings.fileLane, bands: kept, main: false }] : []),
@@ -63,7 +63,7 @@ function beliefBands(
   strings: StoryStrings,
 ): StoryBand[] {
   const name = clientName(id);
-  const waits = lab?.prize === "version" ? strings.getLock : strings.waits;
+  const waits = lab?.goal === "version" ? strings.getLock : strings.waits;
   const labels = { holds: strings.hasIt(name), wrong: strings.thinksSo(name), unaware: strings.lab.inItsName, waits };
   const fill = {
     levelAt: (at: Micros): number => levelOf(valueAt(samples, at), at),
@@ -85,7 +85,7 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
   return [
     ...[
       ...spansOf(samples, endsAt, ({ liveness }) => liveness === "paused" && ("frozen" as const)),
-      ...spansOf(cuts, endsAt, (_, at) => isSo({ is: "unreachable", who: id }, replay, at) && ("split" as const)),
+      ...spansOf(cuts, endsAt, (_, at) => holdsAt({ is: "unreachable", who: id }, replay, at) && ("split" as const)),
     ].map(({ key: kind, ...span }) => ({ ...span, kind, label: labels[kind] })),
     ...spansOf(samples, endsAt, ({ liveness }) => isDown(liveness)).map(({ from }) => mark("down", from)),
     ...wire.filter(({ lost }) => lost).map(({ at }) => mark("refused", at)),
@@ -93,7 +93,7 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
 }
 
 function sightBands(replay: Replay, { id, knows }: ProgramReplay, strings: StoryStrings): StoryBand[] {
-  return spansOf(knows, replay.endsAt, (_, at) => observedText(strings, sightOf(replay, id, at)) || false).map(
+  return spansOf(knows, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );
 }

@@ -1,6 +1,6 @@
 /** Builds the timeline's lanes for a story about etcd's store: its keys, or the progress of its only put. */
 import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { leaseLeft, part, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
+import { clampedRatio, leaseLeft, type Replay, type StoreReplay } from "../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
@@ -38,7 +38,7 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
 
 function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {
   const own = changes.filter((change) => change.key === key);
-  const level = (at: Micros): number => part(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
+  const level = (at: Micros): number => clampedRatio(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
   return own.flatMap(({ type, at, value, lease }, i): StoryBand[] =>
     type === "delete"
       ? []

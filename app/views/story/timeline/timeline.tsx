@@ -1,13 +1,13 @@
 /** A story's timeline: the play button, the simulated time, and the chapter's lanes with the playhead. */
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import { lengthOf, segmentAt, type Span, type TimeScale } from "../../../../engine/replay.ts";
+import { lengthOf, segmentAt, type TimeScale, type TimeSpan } from "../../../../engine/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
-import { Icon } from "../../../shared/ui/icon.tsx";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
+import { Icon } from "../../../shared/ui/icon.tsx";
 import WhySuggestion from "../../why-button/suggestion.tsx";
-import { SceneNumber } from "../scene-number.tsx";
 import { formatInstant, formatSpan, useStoryStrings } from "../messages.ts";
+import { SceneNumber } from "../scene-number.tsx";
 import { Lanes } from "./lanes.tsx";
 import css from "./timeline.module.css";
 
@@ -33,7 +33,9 @@ function Transport() {
   const playing = useReplayState((state) => state.playing);
   const opens = useReplayState((state) => state.playing && state.opening !== null);
   const straight = useReplayState((state) => state.straight.length > 0);
-  const { from, to, lasts, bend } = useReplayState(({ timeScale, playbackTime }) => segmentAt(timeScale, playbackTime));
+  const { from, to, lasts, speedChange } = useReplayState(({ timeScale, playbackTime }) =>
+    segmentAt(timeScale, playbackTime),
+  );
   // Show only the digits that change slowly enough to read.
   const shown = useReplayState(({ at }) => formatInstant(strings, at, to - from < (lasts * SECOND) / 5 ? 3 : 1));
   return (
@@ -51,7 +53,7 @@ function Transport() {
       {opens ? (
         <span>{strings.howCome}</span>
       ) : (
-        <span data-bend={bend}>{bend === null ? null : strings.bends[bend]}</span>
+        <span data-bend={speedChange}>{speedChange === null ? null : strings.bends[speedChange]}</span>
       )}
       {straight ? (
         <button type="button" className={css["again"]} onClick={() => player.straighten([])}>
@@ -138,7 +140,7 @@ function SceneMarks() {
   );
 }
 
-interface SpeedChange extends Span {
+interface SpeedChange extends TimeSpan {
   readonly bend: "slow" | "fast";
   /** The start times of its segments. */
   readonly parts: readonly Micros[];
@@ -152,7 +154,7 @@ function SpeedSegments() {
   const chapter = useReplayState((state) => state.chapter);
   const bends = speedChangesOf(timeScale);
   const axis = playbackAxis(timeScale, 0, 100);
-  const ticks = ({ from, to }: Span, every: Micros, length: number): string =>
+  const ticks = ({ from, to }: TimeSpan, every: Micros, length: number): string =>
     Array.from(
       { length: Math.ceil(to / every) - Math.ceil(from / every) },
       (_, i) => (Math.ceil(from / every) + i) * every,
@@ -189,11 +191,11 @@ function SpeedSegments() {
 /** Merges adjacent segments that change the speed in the same direction. */
 function speedChangesOf(timeScale: TimeScale): SpeedChange[] {
   const bends: SpeedChange[] = [];
-  for (const { from, to, bend } of timeScale) {
+  for (const { from, to, speedChange } of timeScale) {
     const last = bends.at(-1);
-    if (last?.to === from && last.bend === bend)
+    if (last?.to === from && last.bend === speedChange)
       bends[bends.length - 1] = { ...last, to, parts: [...last.parts, from] };
-    else if (bend !== null) bends.push({ from, to, bend, parts: [from] });
+    else if (speedChange !== null) bends.push({ from, to, bend: speedChange, parts: [from] });
   }
   return bends;
 }

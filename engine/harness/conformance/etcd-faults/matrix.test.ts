@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { RELEASES } from "../../../systems/etcd/core/releases.ts";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { CONDITIONS } from "./conditions.ts";
 import { knownDifferences } from "./differences.ts";
-import { parseRecording, type MatrixRecording } from "./recording.ts";
+import { type MatrixRecording, parseRecording } from "./recording.ts";
 import { compare, faultMatrixSuite, replay } from "./suite.ts";
 
-const FILES = recordingsThatHold("etcd-faults");
+const FILES = requiredRecordings("etcd-faults");
 const RECORDED = new Map(
   FILES.map(([, text]) => parseRecording(text)).map((each) => [`${each.etcd}/${each.name}`, each]),
 );

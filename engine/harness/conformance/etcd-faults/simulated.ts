@@ -7,23 +7,23 @@ import type { Duplex } from "node:stream";
 import { setImmediate } from "node:timers/promises";
 import TinyQueue from "tinyqueue";
 import { present } from "../../../base/assert.ts";
-import type { Release } from "../../../systems/etcd/core/releases.ts";
-import { Session } from "../../../gateway/session.ts";
+import { GatewaySession } from "../../../gateway/session.ts";
 import { gatewaySpec } from "../../../gateway/spec.ts";
+import { ConnectionManager } from "../../../node/connection-manager.ts";
+import type { ProtocolClock } from "../../../node/wire/clock.ts";
+import { serveConnection } from "../../../node/wire/connection.ts";
 import { NO_LIMIT } from "../../../scenario/position.ts";
 import { Run } from "../../../scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import { MEMBER_IDS } from "../../../systems/contract/cluster.ts";
-import { Switchboard } from "../../../node/connection-manager.ts";
-import type { Clock } from "../../../node/wire/clock.ts";
-import { serveConnection } from "../../../node/wire/connection.ts";
+import type { EtcdRelease } from "../../../systems/etcd/core/releases.ts";
 import type { MatrixCluster, MemberFault } from "./cluster.ts";
 import type { MatrixCondition } from "./conditions.ts";
 import { MemorySocket } from "./memory-socket.ts";
 import { observe, type Outcomes } from "./observe.ts";
 
 export interface SimulationOptions {
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /** Default: 1 */
   readonly seed?: number;
   /** An older engine whose rules the members follow. Default: the current engine. */
@@ -43,10 +43,10 @@ export async function observeSimulated(condition: MatrixCondition, options: Simu
   return await cluster.drive(observe(cluster, condition));
 }
 
-class SimulatedCluster implements MatrixCluster, Clock {
+class SimulatedCluster implements MatrixCluster, ProtocolClock {
   readonly #run: Run;
-  readonly #session: Session;
-  readonly #connections: Switchboard;
+  readonly #session: GatewaySession;
+  readonly #connections: ConnectionManager;
   readonly #timers = new TinyQueue<{ readonly atMs: number; fire: (() => void) | null }>([], (a, b) => a.atMs - b.atMs);
   #nowMs = 0;
   #activity = 0;
@@ -54,8 +54,8 @@ class SimulatedCluster implements MatrixCluster, Clock {
   constructor({ release, seed = 1, engine }: SimulationOptions) {
     const spec = { ...gatewaySpec(seed, PORTS, release), ...(engine !== undefined && { engine }) };
     this.#run = new Run(spec, [], NO_LIMIT, ALL_SYSTEMS);
-    this.#session = new Session(this.#run, () => this.#nowMs);
-    this.#connections = new Switchboard((said) => this.#session.say(said));
+    this.#session = new GatewaySession(this.#run, () => this.#nowMs);
+    this.#connections = new ConnectionManager((said) => this.#session.receive(said));
   }
 
   connect(member: number): Duplex {
@@ -101,7 +101,7 @@ class SimulatedCluster implements MatrixCluster, Clock {
       const before = this.#activity;
       this.#nowMs = Math.min(this.#nowMs + stepMs, this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY);
       const heard = await this.#session.turn();
-      this.#connections.hear(heard);
+      this.#connections.receive(heard);
       this.#activity += heard.length;
       for (; (this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY) <= this.#nowMs; this.#activity += 1)
         this.#timers.pop()?.fire?.();
@@ -109,7 +109,7 @@ class SimulatedCluster implements MatrixCluster, Clock {
       if (isBusy) await this.#drain();
       stepMs = isBusy ? STEP_MS_MIN : Math.min(2 * stepMs, STEP_MS_MAX);
     }
-    this.#connections.hangUp();
+    this.#connections.disconnectAll();
     return await work;
   }
 
@@ -120,6 +120,6 @@ class SimulatedCluster implements MatrixCluster, Clock {
       idle = this.#activity === before ? idle + 1 : 0;
     }
     // What the clients sent enters the run at this instant, not after the next step.
-    this.#connections.hear(await this.#session.turn());
+    this.#connections.receive(await this.#session.turn());
   }
 }

@@ -3,23 +3,23 @@
  * time advances only while the caller waits.
  */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
+import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { InlineHost } from "../../../sim/host.ts";
+import type { Env, ProcessInput } from "../../../sim/process.ts";
+import { World } from "../../../sim/world.ts";
+import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { watchBytes } from "../../../systems/etcd/core/api/flow.ts";
 import type { WatchResponse } from "../../../systems/etcd/core/api/messages.ts";
 import type {
   ClientFrame,
-  Metadata,
+  GrpcMetadata,
   ServerFrame,
   StreamMethod,
   UnaryMethod,
 } from "../../../systems/etcd/core/api/methods.ts";
-import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
-import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { InlineHost } from "../../../sim/host.ts";
-import type { Env, Input } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
-import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import { Probe } from "./probe.ts";
 
 const PROBE = "c1" as ProcessId;
@@ -44,7 +44,7 @@ export class EtcdCluster {
   #connections = 0;
   #connection = "";
   #connected = false;
-  #metadata: Metadata = { token: null, hasLeader: false };
+  #metadata: GrpcMetadata = { token: null, hasLeader: false };
   readonly #answers = new Map<number, CallResult>();
   readonly #streams = new Map<number, OpenStream>();
 
@@ -61,7 +61,7 @@ export class EtcdCluster {
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
     const world = ALL_SYSTEMS.world({ seed: 1, config });
-    const received = (input: Input): void => this.#received(input);
+    const received = (input: ProcessInput): void => this.#received(input);
     this.#host = new InlineHost((spec, env: Env) =>
       spec.id === PROBE ? new Probe(received) : ALL_SYSTEMS.build(spec, env),
     );
@@ -89,7 +89,7 @@ export class EtcdCluster {
     this.world.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
   }
 
-  #received(input: Input): void {
+  #received(input: ProcessInput): void {
     if (input.type === "connected") this.#connected = true;
     if (input.type === "closed") {
       this.#connection = "";

@@ -11,15 +11,15 @@
  */
 import { toArray } from "../../../systems/etcd/core/api/bytes.ts";
 import type { SnapshotResponse } from "../../../systems/etcd/core/api/messages.ts";
-import type { Change } from "../../../systems/etcd/core/mvcc/history.ts";
 import { hashOf } from "../../../systems/etcd/core/mvcc/hash.ts";
+import type { MvccChange } from "../../../systems/etcd/core/mvcc/history.ts";
 import { EtcdState } from "../../../systems/etcd/core/state.ts";
 import type { EtcdCluster } from "./cluster.ts";
 
 export class Compacting {
   readonly #cluster: EtcdCluster;
   /** The store's contents before each compaction that may still be in progress, oldest first. */
-  #before: (readonly Change[])[] = [];
+  #before: (readonly MvccChange[])[] = [];
 
   constructor(cluster: EtcdCluster) {
     this.#cluster = cluster;
@@ -47,7 +47,7 @@ export class Compacting {
   hashes(revision: number): readonly number[] {
     if (this.#before.length === 0) return [];
     const found: number[] = [];
-    const stored = new Map<string, Change>();
+    const stored = new Map<string, MvccChange>();
     // Assume that the last compaction is unfinished, then the last two, and so on.
     for (const part of [this.#stored(), ...this.#before.toReversed()]) {
       for (const change of part) stored.set(`${change.main}_${change.sub}`, change);
@@ -58,7 +58,7 @@ export class Compacting {
   }
 
   /** Reads the store through a snapshot. Empty if the snapshot request is refused. */
-  #stored(): readonly Change[] {
+  #stored(): readonly MvccChange[] {
     const stream = this.#cluster.open("Maintenance/Snapshot");
     this.#cluster.send(stream, {});
     this.#cluster.until(() => stream.ended);
@@ -71,8 +71,8 @@ export class Compacting {
   }
 }
 
-function isEverythingGone(changes: readonly Change[], revision: number): boolean {
-  const newest = new Map<string, Change>();
+function isEverythingGone(changes: readonly MvccChange[], revision: number): boolean {
+  const newest = new Map<string, MvccChange>();
   for (const change of changes) if (change.main <= revision) newest.set(change.kv.key, change);
   return newest.size > 0 && [...newest.values()].every(({ tombstone }) => tombstone);
 }

@@ -6,13 +6,13 @@
  * Unlike the committed recordings, a fresh one can depend on timing. So a program that differs is recorded twice more,
  * and fails only if those two recordings agree. Programs that crash a real 3.4.23 are skipped.
  */
+import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
 import { takeOption, twoAtOnce } from "./options.ts";
+import type { EtcdProgram } from "./programs/builders.ts";
 import { TOPICS } from "./programs/index.ts";
-import type { EtcdProgram } from "./programs/kit.ts";
 import { recordProgram } from "./recorder.ts";
-import { releaseOf } from "../../../node/release.ts";
 import { etcdSuite } from "./suite.ts";
 
 const USAGE = "usage: conformance etcd --live COUNT [FIRST] [--topics all|NAME,…] [--release X]";

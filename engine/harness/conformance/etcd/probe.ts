@@ -4,27 +4,27 @@
  */
 import { assert } from "../../../base/assert.ts";
 import { SECOND } from "../../../base/units.ts";
+import { DEFAULT_CONFIG, type RunConfig } from "../../../scenario/config.ts";
+import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
+import type { Command, ProcessId } from "../../../sim/command.ts";
+import type { TraceEvent } from "../../../sim/events.ts";
+import { InlineHost } from "../../../sim/host.ts";
+import type { Process, ProcessInput } from "../../../sim/process.ts";
+import { World } from "../../../sim/world.ts";
 import { watchBytes } from "../../../systems/etcd/core/api/flow.ts";
 import type { LeaseId } from "../../../systems/etcd/core/api/ids.ts";
 import * as m from "../../../systems/etcd/core/api/messages.ts";
 import {
   type ClientFrame,
-  type Metadata,
+  type GrpcMetadata,
   type ServerFrame,
   type StreamMethod,
   UNARY,
   type UnaryMethod,
 } from "../../../systems/etcd/core/api/methods.ts";
 import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts";
-import type { Command, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
-import { InlineHost } from "../../../sim/host.ts";
-import type { Input, Process } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
-import { DEFAULT_CONFIG, type RunConfig } from "../../../scenario/config.ts";
-import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 
-export const PLAIN: Metadata = { token: null, hasLeader: false };
+export const PLAIN: GrpcMetadata = { token: null, hasLeader: false };
 
 export const id = (name: string): ProcessId => name as ProcessId;
 export const lease = (n: number): LeaseId => String(n) as LeaseId;
@@ -33,11 +33,11 @@ export const [N1, N2, N3] = [id("n1"), id("n2"), id("n3")] as const;
 
 /** A process that only forwards the messages it receives. */
 export class Probe implements Process {
-  readonly #receive: (input: Input) => void;
-  constructor(receive: (input: Input) => void) {
+  readonly #receive: (input: ProcessInput) => void;
+  constructor(receive: (input: ProcessInput) => void) {
     this.#receive = receive;
   }
-  step(input: Input): void {
+  step(input: ProcessInput): void {
     this.#receive(input);
   }
   flush(): void {}
@@ -47,7 +47,7 @@ export class Probe implements Process {
   restore(): void {}
 }
 
-export interface Stream {
+export interface ProbeStream {
   readonly member: ProcessId;
   readonly call: number;
   readonly got: object[];
@@ -55,7 +55,7 @@ export interface Stream {
   slow: boolean;
 }
 
-export class Cluster {
+export class ProbedCluster {
   readonly world: World;
   readonly events: TraceEvent[] = [];
   readonly #host: InlineHost;
@@ -63,7 +63,7 @@ export class Cluster {
   readonly #connections = new Map<ProcessId, string>();
   readonly #open = new Set<string>();
   readonly #answers = new Map<number, object>();
-  readonly #streams = new Map<number, Stream>();
+  readonly #streams = new Map<number, ProbeStream>();
   #calls = 0;
   #dials = 0;
 
@@ -96,7 +96,7 @@ export class Cluster {
     this.until(() => this.#open.has(connection));
   }
 
-  #receive(input: Input): void {
+  #receive(input: ProcessInput): void {
     if (input.type === "connected") this.#open.add(input.connection);
     if (input.type !== "received") return;
     const frame = input.data as ServerFrame;
@@ -114,7 +114,7 @@ export class Cluster {
   }
 
   /** Makes a slow stream read its backlog and all later responses. */
-  takeUp(stream: Stream): void {
+  resumeReading(stream: ProbeStream): void {
     stream.slow = false;
     const bytes = (stream.got as m.WatchResponse[]).reduce((sum, response) => sum + watchBytes(response), 0);
     this.send(stream.member, { type: "window", call: stream.call, bytes });
@@ -124,7 +124,7 @@ export class Cluster {
     this.world.outOf(PROBE).transmit(this.#connections.get(member) as string, frame);
   }
 
-  start(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: Metadata = PLAIN): number {
+  start(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: GrpcMetadata = PLAIN): number {
     this.#calls += 1;
     const body: object = create(UNARY[method].request as Descriptor<object>, given);
     this.send(member, { type: "call", call: this.#calls, method, metadata, body });
@@ -137,28 +137,28 @@ export class Cluster {
 
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows the response type
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- what is answered, the test knows
-  call<T = object>(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: Metadata = PLAIN): T {
+  call<T = object>(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: GrpcMetadata = PLAIN): T {
     const call = this.start(member, method, given, metadata);
     this.until(() => this.#answers.has(call));
     return this.#answers.get(call) as T;
   }
 
-  open(member: ProcessId, method: StreamMethod, metadata: Metadata = PLAIN): Stream {
+  open(member: ProcessId, method: StreamMethod, metadata: GrpcMetadata = PLAIN): ProbeStream {
     this.#calls += 1;
-    const stream: Stream = { member, call: this.#calls, got: [], slow: false };
+    const stream: ProbeStream = { member, call: this.#calls, got: [], slow: false };
     this.#streams.set(stream.call, stream);
     this.send(member, { type: "open", call: stream.call, method, metadata });
     return stream;
   }
 
-  watch(member: ProcessId, given: Partial<m.WatchCreateRequest>): Stream {
+  watch(member: ProcessId, given: Partial<m.WatchCreateRequest>): ProbeStream {
     const stream = this.open(member, "Watch/Watch");
     const createRequest = create(m.WatchCreateRequest, given);
     this.send(member, { type: "send", call: stream.call, body: create(m.WatchRequest, { createRequest }) });
     return stream;
   }
 
-  keepAlive(stream: Stream, of: LeaseId): void {
+  keepAlive(stream: ProbeStream, of: LeaseId): void {
     this.send(stream.member, { type: "send", call: stream.call, body: create(m.LeaseKeepAliveRequest, { id: of }) });
   }
 
@@ -197,7 +197,7 @@ export class Cluster {
 }
 
 /** The events of a watch stream, as `PUT key@revision`. */
-export const eventsOf = ({ got }: Stream): string[] =>
+export const eventsOf = ({ got }: ProbeStream): string[] =>
   (got as m.WatchResponse[]).flatMap(({ events }) =>
     events.map(({ type, kv }) => `${type} ${kv?.key ?? ""}@${kv?.modRevision ?? 0}`),
   );

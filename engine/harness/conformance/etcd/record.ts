@@ -5,8 +5,8 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { RECORDINGS, recordingsThatHold } from "../../recordings.ts";
 import { UsageError } from "../../../node/usage.ts";
+import { RECORDINGS, requiredRecordings } from "../../recordings.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
 import { takeOption, twoAtOnce } from "./options.ts";
 import { TOPICS } from "./programs/index.ts";
@@ -18,7 +18,7 @@ export async function record(args: readonly string[]): Promise<number> {
   const release = takeOption(given, "release");
   // If two releases have a recording of the same name, the newer one is used.
   const known = new Map(
-    recordingsThatHold("etcd")
+    requiredRecordings("etcd")
       .toReversed()
       .map(([path, text]) => [basename(path, ".jsonl"), text]),
   );

@@ -5,20 +5,20 @@
  * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
  * server's background loops.
  */
+import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
+import { httpStatus } from "../../../node/json/routes.ts";
+import { gatewayOf } from "../../../node/release.ts";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { WatchRequest, WatchResponse } from "../../../systems/etcd/core/api/messages.ts";
 import { UNARY } from "../../../systems/etcd/core/api/methods.ts";
 import { pause, until } from "../../loopback.ts";
-import { httpStatus } from "../../../node/json/routes.ts";
-import { callByGrpc, GrpcStream } from "./grpc.ts";
 import { GatewayStream } from "./gateway-stream.ts";
+import { callByGrpc, GrpcStream } from "./grpc.ts";
 import type { InstalledEtcd } from "./installed.ts";
-import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
 import { EtcdNormaliser } from "./normalise.ts";
-import type { EtcdProgram, EtcdRecorder, RecordedResponse } from "./programs/kit.ts";
+import type { EtcdProgram, EtcdRecorder, RecordedResponse } from "./programs/builders.ts";
 import { RealEtcd } from "./real-server.ts";
 import { type EtcdRecordingHeader, type EtcdStep, readRecording, writeRecording } from "./recording.ts";
-import { gatewayOf } from "../../../node/release.ts";
 
 /** After this long, a pending call counts as blocked, and a stream request as processed. */
 const SETTLED_MS = 250;

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { KeyValue } from "../../../systems/etcd/core/api/messages.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { hashOf } from "../../../systems/etcd/core/mvcc/hash.ts";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { etcdSuite } from "./suite.ts";
 
 describe("what a real etcd answered", () => {
-  it.each(recordingsThatHold("etcd"))("%s comes out the same with one member and with three", async (name, text) => {
+  it.each(requiredRecordings("etcd"))("%s comes out the same with one member and with three", async (name, text) => {
     expect(await etcdSuite.run(name, text)).toBeNull();
   });
 });

@@ -3,6 +3,13 @@
  * Recordings about the cluster itself run only on one member.
  */
 import { MS } from "../../../base/units.ts";
+import { fill, type Json, writeMessage } from "../../../node/json/codec.ts";
+import * as jsonpb from "../../../node/json/codec.ts";
+import * as protojson from "../../../node/json/protojson.ts";
+import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "../../../node/json/routes.ts";
+import { JsonProblem } from "../../../node/json/text.ts";
+import { gatewayOf, releaseOf } from "../../../node/release.ts";
+import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import { CODES } from "../../../systems/etcd/core/api/errors.ts";
 import { leaseFromHex } from "../../../systems/etcd/core/api/ids.ts";
 import {
@@ -12,19 +19,12 @@ import {
 } from "../../../systems/etcd/core/api/messages.ts";
 import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts";
-import { type Rules, rulesOf } from "../../../systems/etcd/core/releases.ts";
-import type { EtcdOptions } from "../../../systems/etcd/about.ts";
+import { type EtcdRules, rulesOf } from "../../../systems/etcd/core/releases.ts";
 import type { Suite } from "../suite.ts";
 import { type CallResult, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { Compacting } from "./compacting.ts";
-import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "../../../node/json/routes.ts";
-import { JsonProblem } from "../../../node/json/text.ts";
-import { fill, type Json, writeMessage } from "../../../node/json/codec.ts";
 import { EtcdNormaliser } from "./normalise.ts";
 import { type EtcdRecordingHeader, type EtcdStep, readRecording } from "./recording.ts";
-import { gatewayOf, releaseOf } from "../../../node/release.ts";
-import * as jsonpb from "../../../node/json/codec.ts";
-import * as protojson from "../../../node/json/protojson.ts";
 
 /** A stream counts as drained after this much silence, which is longer than the period of etcd's watch loops. */
 const QUIET = 400 * MS;
@@ -59,7 +59,7 @@ class Replay {
   readonly #names = new EtcdNormaliser();
   readonly #streams = new Map<string, { readonly stream: OpenStream; readonly path: string }>();
   readonly #pending = new Map<string, { readonly call: number; readonly path: string }>();
-  readonly #rules: Rules;
+  readonly #rules: EtcdRules;
   readonly #gateway: 1 | 2;
   readonly #reader: Pick<typeof jsonpb, "readMessage" | "readMessages">;
 

@@ -2,11 +2,11 @@
  * `conformance etcdctl --live [COUNT [FIRST]] [--release X]`: runs random sessions on the real and the simulated
  * etcdctl and compares the output, including the full help texts.
  */
-import { takeOption, twoAtOnce } from "../etcd/options.ts";
 import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
+import { takeOption, twoAtOnce } from "../etcd/options.ts";
 import { randomSession } from "./generator.ts";
-import { findTools, recordSession } from "./real-bench.ts";
+import { findTools, recordSession } from "./real-environment.ts";
 import { replaySimulated } from "./suite.ts";
 
 export { record } from "./record.ts";

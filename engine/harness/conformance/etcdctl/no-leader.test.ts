@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { toText } from "../../../systems/etcd/core/api/bytes.ts";
-import { SimulatedEnvironment } from "./world-bench.ts";
+import { SimulatedEnvironment } from "./simulated-environment.ts";
 
 const DEADLINE = "Error: context deadline exceeded\n";
 /** Of the member's own seven seconds, which the client hears of when it would have waited longer. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { positionalArgs } from "./arguments.ts";
 import { EtcdctlNormaliser } from "./normaliser.ts";
 import { drawTable, readTable } from "./table.ts";
-import { positionalArgs } from "./words.ts";
 
 const [M1, M2, M3] = ["a000000000000001", "b000000000000002", "c000000000000003"] as const;
 const [CLUSTER, LEASE, OTHER] = ["f00000000000000f", "694d0000000000aa", "694d0000000000ab"] as const;

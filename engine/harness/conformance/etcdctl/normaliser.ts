@@ -3,8 +3,8 @@
  * addresses and time-dependent values become placeholders, consistently throughout a session, and unordered output is
  * sorted.
  */
+import { positionalArgs } from "./arguments.ts";
 import { drawTable, readTable, TABLE } from "./table.ts";
-import { positionalArgs } from "./words.ts";
 
 export interface Names {
   /** Sixteen hexadecimal digits, like the member ids. */

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { toText } from "../../../systems/etcd/core/api/bytes.ts";
-import { type Release, RELEASES } from "../../../systems/etcd/core/releases.ts";
-import { SimulatedEnvironment } from "./world-bench.ts";
+import { type EtcdRelease, RELEASES } from "../../../systems/etcd/core/releases.ts";
+import { SimulatedEnvironment } from "./simulated-environment.ts";
 
-async function pasted(etcd: Release, text: string) {
+async function pasted(etcd: EtcdRelease, text: string) {
   const environment = await SimulatedEnvironment.start({ session: "pasted", etcd, members: 1 }, 1);
   const from = environment.now;
   environment.paste(0, text);

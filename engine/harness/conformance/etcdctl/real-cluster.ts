@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { present } from "../../../base/assert.ts";
 import { freePort, pause, until } from "../../loopback.ts";
-import { type SessionHead, SPARE } from "./bench.ts";
+import { type SessionHead, SPARE } from "./environment.ts";
 import type { Names } from "./normaliser.ts";
 
 const SETTLE_WITHIN_MS = 30_000;

@@ -4,11 +4,11 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { takeOption, twoAtOnce } from "../etcd/options.ts";
 import { releaseOf } from "../../../node/release.ts";
-import { RECORDINGS } from "../../recordings.ts";
 import { UsageError } from "../../../node/usage.ts";
-import { findTools, recordSession } from "./real-bench.ts";
+import { RECORDINGS } from "../../recordings.ts";
+import { takeOption, twoAtOnce } from "../etcd/options.ts";
+import { findTools, recordSession } from "./real-environment.ts";
 import { parseSession, sessionText } from "./session.ts";
 
 /** @returns the exit code */

@@ -1,10 +1,10 @@
 /** Runs an etcdctl session on a real or simulated cluster, to record its output or to compare it with a recording. */
-import { MS, type Micros, SECOND } from "../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../../../systems/etcd/core/api/bytes.ts";
-import type { SessionEnvironment, SessionHead } from "./bench.ts";
-import { type EtcdctlNormaliser, renormalised, withoutLog } from "./normaliser.ts";
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
-import { positionalArgs } from "./words.ts";
+import { positionalArgs } from "./arguments.ts";
+import type { SessionEnvironment, SessionHead } from "./environment.ts";
+import { type EtcdctlNormaliser, renormalised, withoutLog } from "./normaliser.ts";
 
 /** Text that is not UTF-8 is in base64; a long input is a repeated word. */
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };

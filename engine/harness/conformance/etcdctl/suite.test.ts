@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { withoutHelp } from "./session.ts";
 import { etcdctlSuite } from "./suite.ts";
 
 describe("sessions of a real etcdctl", () => {
-  it.each(recordingsThatHold("etcdctl"))("%s comes out the same", async (name, text) => {
+  it.each(requiredRecordings("etcdctl"))("%s comes out the same", async (name, text) => {
     expect(await etcdctlSuite.run(name, text)).toBeNull();
   });
 });

@@ -1,8 +1,8 @@
 /** The `etcdctl` conformance suite: replays recorded sessions on a simulated cluster of one or three members. */
 import type { Suite } from "../suite.ts";
 import { EtcdctlNormaliser } from "./normaliser.ts";
-import { consolesFor, parseSession, replaySession, type EtcdctlSession } from "./session.ts";
-import { SimulatedEnvironment } from "./world-bench.ts";
+import { consolesFor, type EtcdctlSession, parseSession, replaySession } from "./session.ts";
+import { SimulatedEnvironment } from "./simulated-environment.ts";
 
 export const etcdctlSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),

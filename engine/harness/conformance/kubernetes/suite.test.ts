@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { kubernetesSuite } from "./suite.ts";
 
-const RECORDED = recordingsThatHold("kubernetes");
+const RECORDED = requiredRecordings("kubernetes");
 
 describe("the kubernetes suite", () => {
   it.each(RECORDED)("%s: comes out as with the real server and client-go", async (name, text) => {

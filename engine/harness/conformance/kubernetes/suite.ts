@@ -5,9 +5,9 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
-import { type ElectorAction, simulateElector } from "./own-elector.ts";
-import { simulatedResponses } from "./own-server.ts";
 import type { ElectorLine, KubeLine } from "./recording.ts";
+import { type ElectorAction, simulateElector } from "./simulated-elector.ts";
+import { simulatedResponses } from "./simulated-server.ts";
 
 export const kubernetesSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),

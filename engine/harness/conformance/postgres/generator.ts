@@ -5,8 +5,8 @@
  */
 import { type Rng, rngFor } from "../../../base/rng.ts";
 import { ROW_MODES } from "../../../systems/postgres/core/modes.ts";
-import { SimulatedPostgres } from "./model.ts";
-import type { StepOutcome, Setup, PostgresStep } from "./trace.ts";
+import { SimulatedPostgres } from "./simulated.ts";
+import type { PostgresStep, Setup, StepOutcome } from "./trace.ts";
 
 export interface PostgresProgram {
   readonly setup: Setup;

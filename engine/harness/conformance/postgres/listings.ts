@@ -8,12 +8,12 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import crossSpawn from "cross-spawn";
-import { type Declared, DECLARED } from "../../../labs/catalog.ts";
+import { DECLARED, type DeclaredProgram } from "../../../labs/catalog.ts";
 import { who } from "../../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../../labs/stories/postgres.ts";
-import { runLabStory } from "../../../verify/lab-story.ts";
 import { PROGRAMS } from "../../../labs/systems.ts";
 import { preparing } from "../../../systems/postgres/system.ts";
+import { runLabStory } from "../../../verify/lab-story.ts";
 import { listingSource } from "../../listing-files.ts";
 import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
@@ -62,7 +62,7 @@ export async function runListings(cluster: RealPostgresCluster, server: Installe
   return failed === 0 ? 0 : 1;
 }
 
-function inLab({ id }: Declared, hasPool: boolean): Ending {
+function inLab({ id }: DeclaredProgram, hasPool: boolean): Ending {
   const lab = sqlLab(id, [who(0), who(0.5)], { pool: hasPool ? "transaction" : "none" });
   const { row, overlaps, believed } = runLabStory(sqlCase(id, lab, [], 20, [])).view;
   return row
@@ -83,7 +83,7 @@ type Client = ReturnType<typeof start>;
 
 async function onServer(
   cluster: RealPostgresCluster,
-  { id, lock, params }: Declared,
+  { id, lock, params }: DeclaredProgram,
   hasPool: boolean,
   begin: (env: Record<string, string>) => Client,
 ): Promise<Ending> {

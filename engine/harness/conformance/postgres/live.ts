@@ -5,11 +5,11 @@ import { findServer, type Installed } from "../real-system.ts";
 import type { TraceLine } from "../trace-lines.ts";
 import { type PostgresProgram, randomProgram } from "./generator.ts";
 import { pgbouncerRelease, REAL_POSTGRES } from "./installed.ts";
-import { SimulatedPostgres } from "./model.ts";
 import { RealPostgresCluster } from "./real-cluster.ts";
 import { PostgresRecorder } from "./recorder.ts";
-import { differenceOf, describeStep } from "./suite.ts";
-import type { Setup, PostgresStep } from "./trace.ts";
+import { SimulatedPostgres } from "./simulated.ts";
+import { describeStep, differenceOf } from "./suite.ts";
+import type { PostgresStep, Setup } from "./trace.ts";
 
 /** On a busy machine, lock_timeout occasionally fires before the deadlock check. */
 const TRIES = 3;

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { textOf } from "../trace-lines.ts";
 import { randomProgram } from "./generator.ts";
 import { postgresSuite } from "./suite.ts";
 
-it.each(recordingsThatHold("postgres"))("%s: answers and waits as the real server did", async (name, text) => {
+it.each(requiredRecordings("postgres"))("%s: answers and waits as the real server did", async (name, text) => {
   expect(await postgresSuite.run(name, text)).toBeNull();
 });
 

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";
-import { SimulatedPostgres } from "./model.ts";
-import type { StepOutcome, Setup, PostgresStep } from "./trace.ts";
+import { SimulatedPostgres } from "./simulated.ts";
+import type { PostgresStep, Setup, StepOutcome } from "./trace.ts";
 
 export const postgresSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),

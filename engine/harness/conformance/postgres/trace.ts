@@ -1,7 +1,7 @@
 /** The format of PostgreSQL recordings: steps, each with its outcome once the servers are idle. */
 import { SIMULATION_NOTICE } from "../../../systems/postgres/core/errors.ts";
 import type { PoolConfig } from "../../../systems/postgres/core/pool.ts";
-import type { Answer, Notice, Result } from "../../../systems/postgres/core/protocol.ts";
+import type { PgNotice, PgResponse, PgResult } from "../../../systems/postgres/core/protocol.ts";
 
 export type PostgresNode = "main" | "replica";
 
@@ -24,7 +24,7 @@ export type PostgresStep =
 
 export interface StepOutcome {
   /** The responses, by connection. */
-  readonly heard: Readonly<Record<string, readonly Answer[]>>;
+  readonly heard: Readonly<Record<string, readonly PgResponse[]>>;
   /**
    * For each session on the primary, what it waits for or else its state, sorted. `queued` is a client that waits for
    * the pool.
@@ -38,7 +38,7 @@ export const OBSERVER = "observer";
 export const ACTIVITY =
   "SELECT pid, state, wait_event_type, wait_event FROM pg_stat_activity WHERE pid <> pg_backend_pid()";
 
-export function sessionsIn({ rows = [] }: Result, queued: number): string[] {
+export function sessionsIn({ rows = [] }: PgResult, queued: number): string[] {
   const states = rows.map(([, state, type, event]) =>
     type === "Lock" || event === "SyncRep" || event === "PgSleep" ? `waits: ${event}` : String(state),
   );
@@ -53,7 +53,7 @@ export class PostgresNormaliser {
   readonly #pids: string[] = [];
 
   heard(heard: StepOutcome["heard"]): StepOutcome["heard"] {
-    const normalise = (answer: Answer): Answer => ({
+    const normalise = (answer: PgResponse): PgResponse => ({
       ...answer,
       said: answer.said
         .filter((one) => !("code" in one) || one.code !== SIMULATION_NOTICE)
@@ -66,7 +66,7 @@ export class PostgresNormaliser {
     );
   }
 
-  #result(result: Result): Result {
+  #result(result: PgResult): PgResult {
     const isPid = (i: number): boolean => result.columns?.[i]?.[0].includes("pid") === true;
     const rows = result.rows?.map((row) =>
       row.map((value, i) => (value !== null && isPid(i) ? value.replaceAll(/\d+/g, this.#pid) : value)),
@@ -74,7 +74,7 @@ export class PostgresNormaliser {
     return { ...result, ...(rows && { rows }) };
   }
 
-  #notice(notice: Notice): Notice {
+  #notice(notice: PgNotice): PgNotice {
     if (notice.code !== "40P01") return notice;
     const detail =
       notice.detail

@@ -4,10 +4,10 @@
  */
 import { connect, type Socket } from "node:net";
 import {
-  type Answer,
   errorIn,
-  type Notice,
-  type Result,
+  type PgNotice,
+  type PgResponse,
+  type PgResult,
   resultIn,
   type TextRow,
 } from "../../../systems/postgres/core/protocol.ts";
@@ -47,14 +47,14 @@ function frame(kind: string, ...parts: readonly Buffer[]): Buffer {
 
 export class PostgresConnection {
   /** Responses that no caller was waiting for. */
-  readonly answers: Answer[] = [];
+  readonly answers: PgResponse[] = [];
   readonly port: number;
   readonly #socket: Socket;
   #unread = Buffer.alloc(0);
   #key: Buffer = Buffer.alloc(0);
-  #responseParts: (Result | Notice)[] = [];
-  #table: { columns: NonNullable<Result["columns"]>; rows: TextRow[] } | null = null;
-  #awaited: ((answer: Answer) => void) | null = null;
+  #responseParts: (PgResult | PgNotice)[] = [];
+  #table: { columns: NonNullable<PgResult["columns"]>; rows: TextRow[] } | null = null;
+  #awaited: ((answer: PgResponse) => void) | null = null;
 
   private constructor(port: number) {
     this.port = port;
@@ -84,7 +84,7 @@ export class PostgresConnection {
   }
 
   /** Runs one of the recorder's own queries, and throws if it fails. */
-  async queryOrThrow(sql: string): Promise<Result> {
+  async queryOrThrow(sql: string): Promise<PgResult> {
     if (!this.isOpen) throw new Error("the connection has ended");
     this.send(sql);
     return resultIn(await this.#next()) ?? { tag: "" };
@@ -105,8 +105,8 @@ export class PostgresConnection {
     this.#socket.destroy();
   }
 
-  async #next(): Promise<Answer> {
-    const answer = await new Promise<Answer>((resolve) => (this.#awaited = resolve));
+  async #next(): Promise<PgResponse> {
+    const answer = await new Promise<PgResponse>((resolve) => (this.#awaited = resolve));
     if (answer.status === null || errorIn(answer) !== undefined)
       throw new Error(errorIn(answer)?.message ?? "the connection has ended");
     return answer;
@@ -128,10 +128,10 @@ export class PostgresConnection {
     if (kind === "C") this.#responseParts.push({ tag: body.subarray(0, -1).toString(), ...this.#table });
     if (kind === "E" || kind === "N") this.#responseParts.push(noticeIn(body));
     if (kind === "C" || kind === "E") this.#table = null;
-    if (kind === "Z") this.#answer(body.toString() as Answer["status"]);
+    if (kind === "Z") this.#answer(body.toString() as PgResponse["status"]);
   }
 
-  #answer(status: Answer["status"]): void {
+  #answer(status: PgResponse["status"]): void {
     const answer = { said: this.#responseParts, status };
     if (this.#awaited === null) this.answers.push(answer);
     else this.#awaited(answer);
@@ -159,7 +159,7 @@ function rowIn(body: Buffer): TextRow {
   });
 }
 
-function noticeIn(body: Buffer): Notice {
+function noticeIn(body: Buffer): PgNotice {
   const fields = new Map(
     body
       .toString()
@@ -170,7 +170,7 @@ function noticeIn(body: Buffer): Notice {
     fields.get(letter),
   );
   return {
-    severity: severity as Notice["severity"],
+    severity: severity as PgNotice["severity"],
     code,
     message,
     ...(detail !== undefined && { detail }),

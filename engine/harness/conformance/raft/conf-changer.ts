@@ -1,15 +1,20 @@
 /** Runs the transcripts that test configuration changes without a cluster (FORMAT.md §8). */
-import type { ConfChangeRule, Members } from "../../../raft/configuration.ts";
-import { changeSimply, ConfChangeRefused, enterJoint, leaveJoint, NO_MEMBERS } from "../../../raft/configuration.ts";
 import { byLengthThenUnits } from "../../../base/compare.ts";
-import type { Progress } from "../../../raft/progress.ts";
-import { newProgress, viewOf } from "../../../raft/progress.ts";
+import {
+  changeSimply,
+  ConfChangeRefused,
+  type ConfChangeRule,
+  enterJoint,
+  leaveJoint,
+  type Membership,
+  NO_MEMBERS,
+} from "../../../raft/configuration.ts";
+import { newProgress, type Progress, viewOf } from "../../../raft/progress.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { decimal, describeConf, describeProgress } from "./print.ts";
 import { parseSteps } from "./steps.ts";
 import { CommandError } from "./storage.ts";
-import type { TranscriptCommand } from "./transcript.ts";
-import { boolean, single, TranscriptError } from "./transcript.ts";
+import { boolean, single, type TranscriptCommand, TranscriptError } from "./transcript.ts";
 
 const REFUSALS: Readonly<Record<ConfChangeRule, string>> = {
   "simple-in-joint": "can't apply simple config change in joint config",
@@ -24,7 +29,7 @@ const REFUSALS: Readonly<Record<ConfChangeRule, string>> = {
 const INFLIGHT = { maxInflightMessages: 10, maxInflightBytes: Number.POSITIVE_INFINITY };
 
 export class ConfChanger {
-  #members: Members = NO_MEMBERS;
+  #members: Membership = NO_MEMBERS;
   #lastIndex = 0;
 
   run(command: TranscriptCommand): string {

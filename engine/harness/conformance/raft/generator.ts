@@ -120,7 +120,7 @@ class Interaction {
   }
 
   #percent(rng: number): boolean {
-    return this.#rng.rng(rng * 10_000);
+    return this.#rng.withProbability(rng * 10_000);
   }
 
   #id(): number {

@@ -5,18 +5,17 @@
  * list. Nothing happens without a command.
  */
 import { rngFor } from "../../../base/rng.ts";
-import type { ConfChange, Transition } from "../../../raft/conf-change.ts";
-import { confChangeProposal, decodeConfChange } from "../../../raft/conf-change.ts";
+import {
+  type ConfChange,
+  confChangeProposal,
+  type ConfTransition,
+  decodeConfChange,
+} from "../../../raft/conf-change.ts";
 import { isVoter } from "../../../raft/configuration.ts";
-import type { Input, Peer, Persist, Ready, StepError } from "../../../raft/peer.ts";
-import { createPeer } from "../../../raft/peer.ts";
-import type { Entry, HardState, NodeId, Snapshot } from "../../../raft/types.ts";
-import { nodeId } from "../../../raft/types.ts";
-import type { Level } from "./log-lines.ts";
-import { LEVELS, logLines } from "./log-lines.ts";
-import type { NodeOptions } from "./node-options.ts";
-import { nodeOptions } from "./node-options.ts";
-import type { InteractionMessage } from "./print.ts";
+import { createPeer, type Peer, type Persist, type RaftInput, type Ready, type StepError } from "../../../raft/peer.ts";
+import { type HardState, type LogEntry, type NodeId, nodeId, type Snapshot } from "../../../raft/types.ts";
+import { type Level, LEVELS, logLines } from "./log-lines.ts";
+import { type NodeOptions, nodeOptions } from "./node-options.ts";
 import {
   decimal,
   describeEntry,
@@ -25,14 +24,22 @@ import {
   describeRole,
   describeWire,
   describeWork,
+  type InteractionMessage,
   MESSAGE_TYPES,
   responsesOf,
   wireType,
 } from "./print.ts";
 import { parseSteps, unsigned } from "./steps.ts";
 import { CommandError, EMPTY_SNAPSHOT, MemoryStorage } from "./storage.ts";
-import type { Argument, TranscriptCommand } from "./transcript.ts";
-import { boolean, integer, memberId, single, TranscriptError } from "./transcript.ts";
+import {
+  type Argument,
+  boolean,
+  integer,
+  memberId,
+  single,
+  type TranscriptCommand,
+  TranscriptError,
+} from "./transcript.ts";
 
 const ELECTION_TICKS = 3;
 const HEARTBEAT_TICKS = 1;
@@ -199,7 +206,7 @@ export class Interaction {
     this.#nodes.push({ id, peer, storage, asyncStorage, appendWork: [], applyWork: [], history });
   }
 
-  #input(node: Node, input: Input): void {
+  #input(node: Node, input: RaftInput): void {
     const refusal = node.peer.step(input);
     if (refusal !== undefined) throw new CommandError(errorText(refusal));
   }
@@ -214,7 +221,7 @@ export class Interaction {
 
   #proposeConfChange(args: readonly Argument[], input: string): void {
     let old = false;
-    let transition: Transition = "auto";
+    let transition: ConfTransition = "auto";
     for (const arg of args.slice(1)) {
       if (arg.key === "v1") old = boolean(single(arg), "v1");
       else if (arg.key === "transition") transition = transitionOf(single(arg));
@@ -301,7 +308,7 @@ export class Interaction {
   }
 
   /** The state machine's state is the concatenated text of all applied entries. */
-  #applyEntries(node: Node, entries: readonly Entry[]): void {
+  #applyEntries(node: Node, entries: readonly LogEntry[]): void {
     for (const { term, index, type, data } of entries) {
       const before = node.history.at(-1) ?? EMPTY_SNAPSHOT;
       let conf = before.conf;
@@ -540,7 +547,7 @@ function levelOf(text: string | undefined): Level {
   return level;
 }
 
-function transitionOf(text: string): Transition {
+function transitionOf(text: string): ConfTransition {
   if (text === "auto" || text === "implicit" || text === "explicit") return text;
   throw new CommandError(`unknown transition ${text}`);
 }

@@ -1,21 +1,29 @@
 /** Formats messages, Ready structs and peer state as go.etcd.io/raft prints them (FORMAT.md §4). */
 import { unreachable } from "../../../base/assert.ts";
-import { fromArray } from "../../../systems/etcd/core/api/bytes.ts";
-import { quoteBytes } from "../../../systems/etcd/core/go/quote.ts";
-import type { ConfChange, ConfOperation } from "../../../raft/conf-change.ts";
-import { decodeConfChange } from "../../../raft/conf-change.ts";
+import { type ConfChange, type ConfOperation, decodeConfChange } from "../../../raft/conf-change.ts";
 import { isJoint } from "../../../raft/configuration.ts";
 import type { ProgressState, ProgressView } from "../../../raft/events.ts";
-import type { Persist, ReadState, Ready, Written } from "../../../raft/peer.ts";
-import type { ConfState, Entry, EntryType, HardState, Message, NodeId, Role, Snapshot } from "../../../raft/types.ts";
+import type { Persist, ReadState, Ready, WriteReport } from "../../../raft/peer.ts";
+import type {
+  ConfState,
+  EntryType,
+  HardState,
+  LogEntry,
+  Message,
+  NodeId,
+  RaftRole,
+  Snapshot,
+} from "../../../raft/types.ts";
+import { fromArray } from "../../../systems/etcd/core/api/bytes.ts";
+import { quoteBytes } from "../../../systems/etcd/core/go/quote.ts";
 
 /** A message in an interaction test: between peers, or between a node and its storage threads. */
 export type InteractionMessage =
   | { readonly kind: "peer"; readonly message: Message }
   | { readonly kind: "append"; readonly from: NodeId; readonly persist: Persist }
-  | { readonly kind: "append-done"; readonly to: NodeId; readonly written: Written }
-  | { readonly kind: "apply"; readonly from: NodeId; readonly entries: readonly Entry[] }
-  | { readonly kind: "apply-done"; readonly to: NodeId; readonly entries: readonly Entry[] };
+  | { readonly kind: "append-done"; readonly to: NodeId; readonly written: WriteReport }
+  | { readonly kind: "apply"; readonly from: NodeId; readonly entries: readonly LogEntry[] }
+  | { readonly kind: "apply-done"; readonly to: NodeId; readonly entries: readonly LogEntry[] };
 
 export const APPEND_THREAD = "AppendThread";
 export const APPLY_THREAD = "ApplyThread";
@@ -253,7 +261,7 @@ function line(fields: Fields): string {
   return text;
 }
 
-export function describeEntry(entry: Entry): string {
+export function describeEntry(entry: LogEntry): string {
   const payload = entry.type === "normal" ? quoted(entry.data) : describeSteps(entry.type, entry.data);
   return `${entry.term}/${entry.index} ${entryType(entry.type)}${payload === "" ? "" : ` ${payload}`}`;
 }
@@ -340,14 +348,14 @@ export function describeProgress(progress: ProgressView): string {
   return text;
 }
 
-const STATES: Readonly<Record<Role, string>> = {
+const STATES: Readonly<Record<RaftRole, string>> = {
   follower: "StateFollower",
   candidate: "StateCandidate",
   leader: "StateLeader",
   "pre-candidate": "StatePreCandidate",
 };
 
-export function describeRole(role: Role): string {
+export function describeRole(role: RaftRole): string {
   return STATES[role];
 }
 

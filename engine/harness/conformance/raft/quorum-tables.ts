@@ -1,10 +1,8 @@
 /** Runs the transcripts that test majority and joint quorums (FORMAT.md §7). */
 import { byLengthThenUnits } from "../../../base/compare.ts";
 import { jointCommittedIndex, jointVoteResult } from "../../../raft/quorum.ts";
-import type { Index, NodeId } from "../../../raft/types.ts";
-import { nodeId } from "../../../raft/types.ts";
-import type { Argument, TranscriptCommand } from "./transcript.ts";
-import { integer, memberId, TranscriptError } from "./transcript.ts";
+import { type LogIndex, type NodeId, nodeId } from "../../../raft/types.ts";
+import { type Argument, integer, memberId, type TranscriptCommand, TranscriptError } from "./transcript.ts";
 
 /** The distinct voters of one majority configuration. */
 type Half = readonly NodeId[];
@@ -25,9 +23,9 @@ export class QuorumTables {
     return `${words[jointVoteResult(incoming, outgoing, votes)]}\n`;
   }
 
-  #committed(incoming: Half, outgoing: Half, acks: ReadonlyMap<NodeId, Index> | string): string {
+  #committed(incoming: Half, outgoing: Half, acks: ReadonlyMap<NodeId, LogIndex> | string): string {
     if (typeof acks === "string") return acks;
-    const matches = (half: Half): { readonly match: Index }[] => half.map((id) => ({ match: acks.get(id) ?? 0 }));
+    const matches = (half: Half): { readonly match: LogIndex }[] => half.map((id) => ({ match: acks.get(id) ?? 0 }));
     const index = jointCommittedIndex(matches(incoming), matches(outgoing));
     const voters = [...new Set([...incoming, ...outgoing])].sort(byLengthThenUnits);
     return `${table(voters, acks)}${index === Number.POSITIVE_INFINITY ? "∞" : index}\n`;
@@ -35,10 +33,10 @@ export class QuorumTables {
 }
 
 /** Draws a bar for each voter, whose length is the number of voters that acknowledged a lower index. */
-function table(voters: Half, acks: ReadonlyMap<NodeId, Index>): string {
+function table(voters: Half, acks: ReadonlyMap<NodeId, LogIndex>): string {
   const n = voters.length;
   if (n === 0) return "<empty majority quorum>";
-  const indexOfVoter = (id: NodeId): Index => acks.get(id) ?? 0;
+  const indexOfVoter = (id: NodeId): LogIndex => acks.get(id) ?? 0;
   const ranked = [...voters].sort((a, b) => indexOfVoter(a) - indexOfVoter(b) || byLengthThenUnits(a, b));
   const bars = new Map<NodeId, number>();
   let bar = 0;
@@ -94,6 +92,6 @@ function voteOf(text: string): boolean {
   throw new TranscriptError(`a vote is y, n or _, not ${text}`);
 }
 
-function indexOf(text: string): Index {
+function indexOf(text: string): LogIndex {
   return integer(text, "an index");
 }

@@ -3,7 +3,7 @@
  * compacted entry (FORMAT.md §2).
  */
 import { NO_CONF } from "../../../raft/configuration.ts";
-import type { Entry, EntryId, HardState, Index, Snapshot } from "../../../raft/types.ts";
+import type { EntryId, HardState, LogEntry, LogIndex, Snapshot } from "../../../raft/types.ts";
 import { TranscriptError } from "./transcript.ts";
 
 /** A command failed. The message becomes part of its output. */
@@ -17,22 +17,22 @@ export class MemoryStorage {
   hardState: HardState = { term: 0, vote: null, commit: 0 };
   snapshot: Snapshot = EMPTY_SNAPSHOT;
   #dummy: EntryId = { term: 0, index: 0 };
-  #entries: readonly Entry[] = [];
+  #entries: readonly LogEntry[] = [];
 
-  get entries(): readonly Entry[] {
+  get entries(): readonly LogEntry[] {
     return this.#entries;
   }
 
-  get firstIndex(): Index {
+  get firstIndex(): LogIndex {
     return this.#dummy.index + 1;
   }
 
-  get lastIndex(): Index {
+  get lastIndex(): LogIndex {
     return this.#dummy.index + this.#entries.length;
   }
 
   /** Skips compacted entries, and overwrites the log from the first new entry on. */
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly LogEntry[]): void {
     const fresh = entries.filter((entry) => entry.index > this.#dummy.index);
     const first = fresh[0];
     if (first === undefined) return;
@@ -50,7 +50,7 @@ export class MemoryStorage {
     this.#entries = [];
   }
 
-  compact(index: Index): void {
+  compact(index: LogIndex): void {
     if (index <= this.#dummy.index) throw new CommandError("requested index is unavailable due to compaction");
     const entry = this.#entries[index - this.firstIndex];
     if (entry === undefined)

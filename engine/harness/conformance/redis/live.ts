@@ -6,10 +6,10 @@
 import { MS } from "../../../base/units.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import { pause } from "../../loopback.ts";
+import { ServerProcess } from "../../server-process.ts";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import type { Installed } from "../real-system.ts";
-import { ServerProcess } from "../../server-process.ts";
-import { repliesMatch } from "./alike.ts";
+import { repliesMatch } from "./compare.ts";
 import { RedisGenerator } from "./generator.ts";
 import { REAL_REDIS } from "./installed.ts";
 import { RealRedisConnection, startServer } from "./real-server.ts";

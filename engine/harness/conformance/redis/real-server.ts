@@ -5,9 +5,9 @@ import { Buffer } from "node:buffer";
 import { connect, type Socket } from "node:net";
 import { encodeCommand } from "../../../systems/redis/core/bytes.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
-import type { Reply } from "../../../systems/redis/core/reply.ts";
-import type { Installed } from "../real-system.ts";
+import type { RedisReply } from "../../../systems/redis/core/reply.ts";
 import type { ServerProcess } from "../../server-process.ts";
+import type { Installed } from "../real-system.ts";
 
 const ANSWER_WITHIN_MS = 10_000;
 
@@ -23,7 +23,7 @@ export function startServer(server: ServerProcess, { path }: Installed, options:
 }
 
 /** Sends one command on a new connection. */
-export async function ask(port: number, args: readonly string[]): Promise<Reply | null> {
+export async function ask(port: number, args: readonly string[]): Promise<RedisReply | null> {
   const connection = await RealRedisConnection.open(port);
   return connection.command(args).finally(() => connection.close());
 }
@@ -31,7 +31,7 @@ export async function ask(port: number, args: readonly string[]): Promise<Reply 
 export class RealRedisConnection {
   readonly #socket: Socket;
   #buffer = "";
-  readonly #waiting: ((reply: Reply | null) => void)[] = [];
+  readonly #waiting: ((reply: RedisReply | null) => void)[] = [];
   readonly pushes: Push[] = [];
 
   private constructor(socket: Socket) {
@@ -56,7 +56,7 @@ export class RealRedisConnection {
   }
 
   /** Null if the connection closes first. A timeout closes the connection, so this never hangs. */
-  command(args: readonly string[], withinMs = ANSWER_WITHIN_MS): Promise<Reply | null> {
+  command(args: readonly string[], withinMs = ANSWER_WITHIN_MS): Promise<RedisReply | null> {
     if (this.#socket.destroyed) return Promise.resolve(null);
     return new Promise((resolve) => {
       const timer = setTimeout(() => this.close(), withinMs);
@@ -85,12 +85,12 @@ export class RealRedisConnection {
   }
 }
 
-function wordOf(item: Reply): Push[number] {
+function wordOf(item: RedisReply): Push[number] {
   if (item.type === "array") return item.items.map((one) => String(wordOf(one)));
   return "value" in item ? String(item.value) : null;
 }
 
-function readReply(text: string, at: number): { readonly reply: Reply; readonly end: number } | null {
+function readReply(text: string, at: number): { readonly reply: RedisReply; readonly end: number } | null {
   const line = text.indexOf("\r\n", at);
   if (line < 0) return null;
   const head = text.slice(at + 1, line);
@@ -111,7 +111,7 @@ function readReply(text: string, at: number): { readonly reply: Reply; readonly 
     case "*": {
       const count = Number(head);
       if (count < 0) return { reply: { type: "nilarray" }, end };
-      const items: Reply[] = [];
+      const items: RedisReply[] = [];
       let next = end;
       for (let i = 0; i < count; i += 1) {
         const item = readReply(text, next);

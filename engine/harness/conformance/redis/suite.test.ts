@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { redisSuite } from "./suite.ts";
 
 const line = (value: object): string => JSON.stringify(value);
@@ -9,7 +9,7 @@ const cmd = (i: number, args: readonly string[], reply: object): string =>
   line({ i, op: "cmd", conn: "A", args, reply });
 
 describe("the redis suite", () => {
-  it.each(recordingsThatHold("redis"))("%s: answers as the real server did", async (name, text) => {
+  it.each(requiredRecordings("redis"))("%s: answers as the real server did", async (name, text) => {
     expect(await redisSuite.run(name, text)).toBeNull();
   });
 

@@ -8,15 +8,24 @@
 import { present } from "../../../base/assert.ts";
 import { flatten } from "../../../base/spliced-bytes.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import type { Reply } from "../../../systems/redis/core/reply.ts";
-import type { ClientCommand, Push, ServerMessage } from "../../../systems/redis/core/protocol.ts";
-import type { RedisPeer, RedisServerConfig } from "../../../systems/redis/core/config.ts";
-import { RedisServer } from "../../../systems/redis/core/server.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
-import type { ConnectionId, DiskFile, Env, Input, Out, Process, ProcessSpec, Stamp } from "../../../sim/process.ts";
+import type {
+  ConnectionId,
+  DiskFile,
+  Env,
+  Out,
+  Process,
+  ProcessInput,
+  ProcessSpec,
+  Stamp,
+} from "../../../sim/process.ts";
 import { World } from "../../../sim/world.ts";
+import type { RedisPeer, RedisServerConfig } from "../../../systems/redis/core/config.ts";
+import type { ClientCommand, Push, RedisServerMessage } from "../../../systems/redis/core/protocol.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
+import type { RedisReply } from "../../../systems/redis/core/reply.ts";
+import { RedisServer } from "../../../systems/redis/core/server.ts";
 
 /** The limit for one reply, in virtual time. */
 const ANSWER_WITHIN: Micros = 3_600 * SECOND;
@@ -29,7 +38,7 @@ interface Connection {
   open: boolean;
   closed: boolean;
   sent: number;
-  reply: Reply | null;
+  reply: RedisReply | null;
 }
 
 /** The process that owns the trace's connections. It sends queued commands and collects the replies. */
@@ -42,14 +51,14 @@ class ClientProcess implements Process {
     this.connections = connections;
   }
 
-  step(input: Input): void {
+  step(input: ProcessInput): void {
     if (input.type !== "connected" && input.type !== "received" && input.type !== "closed") return;
     const connection = this.connections.get(input.connection);
     if (connection === undefined) return;
     if (input.type === "connected") connection.open = true;
     else if (input.type === "closed") connection.closed = true;
     else {
-      const message = input.data as ServerMessage;
+      const message = input.data as RedisServerMessage;
       if (message.type === "push") connection.pushes.push(message.message);
       else if (message.n === connection.sent) connection.reply = message.reply;
     }
@@ -92,7 +101,7 @@ class PersistentServer implements Process {
     this.#server = new RedisServer(config, { ...env, out: kept });
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     if (input.type !== "boot") return this.#server.step(input, stamp);
     const files: DiskFile[] = [...this.#files].map(([name, bytes]) => ({ name, bytes }));
     this.#server.step({ ...input, files }, stamp);
@@ -157,7 +166,7 @@ export class TraceWorld {
   }
 
   /** Sends one command and advances time until its reply. Null if the connection closes first. */
-  command(name: string, args: readonly string[]): Reply | null {
+  command(name: string, args: readonly string[]): RedisReply | null {
     const connection = this.#connection(name);
     connection.sent += 1;
     connection.reply = null;
@@ -239,7 +248,7 @@ export class TraceWorld {
     if (refusal !== null) throw new Error(`${JSON.stringify(command)} was refused: ${JSON.stringify(refusal)}`);
   }
 
-  #ask(node: string, args: readonly string[]): Reply | null {
+  #ask(node: string, args: readonly string[]): RedisReply | null {
     this.open("\0ask", node);
     const reply = this.command("\0ask", args);
     this.close("\0ask");

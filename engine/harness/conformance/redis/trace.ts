@@ -1,9 +1,9 @@
 /** The format of Redis traces and their replies (engine/harness/recordings/README.md). */
 import { Buffer } from "node:buffer";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
-import type { Reply } from "../../../systems/redis/core/reply.ts";
+import type { RedisReply } from "../../../systems/redis/core/reply.ts";
 
-type WantedReply = Reply | { readonly type: "int"; readonly between: readonly [low: number, high: number] };
+type WantedReply = RedisReply | { readonly type: "int"; readonly between: readonly [low: number, high: number] };
 
 export type RedisLine = { readonly i: number } & (
   | { readonly op: "case"; readonly server?: string; readonly conf?: readonly string[] }
@@ -29,20 +29,21 @@ function toText(bytes: string): string {
 }
 
 /** Decodes the reply's bytes as text, as the recorder does. */
-export function readable(reply: Reply): Reply {
+export function readable(reply: RedisReply): RedisReply {
   if (reply.type === "array") return { ...reply, items: reply.items.map(readable) };
   return "value" in reply && typeof reply.value === "string"
-    ? ({ ...reply, value: toText(reply.value) } as Reply)
+    ? ({ ...reply, value: toText(reply.value) } as RedisReply)
     : reply;
 }
 
-export function matches(wanted: WantedReply, got: Reply): boolean {
+export function matches(wanted: WantedReply, got: RedisReply): boolean {
   if (wanted.type !== got.type) return false;
   if ("between" in wanted)
     return got.type === "int" && got.value >= wanted.between[0] && got.value <= wanted.between[1];
   if (wanted.type === "array" && got.type === "array")
     return (
-      wanted.items.length === got.items.length && wanted.items.every((item, i) => matches(item, got.items[i] as Reply))
+      wanted.items.length === got.items.length &&
+      wanted.items.every((item, i) => matches(item, got.items[i] as RedisReply))
     );
   return !("value" in wanted) || ("value" in got && wanted.value === got.value);
 }
@@ -62,7 +63,7 @@ export class ClientIds {
     return args.map((word) => this.#ids.get(word) ?? word);
   }
 
-  noteReply(conn: string, args: readonly string[], reply: Reply | null): void {
+  noteReply(conn: string, args: readonly string[], reply: RedisReply | null): void {
     if (reply?.type === "int" && args.join(" ") === "CLIENT ID") this.#ids.set(`$id:${conn}`, String(reply.value));
   }
 }

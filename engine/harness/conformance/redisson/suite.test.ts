@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { redissonSuite } from "./suite.ts";
 
-const RECORDED = recordingsThatHold("redisson");
+const RECORDED = requiredRecordings("redisson");
 
 describe("the redisson suite", () => {
   it.each(RECORDED)("%s: comes out as with the real library", async (name, text) => {

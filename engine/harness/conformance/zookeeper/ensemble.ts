@@ -3,17 +3,17 @@
  *
  * After each step, virtual time advances until the step's effects have reached every member and client.
  */
-import { MS, SECOND, type Micros } from "../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { Replica } from "../../../replica/replica.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
-import type { ConnectionId, Env, Input, Process, ProcessSpec } from "../../../sim/process.ts";
+import type { ConnectionId, Env, Process, ProcessInput, ProcessSpec } from "../../../sim/process.ts";
 import { World } from "../../../sim/world.ts";
-import type { Call, Credentials, ToClient, ToServer } from "../../../systems/zookeeper/core/api.ts";
+import type { ToClient, ToServer, ZkCall, ZkCredentials } from "../../../systems/zookeeper/core/api.ts";
+import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
 import { DEFAULT_ZOOKEEPER } from "../../../systems/zookeeper/core/server.ts";
 import { ZooKeeperService } from "../../../systems/zookeeper/core/service.ts";
-import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
 
 /** Long enough for a request to be committed and for all members to learn of it. */
 const SETTLE: Micros = 10 * MS;
@@ -23,7 +23,7 @@ export type Packet = ToClient & { readonly type: "reply" | "event" };
 
 export interface Hello {
   readonly timeout: Micros;
-  readonly session: Credentials | null;
+  readonly session: ZkCredentials | null;
 }
 
 /** One client of the trace: its connection, its pings and the packets it has received. */
@@ -51,7 +51,7 @@ class ClientProcess implements Process {
     this.#env.out.open(this.connection, member);
   }
 
-  request(call: Call): number {
+  request(call: ZkCall): number {
     this.#xid += 1;
     if (this.connection !== null) this.#transmit({ type: "request", xid: this.#xid, call });
     return this.#xid;
@@ -64,7 +64,7 @@ class ClientProcess implements Process {
     this.stalled = false;
   }
 
-  step(input: Input, { awake }: { readonly awake: Micros }): void {
+  step(input: ProcessInput, { awake }: { readonly awake: Micros }): void {
     if (input.type === "wake") return this.#ping(awake);
     if (!("connection" in input) || input.connection !== this.connection) return;
     if (input.type === "connected" && this.greeting !== null) this.#transmit(this.greeting);
@@ -163,7 +163,7 @@ export class Ensemble {
   }
 
   /** Retries until a member accepts the client. */
-  connect(client: string, timeout: Micros, session: Credentials | null): Hello {
+  connect(client: string, timeout: Micros, session: ZkCredentials | null): Hello {
     const wire = this.wire(client);
     const at = this.#clients.indexOf(`client ${client}` as ProcessId);
     const greeting: ToServer = { type: "connect", timeout, session, lastZxid: wire.lastZxid };
@@ -179,7 +179,7 @@ export class Ensemble {
   }
 
   /** Sends the calls and waits for their replies. Returns every packet that the client received, in order. */
-  exchange(client: string, calls: readonly Call[]): { readonly first: number; readonly packets: readonly Packet[] } {
+  exchange(client: string, calls: readonly ZkCall[]): { readonly first: number; readonly packets: readonly Packet[] } {
     const wire = this.wire(client);
     const xids = calls.map((call) => wire.request(call));
     const until = this.now + GIVE_UP;

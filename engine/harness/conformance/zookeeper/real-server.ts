@@ -3,10 +3,10 @@ import { Buffer } from "node:buffer";
 import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import type { Call, WatchEvent, WatchEventType } from "../../../systems/zookeeper/core/api.ts";
-import type { Installed } from "../real-system.ts";
+import type { WatchEvent, WatchEventType, ZkCall } from "../../../systems/zookeeper/core/api.ts";
 import type { ServerProcess } from "../../server-process.ts";
-import { errorName, JuteReader, requestOf, resultOf, type WireResult, JuteWriter } from "./wire.ts";
+import type { Installed } from "../real-system.ts";
+import { errorName, JuteReader, JuteWriter, requestOf, resultOf, type WireResult } from "./wire.ts";
 
 const MODE_WITHIN_MS = 400;
 const ANSWER_WITHIN_MS = 20_000;
@@ -73,7 +73,7 @@ export class RealZkConnection {
   #buffer = Buffer.alloc(0);
   #xid = 0;
   #pings: NodeJS.Timeout | undefined;
-  readonly #calls = new Map<number, Call>();
+  readonly #calls = new Map<number, ZkCall>();
   #packets: RealPacket[] = [];
   #onPacket: () => void = () => undefined;
   #hello: { readonly timeout: number; readonly session: RealSession } | null = null;
@@ -122,7 +122,9 @@ export class RealZkConnection {
   }
 
   /** Sends the calls, and returns all packets up to the last reply or the end of the connection. */
-  async exchange(calls: readonly Call[]): Promise<{ readonly first: number; readonly packets: readonly RealPacket[] }> {
+  async exchange(
+    calls: readonly ZkCall[],
+  ): Promise<{ readonly first: number; readonly packets: readonly RealPacket[] }> {
     const first = this.#xid + 1;
     for (const call of calls) {
       this.#xid += 1;

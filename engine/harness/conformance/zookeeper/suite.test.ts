@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recordingsThatHold } from "../../recordings.ts";
+import { requiredRecordings } from "../../recordings.ts";
 import { runTrace } from "./suite.ts";
 
 const trace = (...lines: readonly object[]): string =>
@@ -8,7 +8,7 @@ const opened = { op: "open", client: "A", askedTimeout: 4000, timeout: 4000 };
 const create = { op: "request", client: "A", call: "create", args: ["/n", "v"] };
 
 describe("what a real ZooKeeper answered", () => {
-  it.each(recordingsThatHold("zookeeper"))("%s comes out the same with one member and with three", (_name, text) => {
+  it.each(requiredRecordings("zookeeper"))("%s comes out the same with one member and with three", (_name, text) => {
     expect(runTrace(text)).toBeNull();
   });
 });

@@ -3,12 +3,12 @@
  * members, and reports the lines that differ.
  */
 import { MS } from "../../../base/units.ts";
-import type { Credentials, Result, Stat, WatchEvent } from "../../../systems/zookeeper/core/api.ts";
-import type { Suite } from "../suite.ts";
-import { Ensemble, type Packet } from "./ensemble.ts";
-import { callOf, type ZkTraceLine, parseTrace, TraceError } from "./trace.ts";
-import { releasesIn } from "../trace-lines.ts";
+import type { Stat, WatchEvent, ZkCredentials, ZkResult } from "../../../systems/zookeeper/core/api.ts";
 import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
+import type { Suite } from "../suite.ts";
+import { releasesIn } from "../trace-lines.ts";
+import { Ensemble, type Packet } from "./ensemble.ts";
+import { callOf, parseTrace, TraceError, type ZkTraceLine } from "./trace.ts";
 
 export const zookeeperSuite: Suite = {
   isCase: (path) => path.endsWith(".jsonl"),
@@ -43,7 +43,7 @@ class Replay {
   readonly differences: string[] = [];
   readonly #lines: readonly ZkTraceLine[];
   readonly #ensemble: Ensemble;
-  readonly #sessions = new Map<string, Credentials>();
+  readonly #sessions = new Map<string, ZkCredentials>();
   /** The trace's zxids are relative to this one. */
   #base: number | null = null;
   #at = 0;
@@ -165,7 +165,7 @@ class Replay {
     return { reply: { ...n, err: answer.err, ...result, ...(withZxid ? { zxid: this.#relative(zxid) } : {}) } };
   }
 
-  #result(result: Result): object {
+  #result(result: ZkResult): object {
     const { stat, results } = result;
     return {
       ...result,

@@ -1,6 +1,6 @@
 /** Parses ZooKeeper traces (engine/harness/recordings/README.md). */
 import type { Acl } from "../../../systems/zookeeper/core/acl.ts";
-import type { Call, CreateMode, MultiOp, WatcherType } from "../../../systems/zookeeper/core/api.ts";
+import type { CreateMode, MultiOp, WatcherType, ZkCall } from "../../../systems/zookeeper/core/api.ts";
 
 export interface ZkTraceLine {
   readonly i: number;
@@ -31,7 +31,7 @@ export function parseTrace(text: string): readonly ZkTraceLine[] {
 type Args = readonly unknown[];
 
 /** Converts a trace's request to a call. The trace's zxids are relative to `base`. */
-export function callOf(name: string, args: Args, base: number): Call {
+export function callOf(name: string, args: Args, base: number): ZkCall {
   switch (name) {
     case "create":
     case "create2":

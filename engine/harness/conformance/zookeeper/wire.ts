@@ -1,7 +1,7 @@
 /** ZooKeeper's wire format (jute), for the calls that traces use: big-endian numbers and length-prefixed strings. */
 import { Buffer } from "node:buffer";
-import type { Call, MultiOp } from "../../../systems/zookeeper/core/api.ts";
 import { type Acl, type Id, OPEN_ACL } from "../../../systems/zookeeper/core/acl.ts";
+import type { MultiOp, ZkCall } from "../../../systems/zookeeper/core/api.ts";
 
 export class JuteWriter {
   readonly #parts: Buffer[] = [];
@@ -117,19 +117,19 @@ const MODES = [
 ];
 
 /** The call's opcode and request body. */
-export function requestOf(call: Call): { readonly code: number; readonly body: Buffer } {
+export function requestOf(call: ZkCall): { readonly code: number; readonly body: Buffer } {
   const to = new JuteWriter();
   write(call, to);
   return { code: codeOf(call), body: to.done() };
 }
 
-function codeOf(call: Call): number {
+function codeOf(call: ZkCall): number {
   if (call.call !== "create" && call.call !== "create2") return CODES[call.call];
   if (call.mode === "CONTAINER") return CODES.createContainer;
   return call.mode.endsWith("_TTL") ? CODES.createTTL : CODES[call.call];
 }
 
-function write(call: Call, to: JuteWriter): void {
+function write(call: ZkCall, to: JuteWriter): void {
   switch (call.call) {
     case "create":
     case "create2":
@@ -210,7 +210,7 @@ export interface WireResult {
   readonly results?: readonly ({ readonly err: string } | (WireResult & { readonly op: string }))[];
 }
 
-export function resultOf(call: Call | MultiOp, from: JuteReader): WireResult {
+export function resultOf(call: ZkCall | MultiOp, from: JuteReader): WireResult {
   switch (call.call) {
     case "create":
     case "sync":

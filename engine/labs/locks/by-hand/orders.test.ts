@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
-import { call, etcdctlClient } from "../../stories/hand.ts";
-import { fairLab, who } from "../../stories/parts.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
+import { fairLab, who } from "../../stories/parts.ts";
+import { call, etcdctlClient } from "../../stories/terminal.ts";
 
 describe("a terminal request", () => {
   it("to etcd gets default values, also in nested messages", () => {

@@ -1,10 +1,10 @@
 /** The oracle: the holder is the owner in the primary's row, until the row expires on that server's wall clock. */
 import type { Micros } from "../../../base/units.ts";
+import { ProcessClock } from "../../../sim/clock.ts";
+import type { LossReason, Oracle, QueueEntry } from "../../../systems/contract/oracle.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
-import { Clock } from "../../../sim/clock.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";
-import type { LossReason, QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
-import { ownerOf, PostgresOracle, type PgServerState } from "../../../systems/postgres/oracle.ts";
+import { ownerOf, type PgServerState, PostgresOracle } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 /** Tolerates an invalid value, because a psql user may have created a different table with this name. */
@@ -32,7 +32,7 @@ class TableOracle extends PostgresOracle {
   protected placesOn({ row, clock }: PgServerState, now: Micros): readonly QueueEntry[] {
     const [, identity = null, until] = row ?? [];
     if (identity === null) return [];
-    const expiresAt = new Clock(clock).instantOf(wallIn(until) - clock.wallOffset);
+    const expiresAt = new ProcessClock(clock).instantOf(wallIn(until) - clock.wallOffset);
     const same = this.facts.places.find((place) => place.identity === identity && place.expiresAt === expiresAt);
     return [
       same ?? { identity, owner: ownerOf(identity), order: null, expiresAt, renewedAt: now, span: expiresAt - now },

@@ -1,18 +1,18 @@
 /** Declares Redisson's locks. `ttl` is lockWatchdogTimeout, or the explicit lease time. */
 import { SECOND } from "../../../base/units.ts";
-import type { Options } from "../../../systems/contract/options.ts";
+import type { OptionSpecs } from "../../../systems/contract/options.ts";
 import type { Lock } from "../../lock.ts";
 
 const COMMON = {
   /** useSingleServer never waits for replicas. `unchecked` waits but ignores the result. */
   redissonServers: { kind: "choice", of: ["sentinel", "unchecked", "single"], usual: "sentinel" },
   reentry: { kind: "choice", of: ["none", "balanced", "forgotten"], usual: "none" },
-} as const satisfies Options;
+} as const satisfies OptionSpecs;
 
 export const OPTIONS = {
   ...COMMON,
   fairLockWaitTimeout: { kind: "time", min: SECOND, max: 600 * SECOND, step: SECOND, usual: 300 * SECOND },
-} as const satisfies Options;
+} as const satisfies OptionSpecs;
 
 export const LOCK = {
   id: "redisson",

@@ -1,15 +1,22 @@
 /** The locals and steps shared by all ZooKeeper lock programs: creating a node, finding its position, and closing. */
-import type { ZkRequest, ZkWatchEvent } from "../../../systems/zookeeper/driver.ts";
-import type { Answer, Call, CreateMode, ErrorName, Result, SessionId } from "../../../systems/zookeeper/core/api.ts";
+import type {
+  CreateMode,
+  ErrorName,
+  SessionId,
+  ZkCall,
+  ZkResponse,
+  ZkResult,
+} from "../../../systems/zookeeper/core/api.ts";
 import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
+import type { ZkRequest, ZkWatchEvent } from "../../../systems/zookeeper/driver.ts";
 import {
-  type StepAction,
   type ActionResult,
-  type StepContext,
   hexId,
   NEW_LOCALS,
   type Program,
   type ProgramStep,
+  type StepAction,
+  type StepContext,
   type StepTransition,
 } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals } from "../../steps/work.ts";
@@ -33,14 +40,14 @@ export interface ZkLocals extends WorkLocals {
 export type ZkStep = ProgramStep<ZkLocals, ZkRequest>;
 
 /** A step that makes one call. It jumps to `expired` if the session has expired. */
-export function callStep(call: (l: ZkLocals, here: StepContext) => Call, then: ZkStep["then"]): ZkStep {
+export function callStep(call: (l: ZkLocals, here: StepContext) => ZkCall, then: ZkStep["then"]): ZkStep {
   return {
     act: (l, here) => sending(call(l, here)),
     then: (l, got, here) => (failedWith(got, "SessionExpired") ? { to: "expired" } : then(l, got, here)),
   };
 }
 
-function sending(call: Call): StepAction<ZkRequest> {
+function sending(call: ZkCall): StepAction<ZkRequest> {
   return { do: "call", request: { type: "call", call } };
 }
 
@@ -48,8 +55,8 @@ export function failedWith(got: ActionResult, error: ErrorName): boolean {
   return got.type === "error" && got.error === error;
 }
 
-export function resultOf(body: object): Result {
-  const answer = body as Answer;
+export function resultOf(body: object): ZkResult {
+  const answer = body as ZkResponse;
   return answer.err === "OK" ? answer.result : {};
 }
 
@@ -70,7 +77,7 @@ export function makeRoot(mode: CreateMode): ZkStep {
   );
 }
 
-export function creation(path: string, { self }: StepContext): Call {
+export function creation(path: string, { self }: StepContext): ZkCall {
   return { call: "create", path, data: self, mode: "EPHEMERAL_SEQUENTIAL" };
 }
 

@@ -7,12 +7,12 @@ import {
   type MembershipStep,
   type ProcessId,
   processIds,
-  type Settings,
+  type RaftSettings,
 } from "../../command.ts";
 import type { MetadataTable } from "../entry.ts";
-import { list, processId } from "../ranges.ts";
-import { pick, someMember, type RandomFault } from "../random-fault.ts";
 import { type MembershipTransition, TRANSITIONS } from "../members.ts";
+import { pick, type RandomFault, someMember } from "../random-fault.ts";
+import { list, processId } from "../ranges.ts";
 
 export const MEMBERS_METADATA = {
   transfer: {
@@ -85,7 +85,7 @@ export const MEMBERS_METADATA = {
  * The initial settings. The final recovery phase turns on PreVote if a member was removed and nothing else protects the
  * leader: a member unaware of its removal campaigns forever and deposes every leader (thesis §4.2.3).
  */
-function recoverySettings({ settings, removed, isOver }: RandomFault): Settings {
+function recoverySettings({ settings, removed, isOver }: RandomFault): RaftSettings {
   const unguarded = removed.length > 0 && !settings.preVote && !settings.checkQuorum;
   return unguarded && isOver ? { ...settings, preVote: true } : settings;
 }

@@ -1,5 +1,5 @@
 /** A watch on a prefix, from a past revision, on a server that lags. */
-import { heal, N1, N2, N3, split } from "../../../scenario/stories/story.ts";
+import { heal, N1, N2, N3, partition } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
@@ -13,7 +13,7 @@ export const WATCH: ScriptedStory = {
     etcdctl(100, "put app/mode day"),
     etcdctl(300, "put app/size 8"),
     etcdctl(500, "put other 1"),
-    split(700, [N1, N2], [N3]),
+    partition(700, [N1, N2], [N3]),
     etcdctl(710, "put app/mode night --endpoints=n1:2379"),
     etcdctl(900, "del app/size --endpoints=n1:2379"),
     etcdctl(1_100, "watch app/ --prefix --rev=3 --endpoints=n3:2379"),

@@ -1,5 +1,17 @@
 /** How a leader mends a follower’s log (§5.3), and when it sends a snapshot instead (§7). */
-import { at, C2, cluster, crash, heal, N1, N2, N3, restart, split, write } from "../../../scenario/stories/story.ts";
+import {
+  at,
+  C2,
+  cluster,
+  crash,
+  heal,
+  N1,
+  N2,
+  N3,
+  partition,
+  restart,
+  write,
+} from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
@@ -12,7 +24,7 @@ export const LOG_REPAIR: ScriptedStory = {
   startsAt: 0,
   steps: stepsOf([
     write(260, "a", N1),
-    split(350, [N1], [N2, N3]),
+    partition(350, [N1], [N2, N3]),
     write(360, "b", N1),
     crash(420, N1),
     heal(421),

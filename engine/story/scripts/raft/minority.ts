@@ -1,10 +1,10 @@
 /** When an entry is committed, and what the smaller side of a split can do (§5.3). */
-import { C2, cluster, N1, N2, N3, N4, N5, split, write } from "../../../scenario/stories/story.ts";
+import { C2, cluster, N1, N2, N3, N4, N5, partition, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
-import { CONNECTED, confirmed, copies, leads } from "../facts.ts";
+import { confirmed, CONNECTED, copies, leads } from "../facts.ts";
 
 export const MINORITY: ScriptedStory = {
   id: "minority",
@@ -12,7 +12,7 @@ export const MINORITY: ScriptedStory = {
   startsAt: 0,
   steps: stepsOf([
     write(400, "a", N5),
-    split(550, [N5, N1], [N2, N3, N4]),
+    partition(550, [N5, N1], [N2, N3, N4]),
     write(560, "b", N5),
     write(900, "c", N2, C2),
   ]),

@@ -1,12 +1,12 @@
 /** Why a leader asks a majority before it answers a read (§8). */
-import { breakRule, C2, cluster, N1, N2, N3, read, split, write } from "../../../scenario/stories/story.ts";
+import { breakRule, C2, cluster, N1, N2, N3, partition, read, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { confirmed, isolated, leads } from "../facts.ts";
 
-const DEEDS = [write(300, "old", N1), split(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
+const DEEDS = [write(300, "old", N1), partition(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
 
 export const STALE_READ: ScriptedStory = {
   id: "stale-read",

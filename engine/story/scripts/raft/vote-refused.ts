@@ -1,12 +1,12 @@
 /** Why a candidate needs a log that is up to date (§5.4.1). */
-import { breakRule, cluster, crash, heal, N1, N2, N3, split, write } from "../../../scenario/stories/story.ts";
+import { breakRule, cluster, crash, heal, N1, N2, N3, partition, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
 
-const DEEDS = [split(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
+const DEEDS = [partition(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
 
 export const VOTE_REFUSED: ScriptedStory = {
   id: "vote-refused",

@@ -3,11 +3,12 @@
  * bugs at given rates, to test the clients and the history checkers.
  */
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput } from "../../../sim/process.ts";
 import { etcdError } from "../core/api/errors.ts";
 import type { LeaseId } from "../core/api/ids.ts";
+import * as m from "../core/api/messages.ts";
 import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
 import { create } from "../core/api/proto.ts";
-import type { ConnectionId, Env, Input, Out, Process } from "../../../sim/process.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,
@@ -19,7 +20,6 @@ import {
   type StoreOutput,
   type StoreState,
 } from "./model.ts";
-import * as m from "../core/api/messages.ts";
 
 /** Rates in parts per million. */
 export interface BugRates {
@@ -105,7 +105,7 @@ export class FakeEtcd implements Process {
     this.#rng = env.rng;
   }
 
-  step(input: Input): void {
+  step(input: ProcessInput): void {
     if (input.type === "received") this.#frame(input.connection, input.data as ClientFrame);
     else if (input.type === "accepted") this.#out.transmit(input.connection, { type: "settings" });
     else if (input.type === "closed")
@@ -146,7 +146,7 @@ export class FakeEtcd implements Process {
       input = { method: input.method, body: { ...input.body, id: String(this.#store.leases) as LeaseId } };
     }
     const before = this.#store.state;
-    if (input.method === "KV/Range" && before.before !== null && this.#rng.rng(this.#bugs.staleReads)) {
+    if (input.method === "KV/Range" && before.before !== null && this.#rng.withProbability(this.#bugs.staleReads)) {
       const answer = storeAnswer(before.before, before.before, input);
       return this.#send(connection, { type: "answer", call, body: answer });
     }
@@ -154,7 +154,7 @@ export class FakeEtcd implements Process {
     if (refused(before, after, input))
       return this.#send(connection, { type: "error", call, error: etcdError("LeaseNotFound") });
     this.#store.state = after;
-    if (input.method === "KV/Put" && this.#rng.rng(this.#bugs.doubledWrites))
+    if (input.method === "KV/Put" && this.#rng.withProbability(this.#bugs.doubledWrites))
       this.#store.state = ETCD_MODEL.step(after, input, null) ?? after;
     this.#send(connection, { type: "answer", call, body: storeAnswer(before, after, input) });
   }
@@ -181,7 +181,7 @@ export class FakeEtcd implements Process {
     const events = eventsOf(this.#store.state)
       .filter(({ kv }) => kv !== null && kv.modRevision >= next && isIn(kv.key, request.key, request.rangeEnd))
       .filter(({ type }) => !request.filters.includes(type === "PUT" ? "NOPUT" : "NODELETE"))
-      .filter(() => !this.#rng.rng(this.#bugs.lostEvents))
+      .filter(() => !this.#rng.withProbability(this.#bugs.lostEvents))
       .map((event) => (request.prevKv ? event : { ...event, prevKv: null }));
     if (events.length === 0) return;
     const header = create(m.ResponseHeader, { revision: this.#store.state.revision });

@@ -2,9 +2,13 @@
  * Collects the workload clients' history from the trace, and checks its linearizability, serializable reads and
  * watches.
  */
-import { checkLinearizable, type Operation, type Verdict } from "../../../check/linearizability.ts";
-import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../core/api/messages.ts";
+import {
+  checkLinearizable,
+  type HistoryOperation,
+  type LinearizabilityResult,
+} from "../../../check/linearizability.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
+import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../core/api/messages.ts";
 import {
   ETCD_MODEL,
   type LocalRead,
@@ -14,7 +18,7 @@ import {
   type StoreState,
   wrongLocalReads,
 } from "./model.ts";
-import { type WatchViolation, watchViolations, type WatchResponseSeen, type WatchSeen } from "./watch-guarantees.ts";
+import { type WatchResponseSeen, type WatchSeen, type WatchViolation, watchViolations } from "./watch-guarantees.ts";
 
 export interface HistoryVerdict {
   readonly operations: number;
@@ -22,7 +26,7 @@ export interface HistoryVerdict {
   readonly unknown: number;
   readonly localReads: number;
   readonly watchResponses: number;
-  readonly store: Verdict<StoreState, StoreInput, StoreOutput>;
+  readonly store: LinearizabilityResult<StoreState, StoreInput, StoreOutput>;
   /** Also empty if no linearization was found to check the reads against. */
   readonly wrongLocalReads: readonly LocalRead[];
   readonly watchViolations: readonly WatchViolation[];
@@ -40,7 +44,7 @@ interface WatchAsked {
 }
 
 export class EtcdHistory {
-  readonly #operations: Operation<StoreInput, StoreOutput>[] = [];
+  readonly #operations: HistoryOperation<StoreInput, StoreOutput>[] = [];
   readonly #localReads: LocalRead[] = [];
   readonly #open = new Map<string, Called>();
   readonly #watches = new Map<string, WatchAsked>();
@@ -139,7 +143,7 @@ export class EtcdHistory {
 }
 
 /** A read without a response constrains nothing. */
-function isInformative({ input, output }: Operation<StoreInput, StoreOutput>): boolean {
+function isInformative({ input, output }: HistoryOperation<StoreInput, StoreOutput>): boolean {
   return output !== null || input.method !== "KV/Range";
 }
 

@@ -7,6 +7,7 @@
  */
 import { unreachable } from "../../../base/assert.ts";
 import { mixString, mixWord } from "../../../base/hash.ts";
+import type { SequentialModel } from "../../../check/linearizability.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../core/api/ids.ts";
 import type {
@@ -21,7 +22,6 @@ import type {
   TxnResponse,
 } from "../core/api/messages.ts";
 import type { RequestOf, ResponseOf } from "../core/api/methods.ts";
-import type { Model } from "../../../check/linearizability.ts";
 
 /** The methods that the model covers. */
 export type StoreMethod =
@@ -64,7 +64,7 @@ export const EMPTY_STORE: StoreState = {
   chain: [1, 2],
 };
 
-export const ETCD_MODEL: Model<StoreState, StoreInput, StoreOutput> = {
+export const ETCD_MODEL: SequentialModel<StoreState, StoreInput, StoreOutput> = {
   initial: EMPTY_STORE,
   step,
   identity: ({ chain }) => `${chain[0]}/${chain[1]}`,
@@ -78,7 +78,7 @@ export const ETCD_MODEL: Model<StoreState, StoreInput, StoreOutput> = {
 export function modelWith(
   known: readonly Event[],
   reads: readonly LocalRead[],
-): Model<StoreState, StoreInput, StoreOutput> {
+): SequentialModel<StoreState, StoreInput, StoreOutput> {
   const events = byRevision(known, ({ kv }) => kv?.modRevision ?? 0);
   const readsAt = byRevision(reads, revisionRead);
   const newest = Math.max(0, ...events.keys(), ...readsAt.keys());

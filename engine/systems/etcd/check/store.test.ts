@@ -5,10 +5,10 @@ import type { Bytes } from "../core/api/bytes.ts";
 import { checkTxn } from "../core/api/check.ts";
 import { type Event, RangeRequest, WatchCreateRequest, type WatchResponse } from "../core/api/messages.ts";
 import { create } from "../core/api/proto.ts";
-import { contains, type Span } from "../core/mvcc/span.ts";
+import { contains, type MvccKeyRange } from "../core/mvcc/span.ts";
 import { isError } from "../core/mvcc/txn.ts";
-import { Bench, compareOf, deleteOf, lease, op, putOf, RULES, txnOf } from "../core/testing.ts";
-import { type Told, Watchable } from "../core/watch/watchable.ts";
+import { compareOf, deleteOf, EtcdStateFixture, lease, op, putOf, RULES, txnOf } from "../core/testing.ts";
+import { Watchable, type WatchDelivery } from "../core/watch/watchable.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,
@@ -106,7 +106,7 @@ const FIELDS = {
 } as const;
 
 /** Runs one step of the store, and appends the watch responses to `told`. */
-function step(bench: Bench, watchable: Watchable, asked: StoreInput, told: Told[]): object {
+function step(bench: EtcdStateFixture, watchable: Watchable, asked: StoreInput, told: WatchDelivery[]): object {
   if (asked.method === "KV/Range") return bench.state.range(asked.body);
   const { response, changes } = bench.apply({ [FIELDS[asked.method]]: asked.body });
   told.push(...watchable.notify(changes));
@@ -129,7 +129,7 @@ function judge(model: StoreState, asked: StoreInput, response: object): StoreSta
 it("answers as the model does, and refuses what the model refuses", () => {
   fc.assert(
     fc.property(fc.array(input, { minLength: 10, maxLength: 80 }), (program) => {
-      const bench = new Bench();
+      const bench = new EtcdStateFixture();
       const watchable = new Watchable(bench.state.mvcc, RULES);
       let model: StoreState = EMPTY_STORE;
       for (const asked of program.filter(sane)) {
@@ -152,7 +152,7 @@ const PUT_AND_DELETED_AT_ONCE: [[StoreInput, boolean][], WatchAsked[]] = [
   [{ key: "a\0", rangeEnd: "", at: 0, back: 0 }],
 ];
 
-interface WatchAsked extends Span {
+interface WatchAsked extends MvccKeyRange {
   /** Before which step, and how many revisions back it starts. */
   readonly at: number;
   readonly back: number;
@@ -168,11 +168,11 @@ it("each watch receives all matching events from its start, in order, atomically
   const program = fc.array(fc.tuple(input, fc.boolean()), { minLength: 10, maxLength: 60 });
   fc.assert(
     fc.property(program, fc.array(watch, { maxLength: 6 }), (steps, watches) => {
-      const bench = new Bench();
+      const bench = new EtcdStateFixture();
       const watchable = new Watchable(bench.state.mvcc, RULES);
       watchable.openStream("s");
-      const told: Told[] = [];
-      const starts = new Map<number, Span & { readonly from: number }>();
+      const told: WatchDelivery[] = [];
+      const starts = new Map<number, MvccKeyRange & { readonly from: number }>();
       let model: StoreState = EMPTY_STORE;
       for (const [i, [asked, syncs]] of steps.entries()) {
         for (const { key: k, rangeEnd, at, back } of watches) {

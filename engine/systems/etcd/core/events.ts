@@ -7,7 +7,7 @@ import type { NodeId } from "../../../raft/types.ts";
 import type { RequestKey } from "../../../replica/events.ts";
 import type { EtcdError } from "./api/errors.ts";
 import type { LeaseId, MemberId } from "./api/ids.ts";
-import type { Change } from "./mvcc/history.ts";
+import type { MvccChange } from "./mvcc/history.ts";
 
 /** A request of a client: its connection and its call on it. */
 export type CallId = string;
@@ -37,7 +37,7 @@ export type EtcdEvent =
       readonly key: RequestKey;
       readonly index: number;
       readonly revision: number;
-      readonly changes: readonly Change[];
+      readonly changes: readonly MvccChange[];
       /** Leases that it granted or ended. */
       readonly granted: { readonly lease: LeaseId; readonly ttl: number } | null;
       readonly ended: LeaseId | null;
@@ -102,7 +102,7 @@ export type EtcdEvent =
       readonly type: "etcd-restored";
       readonly revision: number;
       readonly compactRevision: number;
-      readonly changes: readonly Change[];
+      readonly changes: readonly MvccChange[];
       readonly leases: readonly { readonly lease: LeaseId; readonly ttl: number }[];
     };
 

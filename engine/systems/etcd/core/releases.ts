@@ -2,14 +2,14 @@
  * The etcd releases that can be simulated, and how their behaviour differs. Each difference is a named rule, listed
  * with the releases that introduced it. To add a release, extend `RELEASES` and add its rules.
  */
-import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
+import { type IntroducedIn, rulesFrom } from "../../../base/releases.ts";
 
 export { lineOf } from "../../../base/releases.ts";
 
 /** Each is exactly one release; servers and console are of the same. The newest is the default. */
 export const RELEASES = ["3.7.4", "3.4.23"] as const;
-export type Release = (typeof RELEASES)[number];
-export const NEWEST: Release = RELEASES[0];
+export type EtcdRelease = (typeof RELEASES)[number];
+export const NEWEST: EtcdRelease = RELEASES[0];
 
 const INTRODUCED_IN = {
   // ── calls ──
@@ -115,9 +115,9 @@ const INTRODUCED_IN = {
   lockReadsOwnKey: ["3.5.0"],
   /** A mutex can be unlocked once. */
   secondUnlockRefused: ["3.6.0"],
-} as const satisfies BroughtBy;
+} as const satisfies IntroducedIn;
 
-export type Rules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
+export type EtcdRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 /** Which rules a release keeps. */
-export const rulesOf: (release: string) => Rules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);
+export const rulesOf: (release: string) => EtcdRules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { AlarmType, InternalRaftRequest } from "./api/messages.ts";
 import type { MemberId } from "./api/ids.ts";
-import { NEWEST, type Release } from "./releases.ts";
-import { Bench, compareOf, deleteOf, lease, op, putOf, rangeOf, textOf, txnOf } from "./testing.ts";
+import type { AlarmType, InternalRaftRequest } from "./api/messages.ts";
+import { type EtcdRelease, NEWEST } from "./releases.ts";
+import { compareOf, deleteOf, EtcdStateFixture, lease, op, putOf, rangeOf, textOf, txnOf } from "./testing.ts";
 
 const MEMBER = "7" as MemberId;
 const raise = (alarm: AlarmType, memberId = MEMBER) => ({ alarm: { action: "ACTIVATE", memberId, alarm } }) as const;
@@ -11,7 +11,7 @@ const FULL = "mvcc: database space exceeded";
 
 describe("alarms", () => {
   it("NOSPACE: what would take room is refused, deletes, reads and compaction go on", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.apply(raise("NOSPACE"));
     const told = (request: Partial<InternalRaftRequest>) => textOf(bench.apply(request).response);
@@ -25,7 +25,7 @@ describe("alarms", () => {
   });
 
   it("CORRUPT: all that goes through the log is refused; reads past it are answered", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.grant(1);
     bench.apply(raise("CORRUPT"));
@@ -43,7 +43,7 @@ describe("alarms", () => {
   });
 
   it("are a member's: raised once, lowered by its id, gone with it", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     const other = "8" as MemberId;
     for (const id of [MEMBER, MEMBER, other]) bench.apply(raise("NOSPACE", id));
     expect(bench.state.alarms).toHaveLength(2);
@@ -63,7 +63,7 @@ describe("alarms", () => {
 
 describe("the quota", () => {
   it("is looked at before and told after: the put that goes beyond it is applied all the same", () => {
-    const bench = new Bench({ quotaBytes: 40_000 });
+    const bench = new EtcdStateFixture({ quotaBytes: 40_000 });
     const told = Array.from({ length: 4 }, (_, i) => {
       bench.state.mvcc.commit();
       return textOf(bench.apply({ put: putOf(`k${i}`, "x".repeat(10_000)) }).response);
@@ -73,7 +73,7 @@ describe("the quota", () => {
   });
 
   it("does not see what is not committed: a burst goes beyond it", () => {
-    const bench = new Bench({ quotaBytes: 40_000 });
+    const bench = new EtcdStateFixture({ quotaBytes: 40_000 });
     const put = () => textOf(bench.apply({ put: putOf("k", "x".repeat(10_000)) }).response);
     expect([put(), put(), put()]).toEqual([null, null, null]);
     expect(bench.state.mvcc.pending).toBe(3);
@@ -82,9 +82,9 @@ describe("the quota", () => {
   });
 
   it("counts a put's key, value and 256 bytes, of a transaction the dearer branch, nested ones since 3.7.1", () => {
-    const { size } = new Bench().state.mvcc;
-    const fits = (request: Partial<InternalRaftRequest>, bytes: number, release: Release = NEWEST): boolean => {
-      const bench = new Bench({ quotaBytes: size.total + bytes, release });
+    const { size } = new EtcdStateFixture().state.mvcc;
+    const fits = (request: Partial<InternalRaftRequest>, bytes: number, release: EtcdRelease = NEWEST): boolean => {
+      const bench = new EtcdStateFixture({ quotaBytes: size.total + bytes, release });
       return textOf(bench.apply(request).response) === null;
     };
     const put = { put: putOf("key", "value") };
@@ -98,7 +98,7 @@ describe("the quota", () => {
   });
 
   it("a negative one is none", () => {
-    expect(textOf(new Bench({ quotaBytes: -1 }).apply({ put: putOf("k") }).response)).toBeNull();
+    expect(textOf(new EtcdStateFixture({ quotaBytes: -1 }).apply({ put: putOf("k") }).response)).toBeNull();
   });
 });
 
@@ -141,7 +141,7 @@ describe("state", () => {
   it("members that apply the same have the same bytes, and so has one that took a snapshot half-way", () => {
     fc.assert(
       fc.property(program, program, (first, second) => {
-        const [a, b] = [new Bench(), new Bench()];
+        const [a, b] = [new EtcdStateFixture(), new EtcdStateFixture()];
         for (const one of first) a.apply(one);
         b.state.restore(a.state.snapshot());
         expect(b.state.snapshot()).toEqual(a.state.snapshot());
@@ -155,14 +155,14 @@ describe("state", () => {
   it("a checkpoint is a moment: what comes after changes it not, and both futures are one", () => {
     fc.assert(
       fc.property(program, program, (first, second) => {
-        const bench = new Bench();
+        const bench = new EtcdStateFixture();
         bench.state.lessor.promote(0, 0);
         for (const one of first) bench.apply(one);
         const saved = bench.state.checkpoint();
         const copy = structuredClone(saved);
         const answers = second.map((one) => bench.apply(one));
         for (const from of [saved, copy]) {
-          const other = new Bench();
+          const other = new EtcdStateFixture();
           other.state.resume(from);
           expect(second.map((one) => other.apply(one))).toEqual(answers);
           expect(other.state.snapshot()).toEqual(bench.state.snapshot());
@@ -175,7 +175,7 @@ describe("state", () => {
   it("3.4 and 3.5 hash alike", () => {
     fc.assert(
       fc.property(program, (requests) => {
-        const [older, newer] = [new Bench({ release: "3.4.23" }), new Bench()];
+        const [older, newer] = [new EtcdStateFixture({ release: "3.4.23" }), new EtcdStateFixture()];
         for (const one of requests) {
           older.apply(one);
           newer.apply(one);

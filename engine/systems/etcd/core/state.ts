@@ -11,8 +11,8 @@ import { type LeaseId, type MemberId, NO_LEASE } from "./api/ids.ts";
 import {
   AlarmMember,
   type AlarmRequest,
-  type AlarmType,
   AlarmResponse,
+  type AlarmType,
   CompactionResponse,
   DowngradeResponse,
   type InternalRaftRequest,
@@ -26,16 +26,16 @@ import {
   type TxnResponse,
 } from "./api/messages.ts";
 import { create } from "./api/proto.ts";
-import { AuthStore, type AuthCheckpoint, type AuthInfo } from "./auth/auth-store.ts";
+import { type AuthCheckpoint, type AuthInfo, AuthStore } from "./auth/auth-store.ts";
 import { type ClusterMember, Membership, type MembershipCheckpoint } from "./cluster/membership.ts";
 import { Lessor, type LessorCheckpoint } from "./lease/lessor.ts";
-import type { Change } from "./mvcc/history.ts";
+import type { MvccChange } from "./mvcc/history.ts";
 import { Mvcc, type MvccCheckpoint } from "./mvcc/mvcc.ts";
-import { lineOf, type Release, type Rules, rulesOf } from "./releases.ts";
 import { checkPutAgainst, deleteRange, isError, put, revisionHeader, txn } from "./mvcc/txn.ts";
+import { type EtcdRelease, type EtcdRules, lineOf, rulesOf } from "./releases.ts";
 
 export interface EtcdStateConfig {
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /** Seconds. */
   readonly minLeaseTtl: number;
   /** Bytes of the backend; etcd's --quota-backend-bytes. A negative one is none. */
@@ -48,7 +48,7 @@ export interface ApplyResult {
   /** A response, whose header knows the revision at most; or etcd's error. */
   readonly response: object | EtcdError;
   /** The keys that it changed, for the watches. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly MvccChange[];
 }
 
 export interface EtcdCheckpoint {
@@ -67,7 +67,7 @@ const KV_OVERHEAD = 256;
 const LEASE_OVERHEAD = 64;
 
 export class EtcdState {
-  readonly rules: Rules;
+  readonly rules: EtcdRules;
   readonly lessor: Lessor;
   readonly mvcc: Mvcc;
   readonly auth: AuthStore;
@@ -79,7 +79,7 @@ export class EtcdState {
    * none once the last alarm of either kind was taken back (each replaces the other's applier).
    */
   #guard: AlarmType = "NONE";
-  readonly #release: Release;
+  readonly #release: EtcdRelease;
   #downgrade: string | null = null;
   #clusterVersion: string;
 
@@ -352,7 +352,7 @@ export class EtcdState {
   }
 }
 
-const NONE: readonly Change[] = [];
+const NONE: readonly MvccChange[] = [];
 const EVERYTHING = { key: "\0", rangeEnd: "\0" };
 
 function only(response: object): ApplyResult {

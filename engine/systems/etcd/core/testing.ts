@@ -18,8 +18,8 @@ import {
 } from "./api/messages.ts";
 import { create } from "./api/proto.ts";
 import { isError } from "./mvcc/txn.ts";
-import { EtcdState, type EtcdStateConfig, type ApplyResult } from "./state.ts";
 import { NEWEST, rulesOf } from "./releases.ts";
+import { type ApplyResult, EtcdState, type EtcdStateConfig } from "./state.ts";
 
 /** Of the newest release. */
 export const RULES = rulesOf(NEWEST);
@@ -44,7 +44,7 @@ export const op = {
 };
 
 /** A state that is asked as a member asks it, and has applied one entry a request. */
-export class Bench {
+export class EtcdStateFixture {
   readonly state: EtcdState;
   now: Micros = 0;
   #index = 0;

@@ -1,10 +1,10 @@
 /** The external client behind each connection, and the intents of its calls until they are answered. */
-import type { Bytes } from "../core/api/bytes.ts";
-import type { CallId } from "../core/events.ts";
-import type { Change } from "../core/mvcc/history.ts";
-import { contains } from "../core/mvcc/span.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { clientOf } from "../../contract/oracle.ts";
+import type { Bytes } from "../core/api/bytes.ts";
+import type { CallId } from "../core/events.ts";
+import type { MvccChange } from "../core/mvcc/history.ts";
+import { contains } from "../core/mvcc/span.ts";
 import type { Intent } from "./intent.ts";
 
 /** One operating system process. Several can use a slot, one after the other. */
@@ -75,7 +75,7 @@ export class ExternalCalls {
   }
 
   /** Takes the oldest service call that explains the change. Each call explains one change. */
-  takeServiceClient({ tombstone, kv: { key } }: Change): ClientId | null {
+  takeServiceClient({ tombstone, kv: { key } }: MvccChange): ClientId | null {
     const explains = (intent: Intent): boolean =>
       "span" in intent && intent.is === (tombstone ? "delete" : "join") && contains(intent.span, key);
     const [id, call] = [...this.#state.services].find(([, { intents }]) => intents.some(explains)) ?? [];

@@ -4,7 +4,7 @@ import type { Bytes } from "../core/api/bytes.ts";
 import type { LeaseId } from "../core/api/ids.ts";
 import { contains } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
-import { byCreation, type Ending, type OwnershipChange, type OwnedKey } from "../ownership.ts";
+import { byCreation, type OwnedKey, type OwnershipChange, type OwnershipEnding } from "../ownership.ts";
 import { type ClientId, remember } from "./calls.ts";
 import type { Intent } from "./intent.ts";
 
@@ -24,7 +24,7 @@ export interface ExternalClaim {
   /** The revision from which the client can know its place in the queue. */
   readonly movedAt: number;
   readonly isStuck: boolean;
-  readonly ending: Ending | null;
+  readonly ending: OwnershipEnding | null;
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
@@ -35,7 +35,7 @@ export interface LockEvent {
   /**
    * `write`: the client changed `key` after losing the lock. `let-go`: it tried to release or reacquire a lost lock.
    */
-  readonly type: "waits" | "acquired" | Ending | "stuck" | "write" | "let-go" | "changed";
+  readonly type: "waits" | "acquired" | OwnershipEnding | "stuck" | "write" | "let-go" | "changed";
   readonly at: Micros;
   readonly claim: ExternalClaim;
   /** The name of the client that caused it. */
@@ -176,7 +176,7 @@ export class Claims {
     }
   }
 
-  #end(claim: ExternalClaim, ending: Ending, by: string | undefined, revision: number, at: Micros): void {
+  #end(claim: ExternalClaim, ending: OwnershipEnding, by: string | undefined, revision: number, at: Micros): void {
     const { live, lost } = this.#state;
     const wasFirst = this.#queues.get(claim.lock)?.[0] === claim.key;
     this.#dequeue(claim);

@@ -1,11 +1,11 @@
 /** Turns the external clients and their locks into the page's view and notes. */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex } from "../core/api/ids.ts";
-import type { EtcdEvent } from "../core/events.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import { Kept } from "../../../trace/kept.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { NoteContent } from "../../../trace/view.ts";
 import { notesOf } from "../../contract/fold.ts";
+import { leaseHex } from "../core/api/ids.ts";
+import type { EtcdEvent } from "../core/events.ts";
 import { ETCD_NOTES } from "../notes.ts";
 import { remember, slotOf } from "./calls.ts";
 import type { LockEvent } from "./claims.ts";
@@ -26,7 +26,7 @@ export interface ExternalState {
 
 export class ExternalFold {
   readonly #tracker: LockTracker;
-  readonly #claims: Kept<string, ClaimView>;
+  readonly #claims: TrackedMap<string, ClaimView>;
   /** By lease, in hexadecimal. */
   readonly #counts: Map<string, ClaimView["counts"]>;
   /** An event has at most one note, but one entry can end several locks. The others go to the following events. */
@@ -34,7 +34,7 @@ export class ExternalFold {
 
   constructor(state: ExternalState | undefined) {
     this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
-    this.#claims = new Kept(state?.claims);
+    this.#claims = new TrackedMap(state?.claims);
     this.#counts = new Map(state?.counts);
     this.#notes = [...(state?.notes ?? [])];
   }

@@ -6,7 +6,7 @@ import { type Bytes, prefixEnd } from "../core/api/bytes.ts";
 import { leaseHex, type LeaseId, NO_LEASE } from "../core/api/ids.ts";
 import type * as m from "../core/api/messages.ts";
 import type { AnyMethod, RequestOf } from "../core/api/methods.ts";
-import type { Span } from "../core/mvcc/span.ts";
+import type { MvccKeyRange } from "../core/mvcc/span.ts";
 
 export type Intent =
   /** Puts a leased key only if it does not exist. */
@@ -14,8 +14,8 @@ export type Intent =
   /** Reads a prefix in order of revision. */
   | { readonly is: "queue"; readonly prefix: Bytes }
   /** Asks the Lock or Election service to put a key in this span. */
-  | { readonly is: "join"; readonly span: Span }
-  | { readonly is: "delete"; readonly span: Span; readonly byService?: true }
+  | { readonly is: "join"; readonly span: MvccKeyRange }
+  | { readonly is: "delete"; readonly span: MvccKeyRange; readonly byService?: true }
   | { readonly is: "revoke"; readonly lease: LeaseId };
 
 export function intentsOf(method: AnyMethod, body: object): readonly Intent[] {

@@ -1,10 +1,10 @@
 /** Tracks the external programs that are connected through the gateway, and their recent requests. */
 import type { Micros } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type * as m from "../core/api/messages.ts";
 import { isStream } from "../core/api/methods.ts";
 import type { RelayEvent } from "../core/client/relay.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { Kept } from "../../../trace/kept.ts";
 import { shortText } from "../key-text.ts";
 import type { ExternalRequest, ProgramView } from "./view.ts";
 
@@ -24,11 +24,11 @@ const ASKED_SHOWN = 6;
 const ABOUT_SHOWN = 40;
 
 export class Programs {
-  readonly kept: Kept<ProcessId, ProgramView>;
+  readonly kept: TrackedMap<ProcessId, ProgramView>;
   readonly #lines: Map<number, Connection>;
 
   constructor({ programs, lines }: ProgramsState = { programs: [], lines: new Map() }) {
-    this.kept = new Kept(programs);
+    this.kept = new TrackedMap(programs);
     this.#lines = copyOf(lines);
   }
 

@@ -1,7 +1,7 @@
 /** The view of external clients: real programs, of which the cluster sees only connections and requests. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { Ending } from "../ownership.ts";
+import type { OwnershipEnding } from "../ownership.ts";
 
 /** The simulated processes that represent external clients. Any further programs share the last slot. */
 export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
@@ -49,7 +49,7 @@ export interface ClaimView {
   readonly state: "waits" | "holds" | "lost" | "over";
   /** A put removed its lease, so it never expires. */
   readonly isStuck: boolean;
-  readonly ending: Ending | null;
+  readonly ending: OwnershipEnding | null;
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;

@@ -2,15 +2,15 @@
  * A single-key lock has no queue in the store. A client waits for it while it watches the key after a refused attempt.
  */
 import type { Micros } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import { NO_LEASE } from "../core/api/ids.ts";
-import { contains, type Span } from "../core/mvcc/span.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import { contains, type MvccKeyRange } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
 import { type ClientId, remember } from "./calls.ts";
 import type { ExternalClaim, LockEvent } from "./claims.ts";
 
-interface Watch extends Span {
+interface Watch extends MvccKeyRange {
   readonly client: ClientId;
   readonly member: ProcessId;
 }

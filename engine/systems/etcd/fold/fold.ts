@@ -3,25 +3,25 @@
  * member's status. Its data is plain and immutable, so a checkpoint needs no deep copy.
  */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex, memberHex } from "../core/api/ids.ts";
-import type { EtcdEvent } from "../core/events.ts";
-import type { Change } from "../core/mvcc/history.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../../sim/events.ts";
-import { Kept } from "../../../trace/kept.ts";
 import type { PartChange } from "../../../trace/part.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { Note, NoteContent } from "../../../trace/view.ts";
 import { notesOf, type PartFold } from "../../contract/fold.ts";
-import { ETCD_NOTES } from "../notes.ts";
+import { leaseHex, memberHex } from "../core/api/ids.ts";
+import type { EtcdEvent } from "../core/events.ts";
+import type { MvccChange } from "../core/mvcc/history.ts";
 import { ExternalFold, type ExternalState } from "../external/fold.ts";
-import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
-import { KeyTracker, type KeysState, NO_KEYS } from "./keys.ts";
-import { LeaseTracker, type LeasesState, NO_LEASES } from "./leases.ts";
-import { NO_REQUESTS, RequestTracker, type RequestsState } from "./requests.ts";
-import { requestScene } from "./scenes.ts";
-import { emptyConsole, ConsoleScreen } from "./screen.ts";
 import { keyText } from "../key-text.ts";
-import { NO_WATCHES, WatchTracker, type WatchesState } from "./watches.ts";
+import { ETCD_NOTES } from "../notes.ts";
+import type { ConsoleView, EtcdMemberView, EtcdView } from "../view.ts";
+import { type KeysState, KeyTracker, NO_KEYS } from "./keys.ts";
+import { type LeasesState, LeaseTracker, NO_LEASES } from "./leases.ts";
+import { NO_REQUESTS, type RequestsState, RequestTracker } from "./requests.ts";
+import { requestScene } from "./scenes.ts";
+import { ConsoleScreen, emptyConsole } from "./screen.ts";
+import { NO_WATCHES, type WatchesState, WatchTracker } from "./watches.ts";
 
 const note = notesOf(ETCD_NOTES);
 
@@ -52,7 +52,7 @@ export class EtcdFold implements PartFold<EtcdView> {
   readonly #leases: LeaseTracker;
   readonly #watches: WatchTracker;
   readonly #requests: RequestTracker;
-  readonly #members: Kept<ProcessId, EtcdMemberView>;
+  readonly #members: TrackedMap<ProcessId, EtcdMemberView>;
   readonly #screen: ConsoleScreen | null;
   readonly #outside: ExternalFold | null;
   #changed: EtcdFoldState["changed"];
@@ -73,14 +73,14 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#leases = new LeaseTracker(leases);
     this.#watches = new WatchTracker(watches);
     this.#requests = new RequestTracker(requests);
-    this.#members = new Kept(members);
+    this.#members = new TrackedMap(members);
     this.#changed = known.changed;
     this.#outside = hasOutside ? new ExternalFold(known.outside) : null;
     this.#screen = console === null ? null : new ConsoleScreen(screen ?? emptyConsole(console));
   }
 
   /** Reports only the user's requests at the console. Other clients are background load. */
-  tellScenes(listener: (scene: Note) => void): void {
+  setSceneListener(listener: (scene: Note) => void): void {
     const reader = this.#screen?.view.id;
     this.#onScene = listener;
     this.#requests.onPhase = (traced, request, turn) => {
@@ -271,7 +271,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     }
   }
 
-  #change(change: Change, at: Micros, client: ProcessId | null): void {
+  #change(change: MvccChange, at: Micros, client: ProcessId | null): void {
     const lease = this.#keys.put(change, at, client).lease;
     this.#leases.attach(keyText(change.kv.key), lease);
   }

@@ -1,12 +1,12 @@
 /** Tracks the keyspace and its history, as on the member with the highest applied index. */
 import type { Micros } from "../../../base/units.ts";
-import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
-import type { Change } from "../core/mvcc/history.ts";
 import type { RequestKey } from "../../../replica/events.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import { Kept } from "../../../trace/kept.ts";
-import { CHANGES_SHOWN, type KeyChange, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
+import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
+import type { MvccChange } from "../core/mvcc/history.ts";
 import { keyText, shortText } from "../key-text.ts";
+import { CHANGES_SHOWN, type KeyChange, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
 
 export interface KeysState {
   readonly applied: number;
@@ -23,7 +23,7 @@ export const NO_KEYS: KeysState = { applied: 0, entries: [], revision: 1, compac
 const ENTRIES_KEPT = 1_000;
 
 export class KeyTracker {
-  readonly kept: Kept<string, KeyView>;
+  readonly kept: TrackedMap<string, KeyView>;
   revision: number;
   compactRevision: number;
   /** The index of the last entry reflected in the keyspace. */
@@ -31,7 +31,7 @@ export class KeyTracker {
   readonly #entries: Map<number, RequestKey>;
 
   constructor({ applied, entries, revision, compactRevision, keys }: KeysState) {
-    this.kept = new Kept(keys);
+    this.kept = new TrackedMap(keys);
     this.#applied = applied;
     this.#entries = new Map(entries);
     this.revision = revision;
@@ -73,7 +73,7 @@ export class KeyTracker {
     return others;
   }
 
-  put(change: Change, at: Micros, client: ProcessId | null): KeyChange {
+  put(change: MvccChange, at: Micros, client: ProcessId | null): KeyChange {
     const id = keyText(change.kv.key);
     const before = this.kept.get(id);
     const shown = changeView(change, at, client);
@@ -116,7 +116,7 @@ export class KeyTracker {
   }
 }
 
-function changeView({ main, sub, tombstone, kv }: Change, at: Micros, client: ProcessId | null): KeyChange {
+function changeView({ main, sub, tombstone, kv }: MvccChange, at: Micros, client: ProcessId | null): KeyChange {
   return {
     type: tombstone ? "delete" : "put",
     revision: main,

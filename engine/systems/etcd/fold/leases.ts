@@ -3,10 +3,10 @@
  * its own clock, so the remaining time is scaled by that clock's drift.
  */
 import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, type LeaseId } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { Kept } from "../../../trace/kept.ts";
 import type { LeaseView } from "../view.ts";
 
 export interface LeasesState {
@@ -23,7 +23,7 @@ const LINGERS: Micros = 30 * SECOND;
 const LEASES_SHOWN = 200;
 
 export class LeaseTracker {
-  readonly kept: Kept<string, LeaseView>;
+  readonly kept: TrackedMap<string, LeaseView>;
   /** The lease that each key is attached to. */
   readonly #attached: Map<string, string>;
   /** Clock drift by process, in parts per million. */
@@ -34,7 +34,7 @@ export class LeaseTracker {
   #nextGone: Micros = 0;
 
   constructor({ leases, attached, drifts, counter }: LeasesState) {
-    this.kept = new Kept(leases);
+    this.kept = new TrackedMap(leases);
     this.#attached = new Map(attached);
     this.#drifts = new Map(drifts);
     this.#counter = counter;

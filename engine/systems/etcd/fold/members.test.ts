@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import {
-  Cluster,
   eventsOf,
   id,
   lease,
@@ -11,24 +10,25 @@ import {
   N2,
   N3,
   PLAIN,
-  type Stream,
+  ProbedCluster,
+  type ProbeStream,
 } from "../../../harness/conformance/etcd/probe.ts";
+import type { ProcessId } from "../../../sim/command.ts";
 import { type Bytes, toArray } from "../core/api/bytes.ts";
 import { leaseHex, memberHex, NO_LEASE } from "../core/api/ids.ts";
+import * as m from "../core/api/messages.ts";
 import { create } from "../core/api/proto.ts";
 import { databaseOf } from "../core/ctl/snapshot-file.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { NEWEST } from "../core/releases.ts";
 import { EtcdState } from "../core/state.ts";
 import { op, txnOf } from "../core/testing.ts";
-import type { ProcessId } from "../../../sim/command.ts";
 import type { LeaseView, RequestView } from "../view.ts";
 import { EtcdFold } from "./fold.ts";
 import { type Listed, listed } from "./testing.ts";
-import * as m from "../core/api/messages.ts";
 
 /** What is folded from the cluster's events, or only from those of one process. */
-function folded(cluster: Cluster, only: ProcessId | null = null): Listed {
+function folded(cluster: ProbedCluster, only: ProcessId | null = null): Listed {
   const fold = new EtcdFold(null);
   for (const traced of cluster.events) if (only === null || traced.process === only) fold.add(traced);
   fold.settle(cluster.world.now);
@@ -36,7 +36,7 @@ function folded(cluster: Cluster, only: ProcessId | null = null): Listed {
 }
 
 /** A member's store, by way of a backup. */
-function storeOf(cluster: Cluster, member: ProcessId): EtcdState {
+function storeOf(cluster: ProbedCluster, member: ProcessId): EtcdState {
   const stream = cluster.open(member, "Maintenance/Snapshot", PLAIN);
   cluster.send(member, { type: "send", call: stream.call, body: {} });
   const parts = stream.got as m.SnapshotResponse[];
@@ -86,12 +86,12 @@ const leasesStored = ({ lessor }: EtcdState): object[] =>
 describe("a follower that is brought up to date by a snapshot", () => {
   /** It misses puts, deletes, a lease's end, a new lease and a compaction, while a client watches through it. */
   function caughtUp({ compacted = true } = {}): {
-    cluster: Cluster;
+    cluster: ProbedCluster;
     follower: ProcessId;
-    watch: Stream;
+    watch: ProbeStream;
     restoredAt: number;
   } {
-    const cluster = new Cluster(3, { snapshotEntries: 20 });
+    const cluster = new ProbedCluster(3, { snapshotEntries: 20 });
     const { follower } = cluster;
     const leader = present(cluster.leader, "a leader");
     for (const id of [7, 8]) cluster.call(leader, "Lease/LeaseGrant", { id: lease(id), ttl: 600 });
@@ -164,7 +164,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
   });
 
   it("shows a watch whose past was compacted meanwhile as ended", () => {
-    const cluster = new Cluster(3, { snapshotEntries: 20 });
+    const cluster = new ProbedCluster(3, { snapshotEntries: 20 });
     const { follower } = cluster;
     const leader = present(cluster.leader, "a leader");
     const stream = cluster.watch(follower, { key: "k" });
@@ -180,19 +180,19 @@ describe("a follower that is brought up to date by a snapshot", () => {
 });
 
 describe("with clocks that drift", () => {
-  const drift = (cluster: Cluster, process: ProcessId, driftPpm: number, jumpUs = 0): void =>
+  const drift = (cluster: ProbedCluster, process: ProcessId, driftPpm: number, jumpUs = 0): void =>
     cluster.order({ type: "clock", process, driftPpm, jumpUs });
-  const shownLease = (cluster: Cluster): LeaseView => present(folded(cluster).leases?.[0], "a lease");
+  const shownLease = (cluster: ProbedCluster): LeaseView => present(folded(cluster).leases?.[0], "a lease");
 
   /** From what was shown to when the member found it over: it looks every half second of its own time. */
-  function late(cluster: Cluster, shownEnd: Micros | null): Micros {
+  function late(cluster: ProbedCluster, shownEnd: Micros | null): Micros {
     const over = () => cluster.events.find(({ event }) => event.type === "etcd-lease-expired")?.at ?? null;
     cluster.until(() => over() !== null);
     return present(over(), "an end") - present(shownEnd, "a count");
   }
 
   it.each([200_000, -200_000])("by %i ppm a lease ends when its leader's clock says so, as shown", (ppm) => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     drift(cluster, present(cluster.leader, "a leader"), ppm);
     const before = cluster.world.now;
     cluster.call(cluster.follower, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
@@ -205,7 +205,7 @@ describe("with clocks that drift", () => {
   });
 
   it("a clock that begins to drift on the way stretches what is left, and no other member's does", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
     const { expiresAt: first } = shownLease(cluster);
     cluster.pass(10 * SECOND);
@@ -219,7 +219,7 @@ describe("with clocks that drift", () => {
   });
 
   it("a wall clock that jumps moves no lease: they are counted by the monotonic one", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
     const { expiresAt } = shownLease(cluster);
     for (const process of [N1, N2, N3]) drift(cluster, process, 0, 3_600 * SECOND);
@@ -228,7 +228,7 @@ describe("with clocks that drift", () => {
   });
 
   it("the next leader counts by its own clock", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const old = present(cluster.leader, "a leader");
     for (const process of [N1, N2, N3]) if (process !== old) drift(cluster, process, 250_000);
     cluster.call(old, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
@@ -241,7 +241,7 @@ describe("with clocks that drift", () => {
   });
 
   it("a member that was switched off for good and on again has a clock of its own", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     drift(cluster, N1, 250_000);
     cluster.order({ type: "retire", process: N1 });
     cluster.order({ type: "spawn", process: N1 });
@@ -260,11 +260,11 @@ describe("with clocks that drift", () => {
 });
 
 describe("a request that is too large", () => {
-  const shownRequest = (cluster: Cluster): RequestView => present(folded(cluster).requests?.at(-1), "a request");
+  const shownRequest = (cluster: ProbedCluster): RequestView => present(folded(cluster).requests?.at(-1), "a request");
   const stages = ({ steps }: RequestView): string[] => steps.map(({ stage }) => stage);
 
   it("of more than 1.5 MiB is refused before it comes to the log, with etcd's error", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const value = "x".repeat(1_572_864);
     const { follower } = cluster;
     const refused = cluster.call(follower, "KV/Put", { key: "a", value });
@@ -278,7 +278,7 @@ describe("a request that is too large", () => {
   });
 
   it("is measured whole: one byte over the limit is refused, one under goes through the log", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     const asked = (bytes: number): RequestView => {
       cluster.call(N1, "KV/Put", { key: "a", value: "x".repeat(bytes) });
       return shownRequest(cluster);
@@ -296,7 +296,7 @@ describe("a request that is too large", () => {
   });
 
   it("a transaction of more than 128 operations is refused likewise", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "KV/Txn", txnOf({ success: Array.from({ length: 129 }, (_, i) => op.put(`k${i}`)) }));
     const view = shownRequest(cluster);
     expect(view).toMatchObject({
@@ -308,7 +308,7 @@ describe("a request that is too large", () => {
   });
 
   it("a lease whose TTL is too long is rejected too, when the entry is applied", () => {
-    const cluster = new Cluster(1);
+    const cluster = new ProbedCluster(1);
     cluster.call(N1, "Lease/LeaseGrant", create(m.LeaseGrantRequest, { ttl: 9_000_000_001 }));
     const view = shownRequest(cluster);
     expect(view).toMatchObject({ outcome: "failed", error: "etcdserver: too large lease TTL" });
@@ -321,7 +321,7 @@ describe("changes of membership", () => {
   const N4 = id("n4");
 
   /** What is noted of them, by a fold that is taken up again at each of `cuts`. */
-  function noted({ events }: Cluster, cuts: readonly number[] = []): object[] {
+  function noted({ events }: ProbedCluster, cuts: readonly number[] = []): object[] {
     const notes: object[] = [];
     let fold = new EtcdFold(null);
     for (const [i, traced] of events.entries()) {
@@ -334,8 +334,8 @@ describe("changes of membership", () => {
   }
 
   /** n4 joins as a learner, is promoted, and n3 leaves; members restart on the way. */
-  function changed(): { cluster: Cluster; wanted: object[] } {
-    const cluster = new Cluster(3);
+  function changed(): { cluster: ProbedCluster; wanted: object[] } {
+    const cluster = new ProbedCluster(3);
     cluster.pass(5 * SECOND); // until then the others have not been connected for long enough
     const { member: added } = cluster.call<{ readonly member: m.Member }>(N1, "Cluster/MemberAdd", {
       peerUrls: ["http://n4:2380"],
@@ -380,13 +380,13 @@ describe("changes of membership", () => {
   });
 
   it("that are refused are not noted", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     cluster.call(N1, "Cluster/MemberAdd", { peerUrls: ["http://n1:2380"] });
     expect(noted(cluster)).toEqual([]);
   });
 
   it("that are proposed directly to Raft, bypassing etcd's API, are noted too", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const member = present(cluster.leader, "a leader");
     const ask = (operation: "add-learner" | "add-voter" | "remove"): void => {
       cluster.order({ type: "membership", member, transition: "auto", steps: [{ operation, id: N4 }] });
@@ -403,7 +403,7 @@ describe("changes of membership", () => {
   });
 
   it("in one entry are noted for each member that joins or leaves", () => {
-    const cluster = new Cluster(3);
+    const cluster = new ProbedCluster(3);
     const member = present(cluster.leader, "a leader");
     cluster.order({ type: "spawn", process: N4 });
     const steps = [

@@ -2,15 +2,15 @@
  * Tracks each request from the client's send to the member's response, by joining the member's events for the call with
  * Raft's events for its log entry.
  */
+import type { ReplicaEvent, RequestKey } from "../../../replica/events.ts";
+import type { MessageId, ProcessId } from "../../../sim/command.ts";
+import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { CODES } from "../core/api/errors.ts";
 import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
 import type { CallId, EtcdEvent } from "../core/events.ts";
 import { callId } from "../core/member/core.ts";
 import { callLabel } from "../core/member/requests.ts";
-import type { ReplicaEvent, RequestKey } from "../../../replica/events.ts";
-import type { MessageId, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";
-import { Kept } from "../../../trace/kept.ts";
 import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts";
 import type { RequestPhase } from "./scenes.ts";
 
@@ -33,14 +33,14 @@ export const NO_REQUESTS: RequestsState = { requests: [], followed: [], inFlight
 type Sent = WorldEvent & { readonly type: "sent" };
 
 export class RequestTracker {
-  readonly kept: Kept<CallId, RequestView>;
+  readonly kept: TrackedMap<CallId, RequestView>;
   onPhase: ((traced: TraceEvent, request: RequestView, phase: RequestPhase) => void) | null = null;
   readonly #followed: Map<RequestKey, Followed>;
   /** The calls in flight to a member, by message id. */
   readonly #inFlight: Map<MessageId, CallId>;
 
   constructor({ requests, followed, inFlight }: RequestsState) {
-    this.kept = new Kept(requests);
+    this.kept = new TrackedMap(requests);
     this.#followed = new Map(followed.map((each) => [each.key, each]));
     this.#inFlight = new Map(inFlight);
   }

@@ -1,11 +1,11 @@
 /** Tracks watches: their client, member and key range, and the events delivered. */
 import { type Micros, SECOND } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
+import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { spanText } from "../core/mvcc/span.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { Kept } from "../../../trace/kept.ts";
-import { type Delivered, DELIVERED_SHOWN, type WatchView } from "../view.ts";
 import { keyText } from "../key-text.ts";
+import { type Delivered, DELIVERED_SHOWN, type WatchView } from "../view.ts";
 
 export interface WatchesState {
   readonly watches: readonly WatchView[];
@@ -21,14 +21,14 @@ const LINGERS: Micros = 30 * SECOND;
 const CAUGHT_UP_AFTER: Micros = SECOND;
 
 export class WatchTracker {
-  readonly kept: Kept<string, WatchView>;
+  readonly kept: TrackedMap<string, WatchView>;
   /** The end time of each ended watch. */
   readonly #ended: Map<string, Micros>;
   /** When each unsynced watch fell behind. */
   readonly #behind: Map<string, Micros>;
 
   constructor({ watches, ended, behind }: WatchesState) {
-    this.kept = new Kept(watches);
+    this.kept = new TrackedMap(watches);
     this.#ended = new Map(ended);
     this.#behind = new Map(behind);
   }

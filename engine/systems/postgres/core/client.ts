@@ -5,11 +5,11 @@
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Env, Input, Stamp } from "../../../sim/process.ts";
+import type { ConnectionId, Env, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { running } from "../../../sim/timers.ts";
-import { type Answer, type ClientMessage, errorIn, type Login, type ServerMessage } from "./protocol.ts";
+import { errorIn, type Login, type PgClientMessage, type PgResponse, type PgServerMessage } from "./protocol.ts";
 
-export interface Asked {
+export interface PgQueryRequest {
   readonly sql: string;
   /** Credentials for connecting if there is no connection. Without them the query fails in that case. */
   readonly login?: Login;
@@ -17,12 +17,12 @@ export interface Asked {
   readonly server?: number;
 }
 
-export type Came = { readonly n: number } & (
-  | { readonly answer: Answer }
+export type PgQueryOutcome = { readonly n: number } & (
+  | { readonly answer: PgResponse }
   | { readonly failure: string; readonly wasSent: boolean }
 );
 
-interface Call extends Asked {
+interface Call extends PgQueryRequest {
   readonly n: number;
   readonly until: Micros | null;
 }
@@ -41,7 +41,7 @@ export interface ClientState {
   /** Why there is no connection. */
   disconnectReason: string;
   calls: readonly Call[];
-  came: readonly Came[];
+  came: readonly PgQueryOutcome[];
 }
 
 const CONNECT_TIMEOUT: Micros = 2 * SECOND;
@@ -70,7 +70,7 @@ export class PostgresClient {
     this.#env = env;
   }
 
-  query(asked: Asked, timeout: Micros | null): number {
+  query(asked: PgQueryRequest, timeout: Micros | null): number {
     const { state } = this;
     if (this.#hosts[asked.server ?? 0] === undefined) throw new Error(`there is no server ${Number(asked.server) + 1}`);
     const n = ++state.count;
@@ -97,7 +97,7 @@ export class PostgresClient {
     return n;
   }
 
-  on(input: Input, { mono }: Stamp): void {
+  on(input: ProcessInput, { mono }: Stamp): void {
     const { state } = this;
     state.now = mono;
     if (input.type === "boot") state.incarnation = input.incarnation;
@@ -106,13 +106,13 @@ export class PostgresClient {
       const login = state.calls[0]?.login;
       if (input.type === "connected" && login !== undefined)
         this.#send({ type: "pg-startup", ...login, name: login.name || `${this.#env.id}/psql` });
-      if (input.type === "received") this.#received(input.data as ServerMessage);
+      if (input.type === "received") this.#received(input.data as PgServerMessage);
       if (input.type === "closed") this.#broken(state.phase === "connecting" ? "Connection refused" : CLOSED);
     }
     this.#goOn();
   }
 
-  take(): readonly Came[] {
+  take(): readonly PgQueryOutcome[] {
     const { came } = this.state;
     this.state.came = [];
     return came;
@@ -124,7 +124,7 @@ export class PostgresClient {
     return running([calls[0]?.until ?? null, phase === "connecting" ? connectBy : null]);
   }
 
-  #received(message: ServerMessage): void {
+  #received(message: PgServerMessage): void {
     const { state } = this;
     if (message.type === "pg-ready") {
       if (message.standby && state.calls[0]?.server === undefined) this.#broken("session is read-only");
@@ -163,7 +163,7 @@ export class PostgresClient {
     Object.assign(this.state, { connection: null, phase: "idle", disconnectReason });
   }
 
-  #finish(came: Came): void {
+  #finish(came: PgQueryOutcome): void {
     const { state } = this;
     state.calls = state.calls.filter(({ n }) => n !== came.n);
     state.came = [...state.came, came];
@@ -186,7 +186,7 @@ export class PostgresClient {
     }
   }
 
-  #send(message: ClientMessage): void {
+  #send(message: PgClientMessage): void {
     if (this.state.connection !== null) this.#env.out.transmit(this.state.connection, message);
   }
 }

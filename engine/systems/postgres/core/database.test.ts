@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import { rngFor } from "../../../base/rng.ts";
 import { HOUR } from "../../../base/units.ts";
-import { recordingsThatHold } from "../../../harness/recordings.ts";
 import { linesOf } from "../../../harness/conformance/trace-lines.ts";
+import { requiredRecordings } from "../../../harness/recordings.ts";
 import { Database } from "./database.ts";
 import { newHeap, replay } from "./heap.ts";
 import { rowsOf } from "./report.ts";
 import { DEFAULTS } from "./settings.ts";
 import { newDatabase } from "./state.ts";
 
-const RECORDED = recordingsThatHold("postgres")
+const RECORDED = requiredRecordings("postgres")
   .flatMap(([, text]) => linesOf(text))
   .flatMap(({ sql }) => (typeof sql === "string" ? [sql.split(/\b/)] : []));
 const WORDS = RECORDED.flat();

@@ -10,10 +10,10 @@ import { error, SqlError, TERMINATED } from "./errors.ts";
 import { Execution, SUSPENDED } from "./execution.ts";
 import { commit, type Redo, redoOf, rollBack, vacuum } from "./heap.ts";
 import { type Pid, release, waitOf } from "./locks.ts";
-import type { Answer, Notice } from "./protocol.ts";
+import type { PgNotice, PgResponse } from "./protocol.ts";
 import type { PgSettings } from "./settings.ts";
 import { parse } from "./sql/parser.ts";
-import type { DatabaseState, Query, PgSession, Transaction, Wait } from "./state.ts";
+import type { DatabaseState, PgSession, Query, Transaction, Wait } from "./state.ts";
 import { execute } from "./statements.ts";
 import { CLIENT_LOST, timeoutsOf } from "./timeouts.ts";
 
@@ -21,7 +21,7 @@ export interface DatabaseHost {
   readonly now: Stamp;
   /** Whether `synchronous_standby_names` is set. */
   readonly isSynchronous: boolean;
-  answer(pid: Pid, answer: Answer): void;
+  answer(pid: Pid, answer: PgResponse): void;
   /** @returns the commit's LSN */
   log(changes: readonly Redo[]): number;
   /** The LSN flushed locally; `replicated` is the LSN flushed by a replica. */
@@ -30,13 +30,13 @@ export interface DatabaseHost {
 }
 
 const CANCELED = error("57014", "canceling statement due to user request");
-const NOT_REPLICATED: Notice = {
+const NOT_REPLICATED: PgNotice = {
   severity: "WARNING",
   code: "01000",
   message: "canceling wait for synchronous replication due to user request",
   detail: "The transaction has already committed locally, but might not have been replicated to the standby.",
 };
-const ENDED_NOT_REPLICATED: Notice = {
+const ENDED_NOT_REPLICATED: PgNotice = {
   ...NOT_REPLICATED,
   code: "57P01",
   message: "canceling the wait for synchronous replication and terminating connection due to administrator command",
@@ -204,7 +204,7 @@ export class Database {
   }
 
   /** Transaction-level locks are released at the error, not at the later ROLLBACK. Session-level locks stay. */
-  #fail(session: PgSession, notice: Notice): void {
+  #fail(session: PgSession, notice: PgNotice): void {
     const { transaction, query } = session;
     this.#end(session, false);
     if (query === null || notice.severity === "FATAL") return this.#close(session, [...(query?.said ?? []), notice]);
@@ -215,7 +215,7 @@ export class Database {
     query.wait = null;
   }
 
-  #close({ pid }: PgSession, said: Answer["said"]): void {
+  #close({ pid }: PgSession, said: PgResponse["said"]): void {
     release(this.state.locks, pid, () => true);
     this.state.sessions = this.state.sessions.filter((one) => one.pid !== pid);
     this.#around.answer(pid, { said, status: null });

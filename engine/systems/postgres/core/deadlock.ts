@@ -5,22 +5,22 @@
 import { error } from "./errors.ts";
 import {
   blockersOf,
-  locksConflict,
-  type PgLockRequest,
-  type Locks,
   grantWaiters,
+  type Locks,
+  locksConflict,
   overtaken,
+  type PgLockRequest,
   type Pid,
   waitOf,
 } from "./locks.ts";
-import type { Notice } from "./protocol.ts";
+import type { PgNotice } from "./protocol.ts";
 
 type Edge = readonly [waiter: PgLockRequest, blocker: PgLockRequest];
 
 /** Bounds the search, which is exponential. */
 const MOVES_MAX = 4;
 
-export function checkDeadlock(locks: Locks, pid: Pid): Notice | null {
+export function checkDeadlock(locks: Locks, pid: Pid): PgNotice | null {
   const cycle = cycleFrom(locks, pid);
   if (cycle === null) return null;
   const waiting = reorderQueues(locks, [pid], MOVES_MAX);
@@ -31,7 +31,7 @@ export function checkDeadlock(locks: Locks, pid: Pid): Notice | null {
 }
 
 /** Two sessions that share a lock and both try to upgrade it deadlock at once, without the timeout. */
-export function deadlockAtOnce(locks: Locks, request: PgLockRequest): Notice | null {
+export function deadlockAtOnce(locks: Locks, request: PgLockRequest): PgNotice | null {
   const other = overtaken(locks, request);
   if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && locksConflict(lock, request)))
     return null;
@@ -66,7 +66,7 @@ function reorderQueues(locks: Locks, concerned: readonly Pid[], moves: number): 
   return null;
 }
 
-function report(cycle: readonly Edge[]): Notice {
+function report(cycle: readonly Edge[]): PgNotice {
   const lines = cycle.map(
     ([{ pid, mode, tag }, blocker]) =>
       `Process ${pid} waits for ${mode}Lock on ${tag}; blocked by process ${blocker.pid}.`,

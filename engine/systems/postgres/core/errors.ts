@@ -1,23 +1,23 @@
 /** SQL errors. Like `ereport`, they are thrown from any depth; `database.ts` turns them into responses. */
 import { isEngine8 } from "./engine8.ts";
-import type { Notice } from "./protocol.ts";
+import type { PgNotice } from "./protocol.ts";
 
-type More = Pick<Notice, "detail" | "hint">;
+type More = Pick<PgNotice, "detail" | "hint">;
 
 export class SqlError extends Error {
-  readonly notice: Notice;
+  readonly notice: PgNotice;
 
-  constructor(notice: Notice) {
+  constructor(notice: PgNotice) {
     super(notice.message);
     this.notice = notice;
   }
 }
 
-export function error(code: string, message: string, more: More = {}): Notice {
+export function error(code: string, message: string, more: More = {}): PgNotice {
   return { severity: "ERROR", code, message, ...more };
 }
 
-export function fatal(code: string, message: string): Notice {
+export function fatal(code: string, message: string): PgNotice {
   return { severity: "FATAL", code, message };
 }
 

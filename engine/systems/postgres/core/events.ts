@@ -11,7 +11,7 @@ export interface ReportedLock {
   readonly by: string;
 }
 
-export interface ToldSession {
+export interface ReportedSession {
   readonly pid: Pid;
   /** Null while it lies in the pool, and when its client is gone. */
   readonly connection: ConnectionId | null;
@@ -36,7 +36,7 @@ export const rowName = (table: string, key: string): string => `${table}/${key}`
 
 export type PostgresEvent =
   | { readonly type: "pg-role"; readonly role: "primary" | "replica"; readonly timeline: number }
-  | { readonly type: "pg-sessions"; readonly changed: readonly ToldSession[]; readonly gone: readonly Pid[] }
+  | { readonly type: "pg-sessions"; readonly changed: readonly ReportedSession[]; readonly gone: readonly Pid[] }
   | { readonly type: "pg-rows"; readonly changed: readonly ReportedRow[]; readonly gone: readonly string[] };
 
 declare module "../../../sim/events.ts" {

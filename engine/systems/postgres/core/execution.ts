@@ -13,8 +13,8 @@ import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";
 import { isVisible, type PgTable, type Xid } from "./heap.ts";
 import { DATABASE, enqueue, holds, type PgLockRequest, tryLock } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
-import type { Notice } from "./protocol.ts";
-import type { DatabaseState, Query, PgSession, Transaction, Wait } from "./state.ts";
+import type { PgNotice } from "./protocol.ts";
+import type { DatabaseState, PgSession, Query, Transaction, Wait } from "./state.ts";
 
 export const SUSPENDED = new Error("the statement waits");
 
@@ -57,7 +57,7 @@ export class Execution {
     throw SUSPENDED;
   }
 
-  say(severity: Notice["severity"], code: string, message: string): void {
+  say(severity: PgNotice["severity"], code: string, message: string): void {
     this.query.said.push({ severity, code, message });
   }
 

@@ -3,10 +3,10 @@ import type { Micros } from "../../../base/units.ts";
 import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
 import type { Database } from "./database.ts";
 import { fatal } from "./errors.ts";
-import { heardAt, type TcpKeepalive, nextProbe } from "./keepalive.ts";
+import { heardAt, nextProbe, type TcpKeepalive } from "./keepalive.ts";
 import type { Pid } from "./locks.ts";
 import { type Pool, QUERY_WAIT_TIMEOUT } from "./pool.ts";
-import type { Answer, ClientMessage, Login, Notice, ServerMessage } from "./protocol.ts";
+import type { Login, PgClientMessage, PgNotice, PgResponse, PgServerMessage } from "./protocol.ts";
 import type { PgSettings } from "./settings.ts";
 
 export interface PgClientConnection {
@@ -45,7 +45,7 @@ export class PgListener {
     this.#now = now;
   }
 
-  received(connection: ConnectionId, message: ClientMessage): void {
+  received(connection: ConnectionId, message: PgClientMessage): void {
     if (message.type === "pg-startup") return this.#logIn(connection, message);
     const client = this.heardOf(connection);
     if (client === undefined) return;
@@ -75,13 +75,13 @@ export class PgListener {
     else this.#database.abandon(client.pid);
   }
 
-  turnAway(connection: ConnectionId, notice: Notice): void {
+  turnAway(connection: ConnectionId, notice: PgNotice): void {
     this.#send(connection, { type: "pg-answer", n: 0, said: [notice], status: null });
     this.#hangUp(connection);
   }
 
   /** Sends a session's response to its client. */
-  answered(pid: Pid, answer: Answer): void {
+  answered(pid: Pid, answer: PgResponse): void {
     const client = this.state.find((one) => one.pid === pid);
     if (answer.status === null) this.#pool?.forget(pid);
     if (client === undefined) return this.#pool?.takeBack(pid);
@@ -166,7 +166,7 @@ export class PgListener {
     this.#remove(connection);
   }
 
-  #send(connection: ConnectionId, message: ServerMessage): void {
+  #send(connection: ConnectionId, message: PgServerMessage): void {
     this.#out.transmit(connection, message);
   }
 }

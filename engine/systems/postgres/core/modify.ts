@@ -5,7 +5,7 @@ import type { Execution } from "./execution.ts";
 import { type Tuple, valuesOf } from "./from.ts";
 import type { Column, PgTable } from "./heap.ts";
 import { isNotNull, type Key, keysOf } from "./keys.ts";
-import type { Result } from "./protocol.ts";
+import type { PgResult } from "./protocol.ts";
 import {
   addVersion,
   findConflictingRow,
@@ -13,13 +13,13 @@ import {
   mustSee,
   nextValue,
   removeVersion,
-  scanner,
   type RowSnapshot,
+  scanner,
 } from "./rows.ts";
 import { columnsOf, NO_TABLES, type SqlScope } from "./scope.ts";
 import { condition, type Output, outputs, plan, resultOf, source, typed, withQueries } from "./select.ts";
-import type { Assignment, SqlUpdateOrDelete, Insert, OnConflict } from "./sql/ast.ts";
-import { type SqlRow, rowText } from "./values.ts";
+import type { Assignment, Insert, OnConflict, SqlUpdateOrDelete } from "./sql/ast.ts";
+import { rowText, type SqlRow } from "./values.ts";
 
 export function assigned(
   given: TypedExpression,
@@ -81,7 +81,7 @@ function checked(table: PgTable, values: SqlRow): SqlRow {
   );
 }
 
-export function planChange(run: Execution, change: SqlUpdateOrDelete): () => Result {
+export function planChange(run: Execution, change: SqlUpdateOrDelete): () => PgResult {
   const outer = withQueries(run, change);
   const { name, as } = change.table;
   const table = run.open(name, "RowExclusive");
@@ -125,7 +125,7 @@ export function planChange(run: Execution, change: SqlUpdateOrDelete): () => Res
   };
 }
 
-export function planInsert(run: Execution, insert: Insert): () => Result {
+export function planInsert(run: Execution, insert: Insert): () => PgResult {
   const outer = withQueries(run, insert);
   const around = outer && { outer };
   const table = run.open(insert.table.name, "RowExclusive");

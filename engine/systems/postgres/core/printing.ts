@@ -1,13 +1,13 @@
 /** Answers as psql prints them. An error has its code, as under `\set VERBOSITY verbose`. */
-import { type Answer, errorIn, type Notice, type Result, resultIn } from "./protocol.ts";
+import { errorIn, type PgNotice, type PgResponse, type PgResult, resultIn } from "./protocol.ts";
 
 const NUMBERS: ReadonlySet<string> = new Set(["integer", "bigint", "numeric"]);
 
-export function printed({ said }: Answer): string {
+export function printed({ said }: PgResponse): string {
   return said.flatMap((one) => ("tag" in one ? table(one) : notice(one))).join("\n");
 }
 
-function notice({ severity, code, message, detail, hint }: Notice): string[] {
+function notice({ severity, code, message, detail, hint }: PgNotice): string[] {
   return [
     `${severity}:  ${code}: ${message}`,
     ...(detail ? [`DETAIL:  ${detail}`] : []),
@@ -15,7 +15,7 @@ function notice({ severity, code, message, detail, hint }: Notice): string[] {
   ];
 }
 
-function table({ tag, columns, rows = [] }: Result): string[] {
+function table({ tag, columns, rows = [] }: PgResult): string[] {
   if (columns === undefined) return [tag];
   const laid = columns.map(([name, type], i) => ({
     name,
@@ -35,7 +35,7 @@ function table({ tag, columns, rows = [] }: Result): string[] {
 }
 
 /** Its error, or its rows as `psql -At` has them, or its tag. */
-export function inOneLine(answer: Answer): string {
+export function inOneLine(answer: PgResponse): string {
   const result = resultIn(answer);
   return errorIn(answer)?.message ?? (result?.rows?.map((row) => row.join("|")).join(", ") || (result?.tag ?? ""));
 }

@@ -5,7 +5,7 @@
 
 export const RELEASE = "18.6";
 
-export interface Notice {
+export interface PgNotice {
   readonly severity: "NOTICE" | "WARNING" | "ERROR" | "FATAL";
   /** SQLSTATE. */
   readonly code: string;
@@ -16,15 +16,15 @@ export interface Notice {
 
 export type TextRow = readonly (string | null)[];
 
-export interface Result {
+export interface PgResult {
   /** Of CommandComplete: `UPDATE 1`. */
   readonly tag: string;
   readonly columns?: readonly (readonly [name: string, type: string])[];
   readonly rows?: readonly TextRow[];
 }
 
-export interface Answer {
-  readonly said: readonly (Result | Notice)[];
+export interface PgResponse {
+  readonly said: readonly (PgResult | PgNotice)[];
   /** Of ReadyForQuery: idle, in a transaction, in a failed one. Null: the connection ends. */
   readonly status: "I" | "T" | "E" | null;
 }
@@ -36,22 +36,22 @@ export interface Login {
   readonly direct: boolean;
 }
 
-export type ClientMessage =
+export type PgClientMessage =
   | ({ readonly type: "pg-startup" } & Login)
   | { readonly type: "pg-query"; readonly n: number; readonly sql: string }
   /** A real cancel request uses a separate connection. */
   | { readonly type: "pg-cancel" };
 
-export type ServerMessage =
+export type PgServerMessage =
   | { readonly type: "pg-ready"; readonly standby: boolean }
-  | ({ readonly type: "pg-answer"; readonly n: number } & Answer);
+  | ({ readonly type: "pg-answer"; readonly n: number } & PgResponse);
 
-export function errorIn({ said }: Answer): Notice | undefined {
-  return said.find((one): one is Notice => "code" in one && (one.severity === "ERROR" || one.severity === "FATAL"));
+export function errorIn({ said }: PgResponse): PgNotice | undefined {
+  return said.find((one): one is PgNotice => "code" in one && (one.severity === "ERROR" || one.severity === "FATAL"));
 }
 
 /** Of its last statement. */
-export function resultIn({ said }: Answer): Result | undefined {
+export function resultIn({ said }: PgResponse): PgResult | undefined {
   return said.findLast((one) => "tag" in one);
 }
 

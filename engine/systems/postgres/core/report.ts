@@ -1,5 +1,5 @@
 /** Derives a server's trace events from its state. */
-import { rowName, type ReportedRow, type ToldSession } from "./events.ts";
+import { type ReportedRow, type ReportedSession, rowName } from "./events.ts";
 import { isVisible, type PgTable } from "./heap.ts";
 import { microsOf } from "./interval.ts";
 import type { PgClientConnection } from "./listener.ts";
@@ -7,7 +7,7 @@ import { waitOf } from "./locks.ts";
 import type { Pooled } from "./pool.ts";
 import type { DatabaseState, PgSession } from "./state.ts";
 import { timeoutsOf } from "./timeouts.ts";
-import { type SqlRow, rowText } from "./values.ts";
+import { rowText, type SqlRow } from "./values.ts";
 import { stateOf } from "./views.ts";
 
 const nameOf = (table: PgTable, values: SqlRow): string =>
@@ -29,7 +29,7 @@ export function sessionsOf(
   db: DatabaseState,
   clients: readonly PgClientConnection[],
   pooled: readonly Pooled[],
-): ToldSession[] {
+): ReportedSession[] {
   return db.sessions.map((session) => {
     const { pid } = session;
     const timeout = timeoutsOf(session).find(({ notice }) => notice?.severity === "FATAL");
@@ -47,7 +47,7 @@ export function sessionsOf(
 }
 
 /** Row locks are reported only if taken FOR UPDATE, so that a plain UPDATE does not look like holding a lock. */
-function heldBy(db: DatabaseState, { pid, transaction, settings }: PgSession): ToldSession["holds"] {
+function heldBy(db: DatabaseState, { pid, transaction, settings }: PgSession): ReportedSession["holds"] {
   const advisory = db.locks.held.filter((lock) => lock.pid === pid && lock.kind === "advisory");
   const rows = db.heap.tables.flatMap(({ rowLocks }) =>
     rowLocks.filter(({ xid, mode }) => xid === transaction?.xid && mode === "update"),
@@ -58,7 +58,7 @@ function heldBy(db: DatabaseState, { pid, transaction, settings }: PgSession): T
   ];
 }
 
-function awaitedBy(db: DatabaseState, { pid, query }: PgSession): ToldSession["waits"] {
+function awaitedBy(db: DatabaseState, { pid, query }: PgSession): ReportedSession["waits"] {
   const request = waitOf(db.locks, pid);
   if (request === undefined || query?.wait?.on !== "lock") return null;
   const { row } = query.wait;

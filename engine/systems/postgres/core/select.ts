@@ -10,11 +10,11 @@ import { fail, SqlError, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { contains, typeOf } from "./expressions.ts";
 import { clauseOf, type Source, sourceOf, type Tuple, valuesOf } from "./from.ts";
-import type { Result } from "./protocol.ts";
+import type { PgResult } from "./protocol.ts";
 import { regclassName } from "./regclass.ts";
 import { columnsOf, type Named, type Plan, type SqlScope, ungrouped } from "./scope.ts";
-import type { SqlExpression, Join, Select, SqlTarget, With } from "./sql/ast.ts";
-import { catalogName, compare, type SqlRow, rowText, type SqlValue } from "./values.ts";
+import type { Join, Select, SqlExpression, SqlTarget, With } from "./sql/ast.ts";
+import { catalogName, compare, rowText, type SqlRow, type SqlValue } from "./values.ts";
 
 export type Output = TypedExpression & Named;
 
@@ -242,7 +242,7 @@ function sorter(
       .map(({ tuple }) => tuple);
 }
 
-export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly SqlRow[]): Result {
+export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly SqlRow[]): PgResult {
   const tag = `${verb} ${rows.length}`;
   if (verb !== "SELECT" && columns.length === 0) return { tag };
   const shown = columnsOf({ tables: [{ as: "", columns }] }).map((column) =>
@@ -260,7 +260,7 @@ export function resultOf(run: Execution, verb: string, columns: readonly Named[]
   };
 }
 
-export function planSelect(run: Execution, select: Select): () => Result {
+export function planSelect(run: Execution, select: Select): () => PgResult {
   const { columns, rows } = plan(run, select);
   return () => resultOf(run, "SELECT", columns, [...rows()]);
 }

@@ -1,17 +1,24 @@
 /** The PostgreSQL server process: the database, its WAL, replication and the connection pool. */
 import type { ProcessId } from "../../../sim/command.ts";
-import { type ConnectionId, type Env, type Input, type Process, type Stamp, predates } from "../../../sim/process.ts";
-import { withEngine8 } from "./engine8.ts";
+import {
+  type ConnectionId,
+  type Env,
+  predates,
+  type Process,
+  type ProcessInput,
+  type Stamp,
+} from "../../../sim/process.ts";
 import { nearest, running } from "../../../sim/timers.ts";
 import { Database } from "./database.ts";
+import { withEngine8 } from "./engine8.ts";
 import { fatal, TERMINATED } from "./errors.ts";
-import type { ReportedRow, ToldSession } from "./events.ts";
+import type { ReportedRow, ReportedSession } from "./events.ts";
+import { type Check, datagram, isNewer, type Regime } from "./failover-manager.ts";
 import { replay } from "./heap.ts";
 import { PgListener } from "./listener.ts";
 import { Log } from "./log.ts";
-import { type Check, datagram, isNewer, type Regime } from "./monitor.ts";
 import { Pool, type PoolConfig } from "./pool.ts";
-import type { ClientMessage } from "./protocol.ts";
+import type { PgClientMessage } from "./protocol.ts";
 import { Replication, type StreamMessage } from "./replication.ts";
 import { difference, rowsOf, sessionsOf } from "./report.ts";
 import { DEFAULTS, type PgSettings } from "./settings.ts";
@@ -34,7 +41,7 @@ interface Own {
   incarnation: number;
   connections: number;
   regime: Regime;
-  reportedSessions: readonly ToldSession[];
+  reportedSessions: readonly ReportedSession[];
   reportedRows: readonly ReportedRow[];
   reportedCommits: number;
 }
@@ -75,7 +82,7 @@ export class PostgresServer implements Process {
     this.#listener = new PgListener(this.#database, this.#pool, settings, env.out, this.#now);
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     Object.assign(this.#now, stamp);
     withEngine8(predates(9, this.#env), () => {
       this.#take(input);
@@ -111,7 +118,7 @@ export class PostgresServer implements Process {
     if (this.#pool !== null) this.#pool.state = pool;
   }
 
-  #take(input: Input): void {
+  #take(input: ProcessInput): void {
     switch (input.type) {
       case "boot":
         this.#own.incarnation = input.incarnation;
@@ -124,7 +131,7 @@ export class PostgresServer implements Process {
         this.#log.synced();
         return this.#replication.flushed();
       case "received":
-        return this.#received(input.connection, input.data as ClientMessage | StreamMessage);
+        return this.#received(input.connection, input.data as PgClientMessage | StreamMessage);
       case "connected":
         return void this.#listener.heardOf(input.connection);
       case "closed":
@@ -134,7 +141,7 @@ export class PostgresServer implements Process {
     }
   }
 
-  #received(connection: ConnectionId, message: ClientMessage | StreamMessage): void {
+  #received(connection: ConnectionId, message: PgClientMessage | StreamMessage): void {
     const { timeline, primary } = this.#own.regime;
     switch (message.type) {
       case "pg-follow":

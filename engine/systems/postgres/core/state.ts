@@ -2,7 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import { type Heap, newHeap, type Xid } from "./heap.ts";
 import type { Locks, Pid } from "./locks.ts";
-import type { Notice, Result } from "./protocol.ts";
+import type { PgNotice, PgResult } from "./protocol.ts";
 import type { PgSettings } from "./settings.ts";
 import type { SqlIsolation, Statement } from "./sql/ast.ts";
 
@@ -37,7 +37,7 @@ export interface Query {
   /** See `execution.ts`. */
   journal: unknown[];
   wait: Wait | null;
-  readonly said: (Result | Notice)[];
+  readonly said: (PgResult | PgNotice)[];
 }
 
 export interface PgSession {

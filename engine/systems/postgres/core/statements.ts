@@ -3,13 +3,13 @@ import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { LOCK_MODES } from "./modes.ts";
 import { planChange, planInsert } from "./modify.ts";
-import type { Result } from "./protocol.ts";
+import type { PgResult } from "./protocol.ts";
 import { createIndex, createTable, dropTable } from "./schema.ts";
 import { planSelect } from "./select.ts";
 import type { Statement, StatementOf } from "./sql/ast.ts";
 import { begin, discardAll, set, shownSetting } from "./utility.ts";
 
-export function execute(run: Execution, statement: Statement): Result {
+export function execute(run: Execution, statement: Statement): PgResult {
   const { block } = run.transaction;
   if (block === "failed" && statement.is !== "COMMIT" && statement.is !== "ROLLBACK")
     fail("25P02", "current transaction is aborted, commands ignored until end of transaction block");
@@ -56,7 +56,7 @@ export function execute(run: Execution, statement: Statement): Result {
 }
 
 /** Planning may wait for a table. READ COMMITTED sees what happened meanwhile, and REPEATABLE READ does not. */
-function reading(run: Execution, plan: () => () => Result): Result {
+function reading(run: Execution, plan: () => () => PgResult): PgResult {
   run.takeSnapshot();
   const carryOut = plan();
   run.takeSnapshot();

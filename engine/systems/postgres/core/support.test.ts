@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Database } from "./database.ts";
 import { printed } from "./printing.ts";
-import type { Answer } from "./protocol.ts";
+import type { PgResponse } from "./protocol.ts";
 import { DEFAULTS } from "./settings.ts";
 import { newDatabase } from "./state.ts";
 
@@ -15,7 +15,7 @@ const VALID = readFileSync(new URL("testdata/valid.sql", import.meta.url), "utf8
   .split("\n");
 
 function answerTo(sql: string): string {
-  const answers: Answer[] = [];
+  const answers: PgResponse[] = [];
   const database = new Database(
     { ...newDatabase(1), isStandby: false },
     {
@@ -32,7 +32,7 @@ function answerTo(sql: string): string {
     database.ask(pid, query);
     database.settle();
   }
-  return printed(answers[1] as Answer);
+  return printed(answers[1] as PgResponse);
 }
 
 it("valid SQL runs, violates a constraint or is not supported, but is never called a mistake", () => {

@@ -1,7 +1,7 @@
 /** The timers of a session. They follow from its state, so none has to be set or cleared. */
 import { type Micros, MS } from "../../../base/units.ts";
 import { error, fatal } from "./errors.ts";
-import type { Notice } from "./protocol.ts";
+import type { PgNotice } from "./protocol.ts";
 import type { NumericSetting } from "./settings.ts";
 import type { PgSession } from "./state.ts";
 
@@ -9,7 +9,7 @@ export interface Timeout {
   readonly at: Micros;
   readonly span: Micros;
   /** Null for `deadlock_timeout`, which starts a deadlock check instead. */
-  readonly notice: Notice | null;
+  readonly notice: PgNotice | null;
 }
 
 export const CLIENT_LOST = fatal("08006", "connection to client lost");
@@ -22,7 +22,7 @@ const NOTICES = {
   idle_in_transaction_session_timeout: fatal("25P03", "terminating connection due to idle-in-transaction timeout"),
   idle_session_timeout: fatal("57P05", "terminating connection due to idle-session timeout"),
   client_connection_check_interval: CLIENT_LOST,
-} satisfies Partial<Record<NumericSetting, Notice | null>>;
+} satisfies Partial<Record<NumericSetting, PgNotice | null>>;
 
 /** Sorted by time. A commit that waits has no timeout, however long its replica is unavailable. */
 export function timeoutsOf({ settings, query, transaction, idleSince, abandonedAt }: PgSession): Timeout[] {

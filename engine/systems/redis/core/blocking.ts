@@ -4,11 +4,11 @@
  */
 import { lower } from "./bytes.ts";
 import { endOf, moveOne, popOne } from "./commands/lists.ts";
+import { popOneOf } from "./commands/sorted-sets.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { formatDouble, toDouble } from "./numbers.ts";
-import { popOneOf } from "./commands/sorted-sets.ts";
-import { bulk, bulks, RedisCommandError, type Reply } from "./reply.ts";
 import type { RedisRules } from "./releases.ts";
+import { bulk, bulks, RedisCommandError, type RedisReply } from "./reply.ts";
 
 /** Seconds; 0: for ever. */
 export function blockingTimeout(args: readonly string[], rules: RedisRules): number {
@@ -21,7 +21,7 @@ export function blockingTimeout(args: readonly string[], rules: RedisRules): num
 }
 
 export interface Popped {
-  readonly reply: Reply;
+  readonly reply: RedisReply;
   /** The equivalent non-blocking command, which is propagated to replicas. */
   readonly done: readonly string[];
 }

@@ -1,8 +1,8 @@
 /** The command table's entry type, and the context passed to command handlers. */
 import type { Rng } from "../../../base/rng.ts";
 import type { Keyspace } from "./keyspace.ts";
-import type { Reply } from "./reply.ts";
 import type { RedisRules } from "./releases.ts";
+import type { RedisReply } from "./reply.ts";
 
 /** What the handler of a data command has. `args[0]` is the command's name as it was typed. */
 export interface RedisCall {
@@ -13,7 +13,7 @@ export interface RedisCall {
   rewrite(...commands: readonly (readonly string[])[]): void;
 }
 
-export type Handler = (call: RedisCall) => Reply;
+export type Handler = (call: RedisCall) => RedisReply;
 
 export interface RedisCommandSpec {
   readonly name: string;

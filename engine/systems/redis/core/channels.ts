@@ -3,7 +3,7 @@ import { lower } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import type { NotifyClass } from "./keyspace.ts";
 import type { RedisOptions } from "./options.ts";
-import { array, bulk, bulks, int, type Reply } from "./reply.ts";
+import { array, bulk, bulks, int, type RedisReply } from "./reply.ts";
 import { type RedisSession, subscriptions } from "./session.ts";
 
 interface Surroundings {
@@ -23,7 +23,7 @@ export class Channels {
   }
 
   /** The (P)SUBSCRIBE and (P)UNSUBSCRIBE commands. The first channel is the reply, and each further one is a push. */
-  subscription(session: RedisSession, name: string, names: readonly string[]): Reply {
+  subscription(session: RedisSession, name: string, names: readonly string[]): RedisReply {
     const kind = name.startsWith("p") ? "patterns" : "channels";
     const isLeaving = name.includes("unsub");
     const all = isLeaving && names.length === 0 ? session[kind] : names;
@@ -70,7 +70,7 @@ export class Channels {
   }
 
   /** PUBSUB. */
-  show(args: readonly string[]): Reply {
+  show(args: readonly string[]): RedisReply {
     const all = [...this.#sessions.values()];
     const channels = [...new Set(all.flatMap((session) => session.channels))];
     switch (lower(args[1] ?? "")) {

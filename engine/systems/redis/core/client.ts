@@ -7,13 +7,13 @@
  */
 import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Input, Out } from "../../../sim/process.ts";
+import type { ConnectionId, Out, ProcessInput } from "../../../sim/process.ts";
 import { bytesToText, textToBytes } from "./bytes.ts";
-import type { ClientCommand, ServerMessage } from "./protocol.ts";
-import type { Reply } from "./reply.ts";
+import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
+import type { RedisReply } from "./reply.ts";
 
 /** Names a call of one `RedisConn`, from 1 up. */
-export type Ticket = number;
+export type RedisTicket = number;
 
 export interface RedisConnConfig {
   /** Part of the connections' names: one process may have several. */
@@ -29,14 +29,19 @@ export type ConnEvent =
   | { readonly type: "connected"; readonly server: ProcessId }
   /** Refused, reset, closed, or not answered in time; it tries again by itself. */
   | { readonly type: "disconnected"; readonly server: ProcessId; readonly why: "refused" | "closed" | "timeout" }
-  | { readonly type: "reply"; readonly ticket: Ticket; readonly reply: Reply }
+  | { readonly type: "reply"; readonly ticket: RedisTicket; readonly reply: RedisReply }
   /** No answer. `sent`: it may have been carried out all the same. */
-  | { readonly type: "lost"; readonly ticket: Ticket; readonly sent: boolean; readonly why: "timeout" | "disconnected" }
+  | {
+      readonly type: "lost";
+      readonly ticket: RedisTicket;
+      readonly sent: boolean;
+      readonly why: "timeout" | "disconnected";
+    }
   /** `["message", channel, text]` or `["pmessage", pattern, channel, text]`. */
   | { readonly type: "push"; readonly message: readonly string[] };
 
 interface Call {
-  readonly ticket: Ticket;
+  readonly ticket: RedisTicket;
   readonly args: readonly string[];
   readonly sent: boolean;
   /** Awake time; null: it may wait for ever (a blocking pop, a WAIT). */
@@ -48,7 +53,7 @@ export interface RedisConnCheckpoint {
   readonly connection: ConnectionId | null;
   readonly open: boolean;
   readonly connections: number;
-  readonly tickets: Ticket;
+  readonly tickets: RedisTicket;
   readonly calls: readonly Call[];
   /** When it gives up connecting, or tries again. */
   readonly dueAt: Micros | null;
@@ -102,7 +107,7 @@ export class RedisConn {
    *
    * @param timeout in place of the config's; null for a command that may wait for ever
    */
-  call(args: readonly string[], now: Micros, timeout: Micros | null = this.#config.timeout): Ticket {
+  call(args: readonly string[], now: Micros, timeout: Micros | null = this.#config.timeout): RedisTicket {
     const ticket = this.#state.tickets + 1;
     const deadline = timeout === null ? null : now + timeout;
     const call: Call = { ticket, args: args.map(textToBytes), sent: this.#state.open, deadline };
@@ -121,13 +126,13 @@ export class RedisConn {
   }
 
   /** Takes any input of the process; what is not its own is passed over. */
-  on(input: Input, now: Micros): ConnEvent[] {
+  on(input: ProcessInput, now: Micros): ConnEvent[] {
     const { connection, server } = this.#state;
     switch (input.type) {
       case "connected":
         return input.connection === connection ? this.#opened() : [];
       case "received":
-        return input.connection === connection ? this.#received(input.data as ServerMessage) : [];
+        return input.connection === connection ? this.#received(input.data as RedisServerMessage) : [];
       case "closed": {
         if (input.connection !== connection) return [];
         const why = this.#state.open ? "closed" : "refused";
@@ -171,7 +176,7 @@ export class RedisConn {
     this.#out.transmit(connection, { type: "cmd", n: ticket, args } satisfies ClientCommand);
   }
 
-  #received(message: ServerMessage): ConnEvent[] {
+  #received(message: RedisServerMessage): ConnEvent[] {
     if (message.type === "push")
       return [{ type: "push", message: message.message.flatMap((word) => word ?? []).map(bytesToText) }];
     const { calls } = this.#state;
@@ -220,7 +225,7 @@ export class RedisConn {
   }
 }
 
-function asText(reply: Reply): Reply {
+function asText(reply: RedisReply): RedisReply {
   if (reply.type === "array") return { ...reply, items: reply.items.map(asText) };
   return reply.type === "bulk" ? { type: "bulk", value: bytesToText(reply.value) } : reply;
 }

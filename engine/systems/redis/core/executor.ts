@@ -13,10 +13,14 @@ import { lower } from "./bytes.ts";
 import type { RedisCommandSpec } from "./call.ts";
 import { Channels } from "./channels.ts";
 import { readDb } from "./commands/keys.ts";
-import type { RedisEvent } from "./events.ts";
-import { shown } from "./events.ts";
+import type { AofPosition } from "./durability.ts";
+import { type RedisEvent, shown } from "./events.ts";
+import { auth, hello } from "./handshake.ts";
 import { Keyspace, type KeyspaceCheckpoint } from "./keyspace.ts";
+import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./messages.ts";
 import type { RedisOptions } from "./options.ts";
+import type { Push } from "./protocol.ts";
+import { rulesOf } from "./releases.ts";
 import {
   array,
   bulk,
@@ -25,22 +29,17 @@ import {
   int,
   NIL_ARRAY,
   OK,
-  QUEUED,
   PRIMARY_DOWN,
+  QUEUED,
   READ_ONLY,
   RedisCommandError,
-  type Reply,
+  type RedisReply,
   status,
   wrongArity,
 } from "./reply.ts";
 import { ScriptCommands, type ScriptsCheckpoint } from "./scripts.ts";
 import { type Blocked, newSession, type RedisSession, subscriptions } from "./session.ts";
-import { auth, hello } from "./greeting.ts";
-import { type RedisCommandTable, commandsOf } from "./table.ts";
-import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./wording.ts";
-import { rulesOf } from "./releases.ts";
-import type { AofPosition } from "./durability.ts";
-import type { Push } from "./protocol.ts";
+import { commandsOf, type RedisCommandTable } from "./table.ts";
 import { endCaching, type Readers, Tracking } from "./tracking.ts";
 
 /** The services that the server provides to the executor. */
@@ -61,8 +60,8 @@ export interface ExecutorHost {
     args: readonly string[],
     n: number,
     mayBlock: boolean,
-  ): Reply | null;
-  answer(session: RedisSession, n: number, reply: Reply): void;
+  ): RedisReply | null;
+  answer(session: RedisSession, n: number, reply: RedisReply): void;
   push(session: RedisSession, message: Push): void;
   /** Commands for the stream and, if `file`, the append-only file. @returns the place after them */
   propagate(db: number, commands: readonly (readonly string[])[], file: boolean): AofPosition;
@@ -188,7 +187,7 @@ export class Executor {
   }
 
   /** Answers a blocked connection, and takes what it has sent since. */
-  unblock(session: RedisSession, reply: Reply): void {
+  unblock(session: RedisSession, reply: RedisReply): void {
     const { blocked } = session;
     if (blocked === null) return;
     session.blocked = null;
@@ -252,7 +251,7 @@ export class Executor {
 
   // ── one command ──
 
-  #process(session: RedisSession, n: number, args: readonly string[]): Reply | null {
+  #process(session: RedisSession, n: number, args: readonly string[]): RedisReply | null {
     const name = lower(args[0] ?? "");
     if (name === "quit") {
       this.#around.closeAfterAnswer(session);
@@ -296,7 +295,7 @@ export class Executor {
   }
 
   /** Runs a command that nothing forbids. Null: the answer comes later. */
-  #run(session: RedisSession, n: number, args: readonly string[], mayBlock: boolean): Reply | null {
+  #run(session: RedisSession, n: number, args: readonly string[], mayBlock: boolean): RedisReply | null {
     const name = lower(args[0] ?? "");
     try {
       const spec = present(this.commands.get(name), "a command that was checked");
@@ -312,12 +311,12 @@ export class Executor {
     }
   }
 
-  #handle(spec: RedisCommandSpec, args: readonly string[]): Reply {
+  #handle(spec: RedisCommandSpec, args: readonly string[]): RedisReply {
     const { keys } = this;
     const dirty = keys.dirty;
     const db = keys.selected;
     let rewritten: readonly (readonly string[])[] | null = null;
-    let reply: Reply;
+    let reply: RedisReply;
     try {
       reply = present(
         spec.handler,
@@ -339,7 +338,13 @@ export class Executor {
     return reply;
   }
 
-  #special(session: RedisSession, name: string, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+  #special(
+    session: RedisSession,
+    name: string,
+    args: readonly string[],
+    n: number,
+    mayBlock: boolean,
+  ): RedisReply | null {
     const [, first = "", second = ""] = args;
     switch (name) {
       case "ping":
@@ -433,7 +438,7 @@ export class Executor {
     session.broken = false;
   }
 
-  #exec(session: RedisSession): Reply {
+  #exec(session: RedisSession): RedisReply {
     const { queue, aborted, broken, watched } = session;
     if (queue === null) return error("ERR EXEC without MULTI");
     const isOver = watched.some(({ db, key, wasExpired }) => !wasExpired && this.keys.isExpired(db, key));
@@ -461,7 +466,7 @@ export class Executor {
 
   // ── blocking pops ──
 
-  #blockingPop(session: RedisSession, args: readonly string[], n: number, mayBlock: boolean): Reply | null {
+  #blockingPop(session: RedisSession, args: readonly string[], n: number, mayBlock: boolean): RedisReply | null {
     const seconds = blockingTimeout(args, this.keys.rules);
     const popped = this.#pop(args);
     if (popped !== null) return popped;
@@ -472,7 +477,7 @@ export class Executor {
     return null;
   }
 
-  #pop(args: readonly string[]): Reply | null {
+  #pop(args: readonly string[]): RedisReply | null {
     const dirty = this.keys.dirty;
     const db = this.keys.selected;
     const popped = popFrom(this.keys, args);
@@ -486,7 +491,7 @@ export class Executor {
     for (const session of this.#sessions.values()) {
       if (session.blocked?.type !== "list") continue;
       this.keys.selected = session.db;
-      let reply: Reply | null;
+      let reply: RedisReply | null;
       try {
         reply = this.#pop(session.blocked.args);
       } catch (failure) {

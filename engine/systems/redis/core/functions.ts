@@ -2,7 +2,7 @@
 import { lower, untilNul } from "./bytes.ts";
 import { globMatches } from "./glob.ts";
 import { BAD_NAME, NAME, type Registered } from "./registration.ts";
-import { array, bulk, error, int, NIL, OK, RedisCommandError, type Reply, status } from "./reply.ts";
+import { array, bulk, error, int, NIL, OK, RedisCommandError, type RedisReply, status } from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState } from "./script-engine.ts";
 
 export interface StoredFunction extends Omit<Registered, "callback"> {
@@ -47,7 +47,7 @@ export class Functions {
     return findIn(this.#libraries, name);
   }
 
-  run({ body, name }: StoredFunction, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+  run({ body, name }: StoredFunction, keys: readonly string[], args: readonly string[], host: ScriptHost): RedisReply {
     this.#lua.state = this.#state;
     const reply = this.#lua.runFunction(body, name, keys, args, host);
     this.#state = this.#lua.state;
@@ -55,7 +55,7 @@ export class Functions {
   }
 
   /** FUNCTION. @param changed called when the command has to be passed on */
-  manage([, sub = "", ...args]: readonly string[], changed?: () => void): Reply {
+  manage([, sub = "", ...args]: readonly string[], changed?: () => void): RedisReply {
     const before = this.#libraries;
     try {
       const reply = this.#carryOut(sub, args);
@@ -73,7 +73,7 @@ export class Functions {
     return this.#engine;
   }
 
-  #carryOut(sub: string, args: readonly string[]): Reply {
+  #carryOut(sub: string, args: readonly string[]): RedisReply {
     switch (lower(sub)) {
       case "load":
         return this.#load(args.slice(0, -1), args.at(-1) ?? "");
@@ -99,7 +99,7 @@ export class Functions {
     }
   }
 
-  #load(options: readonly string[], code: string): Reply {
+  #load(options: readonly string[], code: string): RedisReply {
     const unknown = options.find((word) => lower(word) !== "replace");
     if (unknown !== undefined) throw new RedisCommandError(`ERR Unknown option given: ${untilNul(unknown)}`);
     const { name, body } = readHead(code);
@@ -141,7 +141,7 @@ function readHead(code: string): { readonly name: string; readonly body: string 
   return { name, body: code.slice(end) };
 }
 
-function list(libraries: readonly Library[], args: readonly string[]): Reply {
+function list(libraries: readonly Library[], args: readonly string[]): RedisReply {
   let withCode = false;
   let pattern: string | undefined;
   for (let i = 0; i < args.length; i += 1) {
@@ -158,7 +158,7 @@ function list(libraries: readonly Library[], args: readonly string[]): Reply {
   );
 }
 
-function shown({ name, code, functions }: Library, withCode: boolean): Reply {
+function shown({ name, code, functions }: Library, withCode: boolean): RedisReply {
   const rows = functions.map((one) =>
     fields({ name: bulk(one.name), description: bulk(one.description), flags: array(one.flags.map(status)) }),
   );
@@ -170,7 +170,7 @@ function shown({ name, code, functions }: Library, withCode: boolean): Reply {
   });
 }
 
-function stats(libraries: readonly Library[]): Reply {
+function stats(libraries: readonly Library[]): RedisReply {
   const counts = {
     libraries_count: int(libraries.length),
     functions_count: int(libraries.flatMap(({ functions }) => functions).length),
@@ -179,6 +179,6 @@ function stats(libraries: readonly Library[]): Reply {
 }
 
 /** A map, as RESP2 has it. */
-function fields(map: Readonly<Record<string, Reply>>): Reply {
+function fields(map: Readonly<Record<string, RedisReply>>): RedisReply {
   return array(Object.entries(map).flatMap(([key, value]) => [bulk(key), value]));
 }

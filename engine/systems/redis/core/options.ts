@@ -1,9 +1,9 @@
 /** The supported redis.conf options, and CONFIG GET and SET. */
-import { globMatches } from "./glob.ts";
 import { lower } from "./bytes.ts";
+import { globMatches } from "./glob.ts";
 import { toInt64 } from "./numbers.ts";
-import { OK, type Reply, bulks, error } from "./reply.ts";
 import type { RedisRules } from "./releases.ts";
+import { bulks, error, OK, type RedisReply } from "./reply.ts";
 
 type Checked = { readonly value: string } | { readonly why: string };
 type Kind = "flag" | "events" | "text" | "fsync" | readonly [least: number, most: number];
@@ -99,7 +99,7 @@ export class RedisOptions {
   }
 
   /** CONFIG GET with patterns. */
-  get(patterns: readonly string[]): Reply {
+  get(patterns: readonly string[]): RedisReply {
     const found = new Map<string, string>();
     for (const pattern of patterns)
       for (const name of [...Object.keys(OPTIONS), ...Object.keys(ALIASES)]) {
@@ -116,7 +116,7 @@ export class RedisOptions {
   }
 
   /** CONFIG SET: all of them or none. */
-  set(pairs: readonly string[]): Reply {
+  set(pairs: readonly string[]): RedisReply {
     const next = new Map(this.#values);
     const seen = new Set<string>();
     for (let i = 0; i < pairs.length; i += 2) {
@@ -124,7 +124,7 @@ export class RedisOptions {
       const name = ALIASES[lower(given)] ?? lower(given);
       const option = OPTIONS[name];
       if (option === undefined) return error(`ERR Unknown option or number of arguments for CONFIG SET - '${given}'`);
-      const failed = (why: string): Reply =>
+      const failed = (why: string): RedisReply =>
         error(`ERR CONFIG SET failed (possibly related to argument '${given}') - ${why}`);
       if (seen.has(name)) return failed("duplicate parameter");
       if (option.fixed === true) return failed("can't set immutable config");

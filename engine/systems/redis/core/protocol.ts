@@ -4,7 +4,7 @@
  * As in Redis, a replication offset grows by the RESP length of each command.
  */
 import type { ProcessId } from "../../../sim/command.ts";
-import type { Reply } from "./reply.ts";
+import type { RedisReply } from "./reply.ts";
 import type { RedisValue } from "./values.ts";
 
 /** From a client. `n` comes back with the answer. Args are byte strings. */
@@ -18,8 +18,8 @@ export interface ClientCommand {
 export type Push = readonly (string | readonly string[] | null)[];
 
 /** From a server to a client. */
-export type ServerMessage =
-  | { readonly type: "reply"; readonly n: number; readonly reply: Reply }
+export type RedisServerMessage =
+  | { readonly type: "reply"; readonly n: number; readonly reply: RedisReply }
   /** `message`, `pmessage`; and further answers to a SUBSCRIBE of several channels. */
   | { readonly type: "push"; readonly message: Push };
 

@@ -1,5 +1,5 @@
 /** The releases of Redis that a server here can be, and the rules that tell them apart (`base/releases.ts`). */
-import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
+import { type IntroducedIn, rulesFrom } from "../../../base/releases.ts";
 
 /** Each is exactly one release. The newest is the default. */
 export const RELEASES = ["8.8.0", "7.0.15"] as const;
@@ -68,7 +68,7 @@ const INTRODUCED_IN = {
   vectorSetModule: ["8.0.0"],
   /** ACL LIST shows that the default user's payloads are checked. */
   sanitizePayloadShown: ["7.2.0"],
-} as const satisfies BroughtBy;
+} as const satisfies IntroducedIn;
 
 export type RedisRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 

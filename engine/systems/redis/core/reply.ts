@@ -1,6 +1,6 @@
 /** Replies by their RESP2 kinds, and the errors that many commands share, worded as Redis does. */
 
-export type Reply =
+export type RedisReply =
   | { readonly type: "status"; readonly value: string }
   | { readonly type: "error"; readonly value: string }
   | { readonly type: "int"; readonly value: number }
@@ -9,32 +9,32 @@ export type Reply =
   | { readonly type: "nil" }
   /** The null array: EXEC after a broken WATCH, a blocking pop that timed out. */
   | { readonly type: "nilarray" }
-  | { readonly type: "array"; readonly items: readonly Reply[] };
+  | { readonly type: "array"; readonly items: readonly RedisReply[] };
 
-export const OK: Reply = { type: "status", value: "OK" };
-export const QUEUED: Reply = { type: "status", value: "QUEUED" };
-export const NIL: Reply = { type: "nil" };
-export const NIL_ARRAY: Reply = { type: "nilarray" };
-export const EMPTY: Reply = { type: "array", items: [] };
+export const OK: RedisReply = { type: "status", value: "OK" };
+export const QUEUED: RedisReply = { type: "status", value: "QUEUED" };
+export const NIL: RedisReply = { type: "nil" };
+export const NIL_ARRAY: RedisReply = { type: "nilarray" };
+export const EMPTY: RedisReply = { type: "array", items: [] };
 
-export function status(value: string): Reply {
+export function status(value: string): RedisReply {
   return { type: "status", value };
 }
 /** A bigint beyond 2^53 loses its last digits here, as in any client whose integers are doubles. */
-export function int(value: number | bigint | boolean): Reply {
+export function int(value: number | bigint | boolean): RedisReply {
   return { type: "int", value: Number(value) };
 }
-export function bulk(value: string | null | undefined): Reply {
+export function bulk(value: string | null | undefined): RedisReply {
   return value === null || value === undefined ? NIL : { type: "bulk", value };
 }
-export function array(items: readonly Reply[]): Reply {
+export function array(items: readonly RedisReply[]): RedisReply {
   return { type: "array", items };
 }
-export function bulks(values: readonly (string | null | undefined)[]): Reply {
+export function bulks(values: readonly (string | null | undefined)[]): RedisReply {
   return { type: "array", items: values.map(bulk) };
 }
 /** @param value the whole text with its code, `ERR …` */
-export function error(value: string): Reply {
+export function error(value: string): RedisReply {
   return { type: "error", value };
 }
 

@@ -7,23 +7,23 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { present } from "../../../base/assert.ts";
+import { type Micros, SECOND } from "../../../base/units.ts";
 import { bytesToArray, lower } from "./bytes.ts";
-import { formatDouble } from "./numbers.ts";
-import { error, RedisCommandError, type Reply } from "./reply.ts";
 import { library } from "./lua/arguments.ts";
 import { installBit } from "./lua/bit.ts";
 import { installCjson } from "./lua/cjson.ts";
+import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
 import { installLibrary, opaque } from "./lua/library.ts";
 import { isFunction, joinable, Machine, STEPS_MAX } from "./lua/machine.ts";
 import { installMsgpack } from "./lua/msgpack.ts";
 import { compile } from "./lua/parser.ts";
-import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
 import { RANDOM_START, type RandomState } from "./lua/random.ts";
 import { installStruct } from "./lua/struct.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue } from "./lua/value.ts";
-import { type Micros, SECOND } from "../../../base/units.ts";
+import { formatDouble } from "./numbers.ts";
 import { FLAGS, type Registered, registeredBy, seal } from "./registration.ts";
 import { NEWEST, type RedisRules, rulesOf } from "./releases.ts";
+import { error, RedisCommandError, type RedisReply } from "./reply.ts";
 import { errorTable, toLua, toLua3, toReply, withoutLines } from "./script-values.ts";
 
 const CHUNK = "user_script";
@@ -33,7 +33,7 @@ export interface ScriptHost {
   /** For `os.clock`. */
   readonly now: Micros;
   /** Runs a command for the script. Writes are rejected if the script declared itself read-only. */
-  call(args: readonly string[], isReadOnly: boolean): Reply;
+  call(args: readonly string[], isReadOnly: boolean): RedisReply;
   /** Whether a command is known and has as many arguments as it needs; the error otherwise. */
   checkCommand(args: readonly string[]): string | null;
 }
@@ -100,7 +100,7 @@ export class ScriptEngine {
     return source.startsWith("#!") && !("failure" in program) && !program.isReadOnly;
   }
 
-  run(source: string, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+  run(source: string, keys: readonly string[], args: readonly string[], host: ScriptHost): RedisReply {
     const machine = this.#machine;
     const program = this.#program(source);
     if ("failure" in program) return error(program.failure);
@@ -126,7 +126,13 @@ export class ScriptEngine {
   }
 
   /** The library's code runs anew for each call: a checkpoint could not hold what its closures keep. */
-  runFunction(body: string, name: string, keys: readonly string[], args: readonly string[], host: ScriptHost): Reply {
+  runFunction(
+    body: string,
+    name: string,
+    keys: readonly string[],
+    args: readonly string[],
+    host: ScriptHost,
+  ): RedisReply {
     const { callback, flags } = present(
       this.register(body).find((one) => one.name === name),
       "a function that was loaded",
@@ -135,7 +141,7 @@ export class ScriptEngine {
     return this.#answer(callback, [tableOf(keys), tableOf(args)], () => `${name}, on @${FUNCTION_CHUNK}`);
   }
 
-  #answer(main: LuaFunction, args: readonly LuaValue[], place: () => string): Reply {
+  #answer(main: LuaFunction, args: readonly LuaValue[], place: () => string): RedisReply {
     try {
       return toReply(main.call(args)[0], this.#rules);
     } catch (thrown) {

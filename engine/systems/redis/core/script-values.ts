@@ -4,7 +4,7 @@ import { toInt64 } from "./lua/strings.ts";
 import { LuaTable, type LuaValue } from "./lua/value.ts";
 import { formatDouble } from "./numbers.ts";
 import type { RedisRules } from "./releases.ts";
-import { array, bulk, error, int, NIL, type Reply, status } from "./reply.ts";
+import { array, bulk, error, int, NIL, type RedisReply, status } from "./reply.ts";
 
 const NESTED_MAX = 100;
 
@@ -15,7 +15,7 @@ export function errorTable(text: string): LuaTable {
 }
 
 /** A reply as a script sees it: nil is false, a status or an error a table. */
-export function toLua(reply: Reply): LuaValue {
+export function toLua(reply: RedisReply): LuaValue {
   switch (reply.type) {
     case "int":
       return reply.value;
@@ -44,7 +44,7 @@ const DOUBLES = new Set(["zscore", "zincrby"]);
 const MAPS = new Set(["hgetall", "config"]);
 
 /** Likewise after `redis.setresp(3)`: nil is nil, and maps, sets and doubles are tables that say so. */
-export function toLua3(name: string, args: readonly string[], reply: Reply): LuaValue {
+export function toLua3(name: string, args: readonly string[], reply: RedisReply): LuaValue {
   const wrapped = (kind: "map" | "set" | "double", value: LuaValue): LuaTable => {
     const table = new LuaTable();
     table.set(kind, value);
@@ -53,11 +53,11 @@ export function toLua3(name: string, args: readonly string[], reply: Reply): Lua
   if (reply.type === "nil" || reply.type === "nilarray") return undefined;
   if (reply.type === "bulk" && DOUBLES.has(name)) return wrapped("double", Number(reply.value));
   if (reply.type !== "array") return toLua(reply);
-  const inner = (one: Reply): LuaValue => toLua3("", args, one);
+  const inner = (one: RedisReply): LuaValue => toLua3("", args, one);
   if (MAPS.has(name)) {
     const map = new LuaTable();
     for (let i = 0; i + 1 < reply.items.length; i += 2)
-      map.set(inner(reply.items[i] as Reply), inner(reply.items[i + 1] as Reply));
+      map.set(inner(reply.items[i] as RedisReply), inner(reply.items[i + 1] as RedisReply));
     return wrapped("map", map);
   }
   if (SETS.has(name)) {
@@ -70,8 +70,8 @@ export function toLua3(name: string, args: readonly string[], reply: Reply): Lua
     for (let i = 0; i + 1 < reply.items.length; i += 2) {
       const pair = new LuaTable();
       pair.items = [
-        inner(reply.items[i] as Reply),
-        wrapped("double", Number((reply.items[i + 1] as Reply & { readonly type: "bulk" }).value)),
+        inner(reply.items[i] as RedisReply),
+        wrapped("double", Number((reply.items[i + 1] as RedisReply & { readonly type: "bulk" }).value)),
       ];
       table.items.push(pair);
     }
@@ -82,7 +82,7 @@ export function toLua3(name: string, args: readonly string[], reply: Reply): Lua
 }
 
 /** What a script returns as a reply: numbers lose their fraction, a list ends at its first nil. */
-export function toReply(value: LuaValue, rules: RedisRules, depth = 0): Reply {
+export function toReply(value: LuaValue, rules: RedisRules, depth = 0): RedisReply {
   if (typeof value === "string") return bulk(value);
   if (typeof value === "number") return int(toInt64(value));
   if (typeof value === "boolean") return value ? int(1) : NIL;
@@ -106,7 +106,7 @@ export function toReply(value: LuaValue, rules: RedisRules, depth = 0): Reply {
   const verbatim = value.get("verbatim_string");
   const plain = verbatim instanceof LuaTable ? verbatim.get("string") : undefined;
   if (typeof plain === "string") return bulk(plain);
-  const items: Reply[] = [];
+  const items: RedisReply[] = [];
   for (let i = 1; value.get(i) !== undefined; i += 1) items.push(toReply(value.get(i), rules, depth + 1));
   return array(items);
 }

@@ -1,15 +1,25 @@
 /** The script cache, the EVAL, FCALL and SCRIPT commands, and the rules for commands called from scripts. */
+import type { Micros } from "../../../base/units.ts";
 import { lower } from "./bytes.ts";
 import type { RedisEvent } from "./events.ts";
+import { Functions, type FunctionsCheckpoint } from "./functions.ts";
 import type { Keyspace } from "./keyspace.ts";
+import { arityError, hasFlag } from "./messages.ts";
 import { integer } from "./numbers.ts";
-import { array, bulk, error, int, NOT_AN_INTEGER, OK, PRIMARY_DOWN, RedisCommandError, type Reply } from "./reply.ts";
+import {
+  array,
+  bulk,
+  error,
+  int,
+  NOT_AN_INTEGER,
+  OK,
+  PRIMARY_DOWN,
+  RedisCommandError,
+  type RedisReply,
+} from "./reply.ts";
 import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState, sha1Hex } from "./script-engine.ts";
 import type { RedisSession } from "./session.ts";
 import type { RedisCommandTable } from "./table.ts";
-import { arityError, hasFlag } from "./wording.ts";
-import type { Micros } from "../../../base/units.ts";
-import { Functions, type FunctionsCheckpoint } from "./functions.ts";
 
 interface Surroundings {
   readonly release: string;
@@ -21,7 +31,7 @@ interface Surroundings {
   /** Whether this is a disconnected replica that must not serve stale data. */
   isStale(): boolean;
   now(): Micros;
-  run(session: RedisSession, args: readonly string[]): Reply;
+  run(session: RedisSession, args: readonly string[]): RedisReply;
 }
 
 export interface ScriptsCheckpoint {
@@ -63,7 +73,7 @@ export class ScriptCommands {
   }
 
   /** EVAL, EVALSHA, and their like that only read. */
-  evaluate(session: RedisSession, name: string, args: readonly string[]): Reply {
+  evaluate(session: RedisSession, name: string, args: readonly string[]): RedisReply {
     const bySha = name.startsWith("evalsha");
     const source = bySha ? this.#known.get(lower(args[1] ?? "")) : args[1];
     if (bySha && args[1]?.length !== SHA_DIGITS) return error(NO_SCRIPT);
@@ -81,7 +91,7 @@ export class ScriptCommands {
   }
 
   /** FCALL and FCALL_RO. */
-  callFunction(session: RedisSession, name: string, args: readonly string[]): Reply {
+  callFunction(session: RedisSession, name: string, args: readonly string[]): RedisReply {
     const found = this.functions.find(args[1] ?? "");
     if (found === undefined) return error("ERR Function not found");
     const [keys, rest] = split(args, "ERR Bad number of keys provided");
@@ -104,8 +114,8 @@ export class ScriptCommands {
     command: string,
     sha: string,
     keys: readonly string[],
-    run: (host: ScriptHost) => Reply,
-  ): Reply {
+    run: (host: ScriptHost) => RedisReply,
+  ): RedisReply {
     this.#calls = 0;
     this.givenKeys = keys;
     const reply = run({
@@ -124,7 +134,7 @@ export class ScriptCommands {
   }
 
   /** SCRIPT. */
-  manage(args: readonly string[]): Reply {
+  manage(args: readonly string[]): RedisReply {
     const sub = lower(args[1] ?? "");
     switch (sub) {
       case "load": {
@@ -162,7 +172,7 @@ export class ScriptCommands {
     return failure;
   }
 
-  #call(session: RedisSession, args: readonly string[], isReadOnly: boolean): Reply {
+  #call(session: RedisSession, args: readonly string[], isReadOnly: boolean): RedisReply {
     this.#calls += 1;
     const spec = this.#around.commands.get(lower(args[0] ?? ""));
     if (spec === undefined) return error("ERR Unknown Redis command called from script");

@@ -12,18 +12,18 @@ import type { ProcessId } from "../../../sim/command.ts";
 import {
   type ConnectionId,
   type Env,
-  type Input,
   type Out,
   predates,
   type Process,
+  type ProcessInput,
   type Stamp,
 } from "../../../sim/process.ts";
 import { lower } from "./bytes.ts";
-import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type Ticket } from "./client.ts";
+import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type RedisTicket } from "./client.ts";
 import type { RedisPeer } from "./config.ts";
 import type { SentinelEvent } from "./events.ts";
-import type { ClientCommand, ServerMessage } from "./protocol.ts";
-import { array, bulk, bulks, error, int, NIL_ARRAY, type Reply, status } from "./reply.ts";
+import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
+import { array, bulk, bulks, error, int, NIL_ARRAY, type RedisReply, status } from "./reply.ts";
 
 export interface SentinelConfig {
   /** The name that clients ask for. */
@@ -54,7 +54,7 @@ interface State {
   askAt: Micros;
   seen: Map<ProcessId, Seen>;
   /** The promotion under way: nothing else is decided before it is answered. */
-  promoting: { readonly server: ProcessId; readonly ticket: Ticket } | null;
+  promoting: { readonly server: ProcessId; readonly ticket: RedisTicket } | null;
   /** Said once for each time that there is nobody to promote. */
   gaveUp: boolean;
   listeners: ConnectionId[];
@@ -90,7 +90,7 @@ export class Sentinel implements Process {
     };
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
     if (input.type === "boot") return this.#boot(input.incarnation);
     if (input.type === "received" && this.#ask(input.connection, input.data)) return;
@@ -228,7 +228,10 @@ export class Sentinel implements Process {
       if (other !== server && conn.isOpen) conn.call(["REPLICAOF", next.host, String(next.port)], this.#now);
     const text = [this.#config.name, old.host, old.port, next.host, next.port].join(" ");
     for (const connection of this.#state.listeners)
-      this.#out.transmit(connection, { type: "push", message: ["message", CHANNEL, text] } satisfies ServerMessage);
+      this.#out.transmit(connection, {
+        type: "push",
+        message: ["message", CHANNEL, text],
+      } satisfies RedisServerMessage);
   }
 
   // ── clients ──
@@ -238,11 +241,15 @@ export class Sentinel implements Process {
     const command = data as ClientCommand;
     if (command.type !== "cmd") return false;
     const { n, args } = command;
-    this.#out.transmit(connection, { type: "reply", n, reply: this.#answer(connection, args) } satisfies ServerMessage);
+    this.#out.transmit(connection, {
+      type: "reply",
+      n,
+      reply: this.#answer(connection, args),
+    } satisfies RedisServerMessage);
     return true;
   }
 
-  #answer(connection: ConnectionId, args: readonly string[]): Reply {
+  #answer(connection: ConnectionId, args: readonly string[]): RedisReply {
     const [name = "", sub = "", master = ""] = args;
     switch (lower(name)) {
       case "ping":

@@ -5,7 +5,7 @@ import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
 import type { RoleReason } from "./events.ts";
 import { toDouble, toInt64 } from "./numbers.ts";
-import { array, bulk, bulks, error, int, NIL, NIL_ARRAY, OK, type Reply, status, SYNTAX } from "./reply.ts";
+import { array, bulk, bulks, error, int, NIL, NIL_ARRAY, OK, type RedisReply, status, SYNTAX } from "./reply.ts";
 import { type RedisSession, subscriptions } from "./session.ts";
 import { setCaching, setTracking, trackingInfo } from "./tracking-commands.ts";
 import { progress, wait, type WaitView } from "./waits.ts";
@@ -34,7 +34,7 @@ export function serverCommand(
   args: readonly string[],
   n: number,
   mayBlock: boolean,
-): Reply | null {
+): RedisReply | null {
   switch (name) {
     case "wait":
     case "waitaof":
@@ -80,7 +80,7 @@ export function serverCommand(
   }
 }
 
-function config(server: RedisServerView, args: readonly string[]): Reply {
+function config(server: RedisServerView, args: readonly string[]): RedisReply {
   switch (lower(args[1] ?? "")) {
     case "get":
       return server.options.get(args.slice(2));
@@ -100,7 +100,7 @@ function config(server: RedisServerView, args: readonly string[]): Reply {
   }
 }
 
-function client(server: RedisServerView, session: RedisSession, args: readonly string[]): Reply {
+function client(server: RedisServerView, session: RedisSession, args: readonly string[]): RedisReply {
   const line = (one: RedisSession): string =>
     `id=${one.number} addr=${one.id} name=${one.name} db=${one.db} sub=${one.channels.length} psub=${one.patterns.length} multi=${one.queue === null ? -1 : one.queue.length} watch=${one.watched.length}\n`;
   switch (lower(args[1] ?? "")) {
@@ -141,13 +141,13 @@ function client(server: RedisServerView, session: RedisSession, args: readonly s
 }
 
 /** Only validates: the values are not stored, because CLIENT LIST has no such columns here. */
-function checkInfo([name = "", value = ""]: readonly string[]): Reply {
+function checkInfo([name = "", value = ""]: readonly string[]): RedisReply {
   if (!["lib-name", "lib-ver"].includes(lower(name))) return error(`ERR Unrecognized option '${name}'`);
   return /[^!-~]/.test(value) ? error(`ERR ${name} cannot contain spaces, newlines or special characters.`) : OK;
 }
 
 /** CLIENT KILL by ID or address, including the old syntax. The caller is skipped unless SKIPME is no. */
-function kill(server: RedisServerView, own: RedisSession, args: readonly string[]): Reply {
+function kill(server: RedisServerView, own: RedisSession, args: readonly string[]): RedisReply {
   const { sessions } = server.executor;
   if (args.length === 1) {
     const found = sessions.find(({ id }) => id === args[0]);
@@ -191,7 +191,7 @@ function kill(server: RedisServerView, own: RedisSession, args: readonly string[
   return int(doomed.length);
 }
 
-function unblock(server: RedisServerView, [number = "", how = "timeout", ...more]: readonly string[]): Reply {
+function unblock(server: RedisServerView, [number = "", how = "timeout", ...more]: readonly string[]): RedisReply {
   const word = lower(how);
   if (more.length > 0) return error(SYNTAX);
   if (word !== "timeout" && word !== "error") return error("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
@@ -205,7 +205,7 @@ function unblock(server: RedisServerView, [number = "", how = "timeout", ...more
   return int(1);
 }
 
-function debug(server: RedisServerView, args: readonly string[]): Reply {
+function debug(server: RedisServerView, args: readonly string[]): RedisReply {
   const [, sub = "", value = ""] = args;
   switch (lower(sub)) {
     case "set-active-expire":
@@ -222,7 +222,7 @@ function debug(server: RedisServerView, args: readonly string[]): Reply {
   return error(`ERR unknown subcommand or wrong number of arguments for '${sub}'. Try DEBUG HELP.`);
 }
 
-function replicaOf(server: RedisServerView, session: RedisSession, args: readonly string[]): Reply {
+function replicaOf(server: RedisServerView, session: RedisSession, args: readonly string[]): RedisReply {
   const [, host = "", port = ""] = args;
   const why = { rule: "replicaof", by: session.id } as const;
   if (lower(host) === "no" && lower(port) === "one") {
@@ -246,7 +246,7 @@ function addressOf(server: RedisServerView, id: ProcessId): { readonly host: str
   return { host, port: Number(port) };
 }
 
-function role(server: RedisServerView): Reply {
+function role(server: RedisServerView): RedisReply {
   const { link, stream } = server;
   if (link === null)
     return array([

@@ -6,32 +6,32 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
-import { MS, type Micros, SECOND } from "../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Env, Input, Out, Process, Stamp } from "../../../sim/process.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { AppendOnlyFile, type FileCheckpoint } from "./append-only-file.ts";
 import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
-import type { RedisEvent, RoleReason } from "./events.ts";
-import { Executor, type ExecutorCheckpoint } from "./executor.ts";
-import { RedisOptions } from "./options.ts";
-import type { ClientCommand, PrimaryMessage, ReplicaMessage, ServerMessage } from "./protocol.ts";
-import { type Link, newReplid, ReplicationStream, type StreamCheckpoint } from "./replication.ts";
-import type { Reply } from "./reply.ts";
-import { serverCommand, type RedisServerView } from "./server-commands.ts";
-import type { RedisSession } from "./session.ts";
-import { copyOf } from "./values.ts";
-import { NEWEST, rulesOf } from "./releases.ts";
 import {
   afterLoss,
   afterSyncBegan,
   afterSyncEnded,
   afterWrite,
-  type Durability,
   type AofPosition,
+  type Durability,
   NOTHING_WRITTEN,
   syncedOffset,
 } from "./durability.ts";
+import type { RedisEvent, RoleReason } from "./events.ts";
+import { Executor, type ExecutorCheckpoint } from "./executor.ts";
+import { RedisOptions } from "./options.ts";
+import type { ClientCommand, PrimaryMessage, RedisServerMessage, ReplicaMessage } from "./protocol.ts";
+import { NEWEST, rulesOf } from "./releases.ts";
+import { type Link, newReplid, ReplicationStream, type StreamCheckpoint } from "./replication.ts";
+import type { RedisReply } from "./reply.ts";
+import { type RedisServerView, serverCommand } from "./server-commands.ts";
+import type { RedisSession } from "./session.ts";
+import { copyOf } from "./values.ts";
 import { progress } from "./waits.ts";
 
 /** A reply held back until its write has been fsynced. */
@@ -59,7 +59,7 @@ interface State {
   activeExpire: boolean;
   /** DEBUG SLEEP: until then nothing is looked at. */
   asleepUntil: Micros | null;
-  asleep: Input[];
+  asleep: ProcessInput[];
   held: Held[];
   /** The fsync that `held` waits for; null: none. */
   holdsFor: number | null;
@@ -133,7 +133,7 @@ export class RedisServer implements Process, RedisServerView {
       enoughReplicas: () => this.#enoughReplicas(),
       serverCommand: (session, name, args, n, mayBlock) => serverCommand(this, session, name, args, n, mayBlock),
       answer: (session, n, reply) => this.#answer(session, n, reply),
-      push: (session, message) => this.#send(session.id, { type: "push", message } satisfies ServerMessage),
+      push: (session, message) => this.#send(session.id, { type: "push", message } satisfies RedisServerMessage),
       propagate: (db, commands, file) => this.#propagate(db, commands, file),
       closeAfterAnswer: (session) => void this.#state.closing.push(session.id),
     });
@@ -141,7 +141,7 @@ export class RedisServer implements Process, RedisServerView {
 
   // ── the process ──
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
     const state = this.#state;
     if (input.type === "boot") return this.#boot(input, stamp);
@@ -182,7 +182,7 @@ export class RedisServer implements Process, RedisServerView {
 
   // ── start ──
 
-  #boot({ incarnation, files }: Input & { type: "boot" }, stamp: Stamp): void {
+  #boot({ incarnation, files }: ProcessInput & { type: "boot" }, stamp: Stamp): void {
     const state = this.#state;
     state.incarnation = incarnation;
     state.startedAt = this.#now;
@@ -205,7 +205,7 @@ export class RedisServer implements Process, RedisServerView {
 
   // ── inputs ──
 
-  #take(input: Input, stamp: Stamp): void {
+  #take(input: ProcessInput, stamp: Stamp): void {
     const { keys } = this.executor;
     keys.now = wallMs(stamp);
     switch (input.type) {
@@ -324,8 +324,8 @@ export class RedisServer implements Process, RedisServerView {
 
   // ── answers and the disk ──
 
-  #answer(session: RedisSession, n: number, reply: Reply): void {
-    this.#send(session.id, { type: "reply", n, reply } satisfies ServerMessage);
+  #answer(session: RedisSession, n: number, reply: RedisReply): void {
+    this.#send(session.id, { type: "reply", n, reply } satisfies RedisServerMessage);
     this.executor.answered();
     const closing = this.#state.closing.indexOf(session.id);
     if (closing < 0) return;

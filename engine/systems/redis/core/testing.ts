@@ -4,12 +4,12 @@ import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
-import type { Env, Input, Process, ProcessSpec, Stamp } from "../../../sim/process.ts";
-import { World, type WorldState } from "../../../sim/world.ts";
+import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
+import { World, type WorldSnapshot } from "../../../sim/world.ts";
 import { type ConnEvent, DEFAULT_CONN, RedisConn, type RedisConnCheckpoint } from "./client.ts";
 import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";
-import type { Reply } from "./reply.ts";
+import type { RedisReply } from "./reply.ts";
 import { Sentinel, SENTINEL_PERIOD, type SentinelConfig } from "./sentinel.ts";
 import { RedisServer } from "./server.ts";
 
@@ -47,7 +47,7 @@ class TestClient implements Process {
     return conn;
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.now = stamp.awake;
     if (input.type === "boot") this.#incarnation = input.incarnation;
     for (const [from, conn] of this.#conns)
@@ -79,7 +79,7 @@ export interface RedisWorldConfig {
 }
 
 export interface RedisWorldState {
-  readonly world: WorldState;
+  readonly world: WorldSnapshot;
   readonly processes: readonly (readonly [ProcessId, unknown])[];
 }
 
@@ -145,16 +145,16 @@ export class RedisWorld {
   }
 
   /** Sends a command and lets time pass until its answer, at most `within`. Null: none came. */
-  ask(server: string, ...args: readonly string[]): Reply | null {
+  ask(server: string, ...args: readonly string[]): RedisReply | null {
     return this.askWithin(server, 5 * SECOND, args);
   }
-  askWithin(server: string, within: Micros, args: readonly string[]): Reply | null {
+  askWithin(server: string, within: Micros, args: readonly string[]): RedisReply | null {
     const { client } = this;
     client.now = this.world.now;
     const ticket = client.conn(server).call(args, this.world.now, null);
     client.flush();
     const end = this.world.now + within;
-    const answer = (): Reply | null => {
+    const answer = (): RedisReply | null => {
       const found = client.events.find(
         (event) => event.type === "reply" && event.from === server && event.ticket === ticket,
       );

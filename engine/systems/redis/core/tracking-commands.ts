@@ -1,7 +1,7 @@
 /** CLIENT TRACKING, CACHING and TRACKINGINFO: they set and show a connection's mode, and `tracking.ts` acts on it. */
 import { lower } from "./bytes.ts";
 import { integer } from "./numbers.ts";
-import { array, bulk, bulks, error, int, OK, RedisCommandError, type Reply, SYNTAX } from "./reply.ts";
+import { array, bulk, bulks, error, int, OK, RedisCommandError, type RedisReply, SYNTAX } from "./reply.ts";
 import { type RedisSession, TRACKING_FLAGS, type TrackingFlag, type TrackingMode } from "./session.ts";
 import { addFlag, has } from "./tracking.ts";
 
@@ -11,7 +11,7 @@ export function setTracking(
   session: RedisSession,
   [state = "", ...options]: readonly string[],
   all: readonly RedisSession[],
-): Reply {
+): RedisReply {
   const mode = readMode(options, all);
   if (lower(state) === "off") {
     session.tracking = null;
@@ -75,7 +75,7 @@ function overlap(old: readonly string[], added: readonly string[]): string | nul
   return null;
 }
 
-export function setCaching(session: RedisSession, given: string): Reply {
+export function setCaching(session: RedisSession, given: string): RedisReply {
   if (session.tracking === null)
     return error(
       "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled",
@@ -91,7 +91,7 @@ export function setCaching(session: RedisSession, given: string): Reply {
   return OK;
 }
 
-export function trackingInfo(session: RedisSession): Reply {
+export function trackingInfo(session: RedisSession): RedisReply {
   const { tracking } = session;
   const flags = [tracking === null ? "off" : "on", ...TRACKING_FLAGS.filter((flag) => has(session, flag))];
   return array([

@@ -6,7 +6,7 @@ import type { Executor } from "./executor.ts";
 import { int64, INT64_MAX, integer } from "./numbers.ts";
 import type { RedisOptions } from "./options.ts";
 import type { Link, ReplicationStream } from "./replication.ts";
-import { array, error, int, RedisCommandError, type Reply } from "./reply.ts";
+import { array, error, int, RedisCommandError, type RedisReply } from "./reply.ts";
 import type { Blocked, RedisSession } from "./session.ts";
 
 /** What they see of the server. */
@@ -34,7 +34,7 @@ export function wait(
   [name = "", ...args]: readonly string[],
   n: number,
   mayBlock: boolean,
-): Reply | null {
+): RedisReply | null {
   const asked = lower(name) === "wait" ? readWait(server, args) : readWaitAof(server, args);
   const blocked: Wait = { type: "wait", n, offset: session.wrote, ...asked };
   const { isEnough, reply } = progress(server, session, blocked);
@@ -49,7 +49,7 @@ export function progress(
   server: WaitView,
   session: RedisSession,
   { offset, replicas, local }: Wait,
-): { readonly isEnough: boolean; readonly reply: Reply } {
+): { readonly isEnough: boolean; readonly reply: RedisReply } {
   const count = server.stream.countAt(offset, local === null ? "acked" : "synced");
   if (local === null) return { isEnough: count >= replicas, reply: int(count) };
   const hasFile = server.options.flag("appendonly");

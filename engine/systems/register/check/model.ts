@@ -3,7 +3,7 @@
  * independent.
  */
 import { unreachable } from "../../../base/assert.ts";
-import type { Model } from "../../../check/linearizability.ts";
+import type { SequentialModel } from "../../../check/linearizability.ts";
 
 export type RegisterInput =
   | { readonly type: "get"; readonly key: string }
@@ -27,7 +27,7 @@ interface Value {
   readonly value: string | null;
 }
 
-export const REGISTER_MODEL: Model<Value, RegisterInput, RegisterOutput> = {
+export const REGISTER_MODEL: SequentialModel<Value, RegisterInput, RegisterOutput> = {
   initial: { value: null },
   step(state, input, output) {
     const [after, answer] = apply(state.value, input);

@@ -108,7 +108,7 @@ export type ReadCall =
   | { readonly call: "removeWatches"; readonly path: string; readonly type: WatcherType };
 
 /** `sync` brings the member that the client is connected to up to date; it writes nothing. */
-export type Call =
+export type ZkCall =
   | WriteCall
   | ReadCall
   | { readonly call: "sync"; readonly path: string }
@@ -123,7 +123,7 @@ export type MultiResult =
   | { readonly err: ErrorName | "OK" };
 
 /** Which of these are there depends on the call, as in the Java API. */
-export interface Result {
+export interface ZkResult {
   readonly path?: string;
   readonly stat?: Stat;
   readonly data?: string;
@@ -136,7 +136,7 @@ export interface Result {
   readonly ids?: readonly Id[];
 }
 
-export type Answer = { readonly err: "OK"; readonly result: Result } | { readonly err: ErrorName };
+export type ZkResponse = { readonly err: "OK"; readonly result: ZkResult } | { readonly err: ErrorName };
 
 export type WatchEventType = "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged";
 
@@ -146,7 +146,7 @@ export interface WatchEvent {
 }
 
 /** The ID and password that a client needs to resume its session. */
-export interface Credentials {
+export interface ZkCredentials {
   readonly session: SessionId;
   readonly password: string;
 }
@@ -157,20 +157,20 @@ export type ToServer =
       readonly type: "connect";
       readonly timeout: Micros;
       readonly lastZxid: Zxid;
-      readonly session: Credentials | null;
+      readonly session: ZkCredentials | null;
     }
-  | { readonly type: "request"; readonly xid: number; readonly call: Call }
+  | { readonly type: "request"; readonly xid: number; readonly call: ZkCall }
   | { readonly type: "ping" };
 
 export type ToClient =
   /** `session` null: it has expired, and the connection ends. */
-  | { readonly type: "connected"; readonly timeout: Micros; readonly session: Credentials | null }
+  | { readonly type: "connected"; readonly timeout: Micros; readonly session: ZkCredentials | null }
   /** `zxid`: the last that this member had applied; of a write, its own. */
-  | { readonly type: "reply"; readonly xid: number; readonly zxid: Zxid; readonly answer: Answer }
+  | { readonly type: "reply"; readonly xid: number; readonly zxid: Zxid; readonly answer: ZkResponse }
   | { readonly type: "event"; readonly event: WatchEvent }
   | { readonly type: "pong"; readonly zxid: Zxid };
 
-export function isWrite(call: Call): call is WriteCall {
+export function isWrite(call: ZkCall): call is WriteCall {
   switch (call.call) {
     case "create":
     case "create2":

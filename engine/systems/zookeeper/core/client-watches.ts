@@ -1,5 +1,5 @@
 /** The client's record of its watches, used to re-register them after a reconnect (ZooKeeper's ZKWatchManager). */
-import type { Answer, Call, WatchEvent, WatchList } from "./api.ts";
+import type { WatchEvent, WatchList, ZkCall, ZkResponse } from "./api.ts";
 
 const KINDS = ["data", "exist", "child", "persistent", "recursive"] as const;
 type Kind = (typeof KINDS)[number];
@@ -14,7 +14,7 @@ export class ClientWatches {
   };
 
   /** Records the watch that a call leaves. `exists` on a missing node watches for its creation. */
-  answered(call: Call, answer: Answer): void {
+  answered(call: ZkCall, answer: ZkResponse): void {
     const { data, exist, child, persistent, recursive } = this.#paths;
     if (call.call === "exists" && call.watch) {
       if (answer.err === "OK") data.add(call.path);

@@ -10,12 +10,12 @@
  * One behaviour is Curator's (`ConnectionState`): after a whole session timeout without a connection, the client
  * abandons the session by its own clock and starts another, although the old one may still be alive on the servers.
  */
-import { MS, SECOND, type Micros } from "../../../base/units.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Input, Out, Stamp } from "../../../sim/process.ts";
+import type { ConnectionId, Out, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { running } from "../../../sim/timers.ts";
-import type { Answer, Call, Credentials, ToClient, ToServer, WatchEvent, WatchList, Zxid } from "./api.ts";
+import type { ToClient, ToServer, WatchEvent, WatchList, ZkCall, ZkCredentials, ZkResponse, Zxid } from "./api.ts";
 import { ClientWatches } from "./client-watches.ts";
 import type { ZooKeeperClientEvent, ZooKeeperReason } from "./events.ts";
 import { callLabel } from "./label.ts";
@@ -43,12 +43,12 @@ export type ZkState = "new" | "connecting" | "connected" | "disconnected" | "exp
 export type ZkNotice =
   | { readonly type: "state"; readonly state: "SyncConnected" | "Disconnected" | "Lost" | "Expired" | "Closed" }
   /** `zxid` null: the library's own answer (ConnectionLoss, SessionExpired). */
-  | { readonly type: "reply"; readonly xid: number; readonly answer: Answer; readonly zxid: Zxid | null }
+  | { readonly type: "reply"; readonly xid: number; readonly answer: ZkResponse; readonly zxid: Zxid | null }
   | { readonly type: "event"; readonly event: WatchEvent };
 
 interface Asked {
   readonly xid: number;
-  readonly call: Call;
+  readonly call: ZkCall;
   /** Null: not yet. */
   readonly sentAt: Micros | null;
 }
@@ -62,7 +62,7 @@ interface Saved {
   connections: number;
   connection: ConnectionId | null;
   server: ProcessId | null;
-  credentials: Credentials | null;
+  credentials: ZkCredentials | null;
   /** As granted; as asked for before the first answer. */
   timeout: Micros;
   xid: number;
@@ -138,7 +138,7 @@ export class ZkConn {
     return this.#s.state;
   }
 
-  get session(): Credentials["session"] | null {
+  get session(): ZkCredentials["session"] | null {
     return this.#s.credentials?.session ?? null;
   }
 
@@ -163,7 +163,7 @@ export class ZkConn {
   }
 
   /** Sent in order; answered with this number. One that is made while there is no connection waits for the next. */
-  request(call: Call, stamp: Stamp): number {
+  request(call: ZkCall, stamp: Stamp): number {
     this.#s.xid += 1;
     const asked: Asked = { xid: this.#s.xid, call, sentAt: null };
     this.#emit({ type: "zk-request", xid: asked.xid, label: callLabel(call) });
@@ -179,7 +179,7 @@ export class ZkConn {
   }
 
   /** Any input of the process: what is not this connection's is left alone. */
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#checkTimes(stamp);
     if (!("connection" in input) || input.connection !== this.#s.connection) return;
     switch (input.type) {
@@ -333,7 +333,7 @@ export class ZkConn {
     }
   }
 
-  #joined(credentials: Credentials, timeout: Micros, stamp: Stamp): void {
+  #joined(credentials: ZkCredentials, timeout: Micros, stamp: Stamp): void {
     const s = this.#s;
     const again = s.credentials !== null;
     s.credentials = credentials;
@@ -346,7 +346,7 @@ export class ZkConn {
     this.#notices.push({ type: "state", state: "SyncConnected" });
     // Before anything else, so that no change falls between the old watches and the new.
     if (again && this.#config.watchesAgain && !this.#watches.isEmpty) {
-      const call: Call = { call: "setWatches", lastZxid: s.lastZxid, ...this.#watches.list() };
+      const call: ZkCall = { call: "setWatches", lastZxid: s.lastZxid, ...this.#watches.list() };
       this.#send({ xid: SET_WATCHES_XID, call, sentAt: null }, stamp);
     }
     const queue = s.queue;

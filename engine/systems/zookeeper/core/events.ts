@@ -1,7 +1,7 @@
 /** Trace events of ZooKeeper servers and clients. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { Answer, SessionId, WatcherMode, WatchEventType, Zxid } from "./api.ts";
+import type { SessionId, WatcherMode, WatchEventType, ZkResponse, Zxid } from "./api.ts";
 
 /** Why a member does not serve a client, or a client's library gives a server up. */
 export type ZooKeeperReason =
@@ -98,7 +98,7 @@ export type ZooKeeperServerEvent =
       readonly client: ProcessId;
       readonly xid: number;
       readonly zxid: Zxid;
-      readonly err: Answer["err"];
+      readonly err: ZkResponse["err"];
     }
   | {
       readonly type: "watch-set";
@@ -138,7 +138,7 @@ export type ZooKeeperClientEvent =
   /** By the library's own clock: it had no connection for that long. */
   | { readonly type: "zk-given-up"; readonly session: SessionId; readonly timeout: Micros }
   | { readonly type: "zk-request"; readonly xid: number; readonly label: string }
-  | { readonly type: "zk-reply"; readonly xid: number; readonly err: Answer["err"]; readonly zxid: Zxid | null }
+  | { readonly type: "zk-reply"; readonly xid: number; readonly err: ZkResponse["err"]; readonly zxid: Zxid | null }
   | { readonly type: "zk-event"; readonly event: WatchEventType; readonly path: string };
 
 export type ZooKeeperEvent = ZooKeeperServerEvent | ZooKeeperClientEvent;

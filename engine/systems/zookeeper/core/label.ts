@@ -1,7 +1,7 @@
 /** Short labels for ZooKeeper calls, shown in the UI. */
-import type { Call } from "./api.ts";
+import type { ZkCall } from "./api.ts";
 
-export function callLabel(call: Call): string {
+export function callLabel(call: ZkCall): string {
   switch (call.call) {
     case "multi":
       return `multi of ${call.ops.length}`;

@@ -8,10 +8,10 @@ import { utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import { mixString } from "../../../base/hash.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { Answer, Credentials, SessionId, Zxid } from "./api.ts";
-import type { ZkCommand, Pipe } from "./command.ts";
-import { type ZnodeChange, Tree, type TreeCheckpoint, type TreeOptions, type TreeState } from "./tree.ts";
+import type { SessionId, ZkCredentials, ZkResponse, Zxid } from "./api.ts";
+import type { Pipe, ZkCommand } from "./command.ts";
 import type { ZkRules } from "./releases.ts";
+import { Tree, type TreeCheckpoint, type TreeOptions, type TreeState, type ZnodeChange } from "./tree.ts";
 
 export interface ZkSession {
   readonly password: string;
@@ -25,7 +25,7 @@ export interface ZkSession {
 export type ZkApplyResult =
   /** Out of sequence: a duplicate, or an earlier command is missing. */
   | { readonly type: "passed-over" }
-  | { readonly type: "opened"; readonly zxid: Zxid; readonly credentials: Credentials; readonly timeout: Micros }
+  | { readonly type: "opened"; readonly zxid: Zxid; readonly credentials: ZkCredentials; readonly timeout: Micros }
   | {
       readonly type: "renewed";
       readonly session: SessionId;
@@ -37,7 +37,7 @@ export type ZkApplyResult =
       readonly type: "written";
       readonly session: SessionId;
       readonly zxid: Zxid;
-      readonly answer: Answer;
+      readonly answer: ZkResponse;
       readonly changes: readonly ZnodeChange[];
     }
   /** `zxid` null: it had ended before. */

@@ -1,7 +1,7 @@
 /** The wire size of requests, which a server limits with `jute.maxbuffer`. */
 import { utf8Length } from "../../../base/bytes.ts";
 import { OPEN_ACL } from "./acl.ts";
-import type { Call, MultiOp } from "./api.ts";
+import type { MultiOp, ZkCall } from "./api.ts";
 
 /** ZooKeeper's own limit, just under 1 MiB. */
 export const PACKET_MAX = 0xfffff;
@@ -15,7 +15,7 @@ const PART_HEAD = 2 * INT + 1;
 const textLength = (value: string): number => INT + utf8Length(value);
 
 /** Of writes; whatever else a client asks is short. */
-export function requestLength(call: Call): number {
+export function requestLength(call: ZkCall): number {
   switch (call.call) {
     case "multi":
       return call.ops.reduce((sum, op) => sum + PART_HEAD + opLength(op), HEAD + PART_HEAD);

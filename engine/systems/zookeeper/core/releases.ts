@@ -1,10 +1,10 @@
 /** The releases of ZooKeeper that a server here can be, and the rules that tell them apart (`base/releases.ts`). */
-import { type BroughtBy, rulesFrom } from "../../../base/releases.ts";
+import { type IntroducedIn, rulesFrom } from "../../../base/releases.ts";
 
 /** Each is exactly one release. The newest is the default. */
 export const RELEASES = ["3.9.6", "3.8.0"] as const;
-export type Release = (typeof RELEASES)[number];
-export const NEWEST: Release = RELEASES[0];
+export type ZkRelease = (typeof RELEASES)[number];
+export const NEWEST: ZkRelease = RELEASES[0];
 
 const INTRODUCED_IN = {
   /** `exists` needs the right to read the node (ZOOKEEPER-2590). */
@@ -17,7 +17,7 @@ const INTRODUCED_IN = {
   createInMultiReturnsStat: ["3.8.2", "3.9.0"],
   /** Watches re-registered after a reconnect do not fire for nodes that the client may not read. */
   setWatchesGuarded: ["3.9.6"],
-} as const satisfies BroughtBy;
+} as const satisfies IntroducedIn;
 
 export type ZkRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 

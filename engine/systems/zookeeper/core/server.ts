@@ -9,27 +9,36 @@
  * event precedes any reply that shows its change. A member that loses its leader disconnects its clients, and a client
  * that has seen a newer zxid is refused. `sync` goes through the log, which is stronger than in ZooKeeper.
  */
-import { running } from "../../../sim/timers.ts";
-import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
 import { present, unreachable } from "../../../base/assert.ts";
-import { MS, type Micros } from "../../../base/units.ts";
+import { type Micros, MS } from "../../../base/units.ts";
+import type { LogCommand } from "../../../replica/command.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../../sim/process.ts";
-import type { Answer, Call, Credentials, ReadCall, SessionId, ToClient, ToServer, Zxid } from "./api.ts";
-import { isWrite } from "./api.ts";
-import { type ZkApplyResult, ZooKeeperMachine } from "./machine.ts";
-import type { Command as LogCommand } from "../../../replica/command.ts";
+import { running } from "../../../sim/timers.ts";
+import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
+import {
+  isWrite,
+  type ReadCall,
+  type SessionId,
+  type ToClient,
+  type ToServer,
+  type ZkCall,
+  type ZkCredentials,
+  type ZkResponse,
+  type Zxid,
+} from "./api.ts";
 import { type Body, decodeCommand, labelOf } from "./command.ts";
 import type { ZooKeeperReason, ZooKeeperServerEvent } from "./events.ts";
 import { ExpiryQueue } from "./expiry.ts";
 import { callLabel } from "./label.ts";
+import { type ZkApplyResult, ZooKeeperMachine } from "./machine.ts";
 import { Outbox, type OutboxState } from "./outbox.ts";
 import { PACKET_MAX, requestLength } from "./packet-length.ts";
 import { emitApplied } from "./record.ts";
+import { NEWEST, rulesOf, type ZkRules } from "./releases.ts";
 import { type Touch, TouchReport, type TouchReportState } from "./touches.ts";
-import type { ZnodeChange, TreeOptions } from "./tree.ts";
+import type { TreeOptions, ZnodeChange } from "./tree.ts";
 import { type WatchNotification, type WatchSet, ZkWatchManager } from "./watches.ts";
-import { NEWEST, type ZkRules, rulesOf } from "./releases.ts";
 
 export interface ZooKeeperConfig {
   /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
@@ -77,7 +86,7 @@ export interface ZooKeeperHost {
 /** What waits, in order, for its answer. Reads wait only for the writes before them. */
 type Waiting =
   | { readonly type: "ping" }
-  | { readonly type: "request"; readonly xid: number; readonly call: Call; readonly inLog: boolean };
+  | { readonly type: "request"; readonly xid: number; readonly call: ZkCall; readonly inLog: boolean };
 
 interface Client {
   readonly id: ProcessId;
@@ -312,7 +321,7 @@ export class ZooKeeperServer {
     this.#propose(connection, { type: "renew", ...session, timeout });
   }
 
-  #joined(connection: ConnectionId, credentials: Credentials): void {
+  #joined(connection: ConnectionId, credentials: ZkCredentials): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     const { session } = credentials;
@@ -345,7 +354,7 @@ export class ZooKeeperServer {
 
   // ── requests ──
 
-  #request(connection: ConnectionId, client: Client, session: SessionId, xid: number, call: Call): void {
+  #request(connection: ConnectionId, client: Client, session: SessionId, xid: number, call: ZkCall): void {
     const body = bodyOf(call, session, client.ids);
     this.#emit?.({
       type: "zk-request-received",
@@ -382,7 +391,7 @@ export class ZooKeeperServer {
     else this.#reply(connection, asked.xid, zxid, this.#read(connection, client, asked.call as ReadCall));
   }
 
-  #read(connection: ConnectionId, client: Client, call: ReadCall): Answer {
+  #read(connection: ConnectionId, client: Client, call: ReadCall): ZkResponse {
     const { tree } = this.#machine;
     switch (call.call) {
       case "exists":
@@ -437,7 +446,7 @@ export class ZooKeeperServer {
     connection: ConnectionId,
     client: Client,
     { scheme, auth }: ReadCall & { readonly call: "addAuth" },
-  ): Answer {
+  ): ZkResponse {
     const shown = authenticated(scheme, auth);
     if (shown === null) return { err: "AuthFailed" };
     const known = shown.scheme === "ip" || client.ids.some(({ id }) => id === shown.id);
@@ -452,7 +461,7 @@ export class ZooKeeperServer {
     this.#emit?.({ type: "watch-set", client: id, path, kind, mode: "standard" });
   }
 
-  #reply(connection: ConnectionId, xid: number, zxid: Zxid, answer: Answer): void {
+  #reply(connection: ConnectionId, xid: number, zxid: Zxid, answer: ZkResponse): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     this.#emit?.({ type: "zk-request-answered", client: client.id, xid, zxid, err: answer.err });
@@ -558,7 +567,7 @@ export class ZooKeeperServer {
   }
 }
 
-const OK: Answer = { err: "OK", result: {} };
+const OK: ZkResponse = { err: "OK", result: {} };
 
 function isInLog(waiting: Waiting): boolean {
   return waiting.type === "request" && waiting.inLog;
@@ -571,13 +580,13 @@ const CLEAN_EVERY: Micros = 60_000 * MS;
 const userOf = (id: string): string => id.split(":")[0] ?? id;
 
 /** The command that a call needs in the log; null for what the member answers by itself. */
-function bodyOf(call: Call, session: SessionId, ids: readonly Id[]): Body | null {
+function bodyOf(call: ZkCall, session: SessionId, ids: readonly Id[]): Body | null {
   if (isWrite(call)) return { type: "write", session, call, ...(ids.length === 0 ? {} : { ids }) };
   if (call.call === "sync") return { type: "sync", session, path: call.path };
   return call.call === "closeSession" ? { type: "close", session, why: "asked" } : null;
 }
 
-function answerOf(applied: ZkApplyResult): Answer {
+function answerOf(applied: ZkApplyResult): ZkResponse {
   if (applied.type === "written") return applied.answer;
   return applied.type === "synced" ? { err: "OK", result: { path: applied.path } } : OK;
 }

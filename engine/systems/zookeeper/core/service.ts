@@ -2,14 +2,14 @@
 import { present } from "../../../base/assert.ts";
 import type { PeerStatus } from "../../../raft/peer.ts";
 import type { NodeId } from "../../../raft/types.ts";
-import type { Command } from "../../../replica/command.ts";
-import type { Applied, Service, ServiceHost } from "../../../replica/service.ts";
+import type { LogCommand } from "../../../replica/command.ts";
+import type { AppliedEntry, Service, ServiceHost } from "../../../replica/service.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Stamp } from "../../../sim/process.ts";
 import { nearest } from "../../../sim/timers.ts";
 import type { ToServer } from "./api.ts";
 import type { MachineCheckpoint } from "./machine.ts";
-import { type ZkPeerMessage, type ServerCheckpoint, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
+import { type ServerCheckpoint, type ZkPeerMessage, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
 
 interface ServiceCheckpoint {
   readonly machine: MachineCheckpoint;
@@ -61,7 +61,7 @@ export class ZooKeeperService implements Service {
     this.#sleep(stamp);
   }
 
-  apply(command: Command, _applied: Applied, stamp: Stamp): void {
+  apply(command: LogCommand, _applied: AppliedEntry, stamp: Stamp): void {
     this.#server.apply(command, stamp);
     this.#sleep(stamp);
   }
@@ -83,7 +83,7 @@ export class ZooKeeperService implements Service {
     this.#sleep(stamp);
   }
 
-  label(command: Command): string {
+  label(command: LogCommand): string {
     return this.#server.label(command);
   }
 

@@ -1,14 +1,14 @@
 /** Test fixture: a simulated ensemble with scripted clients. */
-import { MS, type Micros, SECOND } from "../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { Replica } from "../../../replica/replica.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
-import type { Env, Input, Process, ProcessSpec, Stamp } from "../../../sim/process.ts";
+import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
 import { World, type WorldConfig } from "../../../sim/world.ts";
-import type { Call } from "./api.ts";
-import { type ZkConfig, ZkConn, type ZkCheckpoint, type ZkNotice } from "./client.ts";
+import type { ZkCall } from "./api.ts";
+import { type ZkCheckpoint, type ZkConfig, ZkConn, type ZkNotice } from "./client.ts";
 import { DEFAULT_ZOOKEEPER } from "./server.ts";
 import { ZooKeeperService } from "./service.ts";
 
@@ -19,7 +19,7 @@ export interface ZkClientScript {
   readonly watchesAgain?: boolean;
   readonly givesUp?: boolean;
   readonly timeout?: Micros;
-  readonly calls: readonly (readonly [Micros, Call])[];
+  readonly calls: readonly (readonly [Micros, ZkCall])[];
 }
 
 interface ProgramState {
@@ -49,7 +49,7 @@ class Program implements Process {
     this.#conn = new ZkConn(script.name, config, env.out, env.rng);
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     if (input.type === "boot") this.#conn.start(input.incarnation, stamp);
     else this.#conn.step(input, stamp);
     for (let next = this.#next; next !== undefined && next[0] <= stamp.awake; next = this.#next) {
@@ -64,7 +64,7 @@ class Program implements Process {
     this.#env.out.wake(times.length === 0 ? null : Math.min(...times));
   }
 
-  get #next(): readonly [Micros, Call] | undefined {
+  get #next(): readonly [Micros, ZkCall] | undefined {
     return this.#script.calls[this.#asked];
   }
 

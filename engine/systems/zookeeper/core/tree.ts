@@ -5,20 +5,20 @@
  * Sessions appear only as owners of ephemeral nodes. A write returns its changes in order, and `watches.ts` turns them
  * into watch events.
  */
-import { type Acl, allows, fixupAcl, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
 import { assert, present } from "../../../base/assert.ts";
+import { type Acl, allows, fixupAcl, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
 import {
-  type Answer,
   type CreateMode,
   type ErrorName,
   isEphemeral,
   isSequential,
   type MultiOp,
   type MultiResult,
-  type Result,
   type SessionId,
   type Stat,
   type WriteCall,
+  type ZkResponse,
+  type ZkResult,
   type Zxid,
 } from "./api.ts";
 import { JavaSet, type JavaSetState } from "./java-set.ts";
@@ -27,14 +27,14 @@ import {
   inOrder,
   loadedFrom,
   newNode,
-  type Znode,
   removeChild,
   savedFrom,
   type SavedNode,
   statOf,
+  type Znode,
 } from "./node.ts";
 import { CONFIG_PATH, isValidPath, nodeKey, parentOf, sequenceSuffix, SYSTEM_PATHS } from "./path.ts";
-import { NEWEST, type ZkRules, rulesOf } from "./releases.ts";
+import { NEWEST, rulesOf, type ZkRules } from "./releases.ts";
 
 export interface TreeOptions {
   /**
@@ -66,7 +66,7 @@ export interface ZnodeChange {
 }
 
 export interface ZkWriteResult {
-  readonly answer: Answer;
+  readonly answer: ZkResponse;
   /** In the order in which they were made. */
   readonly changes: readonly ZnodeChange[];
 }
@@ -92,7 +92,7 @@ interface Attempt extends Stamped {
   readonly counters: Map<string, number> | null;
 }
 
-type Outcome = Result | ErrorName;
+type Outcome = ZkResult | ErrorName;
 
 export class Tree {
   readonly #options: TreeOptions;
@@ -134,7 +134,7 @@ export class Tree {
     const attempt: Attempt = { ids, session, zxid, time, undo: [], changes: [], counters };
     if (call.call === "multi") return this.#multi(call.ops, attempt);
     const outcome = call.call === "setACL" ? this.#setAcl(call, attempt) : this.#single(call, attempt);
-    const answer: Answer = typeof outcome === "string" ? { err: outcome } : { err: "OK", result: outcome };
+    const answer: ZkResponse = typeof outcome === "string" ? { err: outcome } : { err: "OK", result: outcome };
     return { answer, changes: attempt.changes };
   }
 
@@ -150,21 +150,21 @@ export class Tree {
 
   // ── reads ──
 
-  exists(path: string, ids: readonly Id[] = []): Answer {
+  exists(path: string, ids: readonly Id[] = []): ZkResponse {
     if (path.includes("\0")) return { err: "BadArguments" };
-    const show = (node: Znode): Result => ({ stat: statOf(node) });
+    const show = (node: Znode): ZkResult => ({ stat: statOf(node) });
     return this.#rules.existsGuarded ? this.#readable(path, ids, show) : this.#read(path, show);
   }
 
-  getData(path: string, ids: readonly Id[]): Answer {
+  getData(path: string, ids: readonly Id[]): ZkResponse {
     return this.#readable(path, ids, (node) => ({ data: node.data, stat: statOf(node) }));
   }
 
-  getChildren(path: string, ids: readonly Id[]): Answer {
+  getChildren(path: string, ids: readonly Id[]): ZkResponse {
     return this.#readable(path, ids, (node) => ({ children: inOrder(node), stat: statOf(node) }));
   }
 
-  getAllChildrenNumber(path: string, ids: readonly Id[]): Answer {
+  getAllChildrenNumber(path: string, ids: readonly Id[]): ZkResponse {
     const above = path === "/" ? "/" : `${path}/`;
     return this.#readable(path, ids, () => ({
       count: [...this.#nodes.keys()].filter((key) => key !== "/" && key.startsWith(above)).length,
@@ -172,7 +172,7 @@ export class Tree {
   }
 
   /** Password hashes are masked for callers without admin permission. */
-  getAcl(path: string, ids: readonly Id[]): Answer {
+  getAcl(path: string, ids: readonly Id[]): ZkResponse {
     const node = this.#nodes.get(nodeKey(path));
     if (node === undefined) return { err: "NoNode" };
     const all = idsOf(ids);
@@ -217,7 +217,7 @@ export class Tree {
   }
 
   /** The session's ephemeral nodes whose paths begin with `prefix`, sorted. */
-  getEphemerals(session: SessionId, prefix: string): Answer {
+  getEphemerals(session: SessionId, prefix: string): ZkResponse {
     const paths = this.ephemeralsOf(session).filter((path) => path.startsWith(prefix));
     return { err: "OK", result: { children: paths.sort() } };
   }
@@ -231,13 +231,13 @@ export class Tree {
     return node === undefined ? null : statOf(node);
   }
 
-  #readable(path: string, ids: readonly Id[], show: (node: Znode) => Result): Answer {
+  #readable(path: string, ids: readonly Id[], show: (node: Znode) => ZkResult): ZkResponse {
     const node = this.#nodes.get(nodeKey(path));
     if (node !== undefined && !allows(node.acl, PERMS.read, idsOf(ids))) return { err: "NoAuth" };
     return this.#read(path, show);
   }
 
-  #read(path: string, show: (node: Znode) => Result): Answer {
+  #read(path: string, show: (node: Znode) => ZkResult): ZkResponse {
     const node = this.#nodes.get(nodeKey(path));
     return node === undefined ? { err: "NoNode" } : { err: "OK", result: show(node) };
   }
@@ -258,7 +258,7 @@ export class Tree {
     return { answer: { err: "OK", result: { results } }, changes: attempt.changes };
   }
 
-  #multiResult(op: MultiOp, result: Result): MultiResult {
+  #multiResult(op: MultiOp, result: ZkResult): MultiResult {
     switch (op.call) {
       case "create":
       case "create2": {

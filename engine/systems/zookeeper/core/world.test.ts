@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { Call, CreateMode } from "./api.ts";
+import type { CreateMode, ZkCall } from "./api.ts";
 import { type Heard, type ZkClientScript, ZkEnsembleFixture } from "./testing.ts";
 
 const ALL = ["n1", "n2", "n3"];
 const process = (name: string): ProcessId => name as ProcessId;
-const create = (path: string, mode: CreateMode = "PERSISTENT"): Call => ({ call: "create", path, data: "", mode });
-const watch = (path: string): Call => ({ call: "exists", path, watch: true });
+const create = (path: string, mode: CreateMode = "PERSISTENT"): ZkCall => ({ call: "create", path, data: "", mode });
+const watch = (path: string): ZkCall => ({ call: "exists", path, watch: true });
 
 function replies(heard: readonly Heard[]): readonly unknown[] {
   return heard.flatMap(({ notice }) =>
@@ -134,7 +134,7 @@ describe("a watch", () => {
 });
 
 describe("requests", () => {
-  const many = Array.from({ length: 60 }, (): readonly [number, Call] => [
+  const many = Array.from({ length: 60 }, (): readonly [number, ZkCall] => [
     6 * SECOND,
     create("/q/n", "PERSISTENT_SEQUENTIAL"),
   ]);

@@ -1,7 +1,7 @@
-import { type Call, type Replay, isStale } from "../../../../../engine/replay.ts";
+import { isStale, type RegisterCall, type Replay } from "../../../../../engine/replay.ts";
 import type { CLUSTER_EN } from "./en.ts";
 
-export function answerOf(call: Call, replay: Replay, strings: typeof CLUSTER_EN): string {
+export function answerOf(call: RegisterCall, replay: Replay, strings: typeof CLUSTER_EN): string {
   if (call.does === "write" || call.outcome !== "done") return strings.outcomes[call.outcome];
   return `“${call.value ?? ""}”${isStale(call, replay) ? ` · ${strings.stale}` : ""}`;
 }

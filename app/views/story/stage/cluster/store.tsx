@@ -1,6 +1,13 @@
 /** Three views of etcd's store: one put's progress on each server, keys by revision, and a lease. */
 import { SECOND } from "../../../../../engine/index.ts";
-import { leaseLeft, logOf, part, type Server, serversAt, storeAt } from "../../../../../engine/replay.ts";
+import {
+  clampedRatio,
+  leaseLeft,
+  logOf,
+  serversAt,
+  type ServerSnapshot,
+  storeAt,
+} from "../../../../../engine/replay.ts";
 import { useReplayFrame } from "../../../../playback/replay/use.ts";
 import { useStoryStrings } from "../../messages.ts";
 import css from "./kept.module.css";
@@ -12,9 +19,9 @@ export function PutProgress() {
   const { replay, at } = useReplayFrame();
   const way = storeAt(replay, "way", at);
   const counts = way.some(({ stage }) => stage === "committed");
-  const writes = (server: Server, when: number): number =>
+  const writes = (server: ServerSnapshot, when: number): number =>
     logOf(server, replay, when).filter(({ kind }) => kind === "write").length;
-  const has = (server: Server, stage: (typeof STAGES)[number]): boolean =>
+  const has = (server: ServerSnapshot, stage: (typeof STAGES)[number]): boolean =>
     stage === "proposed"
       ? writes(server, at) > writes(server, 0)
       : way.some((step) => step.stage === stage && step.process === server.id);
@@ -113,7 +120,7 @@ export function Lease() {
   const isOver = lease.state === "expired" || lease.state === "revoked";
   return (
     <div className={css["lease"]} data-counted={left === null ? undefined : ""}>
-      <i style={{ height: `${100 * part(left ?? 0, lease.ttl * SECOND)}%` }} />
+      <i style={{ height: `${100 * clampedRatio(left ?? 0, lease.ttl * SECOND)}%` }} />
       <span>{strings.lease(lease.ttl)}</span>
       <b>{isOver ? strings.ended : left === null ? strings.uncounted : strings.left((left / SECOND).toFixed(1))}</b>
       {put === undefined ? null : (

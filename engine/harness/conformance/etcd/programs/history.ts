@@ -2,16 +2,16 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
-  type EtcdProgram,
   prefixOf,
-  restart,
   rangeOf,
   type RequestRange,
-} from "./kit.ts";
+  restart,
+  runSequentially,
+} from "./builders.ts";
 
 export function historyProgram(seed: number): EtcdProgram {
   return {

@@ -1,14 +1,14 @@
 /** The generators of random etcd programs, by topic. */
+import type { EtcdProgram } from "./builders.ts";
 import { historyProgram } from "./history.ts";
-import type { EtcdProgram } from "./kit.ts";
 import { leasingProgram } from "./leasing.ts";
+import { upkeepProgram } from "./maintenance.ts";
 import { mixProgram } from "./mix.ts";
 import { readsProgram } from "./reads.ts";
 import { rightsProgram } from "./rights.ts";
 import { servicesProgram } from "./services.ts";
 import { spellingProgram } from "./spelling.ts";
 import { txnsProgram } from "./txns.ts";
-import { upkeepProgram } from "./upkeep.ts";
 import { usersProgram } from "./users.ts";
 import { watchingProgram } from "./watching.ts";
 

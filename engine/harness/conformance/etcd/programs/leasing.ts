@@ -2,7 +2,7 @@
  * Generates random lease programs: unusual TTLs and ids, keys that move between leases, revocations, renewals and
  * restarts.
  */
-import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram, restart } from "./kit.ts";
+import { b64, Draw, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, restart, runSequentially } from "./builders.ts";
 
 const KEYS = ["a", "b", "c", "d", "e"];
 const IDS = ["1", "2", "3", "77", "-5", "9223372036854775807", "-9223372036854775808", "4611686018427387904"];

@@ -2,17 +2,17 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
+  type EtcdRecorder,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
   LEASE,
-  type EtcdProgram,
   prefixOf,
-  type EtcdRecorder,
-  type RequestRange,
   rangeOf,
-} from "./kit.ts";
+  type RequestRange,
+  runSequentially,
+} from "./builders.ts";
 
 const USUAL = ["a", "b", "c", "d", "aa", "ab", "b/1", "b/2", "b/3", "dir/a", "dir/b", "dir/sub/x", "dir/sub/y"];
 /** Each character is one byte. Some keys are not valid UTF-8. */

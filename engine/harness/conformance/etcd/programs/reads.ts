@@ -4,15 +4,15 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
-  type EtcdProgram,
   prefixOf,
   rangeOf,
   type RequestRange,
-} from "./kit.ts";
+  runSequentially,
+} from "./builders.ts";
 
 const TARGETS = ["KEY", "VERSION", "CREATE", "MOD", "VALUE"];
 const ORDERS = ["NONE", "ASCEND", "DESCEND"];

@@ -2,17 +2,17 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
+  type EtcdRecorder,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
   LEASE,
   prefixOf,
-  type EtcdProgram,
-  type EtcdRecorder,
-  type RequestRange,
   rangeOf,
-} from "./kit.ts";
+  type RequestRange,
+  runSequentially,
+} from "./builders.ts";
 
 const AUTH = "/v3/auth/";
 const USERS = ["root", "ann", "bob"];

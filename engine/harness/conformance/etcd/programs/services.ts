@@ -2,7 +2,7 @@
  * Generates random programs for the Lock and Election services: waiters that queue, cancel or acquire, sessions that
  * end, and observers.
  */
-import { b64, Draw, EVERYTHING, runSequentially, keyOf, KV, LEASE, type EtcdProgram, prefixOf } from "./kit.ts";
+import { b64, Draw, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, prefixOf, runSequentially } from "./builders.ts";
 
 const LEASES = [0x51, 0x52, 0x53, 0x54];
 

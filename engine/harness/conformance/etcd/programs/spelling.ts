@@ -2,7 +2,7 @@
  * Generates requests in unusual but possibly valid JSON: field names, numbers, bytes, whitespace, and missing or
  * duplicate fields.
  */
-import { b64, Draw, EVERYTHING, runSequentially, KV, LEASE, type EtcdProgram } from "./kit.ts";
+import { b64, Draw, type EtcdProgram, EVERYTHING, KV, LEASE, runSequentially } from "./builders.ts";
 
 export function spellingProgram(seed: number): EtcdProgram {
   return {

@@ -2,16 +2,16 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
   LEASE,
-  type EtcdProgram,
   prefixOf,
   rangeOf,
   type RequestRange,
-} from "./kit.ts";
+  runSequentially,
+} from "./builders.ts";
 
 const KEYS = ["a", "a/1", "a/2", "a/3", "b", "b/1", "b/2", "c", "c/x", "d"];
 const RESULTS = ["EQUAL", "GREATER", "LESS", "NOT_EQUAL"];

@@ -2,16 +2,16 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
   LEASE,
-  type EtcdProgram,
   prefixOf,
   rangeOf,
   type RequestRange,
-} from "./kit.ts";
+  runSequentially,
+} from "./builders.ts";
 
 const AUTH = "/v3/auth/";
 const USERS = ["root", "ann", "bob", "", "née"];

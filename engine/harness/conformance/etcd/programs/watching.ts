@@ -4,16 +4,16 @@
 import {
   b64,
   Draw,
+  type EtcdProgram,
   EVERYTHING,
-  runSequentially,
   keyOf,
   KV,
   LEASE,
-  type EtcdProgram,
   prefixOf,
   rangeOf,
   type RequestRange,
-} from "./kit.ts";
+  runSequentially,
+} from "./builders.ts";
 
 const KEYS = ["a", "a/1", "a/2", "b", "b/1", "c", "\0", "\u00ff"];
 

@@ -2,7 +2,6 @@
 import { SECOND } from "../../../../base/units.ts";
 import { prefixEnd } from "../../../../systems/etcd/core/api/bytes.ts";
 import type { LabClientSpec } from "../../../config.ts";
-import { call, etcdctlClient } from "../../../stories/hand.ts";
 import {
   A,
   at,
@@ -20,6 +19,7 @@ import {
   who,
 } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
+import { call, etcdctlClient } from "../../../stories/terminal.ts";
 import type { LabStory } from "../../../story.ts";
 import { LAST_REVISION } from "../../by-hand/programs.ts";
 

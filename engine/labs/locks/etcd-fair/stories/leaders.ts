@@ -1,10 +1,10 @@
 /** Cases for the fair lock: leases across leader and membership changes, and a stuck heartbeat. */
 import { SECOND } from "../../../../base/units.ts";
-import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import type { NodeId } from "../../../../raft/types.ts";
+import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
-import { call, etcdctlClient } from "../../../stories/hand.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
+import { call, etcdctlClient } from "../../../stories/terminal.ts";
 import type { LabStory } from "../../../story.ts";
 
 /** A seed with which n2, the member that serves B's watch, is elected. */

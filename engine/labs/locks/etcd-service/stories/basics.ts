@@ -1,9 +1,9 @@
 /** Cases for the Lock service: queueing, locking twice on one lease, and a waiter whose lease has expired. */
 import { SECOND } from "../../../../base/units.ts";
 import { NO_LEASE } from "../../../../systems/etcd/core/api/ids.ts";
-import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, B, C, D, E, who } from "../../../stories/parts.ts";
 import { foreignKey } from "../../../stories/plots.ts";
+import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
 import type { LabStory } from "../../../story.ts";
 import { serviceLab } from "../labs.ts";
 

@@ -2,8 +2,8 @@
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
-import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/hand.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../stories/parts.ts";
+import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
 import type { LabStory } from "../../../story.ts";
 import { serviceLab } from "../labs.ts";
 

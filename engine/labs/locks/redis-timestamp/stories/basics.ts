@@ -2,9 +2,9 @@
 import { MS, SECOND } from "../../../../base/units.ts";
 import { WALL_AT_START } from "../../../../sim/clock.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { redisCli } from "../../../stories/hand.ts";
 import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "../../../stories/parts.ts";
 import { holderEnds } from "../../../stories/plots.ts";
+import { redisCli } from "../../../stories/terminal.ts";
 import type { LabStory, StoryStep } from "../../../story.ts";
 
 /** The wall clock at the start of a story, in milliseconds. */

@@ -1,7 +1,7 @@
 /** Cases for the Redis token lock: pauses, crashes, clock faults and failovers. */
 import { MS, SECOND } from "../../../../base/units.ts";
-import { redisCli } from "../../../stories/hand.ts";
 import { A, at, B, before, C, LONG, N1, N2, redisLab, who } from "../../../stories/parts.ts";
+import { redisCli } from "../../../stories/terminal.ts";
 import type { LabStory } from "../../../story.ts";
 
 const TEN = { ttl: 10 * SECOND };

@@ -3,10 +3,10 @@
  * replicas that the primary reports as connected, and accepts one acknowledgement. With none connected, it omits WAIT.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
-import type { ConnEvent, RedisConn, Ticket } from "../../../../systems/redis/core/client.ts";
-import type { Reply } from "../../../../systems/redis/core/reply.ts";
-import { inOneLine } from "../../../../systems/redis/core/wording.ts";
 import type { DriverOutcome } from "../../../../systems/contract/driver.ts";
+import type { ConnEvent, RedisConn, RedisTicket } from "../../../../systems/redis/core/client.ts";
+import { inOneLine } from "../../../../systems/redis/core/messages.ts";
+import type { RedisReply } from "../../../../systems/redis/core/reply.ts";
 import {
   NO_RESPONSE,
   NOT_SYNCED,
@@ -27,9 +27,9 @@ export interface RedissonCommand {
 
 type Stage =
   | { readonly is: "unsent"; readonly retryAt: Micros }
-  | { readonly is: "counting"; readonly ticket: Ticket }
-  | { readonly is: "sent"; readonly ticket: Ticket; readonly wait: Ticket | null }
-  | { readonly is: "syncing"; readonly ticket: Ticket; readonly reply: Reply };
+  | { readonly is: "counting"; readonly ticket: RedisTicket }
+  | { readonly is: "sent"; readonly ticket: RedisTicket; readonly wait: RedisTicket | null }
+  | { readonly is: "syncing"; readonly ticket: RedisTicket; readonly reply: RedisReply };
 
 interface Call extends RedissonCommand {
   readonly number: number;
@@ -103,7 +103,7 @@ export class CommandExecutor {
     this.#put(call, { is: "sent", ticket, wait });
   }
 
-  #replied(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: Reply, now: Micros): void {
+  #replied(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: RedisReply, now: Micros): void {
     const text = inOneLine(reply);
     if (reply.type === "error") return this.#fail(call, `RedisException: ${text}`);
     switch (stage.is) {
@@ -134,7 +134,7 @@ export class CommandExecutor {
     this.#open.set(call.number, { ...call, stage });
   }
 
-  #answer({ number }: Call, reply: Reply): void {
+  #answer({ number }: Call, reply: RedisReply): void {
     this.forget(number);
     this.#emit({ type: "answer", ticket: number, body: { reply } });
   }

@@ -4,13 +4,13 @@
  */
 import { present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
-import { type ConnEvent, RedisConn } from "../../../../systems/redis/core/client.ts";
-import { inOneLine } from "../../../../systems/redis/core/wording.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import type { Env, Input, Stamp } from "../../../../sim/process.ts";
+import type { Env, ProcessInput, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.ts";
-import { type RedissonCommand, CommandExecutor } from "./commands.ts";
+import { type ConnEvent, RedisConn } from "../../../../systems/redis/core/client.ts";
+import { inOneLine } from "../../../../systems/redis/core/messages.ts";
+import { CommandExecutor, type RedissonCommand } from "./commands.ts";
 import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT, TIMEOUT } from "./settings.ts";
 
 /** A subscription is answered with `{ watch }`, the id under which its messages arrive. */
@@ -73,7 +73,7 @@ export class RedissonDriver implements Driver {
     this.forget(number);
   }
 
-  on(input: Input, { awake: now }: Stamp): readonly DriverOutcome[] {
+  on(input: ProcessInput, { awake: now }: Stamp): readonly DriverOutcome[] {
     this.#state.now = now;
     if (input.type === "boot") this.#boot(input.incarnation);
     const { commands, main, pubSub, sentinel } = this.#parts;

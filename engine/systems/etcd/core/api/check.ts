@@ -2,17 +2,17 @@
  * Request validation that does not depend on the store. The receiving member runs it before proposing anything, in
  * etcd's order (server/etcdserver/api/v3rpc/key.go).
  */
+import type { EtcdRules } from "../releases.ts";
+import type { Bytes } from "./bytes.ts";
 import { type EtcdError, etcdError } from "./errors.ts";
 import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from "./messages.ts";
-import type { Rules } from "../releases.ts";
-import type { Bytes } from "./bytes.ts";
 
 /** etcd's --max-txn-ops. */
 export const MAX_TXN_OPS = 128;
 /** etcd's --max-request-bytes, measured on the proposal. */
 export const MAX_REQUEST_BYTES = 1_572_864;
 
-export function checkRange({ key, sortOrder }: RangeRequest, rules: Rules): EtcdError | null {
+export function checkRange({ key, sortOrder }: RangeRequest, rules: EtcdRules): EtcdError | null {
   if (key === "") return etcdError("EmptyKey");
   return rules.sortOrderChecked && sortOrder === "UNRECOGNIZED" ? etcdError("InvalidSortOption") : null;
 }
@@ -28,7 +28,7 @@ export function checkDeleteRange({ key }: DeleteRangeRequest): EtcdError | null 
   return key === "" ? etcdError("EmptyKey") : null;
 }
 
-export function checkTxn(request: TxnRequest, rules: Rules): EtcdError | null {
+export function checkTxn(request: TxnRequest, rules: EtcdRules): EtcdError | null {
   const problem = checkOps(request, MAX_TXN_OPS, rules);
   if (problem !== null) return problem;
   for (const branch of [request.success, request.failure]) {
@@ -39,7 +39,7 @@ export function checkTxn(request: TxnRequest, rules: Rules): EtcdError | null {
 }
 
 /** The longest of the three lists is charged to the budget, and nested transactions share the remainder. */
-function checkOps({ compare, success, failure }: TxnRequest, budget: number, rules: Rules): EtcdError | null {
+function checkOps({ compare, success, failure }: TxnRequest, budget: number, rules: EtcdRules): EtcdError | null {
   const ops = Math.max(compare.length, success.length, failure.length);
   if (ops > budget) return etcdError("TooManyOps");
   if (compare.some(({ key }) => key === "")) return etcdError("EmptyKey");
@@ -50,7 +50,7 @@ function checkOps({ compare, success, failure }: TxnRequest, budget: number, rul
   return null;
 }
 
-function checkOp(op: RequestOp, budget: number, rules: Rules): EtcdError | null {
+function checkOp(op: RequestOp, budget: number, rules: EtcdRules): EtcdError | null {
   const { requestRange, requestPut, requestDeleteRange, requestTxn } = op;
   if (requestRange !== null) return checkRange(requestRange, rules);
   if (requestPut !== null) return checkPut(requestPut);

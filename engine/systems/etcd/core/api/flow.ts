@@ -10,7 +10,7 @@ import type { Event, KeyValue, WatchResponse } from "./messages.ts";
 /** HTTP/2's initial window. */
 export const WINDOW_BYTES = 65_535;
 /** Like gRPC, the receiver sends a window update once it has consumed a quarter of the window. */
-export const GIVE_BACK_BYTES = Math.floor(WINDOW_BYTES / 4);
+export const WINDOW_UPDATE_BYTES = Math.floor(WINDOW_BYTES / 4);
 
 const HEAD_BYTES = 40;
 

@@ -93,7 +93,7 @@ export type ResponseOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY 
 export const PROBE_TOKEN = "internalprobekey.0";
 
 /** gRPC request metadata. */
-export interface Metadata {
+export interface GrpcMetadata {
   /** What Authenticate gave; null without one. */
   readonly token: string | null;
   /** The client wants an error rather than to wait at a member that has no leader (clientv3's WithRequireLeader). */
@@ -106,10 +106,10 @@ export type ClientFrame =
       readonly type: "call";
       readonly call: number;
       readonly method: UnaryMethod;
-      readonly metadata: Metadata;
+      readonly metadata: GrpcMetadata;
       readonly body: object;
     }
-  | { readonly type: "open"; readonly call: number; readonly method: StreamMethod; readonly metadata: Metadata }
+  | { readonly type: "open"; readonly call: number; readonly method: StreamMethod; readonly metadata: GrpcMetadata }
   | { readonly type: "send"; readonly call: number; readonly body: object }
   /** The client has finished sending, which ends a keep-alive or watch stream. */
   | { readonly type: "half-close"; readonly call: number }

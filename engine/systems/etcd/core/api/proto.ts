@@ -26,7 +26,7 @@ interface Kinds {
   uint64: string;
 }
 
-export interface Field<T = unknown> {
+export interface ProtoField<T = unknown> {
   readonly number: number;
   readonly kind: keyof Kinds | "enum" | "message";
   /** The names of an enum's values, each at its number. */
@@ -45,21 +45,24 @@ export interface Field<T = unknown> {
 
 export interface Descriptor<T = unknown> {
   readonly name: string;
-  readonly fields: Readonly<Record<string, Field>>;
+  readonly fields: Readonly<Record<string, ProtoField>>;
   /** A phantom field that carries the type. */
   readonly is?: T;
 }
 
 export type Of<D> = D extends Descriptor<infer T> ? T : never;
 
-type Valued<F> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
+type Valued<F> = { readonly [K in keyof F]: F[K] extends ProtoField<infer T> ? T : never };
 
 /** A recursive message needs an explicit type: `const TxnRequest: Descriptor<TxnRequest> = message(…)`. */
-export function message<F extends Readonly<Record<string, Field>>>(name: string, fields: F): Descriptor<Valued<F>> {
+export function message<F extends Readonly<Record<string, ProtoField>>>(
+  name: string,
+  fields: F,
+): Descriptor<Valued<F>> {
   return { name, fields };
 }
 
-const field = (number: number, kind: Field["kind"], more: Partial<Field> = {}): Field<never> =>
+const field = (number: number, kind: ProtoField["kind"], more: Partial<ProtoField> = {}): ProtoField<never> =>
   ({
     number,
     kind,
@@ -70,27 +73,27 @@ const field = (number: number, kind: Field["kind"], more: Partial<Field> = {}): 
     isChoice: false,
     protoName: null,
     ...more,
-  }) as Field<never>;
+  }) as ProtoField<never>;
 
-export const bytes = (n: number): Field<Bytes> => field(n, "bytes");
-export const string = (n: number): Field<string> => field(n, "string");
-export const bool = (n: number): Field<boolean> => field(n, "bool");
-export const int = (n: number): Field<number> => field(n, "int");
-export const uint32 = (n: number): Field<number> => field(n, "uint32");
-export const int64 = <T extends string>(n: number): Field<T> => field(n, "int64");
-export const uint64 = <T extends string>(n: number): Field<T> => field(n, "uint64");
-export const oneOf = <const N extends readonly string[]>(n: number, names: N): Field<N[number]> =>
+export const bytes = (n: number): ProtoField<Bytes> => field(n, "bytes");
+export const string = (n: number): ProtoField<string> => field(n, "string");
+export const bool = (n: number): ProtoField<boolean> => field(n, "bool");
+export const int = (n: number): ProtoField<number> => field(n, "int");
+export const uint32 = (n: number): ProtoField<number> => field(n, "uint32");
+export const int64 = <T extends string>(n: number): ProtoField<T> => field(n, "int64");
+export const uint64 = <T extends string>(n: number): ProtoField<T> => field(n, "uint64");
+export const oneOf = <const N extends readonly string[]>(n: number, names: N): ProtoField<N[number]> =>
   field(n, "enum", { names });
 /** A nested message, null when absent. The thunk allows recursive definitions. */
-export const sub = <T>(n: number, of: () => Descriptor<T>): Field<T | null> =>
+export const sub = <T>(n: number, of: () => Descriptor<T>): ProtoField<T | null> =>
   field(n, "message", { message: of, nullable: true });
-export const many = <T>(of: Field<T>): Field<readonly Exclude<T, null>[]> =>
-  ({ ...of, repeated: true, nullable: false }) as Field<never>;
+export const many = <T>(of: ProtoField<T>): ProtoField<readonly Exclude<T, null>[]> =>
+  ({ ...of, repeated: true, nullable: false }) as ProtoField<never>;
 /** A member of a oneof: null when it is not the one. */
-export const maybe = <T>(of: Field<T>): Field<T | null> => ({ ...of, nullable: true, isChoice: true });
-export const named = <T>(name: string, of: Field<T>): Field<T> => ({ ...of, protoName: name });
+export const maybe = <T>(of: ProtoField<T>): ProtoField<T | null> => ({ ...of, nullable: true, isChoice: true });
+export const named = <T>(name: string, of: ProtoField<T>): ProtoField<T> => ({ ...of, protoName: name });
 
-export function protoName(key: string, { protoName: given }: Field): string {
+export function protoName(key: string, { protoName: given }: ProtoField): string {
   return given ?? key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
@@ -146,7 +149,7 @@ const COPIES: readonly ((zero: Record<string, unknown>) => Record<string, unknow
   (zero) => ({ ...zero }),
 ];
 
-export function zeroOf(f: Field): unknown {
+export function zeroOf(f: ProtoField): unknown {
   if (f.repeated) return NONE;
   if (f.nullable) return null;
   switch (f.kind) {
@@ -181,8 +184,8 @@ const FIXED_32 = 5;
 /** A field with what its coding needs, worked out once. */
 interface Coded {
   readonly key: string;
-  readonly field: Field;
-  readonly kind: Field["kind"];
+  readonly field: ProtoField;
+  readonly kind: ProtoField["kind"];
   /** The field number and wire type. */
   readonly tag: number;
   readonly zero: unknown;
@@ -222,7 +225,7 @@ function byNumber(a: Coded, b: Coded): number {
   return a.field.number - b.field.number;
 }
 
-function codedOf(key: string, given: Field): Coded {
+function codedOf(key: string, given: ProtoField): Coded {
   const { kind, number, nullable, repeated } = given;
   const isDelimited = kind === "bytes" || kind === "string" || kind === "message";
   const packed = repeated && !isDelimited;
@@ -431,14 +434,14 @@ function readBig(reader: ByteReader): number | bigint {
 }
 
 /** An unknown enum number decodes as `UNRECOGNIZED` if the enum has that name, and otherwise as its first name. */
-export function enumName({ names }: Field, value: number): string {
+export function enumName({ names }: ProtoField, value: number): string {
   const known = names ?? [];
   return known[value] ?? (known.at(-1) === UNRECOGNIZED ? UNRECOGNIZED : (known[0] ?? ""));
 }
 
 export const UNRECOGNIZED = "UNRECOGNIZED";
 
-function scalar(f: Field, raw: number | bigint): unknown {
+function scalar(f: ProtoField, raw: number | bigint): unknown {
   switch (f.kind) {
     case "bool":
       return raw !== 0;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { AuthRoleGrantPermissionRequest, InternalRaftRequest, Permission } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import { Bench, compareOf, lease, op, putOf, rangeOf, textOf, txnOf } from "../testing.ts";
+import { type EtcdRelease, NEWEST } from "../releases.ts";
+import { compareOf, EtcdStateFixture, lease, op, putOf, rangeOf, textOf, txnOf } from "../testing.ts";
 import type { AuthInfo } from "./auth-store.ts";
-import { NEWEST, type Release } from "../releases.ts";
 
 type Given = Partial<InternalRaftRequest>;
 
@@ -16,8 +16,8 @@ const allow = (name: string, permType: Permission["permType"], key: string, rang
   authRoleGrantPermission: create(AuthRoleGrantPermissionRequest, { name, perm: { permType, key, rangeEnd } }),
 });
 
-class Guarded extends Bench {
-  constructor(release: Release = NEWEST) {
+class Guarded extends EtcdStateFixture {
+  constructor(release: EtcdRelease = NEWEST) {
     super({ release });
   }
 

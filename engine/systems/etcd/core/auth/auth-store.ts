@@ -11,12 +11,18 @@ import { mixString } from "../../../../base/hash.ts";
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
-import type { AuthUserAddRequest, InternalRaftRequest, PutRequest, RequestOp, TxnRequest } from "../api/messages.ts";
+import {
+  type AuthUserAddRequest,
+  type InternalRaftRequest,
+  Permission,
+  type PutRequest,
+  type RequestOp,
+  type TxnRequest,
+} from "../api/messages.ts";
 import { PROBE_TOKEN } from "../api/methods.ts";
-import { Permission } from "../api/messages.ts";
 import { create, decode, encode, type Of } from "../api/proto.ts";
-import type { Span } from "../mvcc/span.ts";
-import type { Rules } from "../releases.ts";
+import type { MvccKeyRange } from "../mvcc/span.ts";
+import type { EtcdRules } from "../releases.ts";
 import { allows, isValidRange } from "./permissions.ts";
 
 const ROOT = "root";
@@ -58,7 +64,7 @@ export interface LeasedKeys {
 }
 
 export class AuthStore {
-  readonly #rules: Rules;
+  readonly #rules: EtcdRules;
   readonly #leases: LeasedKeys;
   #enabled = false;
   #revision = 1;
@@ -67,7 +73,7 @@ export class AuthStore {
   /** Maps each token to its user. */
   readonly #tokens = new Map<string, string>();
 
-  constructor(rules: Rules, leases: LeasedKeys) {
+  constructor(rules: EtcdRules, leases: LeasedKeys) {
     this.#rules = rules;
     this.#leases = leases;
   }
@@ -104,11 +110,11 @@ export class AuthStore {
 
   // ── authorization ──
 
-  checkRange(info: AuthInfo | null, span: Span): EtcdError | null {
+  checkRange(info: AuthInfo | null, span: MvccKeyRange): EtcdError | null {
     return this.#check(info, span, "READ");
   }
 
-  checkWrite(info: AuthInfo | null, span: Span): EtcdError | null {
+  checkWrite(info: AuthInfo | null, span: MvccKeyRange): EtcdError | null {
     return this.#check(info, span, "WRITE");
   }
 
@@ -158,7 +164,7 @@ export class AuthStore {
     return this.#isRoot(user) ? null : etcdError("PermissionDenied");
   }
 
-  #check(info: AuthInfo | null, span: Span, type: "READ" | "WRITE"): EtcdError | null {
+  #check(info: AuthInfo | null, span: MvccKeyRange, type: "READ" | "WRITE"): EtcdError | null {
     if (!this.#enabled) return null;
     if (info === null || info.revision === 0) return etcdError("UserEmpty");
     if (info.revision < this.#revision) return etcdError("AuthOldRevision");
@@ -322,7 +328,7 @@ export class AuthStore {
     return this.#changed();
   }
 
-  #roleRevoke(name: string, span: Span): object | EtcdError {
+  #roleRevoke(name: string, span: MvccKeyRange): object | EtcdError {
     const role = this.#roles.get(name);
     if (role === undefined) return etcdError("RoleNotFound");
     const kept = role.permissions.filter((other) => !isSameSpan(other, span));
@@ -405,7 +411,7 @@ export class AuthStore {
 
 const ROOT_PERMISSION = create(Permission, { permType: "READWRITE", key: "", rangeEnd: FROM_KEY });
 
-function isSameSpan(a: Span, b: Span): boolean {
+function isSameSpan(a: MvccKeyRange, b: MvccKeyRange): boolean {
   return a.key === b.key && a.rangeEnd === b.rangeEnd;
 }
 

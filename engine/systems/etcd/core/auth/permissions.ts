@@ -1,7 +1,7 @@
 /** Checks whether a key range lies within the union of a user's permissions (etcd range_perm_cache.go). */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import type { Permission } from "../api/messages.ts";
-import type { Span } from "../mvcc/span.ts";
+import type { MvccKeyRange } from "../mvcc/span.ts";
 
 /** Half open; null: without an end. */
 interface Interval {
@@ -10,12 +10,12 @@ interface Interval {
 }
 
 /** A single key is the interval up to the next possible one. */
-export function intervalOf({ key, rangeEnd }: Span): Interval {
+export function intervalOf({ key, rangeEnd }: MvccKeyRange): Interval {
   if (rangeEnd === "") return { from: key, to: `${key}\0` };
   return { from: key, to: rangeEnd === FROM_KEY ? null : rangeEnd };
 }
 
-export function allows(permissions: readonly Permission[], type: "READ" | "WRITE", span: Span): boolean {
+export function allows(permissions: readonly Permission[], type: "READ" | "WRITE", span: MvccKeyRange): boolean {
   const granted = permissions
     .filter(({ permType }) => permType === type || permType === "READWRITE")
     .map(intervalOf)
@@ -34,6 +34,6 @@ export function allows(permissions: readonly Permission[], type: "READ" | "WRITE
 }
 
 /** Whether its end lies behind its beginning, if it has one. */
-export function isValidRange({ key, rangeEnd }: Span): boolean {
+export function isValidRange({ key, rangeEnd }: MvccKeyRange): boolean {
   return key !== "" && (rangeEnd === "" || rangeEnd === FROM_KEY || key < rangeEnd);
 }

@@ -13,9 +13,9 @@ import { assert, present } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import type { ConnectionId, Env, Input, Out, Stamp } from "../../../../sim/process.ts";
-import { type EtcdError, errorName } from "../api/errors.ts";
-import { GIVE_BACK_BYTES, watchBytes } from "../api/flow.ts";
+import type { ConnectionId, Env, Out, ProcessInput, Stamp } from "../../../../sim/process.ts";
+import { errorName, type EtcdError } from "../api/errors.ts";
+import { watchBytes, WINDOW_UPDATE_BYTES } from "../api/flow.ts";
 import type { ResponseHeader, WatchResponse } from "../api/messages.ts";
 import type { ClientFrame, RequestOf, ResponseOf, ServerFrame, StreamMethod, UnaryMethod } from "../api/methods.ts";
 import { ATTEMPTS_MAX, type EtcdClientConfig, RETRY_JITTER, RETRY_WAIT } from "./config.ts";
@@ -220,7 +220,7 @@ export class Channel {
     this.#state.calls.delete(ticket);
   }
 
-  on(input: Input, { mono }: Stamp): void {
+  on(input: ProcessInput, { mono }: Stamp): void {
     this.#now = mono;
     switch (input.type) {
       case "boot":
@@ -489,7 +489,7 @@ export class Channel {
   /** Sends a window update once enough bytes have been consumed. */
   #consumed(call: StreamCall, response: WatchResponse): void {
     const bytes = call.consumedBytes + watchBytes(response);
-    const isDue = bytes >= GIVE_BACK_BYTES;
+    const isDue = bytes >= WINDOW_UPDATE_BYTES;
     if (isDue) this.#transmit(call, { type: "window", call: call.wire, bytes });
     call.consumedBytes = isDue ? 0 : bytes;
   }

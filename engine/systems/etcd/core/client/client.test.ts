@@ -12,7 +12,7 @@ import {
 } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import { Concurrency } from "../concurrency/client.ts";
-import { Bench } from "./testing.ts";
+import { EtcdClientFixture } from "./testing.ts";
 
 const header = (revision: number) => create(ResponseHeader, { revision });
 const put = (key: string, modRevision: number) =>
@@ -21,7 +21,7 @@ const lease = "7" as LeaseId;
 
 describe("calls", () => {
   it("take turns between the endpoints", () => {
-    const bench = new Bench(["n1", "n2", "n3"]);
+    const bench = new EtcdClientFixture(["n1", "n2", "n3"]);
     for (let i = 0; i < 4; i += 1) {
       bench.client.call("KV/Range", { key: "a" });
       bench.settle();
@@ -30,7 +30,7 @@ describe("calls", () => {
   });
 
   it("pick-first stays with one member, and goes to the next when that is lost", () => {
-    const bench = new Bench(["n1", "n2"], { balance: "pick-first" });
+    const bench = new EtcdClientFixture(["n1", "n2"], { balance: "pick-first" });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.lose("n1");
@@ -39,7 +39,7 @@ describe("calls", () => {
   });
 
   it("a read whose connection is lost is sent again, under the same ticket", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const ticket = bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.lose("n1");
@@ -51,7 +51,7 @@ describe("calls", () => {
   });
 
   it("a write that was sent is never sent again: its outcome is unknown", () => {
-    const bench = new Bench(["n1", "n2"]);
+    const bench = new EtcdClientFixture(["n1", "n2"]);
     bench.client.call("KV/Put", { key: "a", value: "1" });
     bench.settle();
     bench.lose(bench.sent[0]?.to ?? "");
@@ -61,7 +61,7 @@ describe("calls", () => {
   });
 
   it("a write waits for a connection, as it has surely not been sent", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.up.set("n1" as never, false);
     bench.client.call("KV/Put", { key: "a", value: "1" });
     bench.settle();
@@ -72,7 +72,7 @@ describe("calls", () => {
   });
 
   it("a call without a connection ends at its deadline, and cannot have happened", () => {
-    const bench = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.up.set("n1" as never, false);
     bench.client.call("KV/Put", { key: "a", value: "1" });
     bench.settle();
@@ -83,7 +83,7 @@ describe("calls", () => {
   });
 
   it("a deadline while it waits for the answer leaves the outcome open, and the member is told", () => {
-    const bench = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.client.call("KV/Put", { key: "a", value: "1" });
     bench.settle();
     bench.pass(5 * SECOND);
@@ -92,7 +92,7 @@ describe("calls", () => {
   });
 
   it("an error that is an answer ends a read too; only Unavailable is tried again", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.error(bench.last("call").call, etcdError("LeaderChanged"));
@@ -105,7 +105,7 @@ describe("calls", () => {
   });
 
   it("a write refused for lack of a leader has not happened; one that timed out at the member may have", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     for (const name of ["NoLeader", "Timeout"] as const) {
       bench.client.call("KV/Put", { key: "a" });
       bench.settle();
@@ -115,7 +115,7 @@ describe("calls", () => {
   });
 
   it("a connection that answers no ping is given up", () => {
-    const bench = new Bench(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
+    const bench = new EtcdClientFixture(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
     bench.pass(2 * SECOND);
@@ -127,7 +127,7 @@ describe("calls", () => {
   });
 
   it("a token is fetched before the first call, and again when it is found invalid", () => {
-    const bench = new Bench(["n1"], { user: { name: "root", password: "pw" } });
+    const bench = new EtcdClientFixture(["n1"], { user: { name: "root", password: "pw" } });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
     expect(bench.last("call")).toMatchObject({ method: "Auth/Authenticate", body: { name: "root", password: "pw" } });
@@ -139,7 +139,7 @@ describe("calls", () => {
   });
 
   it("where authentication is off, calls go without a token", () => {
-    const bench = new Bench(["n1"], { user: { name: "root", password: "pw" } });
+    const bench = new EtcdClientFixture(["n1"], { user: { name: "root", password: "pw" } });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
     bench.error(bench.last("call").call, etcdError("AuthNotEnabled"));
@@ -147,7 +147,7 @@ describe("calls", () => {
   });
 
   it("3.5 asks one endpoint for a token, and what it says is the end: Authenticate is not repeatable", () => {
-    const bench = new Bench(["n1", "n2"], { user: { name: "root", password: "pw" } });
+    const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" } });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.lose(bench.sent[0]?.to ?? "");
@@ -157,7 +157,10 @@ describe("calls", () => {
   });
 
   it("3.4 asks the endpoints in their order until one gives a token", () => {
-    const bench = new Bench(["n1", "n2", "n3"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
+    const bench = new EtcdClientFixture(["n1", "n2", "n3"], {
+      user: { name: "root", password: "pw" },
+      release: "3.4.23",
+    });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.error(bench.last("call").call, etcdError("NotSupportedForLearner"));
@@ -168,7 +171,7 @@ describe("calls", () => {
   });
 
   it("3.4 tells the last endpoint's error when none gave a token, and begins with the first again", () => {
-    const bench = new Bench(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
+    const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
     bench.lose("n1");
@@ -180,7 +183,7 @@ describe("calls", () => {
   });
 
   it("3.4 spends all of its time on an endpoint that cannot be reached (etcd issue 7012)", () => {
-    const bench = new Bench(["n1", "n2"], {
+    const bench = new EtcdClientFixture(["n1", "n2"], {
       user: { name: "root", password: "pw" },
       release: "3.4.23",
       dialTimeout: 2 * SECOND,
@@ -194,7 +197,7 @@ describe("calls", () => {
   });
 
   it("3.4 does not go on where authentication is off: all members say the same", () => {
-    const bench = new Bench(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
+    const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
     bench.error(bench.last("call").call, etcdError("AuthNotEnabled"));
@@ -202,20 +205,20 @@ describe("calls", () => {
   });
 
   it("goes on from a checkpoint as if it had never stopped", () => {
-    const one = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const one = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     one.client.call("KV/Range", { key: "a" });
     one.client.watch("k");
     one.client.keepAlive(lease);
     one.settle();
     const saved = structuredClone(one.client.checkpoint());
-    const two = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const two = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     two.client.restore(saved);
     expect(two.client.checkpoint()).toEqual(one.client.checkpoint());
     expect(two.client.wakeAt()).toBe(one.client.wakeAt());
   });
 
   it("what happens after a checkpoint does not change it", () => {
-    const bench = new Bench(["n1"], { requestTimeout: 5 * SECOND });
+    const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.client.watch("k");
     bench.settle();
     const { call } = bench.last("open");
@@ -232,8 +235,8 @@ describe("calls", () => {
 });
 
 describe("streams", () => {
-  function saving(given: ConstructorParameters<typeof Bench>[1] = {}, endpoints = ["n1", "n2", "n3"]) {
-    const bench = new Bench(endpoints, given);
+  function saving(given: ConstructorParameters<typeof EtcdClientFixture>[1] = {}, endpoints = ["n1", "n2", "n3"]) {
+    const bench = new EtcdClientFixture(endpoints, given);
     const ticket = bench.client.open("Maintenance/Snapshot", {});
     bench.client.send(ticket, {});
     bench.client.halfClose(ticket);
@@ -313,7 +316,7 @@ describe("streams", () => {
   });
 
   it("a deadline ends it while it waits to be opened again", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const ticket = bench.client.open("Maintenance/Snapshot", { timeout: 10 * MS });
     bench.settle();
     bench.error(bench.last("open").call, etcdError("LeaderChanged"));
@@ -323,7 +326,7 @@ describe("streams", () => {
   });
 
   it("Observe of the Election service is not opened again: no wrapper of clientv3 says that it may be", () => {
-    const bench = new Bench(["n1", "n2"]);
+    const bench = new EtcdClientFixture(["n1", "n2"]);
     const ticket = bench.client.open("Election/Observe");
     bench.settle();
     bench.lose(bench.sent[0]?.to ?? "");
@@ -334,8 +337,8 @@ describe("streams", () => {
 });
 
 describe("watches", () => {
-  function watching(): Bench {
-    const bench = new Bench(["n1", "n2"]);
+  function watching(): EtcdClientFixture {
+    const bench = new EtcdClientFixture(["n1", "n2"]);
     bench.client.watch("k", { rangeEnd: "l" });
     bench.settle();
     bench.message(bench.last("open").call, create(WatchResponse, { header: header(5), created: true, watchId: 0 }));
@@ -422,7 +425,7 @@ describe("keep-alive", () => {
   const kept = (ttl: number) => create(LeaseKeepAliveResponse, { id: lease, ttl });
 
   it("asks at once, and then each third of the lease's time", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
     expect(bench.frames("send")).toHaveLength(1);
@@ -434,7 +437,7 @@ describe("keep-alive", () => {
   });
 
   it("opens another stream half a second after a break", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
     bench.message(bench.last("open").call, kept(9));
@@ -447,7 +450,7 @@ describe("keep-alive", () => {
   });
 
   it("without an answer within its time the lease counts as lost, by the client's own clock", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
     bench.message(bench.last("open").call, kept(9));
@@ -456,7 +459,7 @@ describe("keep-alive", () => {
   });
 
   it("a process that was paused for longer than the lease finds it lost with its next input", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
     bench.message(bench.last("open").call, kept(9));
@@ -467,7 +470,7 @@ describe("keep-alive", () => {
   });
 
   it("an answer with TTL 0 ends it", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
     bench.message(bench.last("open").call, kept(0));
@@ -478,7 +481,7 @@ describe("keep-alive", () => {
 
 describe("sessions and locks over the client", () => {
   it("a session that was granted locks; closing it revokes the lease", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const taken = () => concurrency.take(bench.outcomes.splice(0));
     const session = concurrency.session({ ttl: 10 });
@@ -498,7 +501,7 @@ describe("sessions and locks over the client", () => {
   });
 
   it("a waiter whose time is over takes its key back and is told of the deadline", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const session = concurrency.session({ lease });
     const task = concurrency.lock(session, "l", { timeout: 4 * SECOND });
@@ -519,7 +522,7 @@ describe("sessions and locks over the client", () => {
   });
 
   it("who observes an election outlives the connection: the range is repeated, the watch goes on where it was", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const taken = () => concurrency.take(bench.outcomes.splice(0));
     const task = concurrency.observe("e");
@@ -544,7 +547,7 @@ describe("sessions and locks over the client", () => {
   });
 
   it("observing ends with what the member refuses, as the channel of Observe is closed", () => {
-    const bench = new Bench(["n1"]);
+    const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const task = concurrency.observe("e");
     bench.settle();

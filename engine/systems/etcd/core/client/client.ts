@@ -11,12 +11,11 @@
  */
 import { rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Env, Input, Stamp } from "../../../../sim/process.ts";
+import type { Env, ProcessInput, Stamp } from "../../../../sim/process.ts";
 import { nearest, running } from "../../../../sim/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { LeaseId } from "../api/ids.ts";
-import type { RequestOf, StreamMethod, UnaryMethod } from "../api/methods.ts";
-import { UNARY } from "../api/methods.ts";
+import { type RequestOf, type StreamMethod, UNARY, type UnaryMethod } from "../api/methods.ts";
 import { create, type Descriptor } from "../api/proto.ts";
 import { type CallOptions, Channel, type ChannelOutcome, type EtcdTicket } from "./channel.ts";
 import type { EtcdClientConfig } from "./config.ts";
@@ -112,7 +111,7 @@ export class EtcdClient {
   }
 
   /** Processes any input of the owning process and returns the resulting outcomes. */
-  on(input: Input, stamp: Stamp): readonly ClientOutcome[] {
+  on(input: ProcessInput, stamp: Stamp): readonly ClientOutcome[] {
     this.#paused = stamp.awake - stamp.mono;
     this.#channel.on(input, stamp);
     this.#watcher.tick();

@@ -1,7 +1,7 @@
 /** Client configuration, modelled on clientv3's Config. */
-import { MS, type Micros, SECOND } from "../../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { NEWEST, type Release } from "../releases.ts";
+import { type EtcdRelease, NEWEST } from "../releases.ts";
 
 export interface EtcdClientConfig {
   readonly endpoints: readonly ProcessId[];
@@ -30,7 +30,7 @@ export interface EtcdClientConfig {
    * The client library's release. Up to 3.4 it asks each endpoint for a token in order, and an unreachable endpoint
    * uses up the whole timeout (etcd issue 7012). Since 3.5 it makes one call through the balancer.
    */
-  readonly release: Release;
+  readonly release: EtcdRelease;
 }
 
 /** clientv3's and gRPC's defaults. */

@@ -6,7 +6,7 @@
 import { MalformedBytes } from "../../../../base/bytes.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { OutsideInput } from "../../../../sim/commands/outside.ts";
-import { type ConnectionId, type Env, type Input, predates, type Process } from "../../../../sim/process.ts";
+import { type ConnectionId, type Env, predates, type Process, type ProcessInput } from "../../../../sim/process.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
@@ -53,7 +53,7 @@ export class Relay implements Process {
     this.#env = env;
   }
 
-  step(input: Input): void {
+  step(input: ProcessInput): void {
     if (input.type === "boot") this.#incarnation = input.incarnation;
     else if (input.type === "asked" && input.ask.type === "outside") this.#onInput(input.ask.input);
     else if (input.type === "received") this.#onFrame(numberOf(input.connection), input.data as ServerFrame);

@@ -2,7 +2,7 @@
 import { rngFor } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, EffectList, type Input, type Stamp } from "../../../../sim/process.ts";
+import { type ConnectionId, EffectList, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { ClientFrame, ServerFrame } from "../api/methods.ts";
 import { type ClientOutcome, EtcdClient } from "./client.ts";
@@ -13,7 +13,7 @@ export const id = (name: string): ProcessId => name as ProcessId;
 
 type Framed<T extends ClientFrame["type"]> = Extract<ClientFrame, { readonly type: T }>;
 
-export class Bench {
+export class EtcdClientFixture {
   readonly out = new EffectList();
   readonly client: EtcdClient;
   readonly config: EtcdClientConfig;
@@ -35,7 +35,7 @@ export class Bench {
     this.input({ type: "boot", incarnation: 1, files: [], settings: {} as never });
   }
 
-  input(input: Input): void {
+  input(input: ProcessInput): void {
     const stamp: Stamp = { mono: this.now, wall: this.now, awake: this.now - this.paused };
     this.outcomes.push(...this.client.on(input, stamp));
     this.settle();

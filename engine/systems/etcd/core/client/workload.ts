@@ -6,14 +6,14 @@
 import { assert, unreachable } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import { type Micros, SECOND } from "../../../../base/units.ts";
-import type { Env, Input, Process, Stamp } from "../../../../sim/process.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../../../sim/process.ts";
 import { nearest } from "../../../../sim/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import {
-  Compare,
   CompactionRequest,
+  Compare,
   DeleteRangeRequest,
   type Event,
   LeaseGrantRequest,
@@ -144,7 +144,7 @@ export class Workload implements Process {
     this.#client = new EtcdClient(config.client, env);
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     const outcomes = this.#client.on(input, stamp);
     if (input.type === "boot") {
       this.#state.incarnation = input.incarnation;

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { Bench } from "../client/testing.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { Event, KeyValue, RangeResponse, ResponseHeader, TxnResponse, WatchResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
+import { EtcdClientFixture } from "../client/testing.ts";
 import { Concurrency } from "./client.ts";
 
 const lease = "255" as LeaseId;
@@ -11,7 +11,7 @@ const kv = (key: string, createRevision: number, value = "") =>
   create(KeyValue, { key, createRevision, modRevision: createRevision, version: 1, value });
 
 function start() {
-  const bench = new Bench(["n1"]);
+  const bench = new EtcdClientFixture(["n1"]);
   const functions = {
     increment: (stm: { get(key: string): string; put(key: string, value: string): void }, args: unknown) =>
       stm.put(args as string, String(Number(stm.get(args as string)) + 1)),

@@ -11,10 +11,11 @@ import type { EtcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import type { Compare, ResponseHeader } from "../api/messages.ts";
 import type { ResponseOf } from "../api/methods.ts";
-import { type ClientOutcome, earliest, type EtcdClient } from "../client/client.ts";
 import type { EtcdTicket } from "../client/channel.ts";
+import { type ClientOutcome, earliest, type EtcdClient } from "../client/client.ts";
 import type { ConcurrencyEvent, SessionEnd } from "../client/events.ts";
 import { CANCELED, DEADLINE_EXCEEDED } from "../client/policy.ts";
+import { type EtcdRelease, type EtcdRules, NEWEST, rulesOf } from "../releases.ts";
 import {
   abandonCampaign,
   beginCampaign,
@@ -39,13 +40,12 @@ import {
   lock,
   type Locked,
   type LockState,
+  RELEASED_KEY,
   unlockCall,
   unlockRefused,
-  RELEASED_KEY,
 } from "./mutex.ts";
 import { call, type CallStep, type RoutineReply, type RoutineStep, type WatchStep } from "./routine.ts";
-import { beginStm, type Committed, type StmIsolation, stm, type Stm, type StmState } from "./stm.ts";
-import { NEWEST, type Release, type Rules, rulesOf } from "../releases.ts";
+import { beginStm, type Committed, stm, type Stm, type StmIsolation, type StmState } from "./stm.ts";
 
 export const SESSION_TTL = 60;
 
@@ -115,7 +115,7 @@ interface State {
 
 export class Concurrency {
   readonly #client: EtcdClient;
-  readonly #rules: Rules;
+  readonly #rules: EtcdRules;
   readonly #functions: StmFunctions;
   readonly #emit: ((event: ConcurrencyEvent) => void) | null;
   #outcomes: ConcurrencyOutcome[] = [];
@@ -124,7 +124,7 @@ export class Concurrency {
   constructor(
     client: EtcdClient,
     emit: ((event: ConcurrencyEvent) => void) | null,
-    { release = NEWEST, functions = {} }: { readonly release?: Release; readonly functions?: StmFunctions } = {},
+    { release = NEWEST, functions = {} }: { readonly release?: EtcdRelease; readonly functions?: StmFunctions } = {},
   ) {
     this.#client = client;
     this.#rules = rulesOf(release);

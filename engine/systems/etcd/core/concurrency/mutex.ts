@@ -9,9 +9,8 @@
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
-import { create } from "../api/proto.ts";
 import type { EtcdError } from "../api/errors.ts";
-import { type LeaseId, leaseHex } from "../api/ids.ts";
+import { leaseHex, type LeaseId } from "../api/ids.ts";
 import {
   type Compare,
   DeleteRangeRequest,
@@ -21,6 +20,8 @@ import {
   type TxnRequest,
   type TxnResponse,
 } from "../api/messages.ts";
+import { create } from "../api/proto.ts";
+import type { EtcdRules } from "../releases.ts";
 import {
   answerOf,
   byCreate,
@@ -34,11 +35,10 @@ import {
   rangeOp,
   type RoutineReply,
   type RoutineStep,
-  txn,
   type RoutineTransition,
+  txn,
 } from "./routine.ts";
 import { beginWait, waitDeletes, type WaitState } from "./wait-deletes.ts";
-import type { Rules } from "../releases.ts";
 
 /** `name` becomes `name/`, under which each session has its key. */
 export function lockPrefix(name: Bytes): Bytes {
@@ -100,7 +100,7 @@ export interface Locked {
 
 type LockTurn = RoutineTransition<LockState, Locked>;
 
-export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: Rules, tryOnly = false): LockTurn {
+export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: EtcdRules, tryOnly = false): LockTurn {
   const prefix = lockPrefix(name);
   const key = lockKey(prefix, lease);
   return {
@@ -177,7 +177,7 @@ export function unlockCall(key: Bytes): RoutineStep<never> {
 }
 
 /** Why a lock cannot be unlocked; null when it can. Before 3.6 a second Unlock deletes a key that nobody has. */
-export function unlockRefused(prefix: Bytes, key: Bytes | null, { secondUnlockRefused }: Rules): EtcdError | null {
+export function unlockRefused(prefix: Bytes, key: Bytes | null, { secondUnlockRefused }: EtcdRules): EtcdError | null {
   if (!secondUnlockRefused) return null;
   if (key === null) return MUTEX_RELEASED;
   return key.startsWith(prefix) ? null : ownError(`invalid key ${key}, it should have prefix ${prefix}`);

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import type { LeaseId } from "../api/ids.ts";
-import { create, type Descriptor } from "../api/proto.ts";
 import {
   DeleteRangeResponse,
   Event,
@@ -10,12 +9,13 @@ import {
   ResponseOp,
   TxnResponse,
 } from "../api/messages.ts";
+import { create, type Descriptor } from "../api/proto.ts";
+import { type EtcdRelease, rulesOf } from "../releases.ts";
+import { RULES } from "../testing.ts";
 import { beginCampaign, beginObserve, campaign, observe } from "./election.ts";
-import { beginLock, lock, type LockState, lockKey, unlockRefused } from "./mutex.ts";
+import { beginLock, lock, lockKey, type LockState, unlockRefused } from "./mutex.ts";
 import { MUTEX_LOCKED, MUTEX_SESSION_EXPIRED, ownError, type RoutineReply } from "./routine.ts";
 import { beginStm, stm, type StmFunction } from "./stm.ts";
-import { type Release, rulesOf } from "../releases.ts";
-import { RULES } from "../testing.ts";
 
 const lease = "255" as LeaseId;
 const header = (revision: number) => create(ResponseHeader, { revision });
@@ -35,7 +35,7 @@ const deleted: RoutineReply = {
   events: [create(Event, { type: "DELETE", kv: kv("x", 0) })],
 };
 
-function waiting(release: Release, tryOnly = false): LockState {
+function waiting(release: EtcdRelease, tryOnly = false): LockState {
   return lock(beginLock("l", lease, rulesOf(release), tryOnly).state, acquired(7, kv("l/1", 5))).state;
 }
 

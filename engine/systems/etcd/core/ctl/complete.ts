@@ -1,21 +1,21 @@
 /** Tab completion, recognition of subcommands typed without `etcdctl`, and hints for commands from another release. */
-import { NEWEST, type Release } from "../releases.ts";
+import { type EtcdRelease, NEWEST } from "../releases.ts";
 import { wordsOf } from "../shell/expand.ts";
 import { readCommand } from "../shell/grammar.ts";
-import type { Said } from "../shell/sentences.ts";
+import type { ConsoleMessage } from "../shell/messages.ts";
 import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
 import { toolRulesOf } from "./rules.ts";
 import { toolsOf, treeOf } from "./tree/index.ts";
 
 const API_2 = ["set", "ls", "mk", "mkdir", "rm", "rmdir", "update", "cluster-health", "backup"];
 
-const etcdctlOf = (release: Release) => treeOf("etcdctl", toolRulesOf(release));
+const etcdctlOf = (release: EtcdRelease) => treeOf("etcdctl", toolRulesOf(release));
 
 /**
  * The tool that a leading word belongs to. With `loosely`, flags, near misses and commands of later releases match too,
  * so that the tool prints its own error.
  */
-export function toolFor(word: string, loosely: boolean, release: Release): string | null {
+export function toolFor(word: string, loosely: boolean, release: EtcdRelease): string | null {
   if (etcdctlOf(release).commands.some((of) => nameOf(of) === word)) return "etcdctl";
   if (!loosely) return null;
   const found = resolve(etcdctlOf(release), [word]);
@@ -25,7 +25,7 @@ export function toolFor(word: string, loosely: boolean, release: Release): strin
 }
 
 /** A hint for a command written for another release, where the real tool would only print its usage. */
-export function releaseHint(tool: string, args: readonly string[], release: Release): Said | null {
+export function releaseHint(tool: string, args: readonly string[], release: EtcdRelease): ConsoleMessage | null {
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
   const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
@@ -41,7 +41,7 @@ export function releaseHint(tool: string, args: readonly string[], release: Rele
 }
 
 /** What could stand instead of the last word that is being typed: tools, commands, or flags. Sorted. */
-export function completions(text: string, release: Release = NEWEST): readonly string[] {
+export function completions(text: string, release: EtcdRelease = NEWEST): readonly string[] {
   const read = readCommand(`${text}\n`);
   const last = read.type === "steps" ? read.steps.at(-1)?.pipe.at(-1) : undefined;
   if (last === undefined) return [];

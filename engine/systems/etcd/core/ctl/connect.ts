@@ -2,15 +2,13 @@
  * etcdctl's setup before its first call: environment variables, output format, certificates, endpoints and credentials.
  */
 import { unreachable } from "../../../../base/assert.ts";
-import type { EtcdClientConfig } from "../client/config.ts";
-import { etcdClientConfig } from "../client/config.ts";
 import { fromText } from "../api/bytes.ts";
-import type { CobraCommand } from "./cobra/command.ts";
-import { inheritedFlags, type Path } from "./cobra/command.ts";
+import { type EtcdClientConfig, etcdClientConfig } from "../client/config.ts";
+import { durationText } from "../go/duration.ts";
+import { type CobraCommand, inheritedFlags, type Path } from "./cobra/command.ts";
 import { type Flag, type FlagValues, parseFlags } from "./cobra/flags.ts";
 import { type Ctl, EXIT } from "./ctl.ts";
-import { durationText } from "../go/duration.ts";
-import { type Format, FORMATS } from "./format/shown.ts";
+import { type Format, FORMATS } from "./format/printable.ts";
 
 const variable = (flag: string) => `ETCDCTL_${flag.toUpperCase().replaceAll("-", "_")}`;
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { rngFor } from "../../../../base/rng.ts";
 import { SECOND } from "../../../../base/units.ts";
 import type { ConsoleInput, ProcessId } from "../../../../sim/command.ts";
-import { EffectList, type Input } from "../../../../sim/process.ts";
+import { EffectList, type ProcessInput } from "../../../../sim/process.ts";
 import { toText } from "../api/bytes.ts";
 import { etcdError } from "../api/errors.ts";
 import { KeyValue, Member, MemberAddResponse, PutResponse, RangeResponse, ResponseHeader } from "../api/messages.ts";
@@ -37,7 +37,7 @@ class Desk {
     return new Console(config, { id: id("c1"), rng: rngFor(1, "c1"), out: this.out });
   }
 
-  input(input: Input): void {
+  input(input: ProcessInput): void {
     this.console.step(input, { mono: this.now, wall: this.now, awake: this.now });
     this.take();
   }

@@ -7,41 +7,41 @@
 import { assert } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { ByteSequence } from "../../../../base/spliced-bytes.ts";
+import type { Micros } from "../../../../base/units.ts";
 import type { ConsoleInput, ProcessId } from "../../../../sim/command.ts";
+import type { LaunchResult } from "../../../../sim/launch.ts";
 import {
   type ConnectionId,
   type Env,
-  type Input,
   type Out,
   predates,
   type Process,
+  type ProcessInput,
   type Stamp,
 } from "../../../../sim/process.ts";
-import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
-import { Files } from "../shell/files.ts";
-import { type Said, formatMessage } from "../shell/sentences.ts";
-import type { Variables } from "../shell/expand.ts";
-import { type ShellOutput, Shell, type Tools } from "../shell/shell.ts";
-import { type Keyboard, Stdin } from "../shell/stdin.ts";
-import { type CtlHost, CtlInvocation } from "./run.ts";
-import type { Release } from "../releases.ts";
-import { typedIntoTxn } from "./transcript.ts";
-import { releaseHint, toolFor } from "./complete.ts";
 import { nearest, running } from "../../../../sim/timers.ts";
+import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
+import type { EtcdRelease } from "../releases.ts";
+import type { Variables } from "../shell/expand.ts";
+import { Files } from "../shell/files.ts";
+import { type ConsoleMessage, formatMessage } from "../shell/messages.ts";
+import { Shell, type ShellOutput, type Tools } from "../shell/shell.ts";
+import { type Keyboard, Stdin } from "../shell/stdin.ts";
+import { releaseHint, toolFor } from "./complete.ts";
+import { EXIT } from "./ctl.ts";
 import { toolRulesOf } from "./rules.ts";
-import type { Launched } from "../../../../sim/launch.ts";
+import { type CtlHost, CtlInvocation } from "./run.ts";
 import { isServer } from "./server/start.ts";
 import { type BackupsEvent, Starter, type StarterState } from "./server/starter.ts";
+import { typedIntoTxn } from "./transcript.ts";
 import { type Tool, toolsOf } from "./tree/index.ts";
-import type { Micros } from "../../../../base/units.ts";
-import { EXIT } from "./ctl.ts";
 
 export interface ConsoleConfig {
   /** Maps each `host:port` to its process. */
   readonly addresses: Readonly<Record<string, ProcessId>>;
   /** What `--endpoints` means when it is not given; null: the tool's own default. */
   readonly endpoints: string | null;
-  readonly release: Release;
+  readonly release: EtcdRelease;
 }
 
 export type ConsoleEvent =
@@ -50,7 +50,7 @@ export type ConsoleEvent =
       readonly type: "console-output";
       readonly stream: "stdout" | "stderr";
       readonly text: Bytes;
-      readonly said?: Said;
+      readonly said?: ConsoleMessage;
     }
   /** Typed text was read: at the prompt as a command, or by a command that runs or is not whole yet. */
   | { readonly type: "console-read"; readonly by: "prompt" | "command"; readonly text: string }
@@ -179,7 +179,7 @@ export class Console implements Process {
     });
   }
 
-  step(input: Input, stamp: Stamp): void {
+  step(input: ProcessInput, stamp: Stamp): void {
     this.#stamp = stamp;
     switch (input.type) {
       case "boot":
@@ -193,7 +193,7 @@ export class Console implements Process {
         this.#run?.on(input, stamp);
         break;
       case "message":
-        this.#starter.answered(input.from, input.message as Launched, this.#files);
+        this.#starter.answered(input.from, input.message as LaunchResult, this.#files);
         break;
       case "connected":
       case "received":
@@ -376,7 +376,7 @@ export class Console implements Process {
     if (text !== "") this.#emit?.({ type: "console-output", stream, text });
   }
 
-  #say(said: Said): void {
+  #say(said: ConsoleMessage): void {
     this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${formatMessage(said)}\n`), said });
   }
 

@@ -5,24 +5,24 @@
  * which models os.Exit.
  */
 import type { Micros } from "../../../../base/units.ts";
+import type { ProcessId } from "../../../../sim/command.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { codeName, CODES, type EtcdError } from "../api/errors.ts";
 import type { RequestOf, UnaryMethod } from "../api/methods.ts";
 import type { EtcdTicket } from "../client/channel.ts";
 import type { ClientOutcome, EtcdClient } from "../client/client.ts";
-import type { Concurrency, ConcurrencyOutcome } from "../concurrency/client.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { FlagValues } from "./cobra/flags.ts";
-import type { Files } from "../shell/files.ts";
-import { render } from "./format/render.ts";
-import type { Format, Printable } from "./format/shown.ts";
-import type { Stdin } from "../shell/stdin.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
-import type { Release } from "../releases.ts";
+import type { Concurrency, ConcurrencyOutcome } from "../concurrency/client.ts";
+import type { EtcdRelease } from "../releases.ts";
+import type { Files } from "../shell/files.ts";
+import type { ConsoleMessage } from "../shell/messages.ts";
+import { findLookalikeInLine, plainSpaces } from "../shell/pasted-characters.ts";
+import type { Stdin } from "../shell/stdin.ts";
+import type { FlagValues } from "./cobra/flags.ts";
+import type { Format, Printable } from "./format/printable.ts";
+import { render } from "./format/render.ts";
 import { type ToolRules, toolRulesOf } from "./rules.ts";
 import type { Tool } from "./tree/index.ts";
-import type { Said } from "../shell/sentences.ts";
-import { findLookalikeInLine, plainSpaces } from "../shell/signs.ts";
 
 /** Exit codes (etcdctl/ctlv3/command/error.go). */
 export const EXIT = {
@@ -76,9 +76,9 @@ export const command = <S>(of: CtlCommand<S>): CtlCommand => of as CtlCommand;
 
 export interface CtlEnvironment {
   readonly tool: Tool;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /** Shows a hint to the user. Null if the command was not typed at the shell. */
-  readonly say: ((said: Said) => void) | null;
+  readonly say: ((said: ConsoleMessage) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
   /** The words as they were typed, flags and all. */
@@ -115,7 +115,7 @@ export interface CallLimits {
 
 export class Ctl {
   readonly tool: Tool;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly rules: ToolRules;
   readonly raw: readonly string[];
   readonly words: readonly string[];
@@ -238,7 +238,7 @@ export class Ctl {
     this.#around.write("stderr", text);
   }
 
-  hint(said: Said): void {
+  hint(said: ConsoleMessage): void {
     this.#around.say?.(said);
   }
 

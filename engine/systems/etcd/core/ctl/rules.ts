@@ -2,7 +2,7 @@
  * Behaviour that differs between etcdctl releases, each with the release that introduced it. Backports are not listed.
  * `../releases.ts` does the same for the server.
  */
-import { type BroughtBy, rulesFrom } from "../../../../base/releases.ts";
+import { type IntroducedIn, rulesFrom } from "../../../../base/releases.ts";
 
 const INTRODUCED_IN = {
   // ── commands and flags ──
@@ -98,7 +98,7 @@ const INTRODUCED_IN = {
   fullerHelp: ["3.6.0"],
   /** Help has cobra's layout, with commands in groups; `options` shows the global flags. */
   groupedHelp: ["3.7.0"],
-} as const satisfies BroughtBy;
+} as const satisfies IntroducedIn;
 
 export type ToolRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 

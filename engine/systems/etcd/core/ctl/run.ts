@@ -8,10 +8,11 @@
  *     program    run the command's own state machine
  */
 import { assert, present } from "../../../../base/assert.ts";
-import type { Micros } from "../../../../base/units.ts";
 import type { Rng } from "../../../../base/rng.ts";
+import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import type { Env, Input, Out, Stamp } from "../../../../sim/process.ts";
+import type { Env, Out, ProcessInput, Stamp } from "../../../../sim/process.ts";
+import { running } from "../../../../sim/timers.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
 import type { EtcdTicket } from "../client/channel.ts";
@@ -19,27 +20,26 @@ import { type ClientOutcome, EtcdClient } from "../client/client.ts";
 import type { EtcdClientConfig } from "../client/config.ts";
 import { tokenCall } from "../client/policy.ts";
 import { Concurrency } from "../concurrency/client.ts";
+import type { EtcdRelease } from "../releases.ts";
+import type { Files } from "../shell/files.ts";
+import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 import { nameOf, type Path, pathText, resolve } from "./cobra/command.ts";
 import { COMMANDS } from "./commands/index.ts";
 import {
   checkCertificates,
-  clientProblem,
   clientConfig,
-  type CtlCredentials,
+  clientProblem,
   credentials,
+  type CtlCredentials,
   printDebug,
   refuseConflicts,
   settleFormat,
   withEnvironment,
 } from "./connect.ts";
-import { type CtlCommand, Ctl, Exit, EXIT, type CtlOutcome, type CtlEnvironment } from "./ctl.ts";
-import type { Files } from "../shell/files.ts";
+import { Ctl, type CtlCommand, type CtlEnvironment, type CtlOutcome, Exit, EXIT } from "./ctl.ts";
 import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
 import { type Tool, treeOf } from "./tree/index.ts";
-import { running } from "../../../../sim/timers.ts";
-import type { Release } from "../releases.ts";
-import { type Keyboard, Stdin, type StdinState } from "../shell/stdin.ts";
 
 /** What a run needs of the process that it runs in. */
 export interface CtlHost extends Pick<Env, "engine"> {
@@ -50,7 +50,7 @@ export interface CtlHost extends Pick<Env, "engine"> {
   readonly env: Readonly<Record<string, string>>;
   /** Instead of the tool's own default of `--endpoints`; null: that. */
   readonly endpoints: string | null;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly resolve: (endpoint: string) => ProcessId;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
   readonly say: CtlEnvironment["say"];
@@ -160,7 +160,7 @@ export class CtlInvocation {
   }
 
   /** An input of the process: it may be for the client. */
-  on(input: Input, stamp: Stamp): void {
+  on(input: ProcessInput, stamp: Stamp): void {
     this.#guard(stamp, () => {
       if (this.#client !== null) this.#deliver(this.#client.on(input, stamp), stamp);
       if (this.#sleepsUntil === null || stamp.awake < this.#sleepsUntil) return;

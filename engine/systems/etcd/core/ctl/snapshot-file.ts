@@ -2,14 +2,14 @@
  * The file format of `snapshot save`: the member's serialized store (not a bbolt database), padded to whole pages,
  * followed by its SHA-256. Like the real tool, it detects the hash from the file's length.
  */
-import { MalformedBytes } from "../../../../base/bytes.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { MalformedBytes } from "../../../../base/bytes.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
-import type { Release } from "../releases.ts";
+import type { EtcdRelease } from "../releases.ts";
 import { EtcdState } from "../state.ts";
 
 /** What is in it, or what is wrong with it, in the words of the tool. */
-export function stateOf(file: Bytes, release: Release): EtcdState | string {
+export function stateOf(file: Bytes, release: EtcdRelease): EtcdState | string {
   if (file.length < 8) return "file size too small";
   const state = new EtcdState({ release, minLeaseTtl: 1, quotaBytes: Number.MAX_SAFE_INTEGER, members: [] });
   try {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../../base/units.ts";
 import type { LeaseId } from "../api/ids.ts";
-import { Bench, lease, op, textOf, txnOf } from "../testing.ts";
+import { EtcdStateFixture, lease, op, textOf, txnOf } from "../testing.ts";
 import { Lessor, MAX_LEASE_TTL } from "./lessor.ts";
 
 const RETRY = 7 * SECOND;
@@ -43,7 +43,7 @@ describe("granting", () => {
 
 describe("revoking", () => {
   it("deletes the keys in the order of bytes, in one revision", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.grant(7);
     for (const key of ["b", "\xff", "a"]) bench.put(key, "1", { lease: lease(7) });
     const { changes } = bench.revoke(7);
@@ -56,7 +56,7 @@ describe("revoking", () => {
   });
 
   it("makes no revision when no key hangs on it", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.put("a", "1", { lease: lease(7) });
     bench.put("a", "2");
@@ -65,7 +65,7 @@ describe("revoking", () => {
   });
 
   it("a transaction's put moves a key to its lease, and only that ends it", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.grant(8);
     bench.put("a", "1", { lease: lease(7) });

@@ -7,19 +7,19 @@ import * as check from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_LEASE } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import { type Metadata, PROBE_TOKEN, type RequestOf, type UnaryMethod } from "../api/methods.ts";
+import { type GrpcMetadata, PROBE_TOKEN, type RequestOf, type UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { notForLearner } from "./answers.ts";
-import { type Caller, type MemberCore, isFailure, nameOf } from "./core.ts";
+import type { EtcdRules } from "../releases.ts";
+import { type Caller, isFailure, type MemberCore, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
+import { guarded } from "./guards.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
 import type { ClusterService } from "./members.ts";
 import type { Proposals } from "./proposals.ts";
 import type { LinearizableRead, Reads } from "./reads.ts";
+import { notForLearner } from "./responses.ts";
 import type { Routines } from "./routines.ts";
-import type { Rules } from "../releases.ts";
-import { guarded } from "./guards.ts";
 
 export interface CallServices {
   readonly proposals: Proposals;
@@ -41,7 +41,7 @@ export class CallRouter {
     this.#services = services;
   }
 
-  call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void {
+  call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const core = this.#core;
     const { proposals, leases, routines, members, maintenance } = this.#services;
     const refused = this.#refusedAtOnce(method, metadata, body);
@@ -113,7 +113,7 @@ export class CallRouter {
 
   // ── inside ──
 
-  #refusedAtOnce(method: UnaryMethod, metadata: Metadata, body: object): EtcdError | null {
+  #refusedAtOnce(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
     const { isLearner, leader, state } = this.#core;
     // Health probes do not pass gRPC's interceptors.
     if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
@@ -124,7 +124,7 @@ export class CallRouter {
     return checkCall(method, body, state.rules) ?? guarded(this.#core, method, metadata, body);
   }
 
-  #read(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, local: boolean, stamp: Stamp): void {
+  #read(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, local: boolean, stamp: Stamp): void {
     const reader: LinearizableRead = { caller, method, metadata, body };
     if (local) return this.#readNow(reader, stamp);
     this.#services.reads.add(reader, stamp);
@@ -167,7 +167,7 @@ export class CallRouter {
 }
 
 /** Validation that does not depend on the store. */
-function checkCall(method: UnaryMethod, body: object, rules: Rules): EtcdError | null {
+function checkCall(method: UnaryMethod, body: object, rules: EtcdRules): EtcdError | null {
   switch (method) {
     case "KV/Range":
       return check.checkRange(body as m.RangeRequest, rules);

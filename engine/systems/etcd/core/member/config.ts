@@ -2,17 +2,16 @@
  * Configuration of an etcd member: the equivalents of its flags, and the mapping between simulated nodes and etcd's
  * names and URLs.
  */
-import type { Micros } from "../../../../base/units.ts";
-import { MS, SECOND } from "../../../../base/units.ts";
+import { type Micros, MS, SECOND } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { MemberId } from "../api/ids.ts";
 import { Member } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import { type ClusterMember, memberIdOf } from "../cluster/membership.ts";
-import type { Release } from "../releases.ts";
+import type { EtcdRelease } from "../releases.ts";
 
 export interface EtcdMemberConfig {
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /** The least election timeout: many of etcd's times are counted from it. */
   readonly electionTimeout: Micros;
   readonly quotaBytes: number;

@@ -6,7 +6,7 @@ import type { ConnectionId, Env, Stamp } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import type { ResponseHeader } from "../api/messages.ts";
-import type { Metadata, UnaryMethod } from "../api/methods.ts";
+import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import type { CallId, EtcdEvent } from "../events.ts";
 import type { EtcdState } from "../state.ts";
 import type { EtcdMemberConfig } from "./config.ts";
@@ -20,7 +20,7 @@ export type Caller =
   | { readonly type: "nobody" };
 
 export const NOBODY: Caller = { type: "nobody" };
-export const NO_METADATA: Metadata = { token: null, hasLeader: false };
+export const NO_METADATA: GrpcMetadata = { token: null, hasLeader: false };
 
 /** One timer per component. Timers are in awake time. */
 export type TimerName =
@@ -69,7 +69,7 @@ export interface MemberCore extends Pick<Env, "engine"> {
   /** Without a revision, as the cluster's calls have it. */
   memberHeader(): ResponseHeader;
   /** Carries out a call as if a client had made it; `answer` follows, at once or later. */
-  call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void;
+  call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void;
   answer(caller: Caller, response: object | EtcdError, stamp: Stamp): void;
   /** Null when tracing is off. */
   readonly emit: ((event: EtcdEvent) => void) | null;

@@ -10,7 +10,7 @@ import type { RequestOf } from "../api/methods.ts";
 import { create, type Of } from "../api/proto.ts";
 import { lineOf } from "../releases.ts";
 import type { EtcdState } from "../state.ts";
-import { invalid, precondition } from "./answers.ts";
+import { invalid, precondition } from "./responses.ts";
 
 export const NO_DOWNGRADES: EtcdError = { code: CODES.Unimplemented, message: "unknown method Downgrade" };
 /** As semver has them; etcd reads 3.4 as 3.4.0. */

@@ -9,13 +9,13 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
-import { type EtcdError, errorName, etcdError } from "../api/errors.ts";
+import { errorName, type EtcdError, etcdError } from "../api/errors.ts";
 import { dialTimeout, forwardRetryInterval, requestTimeout } from "./config.ts";
-import { type MemberCore, isFailure, sooner } from "./core.ts";
-import type { PeerMessage } from "./peer-messages.ts";
+import { isFailure, type MemberCore, sooner } from "./core.ts";
+import type { EtcdPeerMessage } from "./peer-messages.ts";
 
-type PeerRequest = Extract<PeerMessage, { readonly type: "lease-ask" | "promote-ask" }>;
-type PeerReply = Exclude<PeerMessage, PeerRequest>;
+type PeerRequest = Extract<EtcdPeerMessage, { readonly type: "lease-ask" | "promote-ask" }>;
+type PeerReply = Exclude<EtcdPeerMessage, PeerRequest>;
 
 interface Outgoing {
   readonly request: PeerRequest;
@@ -33,7 +33,7 @@ export type ForwarderCheckpoint = ReturnType<Forwarder["checkpoint"]>;
 
 export class Forwarder {
   readonly #core: MemberCore;
-  readonly #deliver: (from: NodeId, message: PeerMessage, stamp: Stamp) => void;
+  readonly #deliver: (from: NodeId, message: EtcdPeerMessage, stamp: Stamp) => void;
   /** By the request's serial. */
   #outgoing = new Map<number, Outgoing>();
   /** Connections that this member opened. Each carries one request at a time, and is kept for the next. */
@@ -42,7 +42,7 @@ export class Forwarder {
   #incoming = new Map<string, ConnectionId>();
 
   /** @param deliver receives the requests of other members, and the replies to this member's own */
-  constructor(core: MemberCore, deliver: (from: NodeId, message: PeerMessage, stamp: Stamp) => void) {
+  constructor(core: MemberCore, deliver: (from: NodeId, message: EtcdPeerMessage, stamp: Stamp) => void) {
     this.#core = core;
     this.#deliver = deliver;
   }
@@ -70,7 +70,7 @@ export class Forwarder {
   }
 
   /** @param from the member that opened the connection, if it was another one */
-  received(connection: ConnectionId, from: NodeId, message: PeerMessage, stamp: Stamp): void {
+  received(connection: ConnectionId, from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
     if (message.type === "lease-ask" || message.type === "promote-ask") {
       this.#incoming.set(requestKey(from, message.serial), connection);
       return this.#deliver(from, message, stamp);

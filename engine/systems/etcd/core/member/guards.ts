@@ -4,15 +4,15 @@
  */
 import type { EtcdError } from "../api/errors.ts";
 import type { AlarmRequest } from "../api/messages.ts";
-import type { Metadata, StreamMethod, UnaryMethod } from "../api/methods.ts";
-import type { Rules } from "../releases.ts";
-import { unmapped } from "./answers.ts";
-import { type MemberCore, isFailure } from "./core.ts";
+import type { GrpcMetadata, StreamMethod, UnaryMethod } from "../api/methods.ts";
+import type { EtcdRules } from "../releases.ts";
+import { isFailure, type MemberCore } from "./core.ts";
+import { unmapped } from "./responses.ts";
 
 type Who = "named" | "root";
 
 /** The required user, and the release rule that introduced the check (null: all releases). */
-const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Rules | null]>> = {
+const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof EtcdRules | null]>> = {
   "KV/Compact": ["root", "anonymousRefused"],
   "Lease/LeaseGrant": ["named", "anonymousRefused"],
   "Lease/LeaseRevoke": ["named", "anonymousRefused"],
@@ -34,7 +34,7 @@ const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Ru
 export function guarded(
   { state: { auth, rules } }: MemberCore,
   method: UnaryMethod | StreamMethod,
-  { token }: Metadata,
+  { token }: GrpcMetadata,
   body: object,
 ): EtcdError | null {
   const [who, since] = GUARDS[method] ?? [];
@@ -47,6 +47,6 @@ export function guarded(
 }
 
 /** Older releases guarded only the Maintenance service, and returned its errors unconverted. */
-function authError(refused: EtcdError, rules: Rules): EtcdError {
+function authError(refused: EtcdError, rules: EtcdRules): EtcdError {
   return rules.maintenanceGuarded ? refused : unmapped(refused);
 }

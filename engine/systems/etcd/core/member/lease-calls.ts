@@ -7,18 +7,18 @@ import { predates, type Stamp } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { id64, type LeaseId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { Metadata } from "../api/methods.ts";
+import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { type Caller, type MemberCore, isFailure, type IsGone, nameOf } from "./core.ts";
 import type { CallId } from "../events.ts";
+import { type Caller, isFailure, type IsGone, type MemberCore, nameOf } from "./core.ts";
+import { guarded } from "./guards.ts";
 import type { LeaseService } from "./leases.ts";
 import type { LeaseQuestion, LeaseReply } from "./peer-messages.ts";
-import { guarded } from "./guards.ts";
 
 /** A renewal that has arrived on a stream whose previous renewal is still unanswered. */
 interface Queued {
   readonly caller: Caller;
-  readonly metadata: Metadata;
+  readonly metadata: GrpcMetadata;
   readonly question: LeaseQuestion;
 }
 
@@ -55,7 +55,7 @@ export class LeaseCalls {
   }
 
   /** For a stream of keep-alives, or a caller of TimeToLive. */
-  ask(caller: Caller, metadata: Metadata, question: LeaseQuestion, stamp: Stamp): void {
+  ask(caller: Caller, metadata: GrpcMetadata, question: LeaseQuestion, stamp: Stamp): void {
     const queue = this.#queues.get(nameOf(caller));
     if (queue === undefined) this.#askInOrder([{ caller, metadata, question }], stamp);
     else queue.push({ caller, metadata, question });
@@ -71,7 +71,7 @@ export class LeaseCalls {
     if (reply.type !== "failed") this.#askInOrder(queue, stamp);
   }
 
-  list(caller: Caller, metadata: Metadata, stamp: Stamp): void {
+  list(caller: Caller, metadata: GrpcMetadata, stamp: Stamp): void {
     const { lessor, rules } = this.#core.state;
     const refused = rules.anonymousRefused ? this.#unreadable(metadata, lessor.ids()) : null;
     if (refused !== null) return this.#core.answer(caller, refused, stamp);
@@ -117,7 +117,7 @@ export class LeaseCalls {
   }
 
   /** Renewing a lease needs write permission for its keys, and listing them needs read permission. */
-  #refused(metadata: Metadata, question: LeaseQuestion): EtcdError | null {
+  #refused(metadata: GrpcMetadata, question: LeaseQuestion): EtcdError | null {
     const { auth, rules } = this.#core.state;
     if (question.type === "time-to-live")
       return question.request.keys && rules.leaseKeysGuarded ? this.#unreadable(metadata, [question.request.id]) : null;
@@ -127,7 +127,7 @@ export class LeaseCalls {
     return info !== null && isFailure(info) ? info : auth.checkLease(info, question.lease, "WRITE");
   }
 
-  #unreadable({ token }: Metadata, leases: readonly LeaseId[]): EtcdError | null {
+  #unreadable({ token }: GrpcMetadata, leases: readonly LeaseId[]): EtcdError | null {
     const { auth } = this.#core.state;
     const info = auth.infoOf(token);
     if (info !== null && isFailure(info)) return info;

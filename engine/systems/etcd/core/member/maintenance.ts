@@ -1,6 +1,6 @@
 /** The Maintenance service (etcd v3rpc/maintenance.go), but for alarms, which go through the log. */
-import { crc32c } from "../../../../base/bytes.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { crc32c } from "../../../../base/bytes.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
@@ -8,12 +8,12 @@ import { fromArray } from "../api/bytes.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { Metadata, RequestOf } from "../api/methods.ts";
+import type { GrpcMetadata, RequestOf } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { withoutHeader } from "./answers.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, type MemberCore, type IsGone, isFailure, sooner } from "./core.ts";
+import { type Caller, isFailure, type IsGone, type MemberCore, sooner } from "./core.ts";
 import { guarded } from "./guards.ts";
+import { withoutHeader } from "./responses.ts";
 
 const SNAPSHOT_CHUNK = 32 * 1024;
 const PAGE_BYTES = 4_096;
@@ -98,7 +98,7 @@ export class Maintenance {
   }
 
   /** The parts of a backup, in order: whole pages, as a database has them, then their SHA-256. Or why there is none. */
-  snapshot(metadata: Metadata): readonly m.SnapshotResponse[] | EtcdError {
+  snapshot(metadata: GrpcMetadata): readonly m.SnapshotResponse[] | EtcdError {
     const { state } = this.#core;
     const refused = guarded(this.#core, "Maintenance/Snapshot", metadata, {});
     if (refused !== null) return refused;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
-import { Command } from "../../../../replica/command.ts";
+import { LogCommand } from "../../../../replica/command.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
 import type { Stamp } from "../../../../sim/process.ts";
 import { InternalRaftRequest } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
+import { NEWEST } from "../releases.ts";
 import { op, putOf, txnOf } from "../testing.ts";
 import { AUTH_TOKEN_TTL, DEFAULT_QUOTA_BYTES, memberOf, PROGRESS_EVERY } from "./config.ts";
 import { EtcdMember } from "./member.ts";
-import { NEWEST } from "../releases.ts";
 
 const N1 = "n1" as NodeId;
 const at = (awake: number): Stamp => ({ mono: awake, wall: awake, awake });
@@ -38,7 +38,7 @@ class Bench {
 
   apply(request: Partial<InternalRaftRequest>, awake: number): void {
     this.#index += 1;
-    const command = new Command(encode(InternalRaftRequest, create(InternalRaftRequest, request)));
+    const command = new LogCommand(encode(InternalRaftRequest, create(InternalRaftRequest, request)));
     const entry = { term: 1, index: this.#index };
     this.member.apply(command, { entry, ticket: null, origin: null }, at(awake));
   }

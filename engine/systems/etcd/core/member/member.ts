@@ -17,26 +17,25 @@ import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { Reason } from "../../../../raft/events.ts";
 import type { PeerStatus } from "../../../../raft/peer.ts";
 import type { ConfState, NodeId } from "../../../../raft/types.ts";
-import type { Command } from "../../../../replica/command.ts";
-import { Seen } from "../../../../replica/seen.ts";
-import type { Applied, Service, ServiceHost, Ticket } from "../../../../replica/service.ts";
+import type { LogCommand } from "../../../../replica/command.ts";
+import { Deduplicator } from "../../../../replica/deduplicator.ts";
+import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import { type ConnectionId, type Env, predates, type Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { ClientFrame, Metadata, ServerFrame, UnaryMethod } from "../api/methods.ts";
+import type { ClientFrame, GrpcMetadata, ServerFrame, UnaryMethod } from "../api/methods.ts";
 import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
-import { headed } from "./answers.ts";
 import { CallRouter } from "./calls.ts";
 import { BATCH_INTERVAL, type EtcdMemberConfig, minLeaseTtl } from "./config.ts";
 import {
   type Caller,
-  type MemberCore,
   isFailure,
+  type MemberCore,
   NOBODY,
   sooner,
   type TimerName,
@@ -49,11 +48,12 @@ import { LeaseCalls } from "./lease-calls.ts";
 import { LeaseService } from "./leases.ts";
 import { Maintenance } from "./maintenance.ts";
 import { ClusterService } from "./members.ts";
-import { isPeerMessage, type PeerMessage } from "./peer-messages.ts";
+import { type EtcdPeerMessage, isPeerMessage } from "./peer-messages.ts";
 import { Proposals } from "./proposals.ts";
 import { Reads } from "./reads.ts";
-import { type StoreMetrics, emitApplied, emitMetrics, emitRestored } from "./record.ts";
+import { emitApplied, emitMetrics, emitRestored, type StoreMetrics } from "./record.ts";
 import { labelOf, readRequest } from "./requests.ts";
+import { headed } from "./responses.ts";
 import { Routines } from "./routines.ts";
 import { Streams } from "./streams.ts";
 import { TokenExpiry } from "./tokens.ts";
@@ -67,7 +67,7 @@ export class EtcdMember implements Service, MemberCore {
   readonly proposesAside: boolean;
   readonly state: EtcdState;
   readonly timers: Timers = Object.fromEntries(TIMERS.map((name) => [name, null])) as Timers;
-  readonly #seen = new Seen();
+  readonly #seen = new Deduplicator();
   #host: ServiceHost | null = null;
   #wakeAt: Micros | null = null;
   #leader: NodeId | null = null;
@@ -76,7 +76,7 @@ export class EtcdMember implements Service, MemberCore {
   #leaderlessSince: Micros | null = null;
   #serials = 0;
   /** The ReadIndex round that confirms leadership before leases expire. */
-  #verifying: Ticket | null = null;
+  #verifying: ServiceTicket | null = null;
   #metrics: StoreMetrics | null = null;
   /** A snapshot was restored before `start`, so its trace event is still to be emitted. */
   #restored = false;
@@ -201,7 +201,7 @@ export class EtcdMember implements Service, MemberCore {
     return { clusterId: this.state.membership.clusterId, memberId: this.ownId, revision: 0, raftTerm: this.host.term };
   }
 
-  call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void {
+  call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     this.#calls.call(caller, method, metadata, body, stamp);
   }
 
@@ -235,7 +235,7 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
-    const frame = data as ClientFrame | PeerMessage | Extract<ServerFrame, { readonly type: "settings" }>;
+    const frame = data as ClientFrame | EtcdPeerMessage | Extract<ServerFrame, { readonly type: "settings" }>;
     // A member has one port here, so it greets its peers as it greets clients.
     if (frame.type === "settings") return;
     if (isPeerMessage(frame))
@@ -258,11 +258,11 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
-    this.#fromPeer(from, data as PeerMessage, stamp);
+    this.#fromPeer(from, data as EtcdPeerMessage, stamp);
     this.#settle();
   }
 
-  apply(command: Command, applied: Applied, stamp: Stamp): void {
+  apply(command: LogCommand, applied: AppliedEntry, stamp: Stamp): void {
     const { entry, origin, ticket } = applied;
     if (origin !== null && !this.#seen.add(origin)) return;
     const request = command.as(readRequest);
@@ -293,14 +293,14 @@ export class EtcdMember implements Service, MemberCore {
     return this.#members.vetoes(change);
   }
 
-  confApplied(change: ConfChange, _conf: ConfState, { entry, ticket }: Applied, stamp: Stamp): void {
+  confApplied(change: ConfChange, _conf: ConfState, { entry, ticket }: AppliedEntry, stamp: Stamp): void {
     const answer = this.#members.applied(change, entry.index);
     if (answer !== null && ticket !== null) this.#proposals.applied(ticket, answer, stamp);
     this.#members.publish(stamp);
     this.#settle();
   }
 
-  readable(ticket: Ticket, stamp: Stamp): void {
+  readable(ticket: ServiceTicket, stamp: Stamp): void {
     if (ticket === this.#verifying) {
       this.#verifying = null;
       this.#leases.verified(stamp);
@@ -308,7 +308,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
-  refused(ticket: Ticket, why: Reason, stamp: Stamp): void {
+  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
     this.#proposals.refused(ticket, why, stamp);
     this.#settle();
   }
@@ -350,7 +350,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
-  label(command: Command): string {
+  label(command: LogCommand): string {
     return labelOf(command.as(readRequest));
   }
 
@@ -435,7 +435,7 @@ export class EtcdMember implements Service, MemberCore {
 
   // ── inside ──
 
-  #fromPeer(from: NodeId, message: PeerMessage, stamp: Stamp): void {
+  #fromPeer(from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
     if (message.type === "lease-ask" || message.type === "lease-reply") this.#leases.message(from, message, stamp);
     else this.#members.message(from, message, stamp);
   }

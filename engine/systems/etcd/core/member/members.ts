@@ -9,18 +9,18 @@ import { type ConnectionId, predates, type Stamp } from "../../../../sim/process
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
-import type { Metadata, RequestOf, UnaryMethod } from "../api/methods.ts";
+import type { GrpcMetadata, RequestOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { type ClusterMember, decodeChange, type MemberChange } from "../cluster/membership.ts";
 import type { MemberChanged } from "../events.ts";
-import { unlessAdmin } from "./answers.ts";
 import { confChangeOf, isActive, mayAdd, mayPromote, mayRemove } from "./cluster.ts";
 import { badUrls, forwardRetryInterval, joiningId, memberOf, nodeAt, requestTimeout } from "./config.ts";
-import { type Caller, type MemberCore, type IsGone, NOBODY, sooner } from "./core.ts";
+import { type Caller, type IsGone, type MemberCore, NOBODY, sooner } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { PeerCheck, type PeerCheckCheckpoint, type Reachability } from "./peer-check.ts";
 import type { MembersMessage } from "./peer-messages.ts";
 import type { Proposals } from "./proposals.ts";
+import { unlessAdmin } from "./responses.ts";
 
 /** A promotion that the leader was asked to judge. */
 interface Promotion {
@@ -28,7 +28,7 @@ interface Promotion {
   /** Engine 8 only. Later ones leave the waiting to the forwarder. */
   readonly deadline: Micros | null;
   readonly id: MemberId;
-  readonly metadata: Metadata;
+  readonly metadata: GrpcMetadata;
   /** False: there is nobody yet to ask. */
   readonly isAsked: boolean;
 }
@@ -90,7 +90,7 @@ export class ClusterService {
     return this.#core.state.membership.list().map(withoutNode);
   }
 
-  call(caller: Caller, method: MembersMethod, metadata: Metadata, body: object, stamp: Stamp): void {
+  call(caller: Caller, method: MembersMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const core = this.#core;
     const refused = unlessAdmin(core, metadata);
     if (refused !== null) return core.answer(caller, refused, stamp);
@@ -306,7 +306,7 @@ export class ClusterService {
     return id === this.#core.ownId || mono - since > SETTLED_AFTER;
   }
 
-  #promote(caller: Caller, id: MemberId, metadata: Metadata, stamp: Stamp): void {
+  #promote(caller: Caller, id: MemberId, metadata: GrpcMetadata, stamp: Stamp): void {
     const core = this.#core;
     const { host, leader, state } = core;
     if (leader !== host.id) {
@@ -328,7 +328,7 @@ export class ClusterService {
     this.#propose(caller, "Cluster/MemberPromote", { kind: "promote", member }, stamp);
   }
 
-  #askLeader(leader: NodeId, serial: number, id: MemberId, metadata: Metadata): void {
+  #askLeader(leader: NodeId, serial: number, id: MemberId, metadata: GrpcMetadata): void {
     this.#core.host.send(leader, { type: "promote-ask", serial, id, metadata } satisfies MembersMessage);
   }
 

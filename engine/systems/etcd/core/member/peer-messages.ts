@@ -2,7 +2,7 @@
 import type { EtcdError } from "../api/errors.ts";
 import type { LeaseId, MemberId } from "../api/ids.ts";
 import type { LeaseTimeToLiveRequest, LeaseTimeToLiveResponse } from "../api/messages.ts";
-import type { ClientFrame, Metadata } from "../api/methods.ts";
+import type { ClientFrame, GrpcMetadata } from "../api/methods.ts";
 import type { Of } from "../api/proto.ts";
 
 type TimeToLive = Of<typeof LeaseTimeToLiveRequest>;
@@ -26,11 +26,11 @@ export type LeaseMessage =
 
 /** Between two members: only the leader knows how far a learner is. */
 export type MembersMessage =
-  | { readonly type: "promote-ask"; readonly serial: number; readonly id: MemberId; readonly metadata: Metadata }
+  | { readonly type: "promote-ask"; readonly serial: number; readonly id: MemberId; readonly metadata: GrpcMetadata }
   | { readonly type: "promote-reply"; readonly serial: number; readonly response: object };
 
-export type PeerMessage = LeaseMessage | MembersMessage;
+export type EtcdPeerMessage = LeaseMessage | MembersMessage;
 
-export function isPeerMessage(frame: ClientFrame | PeerMessage): frame is PeerMessage {
+export function isPeerMessage(frame: ClientFrame | EtcdPeerMessage): frame is EtcdPeerMessage {
   return "serial" in frame;
 }

@@ -5,18 +5,18 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { Reason } from "../../../../raft/events.ts";
-import type { Ticket } from "../../../../replica/service.ts";
+import type { ServiceTicket } from "../../../../replica/service.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import { MAX_REQUEST_BYTES } from "../api/check.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import * as m from "../api/messages.ts";
-import type { Metadata, UnaryMethod } from "../api/methods.ts";
+import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { create, encodeGiven } from "../api/proto.ts";
 import type { AuthInfo } from "../auth/auth-store.ts";
-import { withoutHeader } from "./answers.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, type MemberCore, type IsGone, isFailure, nameOf, NOBODY, sooner } from "./core.ts";
+import { type Caller, isFailure, type IsGone, type MemberCore, nameOf, NOBODY, sooner } from "./core.ts";
 import { PROPOSED, withHeader } from "./requests.ts";
+import { withoutHeader } from "./responses.ts";
 
 /** Commands that may be committed and not applied before new ones are refused (etcd's maxGapBetweenApplyAndCommitIndex). */
 const APPLY_GAP_MAX = 5_000;
@@ -46,13 +46,13 @@ interface Held {
 }
 
 export interface ProposalsCheckpoint {
-  readonly pending: readonly (readonly [Ticket, Pending])[];
+  readonly pending: readonly (readonly [ServiceTicket, Pending])[];
   readonly held: readonly Held[];
 }
 
 export class Proposals {
   readonly #core: MemberCore;
-  readonly #pending = new Map<Ticket, Pending>();
+  readonly #pending = new Map<ServiceTicket, Pending>();
   #held: Held[] = [];
 
   constructor(core: MemberCore) {
@@ -60,7 +60,7 @@ export class Proposals {
   }
 
   /** A call whose request goes into the log just as it is. */
-  call(caller: Caller, method: UnaryMethod, metadata: Metadata, body: object, stamp: Stamp): void {
+  call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const field = PROPOSED[method];
     if (field === undefined) {
       const message = `unknown method ${method.slice(method.indexOf("/") + 1)}`;
@@ -108,7 +108,7 @@ export class Proposals {
   }
 
   /** An entry that this member proposed has been applied. */
-  applied(ticket: Ticket, response: object | EtcdError, stamp: Stamp): void {
+  applied(ticket: ServiceTicket, response: object | EtcdError, stamp: Stamp): void {
     const core = this.#core;
     const pending = this.#pending.get(ticket);
     if (pending === undefined) return;
@@ -127,7 +127,7 @@ export class Proposals {
   }
 
   /** Raft dropped the proposal. A membership change is not retried: the client gets the error. */
-  refused(ticket: Ticket, why: Reason, stamp: Stamp): void {
+  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
     const pending = this.#pending.get(ticket);
     if (pending === undefined) return;
     this.#pending.delete(ticket);

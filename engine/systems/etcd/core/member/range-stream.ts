@@ -2,14 +2,14 @@
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type RangeRequest, RangeResponse } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";
-import type { Rules } from "../releases.ts";
+import type { EtcdRules } from "../releases.ts";
 
 const FIRST_PART_KEYS = 10;
 /** What a part should come to: as much as a request may be. */
 const PART_BYTES = 1.5 * 1024 * 1024;
 
 /** What a stream cannot do, since it would have to see all keys first. */
-export function unstreamable(request: RangeRequest, rules: Rules): EtcdError | null {
+export function unstreamable(request: RangeRequest, rules: EtcdRules): EtcdError | null {
   const { sortOrder, sortTarget, minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
   if (!rules.rangeStreamCall) return unimplemented("unknown method RangeStream for service etcdserverpb.KV");
   if (sortOrder !== "NONE" && !(sortOrder === "ASCEND" && sortTarget === "KEY"))

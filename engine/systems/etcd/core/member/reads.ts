@@ -3,10 +3,10 @@
  * waiting. Reads that arrive during a round wait for the next, because its index may predate them.
  */
 import type { Micros } from "../../../../base/units.ts";
-import type { Ticket } from "../../../../replica/service.ts";
+import type { ServiceTicket } from "../../../../replica/service.ts";
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
-import type { Metadata, UnaryMethod } from "../api/methods.ts";
+import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { requestTimeout } from "./config.ts";
 import type { Caller, MemberCore } from "./core.ts";
 
@@ -14,14 +14,14 @@ import type { Caller, MemberCore } from "./core.ts";
 export interface LinearizableRead {
   readonly caller: Caller;
   readonly method: UnaryMethod;
-  readonly metadata: Metadata;
+  readonly metadata: GrpcMetadata;
   readonly body: object;
 }
 
 interface Round {
   readonly readers: readonly LinearizableRead[];
   /** Null while there is no leader to ask. */
-  readonly ticket: Ticket | null;
+  readonly ticket: ServiceTicket | null;
   readonly deadline: Micros;
 }
 
@@ -48,7 +48,7 @@ export class Reads {
   }
 
   /** @returns whether the ticket was a round's */
-  readable(ticket: Ticket, stamp: Stamp): boolean {
+  readable(ticket: ServiceTicket, stamp: Stamp): boolean {
     if (this.#round?.ticket !== ticket) return false;
     this.#end(null, stamp);
     return true;

@@ -1,17 +1,17 @@
 /** Emits a member's trace events about its store: applied entries, restored snapshots and changed metrics. */
 import { requestKey } from "../../../../replica/envelope.ts";
-import type { Applied } from "../../../../replica/service.ts";
+import type { AppliedEntry } from "../../../../replica/service.ts";
 import type * as m from "../api/messages.ts";
 import type { EtcdEvent } from "../events.ts";
 import type { ApplyResult } from "../state.ts";
-import { type MemberCore, isFailure } from "./core.ts";
+import { isFailure, type MemberCore } from "./core.ts";
 
 export type StoreMetrics = Extract<EtcdEvent, { readonly type: "etcd-figures" }>;
 
 export function emitApplied(
   { emit, state }: MemberCore,
   request: m.InternalRaftRequest,
-  { entry, origin }: Applied,
+  { entry, origin }: AppliedEntry,
   outcome: ApplyResult,
 ): void {
   if (emit === null) return;

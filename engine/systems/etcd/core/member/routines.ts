@@ -25,7 +25,7 @@ import {
   WatchRequest,
   type WatchResponse,
 } from "../api/messages.ts";
-import type { Metadata, RequestOf, UnaryMethod } from "../api/methods.ts";
+import type { GrpcMetadata, RequestOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import {
   abandonCampaign,
@@ -44,7 +44,7 @@ import {
 } from "../concurrency/election.ts";
 import { abandonLock, beginLock, lock, type Locked, type LockState } from "../concurrency/mutex.ts";
 import { ownError, type RoutineReply, type RoutineStep } from "../concurrency/routine.ts";
-import { type Caller, type MemberCore, isFailure, NOBODY } from "./core.ts";
+import { type Caller, isFailure, type MemberCore, NOBODY } from "./core.ts";
 import type { LeaseService } from "./leases.ts";
 import type { WatchService } from "./watches.ts";
 
@@ -72,7 +72,7 @@ type Work =
 
 interface Running {
   readonly caller: Caller;
-  readonly metadata: Metadata;
+  readonly metadata: GrpcMetadata;
   readonly work: Work;
   /** Counts its watches: each has a stream of its own. */
   readonly watches: number;
@@ -108,7 +108,7 @@ export class Routines {
     this.#endStream = endStream;
   }
 
-  begin(caller: Caller, method: ServiceMethod, metadata: Metadata, body: object, stamp: Stamp): void {
+  begin(caller: Caller, method: ServiceMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     switch (method) {
       case "Lock/Lock": {
         const { name, lease } = body as RequestOf<"Lock/Lock">;
@@ -143,7 +143,7 @@ export class Routines {
     }
   }
 
-  observe(caller: Caller, metadata: Metadata, name: Bytes, stamp: Stamp): void {
+  observe(caller: Caller, metadata: GrpcMetadata, name: Bytes, stamp: Stamp): void {
     const { state, step } = beginObserve(name);
     this.#step(this.#add(caller, metadata, { at: "observe", state }), step, stamp);
   }
@@ -202,7 +202,7 @@ export class Routines {
 
   // ── inside ──
 
-  #add(caller: Caller, metadata: Metadata, work: Work): number {
+  #add(caller: Caller, metadata: GrpcMetadata, work: Work): number {
     this.#ids += 1;
     this.#running.set(this.#ids, { caller, metadata, work, watches: 0, watching: false });
     return this.#ids;
@@ -215,7 +215,7 @@ export class Routines {
 
   #single(
     caller: Caller,
-    metadata: Metadata,
+    metadata: GrpcMetadata,
     method: ServiceMethod,
     inner: UnaryMethod,
     body: object,
@@ -228,7 +228,7 @@ export class Routines {
   /** A lease that is given is renewed once and then left to its client; without one it gets one of its own. */
   #session(
     caller: Caller,
-    metadata: Metadata,
+    metadata: GrpcMetadata,
     then: "lock" | "campaign",
     { name, lease, value }: { readonly name: Bytes; readonly lease: LeaseId; readonly value: Bytes },
     stamp: Stamp,

@@ -11,13 +11,13 @@ import { type ConnectionId, predates, type Stamp } from "../../../../sim/process
 import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
-import type { ClientFrame, Metadata, RequestOf, ServerFrame, StreamMethod } from "../api/methods.ts";
-import { headed, notForLearner } from "./answers.ts";
-import { callId, type Caller, type MemberCore, type IsGone, isFailure, NO_TIME } from "./core.ts";
+import type { ClientFrame, GrpcMetadata, RequestOf, ServerFrame, StreamMethod } from "../api/methods.ts";
+import { type Caller, callId, isFailure, type IsGone, type MemberCore, NO_TIME } from "./core.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
 import { partsOf, unstreamable } from "./range-stream.ts";
 import { callLabel } from "./requests.ts";
+import { headed, notForLearner } from "./responses.ts";
 import type { Routines } from "./routines.ts";
 import type { TokenExpiry } from "./tokens.ts";
 import type { StreamOwner, WatchService } from "./watches.ts";
@@ -26,7 +26,7 @@ interface Stream {
   readonly method: StreamMethod;
   readonly connection: ConnectionId;
   readonly call: number;
-  readonly metadata: Metadata;
+  readonly metadata: GrpcMetadata;
 }
 
 type Backlog = (readonly [ConnectionId, ClientFrame])[];
@@ -239,14 +239,14 @@ export class Streams {
   }
 
   /** It is read like any range, and cut into parts when it is answered. */
-  #range(caller: Caller, metadata: Metadata, request: m.RangeRequest, stamp: Stamp): void {
+  #range(caller: Caller, metadata: GrpcMetadata, request: m.RangeRequest, stamp: Stamp): void {
     const core = this.#core;
     const refused = checkRange(request, core.state.rules) ?? unstreamable(request, core.state.rules);
     if (refused === null) core.call(caller, "KV/Range", metadata, request, stamp);
     else core.answer(caller, refused, stamp);
   }
 
-  #sendSnapshot(caller: Caller & { type: "client" }, metadata: Metadata, stamp: Stamp): void {
+  #sendSnapshot(caller: Caller & { type: "client" }, metadata: GrpcMetadata, stamp: Stamp): void {
     const parts = this.#services.maintenance.snapshot(metadata);
     if (isFailure(parts)) return this.#core.answer(caller, parts, stamp);
     for (const part of parts) this.message(caller, part);

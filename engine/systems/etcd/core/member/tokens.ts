@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import { predates } from "../../../../sim/process.ts";
-import { type Metadata, PROBE_TOKEN } from "../api/methods.ts";
+import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
 import type { MemberCore } from "./core.ts";
 
 /** Never equal to a real token. */
@@ -29,7 +29,7 @@ export class TokenExpiry {
   }
 
   /** Refreshes the call's token, or replaces it with an invalid one if it has expired. */
-  used(metadata: Metadata, now: Micros): Metadata {
+  used(metadata: GrpcMetadata, now: Micros): GrpcMetadata {
     const { token } = metadata;
     if (token === null || !this.#core.state.auth.enabled) return metadata;
     if (token === PROBE_TOKEN) return predates(9, this.#core) ? { ...metadata, token: RUN_OUT } : metadata;

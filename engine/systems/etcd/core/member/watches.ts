@@ -1,18 +1,24 @@
 /** The Watch service: streams of clients (and of the member's own routines) over the watches of the store. */
+import { type Micros, MS } from "../../../../base/units.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
-import { MS, type Micros } from "../../../../base/units.ts";
 import { FROM_KEY } from "../api/bytes.ts";
+import { MAX_REQUEST_BYTES } from "../api/check.ts";
 import { codeName, type EtcdError } from "../api/errors.ts";
 import { eventBytes } from "../api/flow.ts";
 import { ResponseHeader, type WatchCreateRequest, type WatchRequest, WatchResponse } from "../api/messages.ts";
-import type { Metadata } from "../api/methods.ts";
+import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
-import { type AuthInfo } from "../auth/auth-store.ts";
-import type { Change } from "../mvcc/history.ts";
-import { SYNC_EVERY_MS, type StreamId, type Told, Watchable, type WatchableCheckpoint } from "../watch/watchable.ts";
-import { MAX_REQUEST_BYTES } from "../api/check.ts";
-import { type MemberCore, isFailure, NO_TIME, sooner } from "./core.ts";
-import { WatchSendBuffer, type OutletCheckpoint } from "./outlet.ts";
+import type { AuthInfo } from "../auth/auth-store.ts";
+import type { MvccChange } from "../mvcc/history.ts";
+import {
+  type StreamId,
+  SYNC_EVERY_MS,
+  Watchable,
+  type WatchableCheckpoint,
+  type WatchDelivery,
+} from "../watch/watchable.ts";
+import { isFailure, type MemberCore, NO_TIME, sooner } from "./core.ts";
+import { type OutletCheckpoint, WatchSendBuffer } from "./watch-send-buffer.ts";
 
 const SYNC_EVERY: Micros = SYNC_EVERY_MS * MS;
 /** gRPC's receive limit lies that much above the limit of a request; larger answers are split for those that ask for it. */
@@ -24,7 +30,7 @@ export type StreamOwner =
       readonly type: "client";
       readonly connection: ConnectionId;
       readonly call: number;
-      readonly metadata: Metadata;
+      readonly metadata: GrpcMetadata;
       readonly client: string;
     }
   | { readonly type: "routine"; readonly id: number };
@@ -98,7 +104,7 @@ export class WatchService {
     if (answer !== null) this.#send(id, answer, stamp);
   }
 
-  applied(changes: readonly Change[], stamp: Stamp): void {
+  applied(changes: readonly MvccChange[], stamp: Stamp): void {
     this.#sendAll(this.#watchable.notify(changes), stamp);
   }
 
@@ -205,7 +211,7 @@ export class WatchService {
     timers.progress = wanted ? awake + config.progressEvery + host.rng.below(jitter) : null;
   }
 
-  #sendAll(deliveries: readonly Told[], stamp: Stamp): void {
+  #sendAll(deliveries: readonly WatchDelivery[], stamp: Stamp): void {
     for (const { stream, response } of deliveries) this.#send(stream, response, stamp);
     for (const { stream, id, slow } of this.#watchable.takeSlowed())
       this.#core.emit?.({ type: "etcd-watch-slowed", watch: watchName(stream, id), slow });

@@ -6,13 +6,13 @@ import type { ByteWriter } from "../../../../base/bytes.ts";
 import { NestedWriter } from "../../../../base/nested-writer.ts";
 import { KeyValue } from "../api/messages.ts";
 import { create, encodeFields } from "../api/proto.ts";
-import type { Change } from "./history.ts";
+import type { MvccChange } from "./history.ts";
 
-export function hashOf(changes: readonly Change[], upTo: number, compacted: number): number {
+export function hashOf(changes: readonly MvccChange[], upTo: number, compacted: number): number {
   const out = new NestedWriter(4_096, { splicing: true });
   out.raw(Uint8Array.of(0x6b, 0x65, 0x79));
   let crc = out.crc(0);
-  const newest = new Map<string, Change>();
+  const newest = new Map<string, MvccChange>();
   for (const change of changes) if (change.main <= upTo) newest.set(change.kv.key, change);
   // etcd looks only if there is some key left; it then finds all that compaction has not taken.
   const someLive = [...newest.values()].some(({ tombstone }) => !tombstone);

@@ -13,23 +13,23 @@ export interface Revision {
 }
 
 /** One change: a put, with the key-value pair that it made; or a tombstone, which has only the key. */
-export interface Change extends Revision {
+export interface MvccChange extends Revision {
   readonly tombstone: boolean;
   readonly kv: KeyValue;
 }
 
 export class RevisionHistory {
-  #changes: Change[] = [];
+  #changes: MvccChange[] = [];
 
   get length(): number {
     return this.#changes.length;
   }
 
-  get all(): readonly Change[] {
+  get all(): readonly MvccChange[] {
     return this.#changes;
   }
 
-  append(change: Change): void {
+  append(change: MvccChange): void {
     this.#changes.push(change);
   }
 
@@ -39,19 +39,19 @@ export class RevisionHistory {
     let high = this.#changes.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.#changes[middle] as Change).main < main) low = middle + 1;
+      if ((this.#changes[middle] as MvccChange).main < main) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 
   /** Puts others in place of all that there are. */
-  replace(changes: Change[]): void {
+  replace(changes: MvccChange[]): void {
     this.#changes = changes;
   }
 
   /** Appends behind what is shared do no harm to those who share it: they look no further than their own length. */
-  checkpoint(): AppendOnly<Change> {
+  checkpoint(): AppendOnly<MvccChange> {
     return appendOnly(this.#changes);
   }
 }

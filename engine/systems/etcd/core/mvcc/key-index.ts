@@ -5,15 +5,14 @@
  * or after the compacted revision can see.
  */
 import SortedBTree from "sorted-btree";
-import type { Bytes } from "../api/bytes.ts";
-import { FROM_KEY } from "../api/bytes.ts";
-import type { Change } from "./history.ts";
-import type { Span } from "./span.ts";
+import { type Bytes, FROM_KEY } from "../api/bytes.ts";
+import type { MvccChange } from "./history.ts";
+import type { MvccKeyRange } from "./span.ts";
 
 /** A key's changes, oldest first. */
 export interface KeyEntry {
   readonly key: Bytes;
-  changes: Change[];
+  changes: MvccChange[];
 }
 
 /** The package is CommonJS: Node gives its exports as a whole where bundlers give the default one. */
@@ -31,7 +30,7 @@ export class KeyIndex {
     return this.#byKey.size;
   }
 
-  add(change: Change): void {
+  add(change: MvccChange): void {
     const { key } = change.kv;
     const known = this.#byKey.get(key);
     if (known !== undefined) {
@@ -44,13 +43,13 @@ export class KeyIndex {
   }
 
   /** The live change of a key as of a main revision; null when there is none. */
-  get(key: Bytes, at: number): Change | null {
+  get(key: Bytes, at: number): MvccChange | null {
     const entry = this.#byKey.get(key);
     return entry === undefined ? null : liveAt(entry, at);
   }
 
   /** Calls back for each live key of a span as of a main revision, in order of the keys. */
-  each(span: Span, at: number, found: (change: Change) => void): void {
+  each(span: MvccKeyRange, at: number, found: (change: MvccChange) => void): void {
     const { key, rangeEnd } = span;
     if (rangeEnd === "") {
       const one = this.get(key, at);
@@ -75,8 +74,8 @@ export class KeyIndex {
    * @param keepTombstoneAt whether a tombstone at `at` itself stays, since 3.5.16
    * @returns what stays of the changes up to `at`
    */
-  compact(at: number, keepTombstoneAt: boolean): ReadonlySet<Change> {
-    const kept = new Set<Change>();
+  compact(at: number, keepTombstoneAt: boolean): ReadonlySet<MvccChange> {
+    const kept = new Set<MvccChange>();
     const gone: Bytes[] = [];
     for (const entry of this.#byKey.values()) {
       const first = firstKept(entry.changes, at, keepTombstoneAt);
@@ -100,32 +99,32 @@ export class KeyIndex {
   }
 }
 
-function liveAt({ changes }: KeyEntry, at: number): Change | null {
+function liveAt({ changes }: KeyEntry, at: number): MvccChange | null {
   const change = changes[countUpTo(changes, at) - 1];
   return change === undefined || change.tombstone ? null : change;
 }
 
 /** How many of the changes have a main revision of at most `at`. Mostly all: that is looked at first. */
-function countUpTo(changes: readonly Change[], at: number): number {
+function countUpTo(changes: readonly MvccChange[], at: number): number {
   let high = changes.length;
-  if (high === 0 || (changes[high - 1] as Change).main <= at) return high;
+  if (high === 0 || (changes[high - 1] as MvccChange).main <= at) return high;
   let low = 0;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((changes[middle] as Change).main > at) high = middle;
+    if ((changes[middle] as MvccChange).main > at) high = middle;
     else low = middle + 1;
   }
   return low;
 }
 
 /** The newest change up to `at` stays, unless it ended its generation: a tombstone only if it is at `at` itself and wanted. */
-function firstKept(changes: readonly Change[], at: number, keepTombstoneAt: boolean): number {
+function firstKept(changes: readonly MvccChange[], at: number, keepTombstoneAt: boolean): number {
   const upTo = countUpTo(changes, at);
   const newest = changes[upTo - 1];
   if (newest === undefined) return 0;
   if (keepTombstoneAt && newest.main === at) {
     // Of a transaction that deletes a key and puts it again, all from the tombstone on.
-    for (let i = countUpTo(changes, at - 1); i < upTo; i += 1) if ((changes[i] as Change).tombstone) return i;
+    for (let i = countUpTo(changes, at - 1); i < upTo; i += 1) if ((changes[i] as MvccChange).tombstone) return i;
   }
   return newest.tombstone ? upTo : upTo - 1;
 }

@@ -3,18 +3,18 @@ import { crc32c } from "../../../../base/bytes.ts";
 import { toArray } from "../api/bytes.ts";
 import { KeyValue } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";
-import { Bench, op, rangeOf, textOf } from "../testing.ts";
+import { EtcdStateFixture, op, rangeOf, textOf } from "../testing.ts";
 
 const EVERYTHING = { rangeEnd: "\0" };
 
 describe("revisions", () => {
   it("a fresh store is at 1 and was never compacted", () => {
-    const { mvcc } = new Bench().state;
+    const { mvcc } = new EtcdStateFixture().state;
     expect([mvcc.revision, mvcc.compactRevision]).toEqual([1, -1]);
   });
 
   it("counts transactions that changed something: no reads, no deletes of nothing, no failed compares", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.del("nothing");
     bench.txn({ success: [op.get("a"), op.del("nothing")] });
@@ -23,7 +23,7 @@ describe("revisions", () => {
   });
 
   it("all changes of one transaction share one, in the order of their sub-revisions", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     const { changes } = bench.apply({ txn: { compare: [], success: [op.put("b"), op.put("a")], failure: [] } });
     expect(changes.map(({ main, sub, kv }) => [main, sub, kv.key])).toEqual([
       [2, 0, "b"],
@@ -32,7 +32,7 @@ describe("revisions", () => {
   });
 
   it("the put after a delete begins a generation: version 1, a new create revision", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.put("a", "2");
     bench.del("a");
@@ -43,7 +43,7 @@ describe("revisions", () => {
   });
 
   it("a delete of a span deletes in the order of bytes, and gives what there was", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     for (const key of ["b", "a\xff", "a", "c"]) bench.put(key, key);
     const { changes, response } = bench.apply({ deleteRange: { key: "a", rangeEnd: "c", prevKv: true } });
     expect(changes.map(({ kv, tombstone }) => [kv.key, tombstone])).toEqual([
@@ -56,7 +56,7 @@ describe("revisions", () => {
 });
 
 describe("reads", () => {
-  const bench = new Bench();
+  const bench = new EtcdStateFixture();
   for (const key of ["a", "b", "c"]) bench.put(key, "1");
   bench.put("a", "2");
   bench.compact(3);
@@ -82,7 +82,7 @@ describe("reads", () => {
 
 describe("compaction", () => {
   it("keeps what is live at the revision, and what came behind it", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.put("a", "2");
     bench.put("b", "1");
@@ -95,7 +95,7 @@ describe("compaction", () => {
   });
 
   it("the same or a lower revision again is compacted, one that is to come a future one; 0 can be once", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     expect(textOf(bench.compact(0))).toBeNull();
     expect(textOf(bench.compact(0))).toBe("mvcc: required revision has been compacted");
     expect(textOf(bench.compact(2))).toBe("mvcc: required revision is a future revision");
@@ -107,7 +107,7 @@ describe("compaction", () => {
       ["3.7.4", 1],
       ["3.4.23", 0],
     ] as const) {
-      const bench = new Bench({ release });
+      const bench = new EtcdStateFixture({ release });
       bench.put("a", "1");
       bench.del("a");
       bench.compact(3);
@@ -117,7 +117,7 @@ describe("compaction", () => {
   });
 
   it("3.5.16: of a transaction that deletes a key and puts it again, both stay at its own revision", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.txn({ success: [op.del("a", "\0"), op.put("a", "2")] });
     bench.compact(3);
@@ -129,7 +129,7 @@ describe("compaction", () => {
   });
 
   it("commits, and so does a defragmentation: their size tells of all before them", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     const { mvcc } = bench.state;
     const empty = mvcc.size;
     bench.put("a", "x".repeat(50_000));
@@ -144,12 +144,12 @@ describe("compaction", () => {
   });
 
   it("what is pending stays so over a checkpoint, and is committed in a store that was restored", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "x".repeat(50_000));
-    const resumed = new Bench();
+    const resumed = new EtcdStateFixture();
     resumed.state.resume(structuredClone(bench.state.checkpoint()));
     expect([resumed.state.mvcc.pending, resumed.state.mvcc.size]).toEqual([1, bench.state.mvcc.size]);
-    const restored = new Bench();
+    const restored = new EtcdStateFixture();
     restored.state.restore(bench.state.snapshot());
     for (const { state } of [bench, resumed]) state.mvcc.commit();
     expect(resumed.state.mvcc.size).toEqual(bench.state.mvcc.size);
@@ -157,7 +157,7 @@ describe("compaction", () => {
   });
 
   it("frees pages, and a defragmentation gives them back", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     for (let i = 0; i < 50; i += 1) bench.put("a", "x".repeat(4_000));
     bench.state.mvcc.commit();
     const { total } = bench.state.mvcc.size;
@@ -186,7 +186,7 @@ describe("HashKV", () => {
     kv: { key, value, createRevision: created, modRevision: main, version },
   });
 
-  const bench = new Bench();
+  const bench = new EtcdStateFixture();
   bench.put("a", "1");
   bench.put("a", "2");
   bench.put("b", "1");
@@ -206,7 +206,7 @@ describe("HashKV", () => {
 
   it("of what is compacted only what is still each key's newest counts, no tombstones: alike in 3.4 and 3.5", () => {
     for (const release of ["3.4.23", "3.7.4"] as const) {
-      const other = new Bench({ release });
+      const other = new EtcdStateFixture({ release });
       other.state.mvcc.resume(bench.state.mvcc.checkpoint());
       other.compact(4);
       expect(other.state.mvcc.hash(0)).toMatchObject({
@@ -225,7 +225,7 @@ describe("HashKV", () => {
       ["3.4.23", text],
       ["3.7.4", null],
     ] as const) {
-      const other = new Bench({ release });
+      const other = new EtcdStateFixture({ release });
       other.state.mvcc.resume(bench.state.mvcc.checkpoint());
       other.compact(4);
       expect(textOf(other.state.mvcc.hash(4))).toBe(at);

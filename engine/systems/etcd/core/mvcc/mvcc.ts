@@ -13,13 +13,13 @@ import { type EtcdError, etcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import { KeyValue, type RangeRequest, type RangeResponse } from "../api/messages.ts";
 import { create, decodeFrom, encodeInto } from "../api/proto.ts";
+import type { EtcdRules } from "../releases.ts";
 import { type GoShifts, SHIFTS_GO_1_19, SHIFTS_GO_1_21 } from "./go-sort.ts";
-import type { Rules } from "../releases.ts";
 import { hashOf } from "./hash.ts";
-import { type Change, RevisionHistory } from "./history.ts";
+import { type MvccChange, RevisionHistory } from "./history.ts";
 import { KeyIndex } from "./key-index.ts";
 import { select } from "./select.ts";
-import type { Span } from "./span.ts";
+import type { MvccKeyRange } from "./span.ts";
 
 /** The keys attached to each lease. This is replicated state, which the store updates with each change. */
 export interface LeaseBindings {
@@ -42,7 +42,7 @@ export interface MvccCheckpoint {
   /** Of the file, with what is not committed. */
   readonly pages: number;
   readonly pending: number;
-  readonly history: AppendOnly<Change>;
+  readonly history: AppendOnly<MvccChange>;
   readonly hashes: readonly KeyValueHash[];
 }
 
@@ -70,11 +70,11 @@ const HASHES_KEPT = 10;
 /** A transaction that is being carried out. */
 export interface Writing {
   /** The changes so far, in order. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly MvccChange[];
 }
 
 export class Mvcc {
-  readonly rules: Rules;
+  readonly rules: EtcdRules;
   /** Of the Go that etcd is built with. */
   readonly #shifts: GoShifts;
   readonly #leases: LeaseBindings;
@@ -90,9 +90,9 @@ export class Mvcc {
   /** What HashKV was at each of the last compactions. */
   #hashes: readonly KeyValueHash[] = [];
   /** The transaction that is open. */
-  #writing: Change[] | null = null;
+  #writing: MvccChange[] | null = null;
 
-  constructor(rules: Rules, leases: LeaseBindings) {
+  constructor(rules: EtcdRules, leases: LeaseBindings) {
     this.rules = rules;
     this.#shifts = rules.sortsLikeGo121 ? SHIFTS_GO_1_21 : SHIFTS_GO_1_19;
     this.#leases = leases;
@@ -134,7 +134,7 @@ export class Mvcc {
     const at = request.revision <= 0 ? now : request.revision;
     if (at > now) return etcdError("FutureRev");
     if (at < this.#compactRevision) return etcdError("Compacted");
-    const each = (found: (change: Change) => void): void => this.#index.each(request, at, found);
+    const each = (found: (change: MvccChange) => void): void => this.#index.each(request, at, found);
     const response = select(request, each, this.#shifts);
     // The order of values needs the values, and so the keys as they are stored.
     if (!request.keysOnly || !this.rules.keysOnlyFromIndex || request.sortTarget === "VALUE")
@@ -152,14 +152,14 @@ export class Mvcc {
   }
 
   /** The live keys of a span, in order. */
-  live(span: Span): readonly KeyValue[] {
+  live(span: MvccKeyRange): readonly KeyValue[] {
     const found: KeyValue[] = [];
     this.#index.each(span, this.#seen, ({ kv }) => found.push(kv));
     return found;
   }
 
   /** All changes with a main revision of at least `from`, in order. */
-  changesFrom(from: number): readonly Change[] {
+  changesFrom(from: number): readonly MvccChange[] {
     return this.#history.all.slice(this.#history.firstAt(from));
   }
 
@@ -178,9 +178,9 @@ export class Mvcc {
   // ── changing ──
 
   /** Carries out a transaction; its changes have taken effect when it returns. */
-  write<T>(transaction: (writing: Writing) => T): { readonly result: T; readonly changes: readonly Change[] } {
+  write<T>(transaction: (writing: Writing) => T): { readonly result: T; readonly changes: readonly MvccChange[] } {
     assert(this.#writing === null, "one transaction at a time");
-    const changes: Change[] = [];
+    const changes: MvccChange[] = [];
     this.#writing = changes;
     const result = transaction({ changes });
     this.#writing = null;
@@ -210,7 +210,7 @@ export class Mvcc {
   }
 
   /** Deletes the live keys of a span, in order; gives what they were. */
-  deleteRange(span: Span): readonly KeyValue[] {
+  deleteRange(span: MvccKeyRange): readonly KeyValue[] {
     const gone = this.live(span);
     const main = this.#revision + 1;
     for (const { key, lease } of gone) {
@@ -230,7 +230,7 @@ export class Mvcc {
     const behind = this.#history.firstAt(at + 1);
     const staying = this.#index.compact(at, this.rules.tombstoneAtCompactedKept);
     const kept = all.slice(0, behind).filter((change) => staying.has(change));
-    for (let i = behind; i < all.length; i += 1) kept.push(all[i] as Change);
+    for (let i = behind; i < all.length; i += 1) kept.push(all[i] as MvccChange);
     this.#history.replace(kept);
     this.#bytes = kept.reduce((sum, change) => sum + bytesOf(change), 0);
     this.commit();
@@ -278,7 +278,7 @@ export class Mvcc {
   restore(reader: ByteReader): void {
     const revision = reader.varint();
     const compactRevision = reader.varint() - 1;
-    const changes: Change[] = [];
+    const changes: MvccChange[] = [];
     for (let left = reader.varint(); left > 0; left -= 1) {
       const main = reader.varint();
       const sub = reader.varint();
@@ -310,7 +310,7 @@ export class Mvcc {
     this.#hashes = hashes;
   }
 
-  #take(revision: number, compactRevision: number, changes: Change[]): void {
+  #take(revision: number, compactRevision: number, changes: MvccChange[]): void {
     this.#revision = revision;
     this.#compactRevision = compactRevision;
     this.#history.replace(changes);
@@ -329,12 +329,12 @@ export class Mvcc {
     this.#hashes = [...this.#hashes, { hash, compactRevision, revision: at }].slice(-HASHES_KEPT);
   }
 
-  #open(): Change[] {
+  #open(): MvccChange[] {
     assert(this.#writing !== null, "keys change in a transaction");
     return this.#writing;
   }
 
-  #add(change: Change): void {
+  #add(change: MvccChange): void {
     this.#open().push(change);
     this.#history.append(change);
     this.#index.add(change);
@@ -347,6 +347,6 @@ export class Mvcc {
   }
 }
 
-function bytesOf({ kv }: Change): number {
+function bytesOf({ kv }: MvccChange): number {
   return ITEM_BYTES + kv.key.length + kv.value.length + 12;
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { Bench } from "../testing.ts";
+import { EtcdStateFixture } from "../testing.ts";
 
 /** k0 … k9; the later a key the lower its value; k3 and k7 changed last. */
-function ten(): Bench {
-  const bench = new Bench();
+function ten(): EtcdStateFixture {
+  const bench = new EtcdStateFixture();
   for (let i = 0; i < 10; i += 1) bench.put(`k${i}`, String(9 - i));
   bench.put("k7", "x");
   bench.put("k3", "y");
   return bench;
 }
 const bench = ten();
-const keys = (more: Parameters<Bench["get"]>[1]) => bench.get("k", { rangeEnd: "l", ...more });
-const names = (more: Parameters<Bench["get"]>[1]) =>
+const keys = (more: Parameters<EtcdStateFixture["get"]>[1]) => bench.get("k", { rangeEnd: "l", ...more });
+const names = (more: Parameters<EtcdStateFixture["get"]>[1]) =>
   keys(more)
     .kvs.map(({ key }) => key.slice(1))
     .join("");

@@ -7,12 +7,12 @@
 import { KeyValue, type RangeRequest, RangeResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import { type GoShifts, goSort } from "./go-sort.ts";
-import type { Change } from "./history.ts";
+import type { MvccChange } from "./history.ts";
 
 /** @param shifts of the Go that etcd was built with: they show in the order of ties */
 export function select(
   request: RangeRequest,
-  each: (found: (change: Change) => void) => void,
+  each: (found: (change: MvccChange) => void) => void,
   shifts: GoShifts,
 ): RangeResponse {
   const { limit, keysOnly, countOnly } = request;

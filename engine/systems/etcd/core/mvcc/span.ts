@@ -1,19 +1,19 @@
 /** A key range, given as `key` and `rangeEnd` as in etcd's API. */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 
-export interface Span {
+export interface MvccKeyRange {
   readonly key: Bytes;
   /** Empty: the one key. `\0`: all from the key on. Else [key, rangeEnd), which may be empty. */
   readonly rangeEnd: Bytes;
 }
 
-export function contains({ key, rangeEnd }: Span, other: Bytes): boolean {
+export function contains({ key, rangeEnd }: MvccKeyRange, other: Bytes): boolean {
   if (rangeEnd === "") return other === key;
   return other >= key && (rangeEnd === FROM_KEY || other < rangeEnd);
 }
 
 /** For people: one key, `prefix*`, `from key…`, `[a, b)`. */
-export function spanText({ key, rangeEnd }: Span, text: (bytes: Bytes) => string): string {
+export function spanText({ key, rangeEnd }: MvccKeyRange, text: (bytes: Bytes) => string): string {
   if (rangeEnd === "") return text(key);
   if (rangeEnd === FROM_KEY) return key === "" || key === "\0" ? "*" : `[${text(key)}, …)`;
   const last = key.charCodeAt(key.length - 1);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { Compare } from "../api/messages.ts";
-import { Bench, compareOf, lease, op, textOf, txnOf } from "../testing.ts";
+import { compareOf, EtcdStateFixture, lease, op, textOf, txnOf } from "../testing.ts";
 
 describe("compares", () => {
-  const bench = new Bench();
+  const bench = new EtcdStateFixture();
   bench.grant(7);
   bench.put("a", "m", { lease: lease(7) });
   bench.put("a", "n", { lease: lease(7) });
@@ -55,7 +55,7 @@ describe("compares", () => {
 
 describe("what runs", () => {
   it("answers carry the revision so far: the new one only from the first change on", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { header, responses } = bench.txn({ success: [op.get("a"), op.put("b", "1"), op.get("a")] });
     expect(header?.revision).toBe(3);
@@ -65,7 +65,7 @@ describe("what runs", () => {
   });
 
   it("reads see what operations before them did, and so does prev_kv", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { responses } = bench.txn({
       success: [op.put("a", "2", { prevKv: true }), op.get("a"), op.del("a", "", true), op.get("a")],
@@ -77,7 +77,7 @@ describe("what runs", () => {
   });
 
   it("delete all from a key on, then put: both events at one revision, and the key is new", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { changes } = bench.apply({ txn: txnOf({ success: [op.del("a", "\0"), op.put("a", "2")] }) });
     expect(changes.map(({ tombstone }) => tombstone)).toEqual([true, false]);
@@ -85,7 +85,7 @@ describe("what runs", () => {
   });
 
   it("a nested transaction's compares see the store before the whole, its reads do not", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     const inner = { compare: [compareOf("a", { target: "VERSION", version: 0 })], success: [op.get("a")], failure: [] };
     const { responses } = bench.txn({ success: [op.put("a", "1"), op.txn(inner)] });
     expect(responses[1]?.responseTxn).toMatchObject({ succeeded: true });
@@ -94,7 +94,7 @@ describe("what runs", () => {
   });
 
   it("a put without a lease takes the key off its lease; ignore_lease leaves it there", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.put("a", "1", { lease: lease(7) });
     bench.txn({ success: [op.put("a", "2", { ignoreLease: true })] });
@@ -106,7 +106,7 @@ describe("what runs", () => {
 });
 
 describe("what is refused before anything runs", () => {
-  const refused = (success: readonly ReturnType<typeof op.put>[], bench = new Bench()): string | null => {
+  const refused = (success: readonly ReturnType<typeof op.put>[], bench = new EtcdStateFixture()): string | null => {
     const { revision } = bench;
     const text = textOf(bench.apply({ txn: txnOf({ success }) }).response);
     expect(bench.revision, "nothing has changed").toBe(revision);
@@ -123,12 +123,12 @@ describe("what is refused before anything runs", () => {
   it("an unknown lease fails the whole, on the path that is taken only", () => {
     const bad = op.put("b", "", { lease: lease(9) });
     expect(refused([op.put("a", "1"), bad])).toBe("requested lease not found");
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     expect(bench.txn({ success: [op.put("a", "1")], failure: [bad] }).succeeded).toBe(true);
   });
 
   it("a range at a revision that cannot be read", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.put("a", "2");
     bench.compact(3);
@@ -141,7 +141,7 @@ describe("what is refused before anything runs", () => {
   });
 
   it("a put that keeps what an operation before it deletes: a real one panics", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     bench.put("b", "1");
     const keeping = op.put("b", "", { ignoreValue: true });
     expect(refused([op.del("a", "\0"), keeping], bench)).toBe("key not found");
@@ -154,16 +154,16 @@ describe("what is refused before anything runs", () => {
   it("3.6: of two faults that of the operation before is told; before, that of a put", () => {
     const faulty = [op.get("a", { revision: 99 }), op.put("a", "", { ignoreValue: true })];
     expect(refused(faulty)).toBe("mvcc: required revision is a future revision");
-    expect(refused(faulty, new Bench({ release: "3.4.23" }))).toBe("key not found");
+    expect(refused(faulty, new EtcdStateFixture({ release: "3.4.23" }))).toBe("key not found");
   });
 
   it("a put tells of the lease first; before 3.6, in a transaction of the key", () => {
-    const bench = new Bench();
+    const bench = new EtcdStateFixture();
     const both = { ignoreValue: true, lease: lease(9) };
     expect(
       textOf(bench.apply({ put: { key: "a", value: "", prevKv: false, ignoreLease: false, ...both } }).response),
     ).toBe("requested lease not found");
     expect(refused([op.put("a", "", both)], bench)).toBe("requested lease not found");
-    expect(refused([op.put("a", "", both)], new Bench({ release: "3.4.23" }))).toBe("key not found");
+    expect(refused([op.put("a", "", both)], new EtcdStateFixture({ release: "3.4.23" }))).toBe("key not found");
   });
 });

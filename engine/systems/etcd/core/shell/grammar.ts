@@ -2,7 +2,7 @@
  * A parser for a subset of the POSIX shell: words, quotes, variables, lists, pipes, redirections and here-documents.
  * Loops, command substitution and background jobs are rejected with a specific message instead of being misinterpreted.
  */
-import { isSpace, isInvisible } from "./signs.ts";
+import { isInvisible, isSpace } from "./pasted-characters.ts";
 
 /** A stretch of a word. `quoted`: spaces in it do not end the word. */
 export type WordPart =

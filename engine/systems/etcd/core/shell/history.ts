@@ -1,7 +1,7 @@
 /** The console's command history, for the up and down keys. */
 const HISTORY_MAX = 500;
 
-export interface History {
+export interface ShellHistory {
   readonly lines: readonly string[];
   /** Which one is shown; the number of lines: the one that is being typed. */
   readonly at: number;
@@ -9,19 +9,19 @@ export interface History {
   readonly draft: string;
 }
 
-export const EMPTY_HISTORY: History = { lines: [], at: 0, draft: "" };
+export const EMPTY_HISTORY: ShellHistory = { lines: [], at: 0, draft: "" };
 
 /** A line was entered; a repeated one counts once. */
-export function entered(history: History, line: string): History {
+export function entered(history: ShellHistory, line: string): ShellHistory {
   const repeated = line.trim() === "" || history.lines.at(-1) === line;
   const lines = repeated ? history.lines : [...history.lines, line].slice(-HISTORY_MAX);
   return { lines, at: lines.length, draft: "" };
 }
 
 /** One up (-1) or down (+1), from what is typed now. */
-export function walked(history: History, by: -1 | 1, typed: string): History {
+export function walked(history: ShellHistory, by: -1 | 1, typed: string): ShellHistory {
   const draft = history.at === history.lines.length ? typed : history.draft;
   return { ...history, draft, at: Math.max(0, Math.min(history.lines.length, history.at + by)) };
 }
 
-export const shownLine = ({ lines, at, draft }: History): string => lines[at] ?? draft;
+export const shownLine = ({ lines, at, draft }: ShellHistory): string => lines[at] ?? draft;

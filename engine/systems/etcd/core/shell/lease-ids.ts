@@ -2,7 +2,7 @@
  * A tutorial's lease ids are not those that this cluster grants. If a pasted transcript shows the id of a lease that was
  * just granted here, later commands use the new id and say so. Otherwise a failure names the latest id.
  */
-import type { Said } from "./sentences.ts";
+import type { ConsoleMessage } from "./messages.ts";
 
 const GRANTED = /^[\s#]*lease ([\da-f]{1,16}) granted with TTL\(\d+s\)\s*$/;
 const NOT_FOUND = /requested lease not found|already expired|expired or revoked/;
@@ -23,7 +23,7 @@ export class LeaseIds {
   state: LeaseIdsState = { granted: [], aliases: [], foreign: null, hasFailed: false, isFresh: false };
 
   /** A command is about to run. Returns the arguments to use, and what to say about them. */
-  start(args: readonly string[]): { readonly args: readonly string[]; readonly said: Said | null } {
+  start(args: readonly string[]): { readonly args: readonly string[]; readonly said: ConsoleMessage | null } {
     const at = positionOfId(args);
     const id = args[at]?.replace("--lease=", "");
     const { granted, aliases } = this.state;
@@ -43,7 +43,7 @@ export class LeaseIds {
   }
 
   /** What to say now that the command has ended. */
-  end(): Said | null {
+  end(): ConsoleMessage | null {
     const { foreign, hasFailed, granted } = this.state;
     const latest = granted.at(-1);
     this.state = { ...this.state, foreign: null };

@@ -1,10 +1,10 @@
 /** The shell with a tool that notes what it is given: what people paste, and what comes to run of it. */
 import { describe, expect, it } from "vitest";
 import { toText } from "../api/bytes.ts";
-import { typedIntoTxn } from "../ctl/transcript.ts";
 import { toolFor } from "../ctl/complete.ts";
+import { typedIntoTxn } from "../ctl/transcript.ts";
 import { Files } from "./files.ts";
-import type { Said } from "./sentences.ts";
+import type { ConsoleMessage } from "./messages.ts";
 import { PASTED_LINES_MAX, Shell } from "./shell.ts";
 import type { Stdin } from "./stdin.ts";
 
@@ -12,8 +12,8 @@ class Desk {
   /** Each run: its words, and what it read. */
   readonly ran: (readonly string[])[] = [];
   readonly env: Readonly<Record<string, string>>[] = [];
-  readonly said: Said["rule"][] = [];
-  readonly figures: Said["figures"][] = [];
+  readonly said: ConsoleMessage["rule"][] = [];
+  readonly figures: ConsoleMessage["figures"][] = [];
   readonly read: string[] = [];
   out = "";
   readonly shell: Shell;

@@ -4,8 +4,9 @@
  *
  * If the shell or a tool rejects a line, the rest of the same paste is dropped, because it assumed that line would run.
  */
+import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText } from "../api/bytes.ts";
-import { WRAPPERS, textOf, Unset, unwrapped, type Variables, wordsOf } from "./expand.ts";
+import { textOf, Unset, unwrapped, type Variables, wordsOf, WRAPPERS } from "./expand.ts";
 import type { Files } from "./files.ts";
 import {
   COMPOUND,
@@ -13,18 +14,17 @@ import {
   type Read,
   readCommand,
   type Redirection,
-  type SimpleCommand,
   type ShellPipeline,
+  type SimpleCommand,
   type Word,
 } from "./grammar.ts";
+import { END, InputBuffer, type InputChunk, type PasteFormat } from "./input-buffer.ts";
 import { LeaseIds, type LeaseIdsState } from "./lease-ids.ts";
+import type { ConsoleMessage, MessageParams, Rule } from "./messages.ts";
+import { findLookalike } from "./pasted-characters.ts";
 import { isProgram, runProgram, sleepSpan } from "./programs.ts";
-import type { MessageParams, Rule, Said } from "./sentences.ts";
-import { findLookalike } from "./signs.ts";
 import { Stdin } from "./stdin.ts";
-import { commandAt, pasteFormatOf, type CommandRecognizer, unfenced } from "./transcript.ts";
-import { END, type InputChunk, type PasteFormat, InputBuffer } from "./typed.ts";
-import type { Micros } from "../../../../base/units.ts";
+import { commandAt, type CommandRecognizer, pasteFormatOf, unfenced } from "./transcript.ts";
 
 export const PASTED_LINES_MAX = 10_000;
 /** Limits nested `sh -c`, because a variable can contain the line that expands it. */
@@ -36,7 +36,7 @@ export interface Tools {
   /** The tool that has `word` as a subcommand, since the tool's name may be omitted. `loosely` accepts near misses. */
   readonly toolFor: (word: string, loosely: boolean) => string | null;
   /** What to say of a line that was written for another release. */
-  readonly releaseHint: (name: string, args: readonly string[]) => Said | null;
+  readonly releaseHint: (name: string, args: readonly string[]) => ConsoleMessage | null;
   /** Starts a tool. The console calls `ended` when it exits. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
   /** Starts a sleep. The console calls `ended` when it is over. */
@@ -52,7 +52,7 @@ export interface Tools {
 
 export interface ShellOutput {
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: (said: Said) => void;
+  readonly say: (said: ConsoleMessage) => void;
   /** A line was read at the prompt, in full; or by a command, or as part of what is still open. */
   readonly echo: (to: "prompt" | "command", text: string) => void;
 }
@@ -79,7 +79,7 @@ interface Saved {
 }
 
 class Refused {
-  readonly said: Said;
+  readonly said: ConsoleMessage;
   constructor(rule: Rule, figures: MessageParams = {}) {
     this.said = { rule, figures };
   }
@@ -471,7 +471,7 @@ function unprompted(text: string): string {
   return readCommand(plain).type === "steps" ? plain : text;
 }
 
-function hintOf(steps: readonly ShellPipeline[]): Said | null {
+function hintOf(steps: readonly ShellPipeline[]): ConsoleMessage | null {
   for (const { pipe } of steps)
     for (const { words } of pipe)
       for (const [i, word] of words.entries()) {

@@ -3,7 +3,7 @@
  * output line by line.
  */
 import { WRAPPERS } from "./expand.ts";
-import type { PasteFormat } from "./typed.ts";
+import type { PasteFormat } from "./input-buffer.ts";
 
 export interface CommandRecognizer {
   /** Whether a word at the beginning of a line names something that can run here. */

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { WatchCreateRequest, type WatchResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import { Bench, op, RULES, txnOf } from "../testing.ts";
-import { type Told, Watchable } from "./watchable.ts";
-import { NEWEST, type Release, rulesOf } from "../releases.ts";
+import { type EtcdRelease, NEWEST, rulesOf } from "../releases.ts";
+import { EtcdStateFixture, op, RULES, txnOf } from "../testing.ts";
+import { Watchable, type WatchDelivery } from "./watchable.ts";
 
 /** A store with one stream of watches on it. */
 class Watching {
-  readonly bench: Bench;
+  readonly bench: EtcdStateFixture;
   readonly watchable: Watchable;
-  readonly told: Told[] = [];
+  readonly told: WatchDelivery[] = [];
 
-  constructor(release: Release = NEWEST) {
-    this.bench = new Bench({ release });
+  constructor(release: EtcdRelease = NEWEST) {
+    this.bench = new EtcdStateFixture({ release });
     this.watchable = new Watchable(this.bench.state.mvcc, rulesOf(release));
     this.watchable.openStream("s");
   }
@@ -21,7 +21,7 @@ class Watching {
     return this.watchable.create(stream, create(WatchCreateRequest, { key, ...given }));
   }
 
-  apply(request: Parameters<Bench["apply"]>[0]): void {
+  apply(request: Parameters<EtcdStateFixture["apply"]>[0]): void {
     this.told.push(...this.watchable.notify(this.bench.apply(request).changes));
   }
 
@@ -292,7 +292,7 @@ describe("progress", () => {
   });
 
   it("3.5.22: none while a watch waits for a revision that is still to come; 3.4 answers", () => {
-    const progressOf = (release: Release): readonly (number | null)[] => {
+    const progressOf = (release: EtcdRelease): readonly (number | null)[] => {
       const it = new Watching(release);
       it.watch("a", { startRevision: 3, progressNotify: true });
       const early = [it.watchable.progress("s"), it.watchable.notifyProgress()[0]?.response ?? null];
@@ -337,7 +337,7 @@ describe("a store that a snapshot replaced", () => {
     w.watch("a");
     w.put("a", "2");
     w.heard();
-    const ahead = new Bench();
+    const ahead = new EtcdStateFixture();
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     w.bench.state.restore(ahead.state.snapshot());
     w.watchable.restored();
@@ -350,7 +350,7 @@ describe("a store that a snapshot replaced", () => {
   it("3.5.22: one from a future revision still hears of nothing before it", () => {
     const w = new Watching();
     w.watch("a", { startRevision: 9 });
-    const ahead = new Bench();
+    const ahead = new EtcdStateFixture();
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     w.bench.state.restore(ahead.state.snapshot());
     w.watchable.restored();
@@ -362,7 +362,7 @@ describe("a store that a snapshot replaced", () => {
   it("when what is next is compacted, it is told so", () => {
     const w = new Watching();
     w.watch("a");
-    const ahead = new Bench();
+    const ahead = new EtcdStateFixture();
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     ahead.compact(5);
     w.bench.state.restore(ahead.state.snapshot());

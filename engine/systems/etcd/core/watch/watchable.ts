@@ -10,10 +10,10 @@ import { assert } from "../../../../base/assert.ts";
 import { FROM_KEY } from "../api/bytes.ts";
 import { Event, KeyValue, ResponseHeader, type WatchCreateRequest, WatchResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
-import type { Change } from "../mvcc/history.ts";
+import type { MvccChange } from "../mvcc/history.ts";
 import type { Mvcc } from "../mvcc/mvcc.ts";
-import type { Rules } from "../releases.ts";
-import type { Span } from "../mvcc/span.ts";
+import type { MvccKeyRange } from "../mvcc/span.ts";
+import type { EtcdRules } from "../releases.ts";
 import { WatcherGroup } from "./watcher-group.ts";
 
 /** Names a stream: its connection and call. */
@@ -26,7 +26,7 @@ const REVISIONS_PER_SYNC = 1_000;
 /** The id of an answer that is for no watch, or for one that was refused. */
 const NO_WATCH = -1;
 
-interface Watcher extends Span {
+interface Watcher extends MvccKeyRange {
   /** Watchers are notified in creation order. */
   readonly serial: number;
   readonly stream: StreamId;
@@ -42,7 +42,7 @@ interface Watcher extends Span {
   /** `compacted`: cancelled by the server, but its ID stays in use until the client cancels too. */
   state: "synced" | "unsynced" | "victim" | "compacted";
   /** The events that a victim could not send. */
-  held: readonly Change[] | null;
+  held: readonly MvccChange[] | null;
   /** Nothing was sent since the last progress notification was due. */
   quiet: boolean;
 }
@@ -54,7 +54,7 @@ interface Stream {
 }
 
 /** A response on its way to a stream. */
-export interface Told {
+export interface WatchDelivery {
   readonly stream: StreamId;
   readonly response: WatchResponse;
 }
@@ -80,11 +80,11 @@ export interface WatchableCheckpoint {
   }[];
 }
 
-const NO_DELIVERIES: readonly Told[] = [];
+const NO_DELIVERIES: readonly WatchDelivery[] = [];
 
 export class Watchable {
   readonly #store: Mvcc;
-  readonly #rules: Rules;
+  readonly #rules: EtcdRules;
   readonly #streams = new Map<StreamId, Stream>();
   #serials = 0;
   readonly #synced = new WatcherGroup<Watcher>();
@@ -93,7 +93,7 @@ export class Watchable {
   readonly #takes: Takes;
   #slowed: SlowWatcherChange[] = [];
 
-  constructor(store: Mvcc, rules: Rules, takes: Takes = () => true) {
+  constructor(store: Mvcc, rules: EtcdRules, takes: Takes = () => true) {
     this.#store = store;
     this.#rules = rules;
     this.#takes = takes;
@@ -185,8 +185,8 @@ export class Watchable {
   }
 
   /** Progress notifications are due: for those that asked for them, are synced and were sent nothing since the last. */
-  notifyProgress(): readonly Told[] {
-    const deliveries: Told[] = [];
+  notifyProgress(): readonly WatchDelivery[] {
+    const deliveries: WatchDelivery[] = [];
     for (const [stream, { watchers }] of this.#streams) {
       for (const watcher of watchers.values()) {
         const due = watcher.progressNotify && watcher.quiet && this.#hasProgress(watcher);
@@ -205,9 +205,9 @@ export class Watchable {
   }
 
   /** Notifies the synced watchers of an applied transaction. */
-  notify(changes: readonly Change[]): readonly Told[] {
+  notify(changes: readonly MvccChange[]): readonly WatchDelivery[] {
     if (this.#streams.size === 0) return NO_DELIVERIES;
-    const wanted = new Map<Watcher, Change[]>();
+    const wanted = new Map<Watcher, MvccChange[]>();
     for (const change of changes) {
       this.#synced.each(change.kv.key, (watcher) => {
         if (change.main < watcher.minRevision) return;
@@ -216,7 +216,7 @@ export class Watchable {
         else sofar.push(change);
       });
     }
-    const deliveries: Told[] = [];
+    const deliveries: WatchDelivery[] = [];
     const { revision } = this.#store;
     for (const [watcher, its] of [...wanted].sort(([a], [b]) => a.serial - b.serial)) {
       watcher.minRevision = revision + 1;
@@ -226,8 +226,8 @@ export class Watchable {
   }
 
   /** Sends the held events of a stream's victims once the stream has room again. */
-  moveVictims(stream: StreamId): readonly Told[] {
-    const deliveries: Told[] = [];
+  moveVictims(stream: StreamId): readonly WatchDelivery[] {
+    const deliveries: WatchDelivery[] = [];
     const { revision } = this.#store;
     for (const watcher of Array.from(this.#victims)) {
       if (watcher.stream !== stream) continue;
@@ -242,11 +242,11 @@ export class Watchable {
   }
 
   /** One pass of the sync loop. Watchers that are still unsynced move to the back of the queue. */
-  sync(): readonly Told[] {
+  sync(): readonly WatchDelivery[] {
     const { revision, compactRevision } = this.#store;
     const chosen = [...this.#unsynced].slice(0, WATCHERS_PER_SYNC);
     const batches = this.#batchesFor(chosen.filter(({ minRevision }) => minRevision >= compactRevision));
-    const deliveries: Told[] = [];
+    const deliveries: WatchDelivery[] = [];
     for (const watcher of chosen) {
       this.#unsynced.delete(watcher);
       if (watcher.minRevision < compactRevision) {
@@ -271,7 +271,7 @@ export class Watchable {
     return deliveries;
   }
 
-  #makeVictim(watcher: Watcher, held: readonly Change[]): void {
+  #makeVictim(watcher: Watcher, held: readonly MvccChange[]): void {
     this.#drop(watcher);
     watcher.state = "victim";
     watcher.held = held;
@@ -351,7 +351,7 @@ export class Watchable {
   // ── inside ──
 
   /** @returns false when its stream takes no more */
-  #send(watcher: Watcher, changes: readonly Change[], revision: number, deliveries: Told[]): boolean {
+  #send(watcher: Watcher, changes: readonly MvccChange[], revision: number, deliveries: WatchDelivery[]): boolean {
     const events: Event[] = [];
     for (const change of changes) {
       const event = this.#eventFor(watcher, change);
@@ -367,7 +367,7 @@ export class Watchable {
   }
 
   /** The value before is looked up as it is sent, and is missing once it is compacted. */
-  #eventFor({ filters, prevKv }: Watcher, { main, tombstone, kv }: Change): Event | null {
+  #eventFor({ filters, prevKv }: Watcher, { main, tombstone, kv }: MvccChange): Event | null {
     if (filters.includes(tombstone ? "NODELETE" : "NOPUT")) return null;
     const isCreate = !tombstone && kv.createRevision === kv.modRevision;
     const before = prevKv && !isCreate ? this.#store.getAt(kv.key, main - 1) : null;
@@ -404,14 +404,14 @@ export class Watchable {
 
 /** The next events for an unsynced watcher. */
 interface Batch {
-  readonly changes: Change[];
+  readonly changes: MvccChange[];
   /** How many there are; their changes always come together. */
   revisions: number;
   /** The first revision for which there was no room; null when all are there. */
   more: number | null;
 }
 
-function addTo(batch: Batch, change: Change): void {
+function addTo(batch: Batch, change: MvccChange): void {
   const isNew = batch.changes.at(-1)?.main !== change.main;
   if (isNew && batch.revisions === REVISIONS_PER_SYNC) {
     batch.more = change.main;

@@ -3,9 +3,9 @@
  * server/storage/mvcc/watcher_group.go). Single keys are in a map, and ranges in an interval tree.
  */
 import { type Bytes, FROM_KEY } from "../api/bytes.ts";
-import type { Span } from "../mvcc/span.ts";
+import type { MvccKeyRange } from "../mvcc/span.ts";
 
-export class WatcherGroup<T extends Span> {
+export class WatcherGroup<T extends MvccKeyRange> {
   readonly #byKey = new Map<Bytes, Set<T>>();
   readonly #spans = new Set<T>();
   /** Of the spans; null after they have changed. */
@@ -45,7 +45,7 @@ export class WatcherGroup<T extends Span> {
  * An interval tree stored as an array sorted by start key: the middle element is the root, and each root records the
  * largest end in its subtree. It is rebuilt after a change, which is cheap compared with the rest of a watch.
  */
-class IntervalTree<T extends Span> {
+class IntervalTree<T extends MvccKeyRange> {
   readonly #items: readonly T[];
   /** Null: without an end. */
   readonly #furthest: (Bytes | null)[];

@@ -1,8 +1,8 @@
 /** Bit commands on strings. The most significant bit of a byte comes first. */
-import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { integer } from "../numbers.ts";
-import { int, RedisCommandError, type Reply, SYNTAX } from "../reply.ts";
+import { int, RedisCommandError, type RedisReply, SYNTAX } from "../reply.ts";
 
 const OFFSET_MAX = 2 ** 32;
 const BAD_OFFSET = "ERR bit offset is not an integer or out of range";
@@ -24,7 +24,7 @@ function bitAt(text: string, offset: number): 0 | 1 {
   return Number.isNaN(byte) ? 0 : (((byte >> (7 - (offset % 8))) & 1) as 0 | 1);
 }
 
-function setbit(call: RedisCall): Reply {
+function setbit(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const offset = offsetOf(arg(call, 2));
@@ -70,7 +70,7 @@ function stretchOf(call: RedisCall, at: number, length: number): Stretch | null 
   return { from: from * scale, to: (last + 1) * scale, hasEnd };
 }
 
-function bitcount(call: RedisCall): Reply {
+function bitcount(call: RedisCall): RedisReply {
   const within = (length: number): Stretch | null => {
     if (call.args.length === 3 || call.args.length > 5) throw new RedisCommandError(SYNTAX);
     return stretchOf(call, 2, length);
@@ -85,7 +85,7 @@ function bitcount(call: RedisCall): Reply {
   return int(count);
 }
 
-function bitpos(call: RedisCall): Reply {
+function bitpos(call: RedisCall): RedisReply {
   const bit = bitOf(arg(call, 2), "ERR The bit argument must be 1 or 0.");
   const within = (length: number): Stretch | null => {
     if (call.args.length > 6) throw new RedisCommandError(SYNTAX);
@@ -118,7 +118,7 @@ const MORE_OPERATIONS: Readonly<Record<string, Operation>> = {
   one: (first, rest) => anyOf([first, ...rest].map((byte, i, all) => byte & ~anyOf(all.toSpliced(i, 1)))),
 };
 
-function bitop(call: RedisCall): Reply {
+function bitop(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const name = lower(arg(call, 1));
   const operation = OPERATIONS[name] ?? (keys.rules.moreBitOperations ? MORE_OPERATIONS[name] : undefined);

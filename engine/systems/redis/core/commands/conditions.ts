@@ -1,7 +1,7 @@
 /** Conditional SET and DELEX, which renew and release a lock without a script. */
 import { lower } from "../bytes.ts";
-import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
-import { bulk, int, NIL, RedisCommandError, type Reply, wrongArity } from "../reply.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec, since } from "../call.ts";
+import { bulk, int, NIL, RedisCommandError, type RedisReply, wrongArity } from "../reply.ts";
 import { xxh3 } from "../xxh3.ts";
 
 export const CONDITIONS: readonly string[] = ["ifeq", "ifne", "ifdeq", "ifdne"];
@@ -23,7 +23,7 @@ export function holds({ word, operand }: ValueCondition, value: string | null): 
   return (xxh3(value) === lower(operand)) === wantsEqual;
 }
 
-function delex(call: RedisCall): Reply {
+function delex(call: RedisCall): RedisReply {
   const { keys, args } = call;
   if (args.length !== 2 && args.length !== 4) throw new RedisCommandError(wrongArity("delex"));
   const key = arg(call, 1);
@@ -43,7 +43,7 @@ function delex(call: RedisCall): Reply {
   return int(1);
 }
 
-function digest(call: RedisCall): Reply {
+function digest(call: RedisCall): RedisReply {
   const value = call.keys.readAs(arg(call, 1), "string");
   return value === null ? NIL : bulk(xxh3(value.text));
 }

@@ -1,7 +1,8 @@
 /** Hash commands. A reentrant lock keeps its hold count in a hash. */
-import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
+import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
-import { INT64_MAX, INT64_MIN, int64, integer, toInt64 } from "../numbers.ts";
+import { int64, INT64_MAX, INT64_MIN, integer, toInt64 } from "../numbers.ts";
 import {
   array,
   bulk,
@@ -11,11 +12,10 @@ import {
   NIL,
   OK,
   RedisCommandError,
-  type Reply,
+  type RedisReply,
   SYNTAX,
   wrongArity,
 } from "../reply.ts";
-import { lower } from "../bytes.ts";
 import { scanWithin } from "./keys.ts";
 
 const NONE: ReadonlyMap<string, string> = new Map();
@@ -24,7 +24,7 @@ function fields(call: RedisCall): ReadonlyMap<string, string> {
   return call.keys.readAs(arg(call, 1), "hash")?.fields ?? NONE;
 }
 
-function hset(call: RedisCall): Reply {
+function hset(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const name = lower(arg(call, 0));
   if (args.length % 2 !== 0) throw new RedisCommandError(wrongArity(name));
@@ -36,7 +36,7 @@ function hset(call: RedisCall): Reply {
   return name === "hmset" ? OK : int(hash.size - before);
 }
 
-function hsetnx(call: RedisCall): Reply {
+function hsetnx(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peekAs(key, "hash")?.fields.has(arg(call, 2))) return int(0);
@@ -45,7 +45,7 @@ function hsetnx(call: RedisCall): Reply {
   return int(1);
 }
 
-function hdel(call: RedisCall): Reply {
+function hdel(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const key = arg(call, 1);
   if (keys.peekAs(key, "hash") === null) return int(0);
@@ -58,7 +58,7 @@ function hdel(call: RedisCall): Reply {
   return int(removed);
 }
 
-function hgetdel(call: RedisCall): Reply {
+function hgetdel(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const [key, names] = [arg(call, 1), args.slice(4)];
   const old = keys.peekAs(key, "hash")?.fields ?? NONE;
@@ -75,7 +75,7 @@ function hgetdel(call: RedisCall): Reply {
   return bulks(values);
 }
 
-function hincrby(call: RedisCall): Reply {
+function hincrby(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, field] = [arg(call, 1), arg(call, 2)];
   const by = int64(arg(call, 3));
@@ -88,7 +88,7 @@ function hincrby(call: RedisCall): Reply {
   return int(next);
 }
 
-function hincrbyfloat(call: RedisCall): Reply {
+function hincrbyfloat(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, field, by] = [arg(call, 1), arg(call, 2), arg(call, 3)];
   if (!isLongDouble(by)) throw new RedisCommandError("ERR value is not a valid float");
@@ -103,7 +103,7 @@ function hincrbyfloat(call: RedisCall): Reply {
   return bulk(sum.value);
 }
 
-function hrandfield(call: RedisCall): Reply {
+function hrandfield(call: RedisCall): RedisReply {
   const count = call.args.length === 2 ? null : integer(arg(call, 2));
   const withValues = call.args.length === 4 && lower(arg(call, 3)) === "withvalues";
   if (call.args.length > 3 && !withValues) throw new RedisCommandError(SYNTAX);

@@ -1,14 +1,14 @@
 /** Generic key commands: deletion, renaming, scanning and expiry. */
 import { mixString } from "../../../../base/hash.ts";
-import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower, untilNul } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { globMatches } from "../glob.ts";
 import { integer } from "../numbers.ts";
-import { array, bulk, bulks, int, NIL, OK, RedisCommandError, type Reply, status, SYNTAX } from "../reply.ts";
+import { array, bulk, bulks, int, NIL, OK, RedisCommandError, type RedisReply, status, SYNTAX } from "../reply.ts";
 import { copyOf, isSmallList, type RedisValue } from "../values.ts";
 import { readAnyTime, type TimeUnit } from "./time.ts";
 
-function del({ keys, args }: RedisCall): Reply {
+function del({ keys, args }: RedisCall): RedisReply {
   let count = 0;
   for (const key of args.slice(1)) {
     if (!keys.delete(key)) continue;
@@ -19,12 +19,12 @@ function del({ keys, args }: RedisCall): Reply {
   return int(count);
 }
 
-function exists({ keys, args }: RedisCall): Reply {
+function exists({ keys, args }: RedisCall): RedisReply {
   return int(args.slice(1).filter((key) => keys.read(key) !== null).length);
 }
 
 function expire(unit: TimeUnit) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys } = call;
     const key = arg(call, 1);
     const only = readCondition(call.args.slice(3));
@@ -64,7 +64,7 @@ function readCondition(words: readonly string[]): ReadonlySet<string> {
 
 /** @param show what is answered for a time; -2: no key, -1: no time */
 function time(show: (at: number, now: number) => number) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys } = call;
     const key = arg(call, 1);
     if (keys.read(key) === null) return int(-2);
@@ -76,7 +76,7 @@ function time(show: (at: number, now: number) => number) {
 const seconds = (ms: number): number => Math.floor((ms + 500) / 1_000);
 const left = (at: number, now: number): number => Math.max(0, at - now);
 
-function persist(call: RedisCall): Reply {
+function persist(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peek(key) === null || keys.expireAt(key) === null) return int(0);
@@ -85,7 +85,7 @@ function persist(call: RedisCall): Reply {
   return int(1);
 }
 
-function rename(call: RedisCall, onlyNew: boolean): Reply {
+function rename(call: RedisCall, onlyNew: boolean): RedisReply {
   const { keys } = call;
   const [from, to] = [arg(call, 1), arg(call, 2)];
   const value = keys.mustExist(from);
@@ -102,7 +102,7 @@ function rename(call: RedisCall, onlyNew: boolean): Reply {
   return onlyNew ? int(1) : OK;
 }
 
-function copy(call: RedisCall): Reply {
+function copy(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const [from, to] = [arg(call, 1), arg(call, 2)];
   let replace = false;
@@ -132,7 +132,7 @@ function copy(call: RedisCall): Reply {
   return int(done);
 }
 
-function move(call: RedisCall): Reply {
+function move(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, db] = [arg(call, 1), readDb(arg(call, 2))];
   const home = keys.selected;
@@ -154,7 +154,7 @@ function move(call: RedisCall): Reply {
   return int(1);
 }
 
-function swapDb(call: RedisCall): Reply {
+function swapDb(call: RedisCall): RedisReply {
   const [first, second] = [
     integer(arg(call, 1), "ERR invalid first DB index"),
     integer(arg(call, 2), "ERR invalid second DB index"),
@@ -232,7 +232,7 @@ function cursorOf(text: string): string {
   return text.startsWith("-") ? "Infinity" : text;
 }
 
-function scan(call: RedisCall): Reply {
+function scan(call: RedisCall): RedisReply {
   const { keys } = call;
   const cursor = cursorOf(arg(call, 1));
   const { match, count, type } = scanOptions(call, 2);
@@ -247,7 +247,7 @@ function scan(call: RedisCall): Reply {
 }
 
 /** HSCAN, SSCAN and ZSCAN: small collections come whole, as Redis does with listpacks and intsets. */
-export function scanWithin(call: RedisCall, all: readonly (readonly [string, ...string[]])[]): Reply {
+export function scanWithin(call: RedisCall, all: readonly (readonly [string, ...string[]])[]): RedisReply {
   const cursor = cursorOf(arg(call, 2));
   if (all.length === 0) return array([bulk("0"), array([])]);
   const { match, count, withValues } = scanOptions(call, 3);
@@ -282,7 +282,7 @@ function encodingOf(value: RedisValue, packs: boolean): string {
 const NO_FREQUENCY =
   "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.";
 
-function object(call: RedisCall): Reply {
+function object(call: RedisCall): RedisReply {
   const what = lower(arg(call, 1));
   const value = call.keys.peek(arg(call, 2));
   if (value === null) return NIL;
@@ -292,7 +292,7 @@ function object(call: RedisCall): Reply {
 }
 
 function flush(all: boolean) {
-  return ({ keys, args }: RedisCall): Reply => {
+  return ({ keys, args }: RedisCall): RedisReply => {
     const mode = args[1] === undefined ? "sync" : lower(args[1]);
     if (args.length > 2 || (mode !== "sync" && mode !== "async")) throw new RedisCommandError(SYNTAX);
     keys.flush(all);
@@ -301,7 +301,7 @@ function flush(all: boolean) {
   };
 }
 
-function randomKey({ keys, rng }: RedisCall): Reply {
+function randomKey({ keys, rng }: RedisCall): RedisReply {
   const names = keys.visibleKeys();
   return names.length === 0 ? NIL : bulk(names[rng.below(names.length)]);
 }

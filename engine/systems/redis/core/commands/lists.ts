@@ -1,6 +1,6 @@
 /** List commands. The blocking ones are in `blocking.ts`. */
-import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import type { Keyspace } from "../keyspace.ts";
 import { int64, INT64_MAX, INT64_MIN, integer } from "../numbers.ts";
 import {
@@ -15,7 +15,7 @@ import {
   OK,
   OUT_OF_RANGE,
   RedisCommandError,
-  type Reply,
+  type RedisReply,
   SYNTAX,
 } from "../reply.ts";
 import { isSmallList } from "../values.ts";
@@ -23,7 +23,7 @@ import { isSmallList } from "../values.ts";
 export type End = "left" | "right";
 
 function push(end: End, onlyExisting: boolean) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys } = call;
     const key = arg(call, 1);
     if (keys.peekAs(key, "list") === null && onlyExisting) return int(0);
@@ -47,7 +47,7 @@ export function popOne(keys: Keyspace, key: string, end: End): string | null {
   return value;
 }
 
-function mpop(call: RedisCall): Reply {
+function mpop(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
   if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");
@@ -74,7 +74,7 @@ function mpop(call: RedisCall): Reply {
 }
 
 function pop(end: End) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys, args } = call;
     const key = arg(call, 1);
     if (args.length === 2) {
@@ -106,13 +106,13 @@ export function span(start: number, stop: number, length: number): readonly [num
   return from > to || from >= length ? [0, 0] : [from, to + 1];
 }
 
-function lrange(call: RedisCall): Reply {
+function lrange(call: RedisCall): RedisReply {
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
   const all = items(call);
   return bulks(all.slice(...span(start, stop, all.length)));
 }
 
-function ltrim(call: RedisCall): Reply {
+function ltrim(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
@@ -132,7 +132,7 @@ function negatable(text: string, isChecked: boolean): number {
   return integer(text);
 }
 
-function lrem(call: RedisCall): Reply {
+function lrem(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 3)];
   const count = negatable(arg(call, 2), keys.rules.removalCountChecked);
@@ -147,7 +147,7 @@ function lrem(call: RedisCall): Reply {
   return int(doomed.size);
 }
 
-function lset(call: RedisCall): Reply {
+function lset(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const found = keys.peekAs(key, "list");
@@ -161,7 +161,7 @@ function lset(call: RedisCall): Reply {
   return OK;
 }
 
-function linsert(call: RedisCall): Reply {
+function linsert(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const where = lower(arg(call, 2));
@@ -176,7 +176,7 @@ function linsert(call: RedisCall): Reply {
   return int(list.length);
 }
 
-function lpos(call: RedisCall): Reply {
+function lpos(call: RedisCall): RedisReply {
   const { args } = call;
   let rank = 1;
   let count: number | null = null;
@@ -229,7 +229,7 @@ export function moveOne(keys: Keyspace, from: string, to: string, take: End, put
   return value;
 }
 
-function lmove(call: RedisCall): Reply {
+function lmove(call: RedisCall): RedisReply {
   const [take, put] = [endOf(arg(call, 3)), endOf(arg(call, 4))];
   return bulk(moveOne(call.keys, arg(call, 1), arg(call, 2), take, put));
 }

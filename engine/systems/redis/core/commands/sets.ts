@@ -1,8 +1,8 @@
 /** Sets. One of integers only is answered in their order, as Redis's intset is; others in order of insertion. */
-import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
-import { integer, toInt64 } from "../numbers.ts";
-import { bulk, bulks, int, NIL, RedisCommandError, type Reply, SYNTAX } from "../reply.ts";
 import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
+import { integer, toInt64 } from "../numbers.ts";
+import { bulk, bulks, int, NIL, RedisCommandError, type RedisReply, SYNTAX } from "../reply.ts";
 import { drawn } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
 
@@ -20,7 +20,7 @@ function inOrder(members: Iterable<string>): string[] {
   return (numbers as bigint[]).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).map(String);
 }
 
-function sadd(call: RedisCall): Reply {
+function sadd(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const set = keys.edit(key, "set").members;
@@ -41,7 +41,7 @@ function removeFrom({ keys }: RedisCall, key: string, members: readonly string[]
   return removed;
 }
 
-function smove(call: RedisCall): Reply {
+function smove(call: RedisCall): RedisReply {
   const { keys } = call;
   const [from, to, member] = [arg(call, 1), arg(call, 2), arg(call, 3)];
   keys.peek(from);
@@ -60,7 +60,7 @@ function smove(call: RedisCall): Reply {
   return int(1);
 }
 
-function spop(call: RedisCall): Reply {
+function spop(call: RedisCall): RedisReply {
   const key = arg(call, 1);
   if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2), "ERR value is out of range, must be positive") : 1;
@@ -73,7 +73,7 @@ function spop(call: RedisCall): Reply {
   return call.args.length === 3 ? bulks(taken) : bulk(taken[0]);
 }
 
-function srandmember(call: RedisCall): Reply {
+function srandmember(call: RedisCall): RedisReply {
   if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2)) : null;
   const all = inOrder(membersOf(call, arg(call, 1)));
@@ -90,11 +90,12 @@ const difference: Combine = ([first, ...rest]) =>
   [...(first ?? [])].filter((member) => rest.every((set) => !set.has(member)));
 
 function combined(combine: Combine) {
-  return (call: RedisCall): Reply => bulks(inOrder(combine(call.args.slice(1).map((key) => membersOf(call, key)))));
+  return (call: RedisCall): RedisReply =>
+    bulks(inOrder(combine(call.args.slice(1).map((key) => membersOf(call, key)))));
 }
 
 function stored(combine: Combine, event: string) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys, args } = call;
     const key = arg(call, 1);
     const members = combine(args.slice(2).map((name) => membersOf(call, name)));
@@ -111,7 +112,7 @@ function stored(combine: Combine, event: string) {
   };
 }
 
-function sintercard(call: RedisCall): Reply {
+function sintercard(call: RedisCall): RedisReply {
   const { args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
   if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");

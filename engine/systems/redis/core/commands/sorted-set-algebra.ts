@@ -1,8 +1,8 @@
 /** Unions, intersections and differences of sorted sets (plain sets count with a score of 1), answered or stored. */
-import { arg, type RedisCall, command, type RedisCommandSpec } from "../call.ts";
 import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { double, integer } from "../numbers.ts";
-import { int, RedisCommandError, type Reply, SYNTAX, WRONG_TYPE } from "../reply.ts";
+import { int, RedisCommandError, type RedisReply, SYNTAX, WRONG_TYPE } from "../reply.ts";
 import { answer, ordered, type ScoredMember } from "./sorted-sets.ts";
 import { store } from "./store.ts";
 
@@ -78,18 +78,18 @@ function combined(kind: Kind, { sources, weights, aggregate }: Asked): ScoredMem
 }
 
 function answered(kind: Kind) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const wanted = asked(call, 1, kind, false);
     return answer(call, ordered(combined(kind, wanted)), wanted.withScores);
   };
 }
 
 function stored(kind: Kind) {
-  return (call: RedisCall): Reply =>
+  return (call: RedisCall): RedisReply =>
     store(call, arg(call, 1), combined(kind, asked(call, 2, kind, true)), `z${kind}store`);
 }
 
-function intercard(call: RedisCall): Reply {
+function intercard(call: RedisCall): RedisReply {
   const { args } = call;
   const count = integer(arg(call, 1));
   if (count <= 0) throw new RedisCommandError("ERR at least 1 input key is needed for 'zintercard' command");

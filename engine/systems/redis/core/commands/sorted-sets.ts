@@ -1,6 +1,6 @@
 /** Sorted set commands. Fair locks use sorted sets as queues, and semaphores to count their holders. */
-import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
 import { compareBytes, lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec, since } from "../call.ts";
 import { double, formatDouble, integer, toDouble } from "../numbers.ts";
 import {
   array,
@@ -11,7 +11,7 @@ import {
   NIL,
   NIL_ARRAY,
   RedisCommandError,
-  type Reply,
+  type RedisReply,
   SYNTAX,
   wrongArity,
 } from "../reply.ts";
@@ -38,11 +38,11 @@ export function ordered(found: readonly ScoredMember[]): ScoredMember[] {
   return found.toSorted(([a, x], [b, y]) => (x === y ? compareBytes(a, b) : x < y ? -1 : 1));
 }
 
-export function answer({ keys }: WithKeys, found: readonly ScoredMember[], withScores: boolean): Reply {
+export function answer({ keys }: WithKeys, found: readonly ScoredMember[], withScores: boolean): RedisReply {
   return bulks(found.flatMap(([member, score]) => (withScores ? [member, formatDouble(score, keys.rules)] : [member])));
 }
 
-function zadd(call: RedisCall): Reply {
+function zadd(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const words = new Set<string>();
@@ -72,7 +72,7 @@ function addRows(
   wanted: readonly ScoredMember[],
   words: ReadonlySet<string>,
   before: ReadonlyMap<string, number> | undefined,
-): Reply {
+): RedisReply {
   const changes = new Map<string, number>();
   let [added, updated] = [0, 0];
   let result: number | null = null;
@@ -97,7 +97,7 @@ function addRows(
   return int(words.has("ch") ? added + updated : added);
 }
 
-function zincrby(call: RedisCall): Reply {
+function zincrby(call: RedisCall): RedisReply {
   const key = arg(call, 1);
   const by = double(arg(call, 2));
   return addRows(call, key, [[arg(call, 3), by]], new Set(["incr"]), call.keys.peekAs(key, "zset")?.scores);
@@ -215,13 +215,13 @@ function found(call: RedisCall, at: number, options: RangeOptions): readonly Sco
 }
 
 function range(fixed: Partial<RangeOptions>) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const options = rangeOptions(call, 4, fixed);
     return answer(call, found(call, 1, options), options.withScores);
   };
 }
 
-function rangestore(call: RedisCall): Reply {
+function rangestore(call: RedisCall): RedisReply {
   const options = rangeOptions(call, 5, { withScores: false }, false);
   return store(call, arg(call, 1), found(call, 2, options), "zrangestore");
 }
@@ -230,7 +230,7 @@ function removeRange(
   event: string,
   choose: (call: RedisCall) => (all: readonly ScoredMember[]) => readonly ScoredMember[],
 ) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const chosen = choose(call);
     const doomed = chosen(rows(call, arg(call, 1))).map(([member]) => member);
     return int(remove(call, arg(call, 1), doomed, event));
@@ -238,7 +238,7 @@ function removeRange(
 }
 
 function rank(reverse: boolean) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     if (call.args.length > 4) throw new RedisCommandError(wrongArity(lower(arg(call, 0))));
     const withScore = call.args.length === 4;
     if (withScore && lower(arg(call, 3)) !== "withscore") throw new RedisCommandError(SYNTAX);
@@ -251,7 +251,7 @@ function rank(reverse: boolean) {
 }
 
 function pop(most: boolean) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
     const count = call.args.length === 3 ? integer(arg(call, 2), "ERR value is out of range, must be positive") : 1;
     if (count < 0) throw new RedisCommandError("ERR value is out of range, must be positive");
@@ -278,7 +278,7 @@ export function popOneOf(call: WithKeys, key: string, most: boolean): ScoredMemb
   return row;
 }
 
-function mpop(call: RedisCall): Reply {
+function mpop(call: RedisCall): RedisReply {
   const { args } = call;
   const count = integer(arg(call, 1), "ERR numkeys should be greater than 0");
   if (count <= 0) throw new RedisCommandError("ERR numkeys should be greater than 0");
@@ -318,7 +318,7 @@ export function popCount(call: RedisCall, from: number): number {
   return count;
 }
 
-function randmember(call: RedisCall): Reply {
+function randmember(call: RedisCall): RedisReply {
   const { args } = call;
   const withScores = args.length === 4 && lower(arg(call, 3)) === "withscores";
   const count = args.length > 2 ? integer(arg(call, 2)) : null;
@@ -335,7 +335,7 @@ function scannedScore(call: RedisCall, value: number): string {
     : formatDouble(value, call.keys.rules);
 }
 
-function score(call: RedisCall, member: string): Reply {
+function score(call: RedisCall, member: string): RedisReply {
   const found = call.keys.readAs(arg(call, 1), "zset")?.scores.get(member);
   return found === undefined ? NIL : bulk(formatDouble(found, call.keys.rules));
 }

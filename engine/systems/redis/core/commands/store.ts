@@ -1,6 +1,6 @@
 /** The shared last step of the commands that store a sorted set. */
 import type { RedisCall } from "../call.ts";
-import { int, type Reply } from "../reply.ts";
+import { int, type RedisReply } from "../reply.ts";
 
 /** Replaces the key with the given members, or deletes it if there are none. */
 export function store(
@@ -8,7 +8,7 @@ export function store(
   key: string,
   found: readonly (readonly [member: string, score: number])[],
   event: string,
-): Reply {
+): RedisReply {
   if (found.length === 0) {
     if (keys.drop(key)) {
       keys.dirty += 1;

@@ -1,7 +1,8 @@
 /** Strings and counters. */
-import { arg, type RedisCall, command, type RedisCommandSpec, since } from "../call.ts";
+import { lower } from "../bytes.ts";
+import { arg, command, type RedisCall, type RedisCommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
-import { INT64_MAX, INT64_MIN, int64, integer } from "../numbers.ts";
+import { int64, INT64_MAX, INT64_MIN, integer } from "../numbers.ts";
 import {
   bulk,
   bulks,
@@ -11,13 +12,12 @@ import {
   NOT_AN_INTEGER,
   OK,
   RedisCommandError,
-  type Reply,
+  type RedisReply,
   SYNTAX,
   wrongArity,
 } from "../reply.ts";
-import { lower } from "../bytes.ts";
+import { CONDITIONS, holds, type ValueCondition } from "./conditions.ts";
 import { readTime, type TimeUnit } from "./time.ts";
-import { type ValueCondition, CONDITIONS, holds } from "./conditions.ts";
 
 const STRING_MAX = 512 * 1_024 * 1_024;
 const TOO_LONG = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
@@ -71,7 +71,7 @@ function text(call: RedisCall, key: string): string | null {
   return call.keys.readAs(key, "string")?.text ?? null;
 }
 
-function set(call: RedisCall): Reply {
+function set(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const [, key = "", value = ""] = args;
   const options = readOptions(
@@ -101,7 +101,7 @@ function set(call: RedisCall): Reply {
 }
 
 function setWithTime(unit: TimeUnit) {
-  return (call: RedisCall): Reply => {
+  return (call: RedisCall): RedisReply => {
     const { keys } = call;
     const [key, value] = [arg(call, 1), arg(call, 3)];
     const at = readTime(arg(call, 2), unit, keys.now, lower(arg(call, 0)));
@@ -114,7 +114,7 @@ function setWithTime(unit: TimeUnit) {
   };
 }
 
-function setnx(call: RedisCall): Reply {
+function setnx(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peek(key) !== null) return int(0);
@@ -124,7 +124,7 @@ function setnx(call: RedisCall): Reply {
   return int(1);
 }
 
-function getset(call: RedisCall): Reply {
+function getset(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 2)];
   const old = bulk(text(call, key));
@@ -135,7 +135,7 @@ function getset(call: RedisCall): Reply {
   return old;
 }
 
-function getdel(call: RedisCall): Reply {
+function getdel(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const old = text(call, key);
@@ -147,7 +147,7 @@ function getdel(call: RedisCall): Reply {
   return bulk(old);
 }
 
-function getex(call: RedisCall): Reply {
+function getex(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const key = arg(call, 1);
   const { time, persist } = readOptions(args.slice(2), ["persist", "ex", "px", "exat", "pxat"]);
@@ -170,7 +170,7 @@ function getex(call: RedisCall): Reply {
   return bulk(old);
 }
 
-function mget({ keys, args }: RedisCall): Reply {
+function mget({ keys, args }: RedisCall): RedisReply {
   return bulks(
     args.slice(1).map((key) => {
       const value = keys.read(key);
@@ -186,7 +186,7 @@ function pairs(args: readonly string[]): (readonly [string, string])[] {
   return out;
 }
 
-function mset({ keys, args }: RedisCall): Reply {
+function mset({ keys, args }: RedisCall): RedisReply {
   for (const [key, value] of pairs(args)) {
     keys.replace(key, { type: "string", text: value });
     keys.dirty += 1;
@@ -195,13 +195,13 @@ function mset({ keys, args }: RedisCall): Reply {
   return OK;
 }
 
-function msetnx(call: RedisCall): Reply {
+function msetnx(call: RedisCall): RedisReply {
   if (pairs(call.args).some(([key]) => call.keys.peek(key) !== null)) return int(0);
   mset(call);
   return int(1);
 }
 
-function msetex(call: RedisCall): Reply {
+function msetex(call: RedisCall): RedisReply {
   const { keys, args } = call;
   const count = integer(arg(call, 1), BAD_COUNT);
   if (count < 1 || count >= 2 ** 31) throw new RedisCommandError(BAD_COUNT);
@@ -223,7 +223,7 @@ function msetex(call: RedisCall): Reply {
   return int(1);
 }
 
-function append(call: RedisCall): Reply {
+function append(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, more] = [arg(call, 1), arg(call, 2)];
   const joined = (keys.peekAs(key, "string")?.text ?? "") + more;
@@ -234,7 +234,7 @@ function append(call: RedisCall): Reply {
   return int(joined.length);
 }
 
-function setrange(call: RedisCall): Reply {
+function setrange(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, part] = [arg(call, 1), arg(call, 3)];
   const offset = integer(arg(call, 2));
@@ -249,7 +249,7 @@ function setrange(call: RedisCall): Reply {
   return int(next.length);
 }
 
-function getrange(call: RedisCall): Reply {
+function getrange(call: RedisCall): RedisReply {
   let [start, end] = [integer(arg(call, 2)), integer(arg(call, 3))];
   const value = text(call, arg(call, 1)) ?? "";
   if (start < 0 && end < 0 && start > end) return bulk("");
@@ -259,7 +259,7 @@ function getrange(call: RedisCall): Reply {
   return bulk(start > end ? "" : value.slice(start, end + 1));
 }
 
-function incrementBy(call: RedisCall, by: bigint): Reply {
+function incrementBy(call: RedisCall, by: bigint): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   const old = int64(keys.peekAs(key, "string")?.text ?? "0");
@@ -271,13 +271,13 @@ function incrementBy(call: RedisCall, by: bigint): Reply {
   return int(next);
 }
 
-function decrby(call: RedisCall): Reply {
+function decrby(call: RedisCall): RedisReply {
   const by = int64(arg(call, 2));
   if (by === INT64_MIN) throw new RedisCommandError("ERR decrement would overflow");
   return incrementBy(call, -by);
 }
 
-function incrbyfloat(call: RedisCall): Reply {
+function incrbyfloat(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, by] = [arg(call, 1), arg(call, 2)];
   const old = keys.peekAs(key, "string")?.text ?? "0";

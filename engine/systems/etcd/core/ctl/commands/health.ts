@@ -6,10 +6,10 @@ import type { Micros } from "../../../../../base/units.ts";
 import { errorName } from "../../api/errors.ts";
 import type { AlarmResponse } from "../../api/messages.ts";
 import type { EtcdTicket } from "../../client/channel.ts";
-import { command, type Ctl, errorText, EXIT } from "../ctl.ts";
-import type { EndpointHealth } from "../format/shown.ts";
 import { durationText } from "../../go/duration.ts";
-import { askList, clientUrls, type CallResult, logIn, noList, refusalOf } from "./endpoints.ts";
+import { command, type Ctl, errorText, EXIT } from "../ctl.ts";
+import type { EndpointHealth } from "../format/printable.ts";
+import { askList, type CallResult, clientUrls, logIn, noList, refusalOf } from "./endpoints.ts";
 
 interface Probe {
   readonly endpoint: string;

@@ -1,12 +1,12 @@
 /** `-w fields`: a line a field, strings quoted as Go's `%q` does. */
 import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
+import type { LeaseId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
 import { quote, quoteBytes } from "../../go/quote.ts";
-import { PANIC, type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
-import type { LeaseId } from "../../api/ids.ts";
 import { when } from "../rules.ts";
 import { hexId, lease16 } from "./ids.ts";
+import { PANIC, type Printable, type Rendered, type Style, text, UNSUPPORTED } from "./printable.ts";
 
 export function fields(shown: Printable, style: Style): Rendered {
   const lines = linesOf(shown, style);

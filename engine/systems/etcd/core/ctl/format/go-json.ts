@@ -3,7 +3,7 @@
  * are zero left out, bytes in base64, enums and 64-bit integers as numbers. (pkg.go.dev/encoding/json)
  */
 import type { Bytes } from "../../api/bytes.ts";
-import { type Descriptor, type Field, protoName, zeroOf } from "../../api/proto.ts";
+import { type Descriptor, type ProtoField, protoName, zeroOf } from "../../api/proto.ts";
 
 export function goJson<T>(of: Descriptor<T>, value: T): string {
   return `{${members(of, value).join(",")}}`;
@@ -20,16 +20,16 @@ export function members<T>(of: Descriptor<T>, value: T): readonly string[] {
     .map(([key, f]) => `${jsonString(protoName(key, f))}:${member(f, from[key])}`);
 }
 
-function isEmpty(f: Field, value: unknown): boolean {
+function isEmpty(f: ProtoField, value: unknown): boolean {
   return f.repeated ? (value as readonly unknown[]).length === 0 : value === zeroOf(f);
 }
 
-function member(f: Field, value: unknown): string {
+function member(f: ProtoField, value: unknown): string {
   if (!f.repeated) return scalar(f, value);
   return `[${(value as readonly unknown[]).map((one) => scalar(f, one)).join(",")}]`;
 }
 
-function scalar(f: Field, value: unknown): string {
+function scalar(f: ProtoField, value: unknown): string {
   switch (f.kind) {
     case "bytes":
       return `"${base64(value as Bytes)}"`;

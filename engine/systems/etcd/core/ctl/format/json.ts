@@ -5,9 +5,9 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
 import { when } from "../rules.ts";
-import { hexId } from "./ids.ts";
 import { base64, goJson, jsonString, members } from "./go-json.ts";
-import { type Rendered, type Printable, type Style, text } from "./shown.ts";
+import { hexId } from "./ids.ts";
+import { type Printable, type Rendered, type Style, text } from "./printable.ts";
 
 export function json(shown: Printable, style: Style): Rendered {
   return text(fromText(`${jsonLine(shown, style)}\n`));

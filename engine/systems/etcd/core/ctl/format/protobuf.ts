@@ -6,7 +6,7 @@ import { unreachable } from "../../../../../base/assert.ts";
 import { fromArray } from "../../api/bytes.ts";
 import * as m from "../../api/messages.ts";
 import { type Descriptor, encode } from "../../api/proto.ts";
-import { PANIC, type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
+import { PANIC, type Printable, type Rendered, type Style, text, UNSUPPORTED } from "./printable.ts";
 
 export function protobuf(shown: Printable, { rules }: Style): Rendered {
   const bytes = <T>(of: Descriptor<T>, value: T) => text(fromArray(encode(of, value)));

@@ -2,8 +2,8 @@
 import { unreachable } from "../../../../../base/assert.ts";
 import { fields } from "./fields.ts";
 import { json } from "./json.ts";
+import { PANIC, type Printable, type Rendered, type Style } from "./printable.ts";
 import { protobuf } from "./protobuf.ts";
-import { PANIC, type Rendered, type Printable, type Style } from "./shown.ts";
 import { simple } from "./simple.ts";
 import { table } from "./table.ts";
 

@@ -2,7 +2,7 @@
 import type * as m from "../../api/messages.ts";
 import { type ToolRules, when } from "../rules.ts";
 import { hexId } from "./ids.ts";
-import type { EndpointHealth, Printable, SnapshotStatus } from "./shown.ts";
+import type { EndpointHealth, Printable, SnapshotStatus } from "./printable.ts";
 import { humanBytes } from "./size.ts";
 
 export interface TableRows {

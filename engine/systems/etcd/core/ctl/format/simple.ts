@@ -4,8 +4,8 @@ import { type Bytes, fromText, prefixEnd } from "../../api/bytes.ts";
 import type { MemberId } from "../../api/ids.ts";
 import type * as m from "../../api/messages.ts";
 import { hexId, lease16 } from "./ids.ts";
+import { type EndpointHealth, type Printable, type Rendered, type Style, text } from "./printable.ts";
 import { rowsOf } from "./rows.ts";
-import { type EndpointHealth, type Rendered, type Printable, type Style, text } from "./shown.ts";
 
 export function simple(shown: Printable, style: Style): Rendered {
   const joined = (of: Printable) =>

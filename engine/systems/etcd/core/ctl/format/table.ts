@@ -3,8 +3,8 @@
  * right. With lines; or with `+`, `-` and `|`, and a cell of more than thirty columns wrapped at its spaces.
  */
 import { fromText } from "../../api/bytes.ts";
-import { type TableRows, rowsOf } from "./rows.ts";
-import { type Rendered, type Printable, type Style, text, UNSUPPORTED } from "./shown.ts";
+import { type Printable, type Rendered, type Style, text, UNSUPPORTED } from "./printable.ts";
+import { rowsOf, type TableRows } from "./rows.ts";
 
 /** Beyond so many columns a cell is wrapped. */
 const WRAP = 30;

@@ -3,14 +3,14 @@ import { ByteWriter, crc32c } from "../../../../../base/bytes.ts";
 import { type ByteSequence, flatten } from "../../../../../base/spliced-bytes.ts";
 import { NO_CONF } from "../../../../../raft/configuration.ts";
 import type { NodeId } from "../../../../../raft/types.ts";
-import { Seen } from "../../../../../replica/seen.ts";
+import { Deduplicator } from "../../../../../replica/deduplicator.ts";
 import { encodeSnapshot, snapshotFileName } from "../../../../../replica/snapshot-file.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
 import { Wal } from "../../../../../wal/wal.ts";
 import { type Bytes, fromArray, fromText, toText } from "../../api/bytes.ts";
 import { type ClusterMember, memberIdOf } from "../../cluster/membership.ts";
 import { inPages } from "../../member/maintenance.ts";
-import type { Release } from "../../releases.ts";
+import type { EtcdRelease } from "../../releases.ts";
 import type { Files } from "../../shell/files.ts";
 import type { EtcdState } from "../../state.ts";
 import { stateOf } from "../snapshot-file.ts";
@@ -27,7 +27,7 @@ const BUMP_MAX = 1e13;
 export interface Restore {
   /** The backup. */
   readonly file: Bytes;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly name: string;
   /** `name=url` each. */
   readonly initialCluster: readonly string[];
@@ -55,7 +55,7 @@ export function writeRestored(files: Files, folder: string, restore: Restore): s
 }
 
 /** Null when the console has no such folder; a text when it is damaged. */
-export function readRestored(files: Files, folder: string, release: Release): DataDir | string | null {
+export function readRestored(files: Files, folder: string, release: EtcdRelease): DataDir | string | null {
   const [database, log] = [files.read(within(folder, DATABASE)), files.read(within(folder, LOG))];
   if (database === null || log === null) return null;
   const state = stateOf(database, release);
@@ -83,7 +83,7 @@ export function imageOf({ state, own }: DataDir): NonNullable<Launch["image"]> {
   const voters = state.membership.list().map(({ node }) => node);
   const last = { term: 1, index: voters.length };
   const out = new ByteWriter();
-  new Seen().snapshot(out);
+  new Deduplicator().snapshot(out);
   out.raw(state.snapshot());
   const data = out.take();
   const snapshot = encodeSnapshot({ last, conf: { ...NO_CONF, voters: voters.toSorted() }, data });

@@ -4,23 +4,23 @@
  */
 import type { ProcessId } from "../../../../../sim/command.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
-import type { Release } from "../../releases.ts";
+import type { EtcdRelease } from "../../releases.ts";
 import type { Variables } from "../../shell/expand.ts";
 import type { Files } from "../../shell/files.ts";
-import type { MessageParams, Rule, Said } from "../../shell/sentences.ts";
+import type { ConsoleMessage, MessageParams, Rule } from "../../shell/messages.ts";
 import { type DataDir, imageOf, machineAt, readRestored } from "./data-dir.ts";
 
 export interface StartContext {
   readonly files: Files;
   readonly env: Variables;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly machines: readonly ProcessId[];
 }
 
 export type Start =
   /** `folder`: of the console, which goes to the machine. */
   | { readonly launch: Launch; readonly folder: string | null }
-  | { readonly said: Said; readonly code: number }
+  | { readonly said: ConsoleMessage; readonly code: number }
   | { readonly printed: string };
 
 /** Accepted flags. Most have no effect, because a machine's addresses and the cluster's members are already known. */

@@ -3,13 +3,13 @@
  * command, as if from a second terminal, so a watch can stay open across a restore.
  */
 import type { ProcessId } from "../../../../../sim/command.ts";
-import type { Launched } from "../../../../../sim/launch.ts";
+import type { LaunchResult } from "../../../../../sim/launch.ts";
 import type { Out } from "../../../../../sim/process.ts";
 import type { Files } from "../../shell/files.ts";
-import type { Said } from "../../shell/sentences.ts";
+import type { ConsoleMessage } from "../../shell/messages.ts";
 import { isBackup } from "../snapshot-file.ts";
 import { handOver, waitingFolders } from "./data-dir.ts";
-import { startOf, type StartContext } from "./start.ts";
+import { type StartContext, startOf } from "./start.ts";
 
 /** The snapshots and restored directories available. Emitted when they change. */
 export interface BackupsEvent {
@@ -25,7 +25,7 @@ export interface StarterState {
 }
 
 interface Terminal {
-  readonly say: (said: Said) => void;
+  readonly say: (said: ConsoleMessage) => void;
   readonly print: (text: string, byShell: boolean) => void;
   /** The command that the shell waits for has ended. */
   readonly exit: (code: number) => void;
@@ -52,7 +52,7 @@ export class Starter {
     if (byShell) this.#terminal.exit("code" in start ? start.code : 0);
   }
 
-  answered(machine: ProcessId, launched: Launched, files: Files): void {
+  answered(machine: ProcessId, launched: LaunchResult, files: Files): void {
     const [first, ...asked] = this.state.asked;
     if (first === undefined) return;
     this.state = { ...this.state, asked };

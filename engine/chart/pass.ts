@@ -1,0 +1,112 @@
+/** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
+import type { Micros } from "../base/units.ts";
+import { isLock } from "../labs/catalog.ts";
+import { systemOf } from "../labs/systems.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import { RunExecution } from "../scenario/execution.ts";
+import { NO_LIMIT } from "../scenario/position.ts";
+import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import type { Recorded } from "../sim/command.ts";
+import type { TraceEvent } from "../sim/events.ts";
+import { CLUSTER_SYSTEMS } from "../systems/all/running.ts";
+import type { ClusterSystem } from "../systems/contract/system.ts";
+import type { Note } from "../trace/view.ts";
+import { Bands } from "./bands.ts";
+import { type Chart, type ChartBand, type ChartInterval, covers, isFault, OPEN } from "./chart.ts";
+import { DetailBuilder } from "./detail.ts";
+import { Grants } from "./grants.ts";
+import { LaneIndex } from "./lanes.ts";
+
+/** The fold keeps only its latest notes, holds and writes, so it is read often enough that none is dropped. */
+const FOLD_EVERY = 80;
+
+export class ChartPass {
+  /** The detail window. It is closed when the event limit is reached. */
+  detailed: ChartInterval;
+  readonly live: RunExecution;
+  readonly #maxEvents: number;
+  readonly #lanes: LaneIndex;
+  readonly #detail: DetailBuilder;
+  readonly #bands: Bands;
+  readonly #grants: Grants;
+  readonly #notes: Note[] = [];
+  readonly #commands: number[] = [];
+  /** Null in a lab, which supplies its own locks and client names. */
+  readonly #system: ClusterSystem | null;
+  readonly #isJudged: boolean;
+  #unfolded = 0;
+
+  /** @param maxEvents the maximum number of events kept in detail, starting at time `from` */
+  constructor(spec: RunSpec, from: Micros, maxEvents: number) {
+    const { lab, system = "register" } = spec.config;
+    const { clients, describe } = ALL_SYSTEMS.parts(spec.config, null);
+    this.detailed = { from, to: OPEN };
+    this.#maxEvents = maxEvents;
+    this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
+    this.#isJudged = lab !== undefined && isLock(lab.system);
+    this.#lanes = new LaneIndex(ALL_SYSTEMS.world(spec).processes, lab === undefined ? null : clients);
+    this.#detail = new DetailBuilder(this.#lanes, describe);
+    this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
+    this.#grants = new Grants(this.#lanes);
+    this.live = new RunExecution(spec, null, ALL_SYSTEMS);
+    this.live.listener = (traced) => this.#add(traced);
+  }
+
+  /** @returns true if the pass reached `until`, and false if `stops` interrupted it */
+  run(commands: readonly Recorded[], until: Micros, stops: () => boolean): boolean {
+    const limit = { n: NO_LIMIT, at: until, commands: NO_LIMIT };
+    while (this.live.replayOne(commands, limit)) {
+      if (this.#unfolded < FOLD_EVERY) continue;
+      this.#fold();
+      if (stops()) return false;
+    }
+    this.live.idleUntil(until);
+    this.#fold();
+    return true;
+  }
+
+  chart(): Chart {
+    const { all, writes, overlaps, unjudged } = this.#grants;
+    const isUnjudged = ({ kind, began }: ChartBand): boolean =>
+      kind === "believes" && (!this.#isJudged || unjudged.has(began));
+    return {
+      ...this.#detail.tables(),
+      endsAt: this.live.world.now,
+      violation: this.live.checks.violation,
+      detail: this.detailed,
+      lanes: this.#lanes.all,
+      bands: this.#bands.all.map((band) => (isUnjudged(band) ? { ...band, unjudged: true } : band)),
+      cuts: [...this.#bands.cuts],
+      notes: [...this.#notes],
+      commands: [...this.#commands],
+      grants: all,
+      writes: [...writes],
+      overlaps,
+    };
+  }
+
+  #add(traced: TraceEvent): void {
+    const { at, event, process } = traced;
+    const lane = this.#lanes.of(process);
+    this.#unfolded += 1;
+    if (event.type === "command") this.#commands.push(traced.id);
+    if (event.type === "sent" || event.type === "spawned") this.#lanes.use(lane);
+    const name = this.#system?.nameIn?.(event);
+    if (name) this.#lanes.use(lane, name);
+    this.#bands.add(traced, lane);
+    const lease = this.#system?.leaseIn?.(event);
+    if (lease) this.#grants.addLease(traced, lease);
+    if (!covers(this.detailed, at)) return;
+    this.#detail.add(traced, lane);
+    if (this.#detail.size === this.#maxEvents) this.detailed = { ...this.detailed, to: at + 1 };
+  }
+
+  #fold(): void {
+    const { fold, world } = this.live;
+    fold.settle(world.now, world.n, null);
+    const { notes = [], parts } = fold.delta();
+    for (const note of notes) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
+    if (parts?.lab !== undefined) this.#grants.addLab(parts.lab.fields);
+    this.#unfolded = 0;
+  }
+}

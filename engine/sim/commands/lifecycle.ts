@@ -1,0 +1,73 @@
+/** Process lifecycle commands: crash, restart, pause, resume, and adding or removing a machine. */
+import { isDown } from "../sim-process.ts";
+import { known, machine, member, unless, up } from "./checks.ts";
+import type { Handlers } from "./entry.ts";
+
+declare module "../command.ts" {
+  interface Commands {
+    crash: { process: ProcessId };
+    restart: { process: ProcessId };
+    pause: { process: ProcessId };
+    resume: { process: ProcessId };
+    /** Starts a new machine with an empty disk. It joins the cluster only through a membership change. */
+    spawn: { process: ProcessId };
+    /** Removes a machine and its disk. */
+    retire: { process: ProcessId };
+    /**
+     * The process threw or hung, as reported by its worker or the watchdog. Recorded because it depends on real time.
+     */
+    panic: { process: ProcessId; message: string; stack: string };
+  }
+}
+
+export const LIFECYCLE = {
+  crash: {
+    check: ({ process }, world) => up(process, world),
+    carryOut({ process }, { core, machines }) {
+      const cell = core.cell(process);
+      core.emit(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
+    },
+    combine: (active, process) => active[0] ?? { type: "restart", process },
+    notes: { crashed: "harm" },
+  },
+  restart: {
+    check: ({ process }, world) =>
+      known(process, world) ?? unless(isDown(world.core.cell(process).state), { rule: "already-running", process }),
+    carryOut: ({ process }, { core, machines }) => machines.restart(core.cell(process)),
+  },
+  pause: {
+    check: ({ process }, world) =>
+      up(process, world) ?? unless(world.core.cell(process).state !== "paused", { rule: "already-paused", process }),
+    carryOut({ process }, { core }) {
+      const cell = core.cell(process);
+      cell.state = "paused";
+      cell.clock.pause(core.now);
+      core.emit(cell, { type: "paused" });
+    },
+    combine: (active, process) => active[0] ?? { type: "resume", process },
+    notes: { paused: "harm" },
+  },
+  resume: {
+    check: ({ process }, world) =>
+      known(process, world) ?? unless(world.core.cell(process).state === "paused", { rule: "not-paused", process }),
+    carryOut: ({ process }, { core, machines }) => machines.resume(core.cell(process)),
+    notes: { resumed: "fault" },
+  },
+  spawn: {
+    check: ({ process }, world) =>
+      machine(process, world) ??
+      unless(world.core.cell(process).state === "absent", { rule: "already-present", process }),
+    carryOut: ({ process }, { core, machines }) => machines.spawn(core.cell(process)),
+    notes: { spawned: "fault" },
+  },
+  retire: {
+    check: ({ process }, world) => member(process, world),
+    carryOut: ({ process }, { core, machines }) => machines.retire(core.cell(process)),
+    notes: { retired: "harm" },
+  },
+  panic: {
+    check: ({ process }, world) => up(process, world),
+    carryOut: (command, { core, machines }) => machines.panic(core.cell(command.process), command),
+    notes: { panicked: "harm" },
+  },
+} as const satisfies Partial<Handlers>;

@@ -1,0 +1,94 @@
+/** Schemas, fuzz generators and UI strings for process lifecycle commands. */
+import type { Command } from "../../command.ts";
+import { isDown } from "../../sim-process.ts";
+import type { MetadataTable } from "../entry.ts";
+import { allMembers, pick, type RandomFault, type RandomFaultContext, someMember } from "../random-fault.ts";
+import { processId, text } from "../ranges.ts";
+
+export const LIFECYCLE_METADATA = {
+  crash: {
+    range: { process: processId() },
+    phrases: { "crash MEMBER | kill MEMBER | kill -9 MEMBER | stop MEMBER | take down MEMBER": { type: "crash" } },
+    storms: {
+      crash: { weight: 4, always: true, commands: (fuzz) => [{ type: "crash", process: someMember(fuzz) }] },
+    },
+    calm: (fuzz) => [...allMembers(fuzz), ...fuzz.clients].map((process) => ({ type: "restart", process })),
+    words: {
+      "command.crash": ["Crash", "宕机"],
+      "note.crashed": [
+        "{process} crashed: its memory is lost, its disk survives.",
+        "{process} 宕机：内存全部丢失，只剩磁盘。",
+      ],
+      "fault.crashed": ["crashed", "已宕机"],
+    },
+  },
+  restart: {
+    range: { process: processId() },
+    phrases: { "restart MEMBER | reboot MEMBER | start MEMBER | bring back MEMBER": { type: "restart" } },
+    storms: { restart: { weight: 6, clusterOnly: true, always: true, commands: restartSome } },
+    words: { "command.restart": ["Restart", "重启"] },
+  },
+  pause: {
+    range: { process: processId() },
+    phrases: { "pause MEMBER | freeze MEMBER | suspend MEMBER | hang MEMBER": { type: "pause" } },
+    storms: { pause: { weight: 3, commands: (fuzz) => [{ type: "pause", process: someMember(fuzz) }] } },
+    calm: (fuzz) => allMembers(fuzz).map((process) => ({ type: "resume", process })),
+    words: {
+      "command.pause": ["Pause", "停顿"],
+      "note.paused": [
+        "{process} is paused: it processes no messages or timers.",
+        "{process} 停顿：不处理任何消息和计时器。",
+      ],
+      "fault.paused": ["paused", "已停顿"],
+    },
+  },
+  resume: {
+    range: { process: processId() },
+    phrases: { "resume MEMBER | unpause MEMBER | unfreeze MEMBER": { type: "resume" } },
+    storms: {
+      resume: {
+        weight: 4,
+        clusterOnly: true,
+        always: true,
+        commands: (fuzz) => [{ type: "resume", process: someMember(fuzz) }],
+      },
+    },
+    words: {
+      "command.resume": ["Resume", "继续运行"],
+      "note.resumed": ["{process} resumes.", "{process} 继续运行。"],
+      "fault.resumed": ["resumed", "继续"],
+    },
+  },
+  spawn: {
+    range: { process: processId() },
+    storms: "it is generated as part of a membership change",
+    words: {
+      "command.spawn": ["Start the machine", "启动机器"],
+      "note.spawned": ["The machine {process} is started.", "机器 {process} 启动。"],
+      "fault.spawned": ["started", "启动"],
+    },
+  },
+  retire: {
+    range: { process: processId() },
+    storms: "the recovery phase could not restore its disk",
+    words: {
+      "command.retire": ["Remove the machine", "移走这台机器"],
+      "note.retired": ["The machine {process} is removed, with its disk.", "机器 {process} 连同磁盘被移走。"],
+      "fault.retired": ["removed", "移走"],
+    },
+  },
+  panic: {
+    range: { process: processId(), message: text(1_000), stack: text(20_000) },
+    storms: "the fuzzer looks for panics and does not inject them",
+    words: {
+      "command.panic": ["Kill a hung process", "终止无响应的进程"],
+      "note.panicked": ["{process} panicked: {message}", "{process} 异常终止：{message}"],
+      "fault.panicked": ["panicked", "异常终止"],
+    },
+  },
+} as const satisfies Partial<MetadataTable>;
+
+function restartSome({ rng, members, clients }: RandomFault, world: RandomFaultContext): readonly Command[] {
+  const down = [...members, ...clients].filter((id) => isDown(world.stateOf(id)));
+  return down.length === 0 ? [] : [{ type: "restart", process: pick(rng, down) }];
+}

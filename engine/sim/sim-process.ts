@@ -1,0 +1,131 @@
+/** The simulator's record for each process (`SimProcess`) and for each queued event (`Pending`). */
+import { assert } from "../base/assert.ts";
+import type { Rng, RngState } from "../base/rng.ts";
+import type { Micros } from "../base/units.ts";
+import type { ClockState, ProcessClock } from "./clock.ts";
+import type { DiskQuality, ProcessId } from "./command.ts";
+import type { Disk, DiskState } from "./disk.ts";
+import type { NetworkLink } from "./network.ts";
+import type { Out, ProcessInput, ProcessSpec } from "./process.ts";
+import type { TimerCauses, TimerCausesState } from "./timers.ts";
+
+export const NEVER = Number.POSITIVE_INFINITY;
+
+/**
+ * `running`: handles inputs. `paused`: inputs are buffered. `crashed`, `panicked`: only the disk is left. `booting`:
+ * about to run. `absent`: the machine has not been spawned, or was retired.
+ */
+export type LifecycleState = "absent" | "booting" | "running" | "paused" | "crashed" | "panicked";
+
+/** A cached destination process and the link that leads to it. */
+export interface PeerRoute {
+  readonly to: SimProcess;
+  readonly link: NetworkLink;
+}
+
+export interface SimProcess {
+  readonly id: ProcessId;
+  readonly spec: ProcessSpec;
+  readonly out: Out;
+  /** Routes by destination id, so that a send takes one lookup. */
+  readonly routes: Map<ProcessId, PeerRoute>;
+  state: LifecycleState;
+  incarnation: number;
+  clock: ProcessClock;
+  disk: Disk;
+  diskQuality: DiskQuality;
+  readonly diskRng: Rng;
+  /** When the last requested fsync completes. Fsyncs run one after another. */
+  syncEndsAt: Micros;
+  /** The requested wake-up, on the process's `awake` clock (see `Stamp`), or null. */
+  wakeAwake: Micros | null;
+  /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
+  wakeAt: Micros;
+  wakeQueuedAt: Micros;
+  timers: TimerCauses;
+  /** Inputs that arrived while the process was paused. */
+  waiting: Pending[];
+  /** Inputs for the current round. */
+  batch: Pending[];
+}
+
+export type PendingKind = "datagram" | "segment" | "wake" | "synced" | "boot" | "asked" | "thawed";
+
+/** A queued event. All kinds share one object shape, which keeps the queue fast. */
+export interface Pending {
+  readonly at: Micros;
+  readonly seq: number;
+  readonly kind: PendingKind;
+  /** The target process: the receiver of a message or the owner of a timer. */
+  readonly cell: SimProcess;
+  /** The incarnation of the target when the event was queued. Ignored for messages. */
+  readonly incarnation: number;
+  /** The sender of a message; null for other events. */
+  readonly from: SimProcess | null;
+  /** The message id, or the token of a sync. */
+  readonly id: number;
+  readonly body: unknown;
+  /** The id of the trace event that caused it. For a wake, it is filled in when the wake is due. */
+  cause: number;
+  /** The input passed to the process; null until the event is due. */
+  input: ProcessInput | null;
+  /** False once cancelled. A cancelled event stays in the queue and is skipped. */
+  live: boolean;
+}
+
+export interface PendingState extends Omit<Pending, "cell" | "from"> {
+  readonly cell: ProcessId;
+  readonly from: ProcessId | null;
+}
+
+export function savePending(event: Pending): PendingState {
+  return { ...event, cell: event.cell.id, from: event.from?.id ?? null };
+}
+
+/** Whether the machine exists but its process has died. */
+export function isDown(state: LifecycleState | null | undefined): state is "crashed" | "panicked" {
+  return state === "crashed" || state === "panicked";
+}
+
+export function isUp(cell: SimProcess): boolean {
+  return cell.state === "running" || cell.state === "paused";
+}
+
+export function earlier(a: Pending, b: Pending): number {
+  return a.at - b.at || a.seq - b.seq;
+}
+
+export interface SavedProcess {
+  readonly id: ProcessId;
+  readonly state: LifecycleState;
+  readonly incarnation: number;
+  readonly clock: ClockState;
+  readonly disk: DiskState;
+  readonly diskQuality: DiskQuality;
+  readonly diskRng: RngState;
+  readonly syncEndsAt: Micros;
+  readonly wakeAwake: Micros | null;
+  readonly wakeAt: Micros;
+  readonly wakeQueuedAt: Micros;
+  readonly timers: TimerCausesState;
+  readonly waiting: readonly PendingState[];
+}
+
+export function saveProcess(cell: SimProcess): SavedProcess {
+  assert(cell.batch.length === 0, "the simulator can be saved only between rounds");
+  return {
+    id: cell.id,
+    state: cell.state,
+    incarnation: cell.incarnation,
+    clock: cell.clock.state(),
+    disk: cell.disk.state(),
+    diskQuality: cell.diskQuality,
+    diskRng: cell.diskRng.state(),
+    syncEndsAt: cell.syncEndsAt,
+    wakeAwake: cell.wakeAwake,
+    wakeAt: cell.wakeAt,
+    wakeQueuedAt: cell.wakeQueuedAt,
+    timers: cell.timers.state(),
+    waiting: cell.waiting.map(savePending),
+  };
+}

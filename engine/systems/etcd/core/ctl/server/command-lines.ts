@@ -1,0 +1,51 @@
+/** Command lines for backup, restore, rejoining and filling the quota. The UI's buttons type them into the console. */
+import type { EtcdRelease } from "../../releases.ts";
+import { toolRulesOf } from "../rules.ts";
+
+/** etcd's guide suggests as much: more than a busy cluster writes in a week. */
+const BUMP = 1_000_000_000;
+/** More would take the page too long to fill. */
+export const FILLED_BYTES_MAX = 2_100_000;
+
+export function saveLine(machine: string): string {
+  return `snapshot save ${machine}.db --endpoints=${machine}:2379`;
+}
+
+export function restoresWithBump(release: EtcdRelease): boolean {
+  return toolRulesOf(release).etcdutl;
+}
+
+interface Restoring {
+  readonly file: string;
+  readonly folder: string;
+  readonly machine: string;
+  readonly bump: boolean;
+}
+
+/** For a cluster of one. */
+export function restoreLine(release: EtcdRelease, { file, folder, machine, bump }: Restoring): string {
+  const url = `http://${machine}:2380`;
+  return [
+    `${toolRulesOf(release).etcdutl ? "etcdutl" : "etcdctl"} snapshot restore ${word(file)} --data-dir=${word(folder)}`,
+    `--name=${machine} --initial-cluster=${machine}=${url} --initial-advertise-peer-urls=${url}`,
+    ...(bump && restoresWithBump(release) ? [`--bump-revision=${BUMP} --mark-compacted`] : []),
+  ].join(" ");
+}
+
+export function joinLine(machine: string): string {
+  const add = `member add ${machine} --peer-urls=http://${machine}:2380`;
+  return `${add} && etcd --name=${machine} --initial-cluster-state=existing`;
+}
+
+/** One key, written until that fails: it is history that fills the database, so compacting helps. */
+export function fillLine(quotaBytes: number): string {
+  const start = "0123456789abcdef";
+  // The value ends up between a sixteenth and an eighth of the quota.
+  const doublings = Math.max(0, Math.floor(quotaBytes / 8 / start.length).toString(2).length - 1);
+  const puts = Array.from({ length: 20 }, () => "put filler $V");
+  return `V=${start}; ${"V=$V$V; ".repeat(doublings)}${puts.join(" && ")}`;
+}
+
+function word(text: string): string {
+  return /^[\w./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

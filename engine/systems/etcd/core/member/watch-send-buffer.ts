@@ -1,0 +1,74 @@
+/**
+ * The send buffer of one watch stream (etcd's watchStream channel on top of gRPC flow control).
+ *
+ * Responses go out at once while the window is open. After that up to 128 are buffered (etcd's chanBufLen), and further
+ * ones are refused and stay with their watcher. This bounds the memory that a paused or partitioned client can use.
+ */
+import { watchBytes, WINDOW_BYTES } from "../api/flow.ts";
+import type { WatchResponse } from "../api/messages.ts";
+
+const WAITING_MAX = 128;
+
+export interface OutletCheckpoint {
+  readonly inFlight: number;
+  readonly waiting: readonly WatchResponse[];
+}
+
+export class WatchSendBuffer {
+  readonly #send: (response: WatchResponse) => void;
+  /** Bytes that were sent and not taken up. */
+  #inFlight = 0;
+  #waiting: WatchResponse[] = [];
+  /** Buffer space reserved for responses that have not been put yet. */
+  #promised = 0;
+  #promisedBytes = 0;
+
+  constructor(send: (response: WatchResponse) => void, saved: OutletCheckpoint | null = null) {
+    this.#send = send;
+    if (saved === null) return;
+    this.#inFlight = saved.inFlight;
+    this.#waiting = [...saved.waiting];
+  }
+
+  get waiting(): number {
+    return this.#waiting.length;
+  }
+
+  /** Reserves space for a response, which must then be put. Returns false if the buffer is full. */
+  reserve(response: WatchResponse): boolean {
+    const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#promisedBytes < WINDOW_BYTES;
+    if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;
+    this.#promised += 1;
+    this.#promisedBytes += watchBytes(response);
+    return true;
+  }
+
+  /** One for which room was promised, or an answer to a request, which is never turned away. */
+  put(response: WatchResponse): void {
+    this.#promised = Math.max(0, this.#promised - 1);
+    this.#promisedBytes = Math.max(0, this.#promisedBytes - watchBytes(response));
+    this.#waiting.push(response);
+    this.#flow();
+  }
+
+  /** Handles a window update. */
+  onWindowUpdate(bytes: number): void {
+    this.#inFlight = Math.max(0, this.#inFlight - bytes);
+    this.#flow();
+  }
+
+  checkpoint(): OutletCheckpoint {
+    return { inFlight: this.#inFlight, waiting: [...this.#waiting] };
+  }
+
+  #flow(): void {
+    let sent = 0;
+    for (const response of this.#waiting) {
+      if (this.#inFlight >= WINDOW_BYTES) break;
+      this.#inFlight += watchBytes(response);
+      sent += 1;
+      this.#send(response);
+    }
+    this.#waiting.splice(0, sent);
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * The type-ahead buffer, shared by the running command and the shell. As in a terminal, Ctrl-D is stored in line, and
+ * only complete lines can be read.
+ */
+import { plainLines } from "./pasted-characters.ts";
+
+export const END = "\u0004";
+
+/** Typed, or pasted, at once. */
+export interface InputChunk {
+  readonly text: string;
+  /** What it looks like, for the shell; null: not looked at yet. */
+  readonly look: PasteFormat | null;
+  /** The user has been notified that some of its lines were skipped. */
+  readonly isSkipReported?: true;
+}
+
+/**
+ * The format of pasted text. `line`: a single line. `prompts`: a transcript with prompts. `root-prompts`: a transcript
+ * in which `#` is a prompt, not a comment. `names`: full command names mixed with output. `plain`: every line is a
+ * command.
+ */
+export type PasteFormat = "line" | "prompts" | "root-prompts" | "names" | "plain";
+
+export class InputBuffer {
+  #entries: readonly InputChunk[];
+  #counted: { readonly entries: readonly InputChunk[]; readonly lines: number } = { entries: [], lines: 0 };
+
+  constructor(entries: readonly InputChunk[] = []) {
+    this.#entries = entries;
+  }
+
+  add(text: string): void {
+    const last = this.#entries.at(-1);
+    const plain = plainLines(text);
+    if (last === undefined || last.text === "" || last.text.endsWith("\n"))
+      this.#entries = [...this.#entries, { text: plain, look: null }];
+    else this.#entries = [...this.#entries.slice(0, -1), { ...last, text: last.text + plain }];
+  }
+
+  /** The entry that is being read, which may have come to its end. */
+  get first(): InputChunk | null {
+    return this.#entries[0] ?? null;
+  }
+
+  /** What is left of the first entry, or is known of it now. */
+  keep(left: Partial<InputChunk>): void {
+    const [first, ...others] = this.#entries;
+    if (first !== undefined) this.#entries = [{ ...first, ...left }, ...others];
+  }
+
+  /** The first entry is done with. @returns what was left of it */
+  drop(): string {
+    const left = this.first?.text ?? "";
+    this.#entries = this.#entries.slice(1);
+    return left;
+  }
+
+  clear(): void {
+    this.#entries = [];
+  }
+
+  /** The next line, or what stands before a Ctrl-D; null when there is none. For a command that reads. */
+  take(): { readonly text: string; readonly ended: boolean } | null {
+    while (this.first?.text === "" && this.#entries.length > 1) this.drop();
+    const text = this.first?.text ?? "";
+    const [newline, end] = [text.indexOf("\n"), text.indexOf(END)];
+    if (newline < 0 && end < 0) return null;
+    const ended = end >= 0 && (newline < 0 || end < newline);
+    const at = ended ? end : newline;
+    this.keep({ text: text.slice(at + 1) });
+    return { text: text.slice(0, ended ? at : at + 1), ended };
+  }
+
+  /** Whole lines that wait. */
+  get lines(): number {
+    if (this.#counted.entries === this.#entries) return this.#counted.lines;
+    let lines = 0;
+    for (const { text } of this.#entries)
+      for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lines += 1;
+    this.#counted = { entries: this.#entries, lines };
+    return lines;
+  }
+
+  checkpoint(): readonly InputChunk[] {
+    return this.#entries;
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * The console's own messages, in English, with `{name}` parameters. Translations use the same keys. The English text
+ * goes into `console-output` events, so changing it changes the hash of recorded runs.
+ */
+import { SERVER_MESSAGES } from "./server-messages.ts";
+
+export const CONSOLE_MESSAGES = {
+  ...SERVER_MESSAGES,
+  background: "& is not needed here: a command runs until it ends or is stopped, and nothing runs beside it.",
+  substitution: "{sign} would put what another command prints into the line; the console cannot. Copy it by hand.",
+  parentheses: "{sign} means something to a shell: put the word that holds it in quotes.",
+  compound: "{sign}: the console has no loops, conditions and functions. Paste the commands themselves.",
+  sign: "{sign} stands where a command or a word is missing.",
+  unset: "${name} has no value here. {name}=… gives it one.",
+  "not-found":
+    "{name}: not found. The console has etcdctl, whose commands may stand alone, and etcd, echo, printf, cat, mkdir, sleep, env and export.",
+  moved: "etcdctl {release} does not work on files. Type etcdutl {command} … instead.",
+  "no-etcdutl": "etcd {release} has no etcdutl. Type etcdctl in its place.",
+  later: "This is etcdctl {release}, which does not know that yet; {newest} does.",
+  "api-2":
+    "{name} is a command of etcd's old API 2. The console speaks API 3: put, get --prefix, del, endpoint health.",
+  placeholder: "{sign} is a placeholder: type your own value in its place.",
+  sleep: "sleep takes a number of seconds, a day at most.",
+  "txn-unended":
+    "Each of a transaction's three parts ends with an empty line, the last one too. Nothing was carried out.",
+  "no-file": "{name}: there is no such file in the console.",
+  comment: "A line that begins with # is a comment: nothing ran.",
+  output: "Lines without a prompt or a command are taken for output, and left out.",
+  rest: "After it nothing more of the pasted text ran ({lines} lines).",
+  "rest-one": "After it nothing more of the pasted text ran (1 line).",
+  open: "{sign} is still open: the next lines belong to it. Ctrl-C drops them.",
+  look: "{sign} is a letter like any other to a shell, and was taken as it stands. Type {meant} if you mean that.",
+  "too-many": "A text of {lines} lines is too long: {most} can be pasted at once.",
+  "no-machine": "No machine here has the address {address}. The members have {known}.",
+  "lease-replaced": "The pasted text's lease {pasted} was granted as {granted} here, so this command uses that id.",
+  "lease-unknown": "This console did not grant the lease {pasted}. Its latest lease is {granted}.",
+  "no-tls": "{address}: the members here speak plain http, without certificates.",
+} as const;
+
+export type Rule = keyof typeof CONSOLE_MESSAGES;
+export type MessageParams = Readonly<Record<string, string | number>>;
+
+export interface ConsoleMessage {
+  readonly rule: Rule;
+  readonly figures: MessageParams;
+}
+
+export function formatMessage({ rule, figures }: ConsoleMessage): string {
+  return CONSOLE_MESSAGES[rule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
+}

@@ -1,0 +1,92 @@
+/** Suggests the "Why?" questions that apply to a run. */
+import type { Micros } from "../base/units.ts";
+import type { ChartBand } from "../chart/chart.ts";
+import type { AnswerPhrase, Question } from "./answer.ts";
+import { entryLostBy, entryLostInViolation } from "./entries.ts";
+import { expiryTitle, grantAt, writeBefore } from "./locks.ts";
+import type { ChartReader } from "./reader.ts";
+
+export interface SuggestedQuestion {
+  readonly title: AnswerPhrase;
+  readonly question: Question;
+}
+
+/** One question per kind, most severe first: about the latest occurrence from `since` to `now`, or else the next. */
+export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 0): SuggestedQuestion[] {
+  const { bands, writes, grants, notes, timers, violation } = reader.chart;
+  const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
+    items.findLast((item) => atOf(item) <= now && atOf(item) >= since) ?? items.find((item) => atOf(item) > now);
+  const noted = (what: string) =>
+    near(
+      notes.filter((note) => note.what === what),
+      ({ at }) => at,
+    );
+  const begun = (kind: ChartBand["kind"]) =>
+    near(
+      bands.filter((band) => band.kind === kind),
+      ({ from }) => from,
+    );
+  const of = (event: number, at: Micros, title: AnswerPhrase): SuggestedQuestion => ({
+    title,
+    question: { about: "event", event, at },
+  });
+
+  const late = near(
+    writes.filter(({ lostUpdate, taken }) => lostUpdate || !taken),
+    ({ at }) => at,
+  );
+  const expired = near(
+    grants.filter((grant) => grant.expired && grant.lane >= 0),
+    ({ to }) => to,
+  );
+  const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
+  const [belief, leadership, primary] = [begun("believes"), begun("leads"), begun("primary")];
+  const victim = late && writeBefore(reader, late);
+  const forgotten = entryLostInViolation(reader);
+  const lost = !forgotten && cut && entryLostBy(reader, cut.event);
+  const offers: (SuggestedQuestion | false | undefined)[] = [
+    violation !== null && {
+      title: forgotten ? { says: "whyLeaderLacks", entry: forgotten.label } : { says: "whyBreach" },
+      question: { about: "breach" },
+    },
+    late &&
+      victim &&
+      of(
+        late.event,
+        late.at,
+        late.taken ? { says: "whyUpdateLost", who: victim.client } : { says: "whyWriteRefused", who: late.client },
+      ),
+    lost && of(lost.ended, lost.to, { says: "whyEntryLost", entry: lost.label }),
+    timers.size > 0 &&
+      reader.bandsAt(now, "leads").length === 0 && {
+        title: { says: "whyNoLeader" },
+        question: { about: "leader", at: now },
+      },
+    belief &&
+      of(belief.began, belief.from, {
+        says: grantAt(reader, belief.lane, belief.from) ? "whyHolds" : "whyBelieves",
+        who: reader.id(belief.lane),
+      }),
+    expired && {
+      title: expiryTitle(reader, expired),
+      question: { about: "expiry", at: expired.to, name: expired.name },
+    },
+    leadership &&
+      of(leadership.began, leadership.from, {
+        says: "whyWon",
+        who: reader.id(leadership.lane),
+        term: leadership.term ?? 0,
+      }),
+    primary &&
+      primary.from > 0 &&
+      of(primary.began, primary.from, { says: "whyPrimary", who: reader.id(primary.lane) }),
+    refusal &&
+      of(refusal.event, refusal.at, {
+        says: "whyRefused",
+        who: refusal.process ?? "",
+        other: String(refusal.figures["for"]),
+      }),
+    resigned && of(resigned.event, resigned.at, { says: "whySteppedDown", who: resigned.process ?? "" }),
+  ];
+  return offers.filter((offer) => typeof offer === "object");
+}
