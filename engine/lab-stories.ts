@@ -1,21 +1,17 @@
 /** Engine entry point for the lock labs. The app loads it when it shows one. */
 export {
   checkLab,
-  DEFAULT_PARAMS,
   formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   LAB_SYSTEMS,
-  LAB_VARIANTS,
   type LabClientSpec,
   type LabConfig,
   type LabProblem,
   labProblem,
   optionsOf,
   serverOptionsOf,
-  programOf,
   releaseOf,
-  RESOURCE,
 } from "./labs/config.ts";
 export { COMPARISONS, type Comparison } from "./labs/compare.ts";
 export { DECLARED, backingSystemOf } from "./labs/catalog.ts";
@@ -33,7 +29,6 @@ export {
 export type { LabField } from "./labs/lock.ts";
 export type { Option, OptionSpecs, OptionValue, OptionValues } from "./systems/contract/options.ts";
 export { SYSTEM_INFO } from "./systems/all/about.ts";
-export type { LabStory } from "./labs/story.ts";
 export { LAB_STORIES } from "./labs/all-stories.ts";
 export { labRunConfig } from "./scenario/labs.ts";
 export {

@@ -5,7 +5,6 @@ export type { SceneClaim } from "./story/claims.ts";
 export * from "./story/facts.ts";
 export * from "./story/replay.ts";
 export * from "./story/lab-replay.ts";
-export type { Excerpt } from "./story/excerpt.ts";
 export type { ForkComparison } from "./story/compare-branches.ts";
 export * from "./story/time-scale.ts";
 export * from "./story/story.ts";

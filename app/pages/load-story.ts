@@ -1,6 +1,6 @@
 import { COURSE } from "virtual:course";
 import { present } from "../../engine/index.ts";
-import type { StoryBundle } from "../playback/replay/controls.ts";
+import type { StoryBundle } from "../playback/replay/state.ts";
 import { loadExtraViews } from "../views/story/stage/stage.tsx";
 
 /** The ids of the stories that have scenes, in the order of the course. */

@@ -37,10 +37,6 @@ export const DECLARED: readonly DeclaredProgram[] = RANKED.flatMap(([, lock]) =>
 
 export const LAB_SYSTEMS: readonly LabSystem[] = [...new Set(RANKED.map(([, { id }]) => id))];
 
-export const LAB_VARIANTS = Object.fromEntries<readonly string[]>(
-  LAB_SYSTEMS.map((id) => [id, DECLARED.filter(({ lock }) => lock.id === id).map(({ variant }) => variant)]),
-) as Readonly<Record<LabSystem, readonly string[]>>;
-
 /** The backing system (etcd, Redis, ...) of each program, by program id. */
 export const SYSTEM_BY_PROGRAM: ReadonlyMap<string, BackingSystem> = new Map([
   ...DECLARED.map(({ id, lock }) => [id, lock.system] as const),

@@ -7,7 +7,7 @@ import { type BadOption, badOption, type OptionSpecs } from "../systems/contract
 import { backingSystemOf, declarationOf, DECLARED, type LabSystem, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 
-export { backingSystemOf, LAB_SYSTEMS, LAB_VARIANTS, type LabSystem } from "./catalog.ts";
+export { backingSystemOf, LAB_SYSTEMS, type LabSystem } from "./catalog.ts";
 
 export interface LabClientSpec {
   /** Relative to the start of the story. */

@@ -355,10 +355,8 @@ export class LabClient implements Process {
     this.#here.thread = thread.name;
     // A step of a program, not a promise.
     // oxlint-disable-next-line promise/valid-params
-    this.#applyTransition(
-      thread,
-      step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here),
-    );
+    const transition = step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here);
+    this.#applyTransition(thread, transition);
   }
 
   #stepAt(label: Label): AnyProgram["steps"][Label] {

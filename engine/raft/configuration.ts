@@ -13,13 +13,13 @@ import { newProgress, type Progress } from "./progress.ts";
 import type { ConfState, NodeId } from "./types.ts";
 
 /** A configuration and its members' progress. The two are replaced together, not mutated. */
-export interface Membership {
+export interface RaftMembership {
   readonly conf: ConfState;
   readonly progress: ReadonlyMap<NodeId, Progress>;
 }
 
 export const NO_CONF: ConfState = { voters: [], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
-export const NO_MEMBERS: Membership = { conf: NO_CONF, progress: new Map() };
+export const NO_MEMBERS: RaftMembership = { conf: NO_CONF, progress: new Map() };
 
 /** The change is invalid for this configuration. `rule` names the failed condition. */
 export class ConfChangeRefused extends Error {
@@ -63,11 +63,11 @@ export type ProgressFactory = (id: NodeId) => Progress;
  * @param most the number of voters that may change; more than one is unsafe
  */
 export function changeSimply(
-  members: Membership,
+  members: RaftMembership,
   steps: readonly ConfStep[],
   join: ProgressFactory,
   most = 1,
-): Membership {
+): RaftMembership {
   if (isJoint(members.conf)) throw new ConfChangeRefused("simple-in-joint");
   const draft = draftOf(members);
   applySteps(draft, steps, join);
@@ -80,11 +80,11 @@ export function changeSimply(
 
 /** Enters a joint configuration, in which the old and the new majority must both agree (thesis §4.3). */
 export function enterJoint(
-  members: Membership,
+  members: RaftMembership,
   steps: readonly ConfStep[],
   autoLeave: boolean,
   join: ProgressFactory,
-): Membership {
+): RaftMembership {
   if (isJoint(members.conf)) throw new ConfChangeRefused("already-joint");
   if (members.conf.voters.length === 0) throw new ConfChangeRefused("zero-voter-joint");
   const draft = draftOf(members);
@@ -95,7 +95,7 @@ export function enterJoint(
 }
 
 /** Leaves the joint configuration and drops members that were only in the outgoing half. */
-export function leaveJoint(members: Membership): Membership {
+export function leaveJoint(members: RaftMembership): RaftMembership {
   if (!isJoint(members.conf)) throw new ConfChangeRefused("not-joint");
   const draft = draftOf(members);
   for (const id of draft.learnersNext) draft.learners.add(id);
@@ -111,7 +111,7 @@ function stepsFor(ids: readonly NodeId[], operation: ConfStep["operation"]): rea
 }
 
 /** Rebuilds the membership from a snapshot's configuration, with fresh progress (etcd confchange.Restore). */
-export function membersOf(conf: ConfState, join: ProgressFactory): Membership {
+export function membersOf(conf: ConfState, join: ProgressFactory): RaftMembership {
   let members = NO_MEMBERS;
   const oneByOne = (steps: readonly ConfStep[]): void => {
     for (const step of steps) members = changeSimply(members, [step], join);
@@ -158,7 +158,7 @@ interface Draft {
   progress: Map<NodeId, Progress>;
 }
 
-function draftOf({ conf, progress }: Membership): Draft {
+function draftOf({ conf, progress }: RaftMembership): Draft {
   return {
     incoming: new Set(conf.voters),
     outgoing: new Set(conf.votersOutgoing),
@@ -203,7 +203,7 @@ function remove(draft: Draft, id: NodeId): void {
   if (!draft.outgoing.has(id)) draft.progress.delete(id);
 }
 
-function finalize(draft: Draft): Membership {
+function finalize(draft: Draft): RaftMembership {
   for (const id of draft.learners)
     if (draft.incoming.has(id) || draft.outgoing.has(id)) throw new ConfChangeRefused("voter-and-learner");
   const conf: ConfState = {

@@ -136,8 +136,6 @@ export type Reason =
   /** The message is inconsistent or addressed to another member. */
   | { readonly rule: "malformed"; readonly detail: string };
 
-export type ReasonName = Reason["rule"];
-
 /** The inputs to a vote decision. */
 export interface VoteDetails {
   readonly candidate: NodeId;

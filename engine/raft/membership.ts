@@ -11,7 +11,7 @@ import {
   isJoint,
   isVoter,
   leaveJoint,
-  type Membership,
+  type RaftMembership,
   membersOf,
 } from "./configuration.ts";
 import { RaftPanic } from "./events.ts";
@@ -27,8 +27,8 @@ export function applyConfChange(peer: PeerState, change: ConfChange): ConfState 
   return peer.conf;
 }
 
-function changed(peer: PeerState, change: ConfChange): Membership {
-  const members: Membership = { conf: peer.conf, progress: peer.progress };
+function changed(peer: PeerState, change: ConfChange): RaftMembership {
+  const members: RaftMembership = { conf: peer.conf, progress: peer.progress };
   const join = joiner(peer);
   try {
     // An empty change with a transition passes proposal validation. etcd would panic here; this leaves the joint
@@ -57,7 +57,7 @@ function joiner(peer: PeerState): (id: NodeId) => Progress {
 }
 
 /** Stores the membership and its derived fields, with no other effects. */
-export function setMembers(peer: PeerState, members: Membership): void {
+export function setMembers(peer: PeerState, members: RaftMembership): void {
   peer.conf = members.conf;
   peer.progress = members.progress;
   peer.own = members.progress.get(peer.id) ?? null;
@@ -69,7 +69,7 @@ export function setMembers(peer: PeerState, members: Membership): void {
   peer.outgoing = half(members.conf.votersOutgoing);
 }
 
-function switchToConfig(peer: PeerState, members: Membership): void {
+function switchToConfig(peer: PeerState, members: RaftMembership): void {
   setMembers(peer, members);
   emit(peer, { type: "conf-switched", conf: peer.conf });
   if (peer.role !== "leader") return;

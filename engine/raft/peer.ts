@@ -43,7 +43,6 @@ export type {
   Ready,
   Restored,
   Sendable,
-  SoftState,
   StepError,
   WriteReport,
 } from "./interface.ts";

@@ -7,7 +7,7 @@ import { eventually, type Temporal, TemporalMonitor } from "../verify/temporal.t
 import { type Fact, holdsAt, instantsOf } from "./facts.ts";
 import type { Replay, TimeSpan } from "./replay.ts";
 
-export { always, eventually, never } from "../verify/temporal.ts";
+export { always, never } from "../verify/temporal.ts";
 
 /** A bare fact means `eventually`. */
 export type SceneClaim = Fact | Temporal<Fact>;

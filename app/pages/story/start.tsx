@@ -1,7 +1,8 @@
 import { flushSync } from "react-dom";
 import { type Compute, crashLeader } from "../../playback/playback.ts";
-import type { ReplayPlayback, StoryBundle } from "../../playback/replay/controls.ts";
+import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
+import type { StoryBundle } from "../../playback/replay/state.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam, replaceUrl } from "../../shared/url/location.ts";

@@ -66,9 +66,3 @@ export interface PresentationOptions extends ReplayOptions {
   /** A playback time that ends an excerpt, and what to do on reaching it. */
   readonly until?: { readonly time: () => number; readonly reached: () => void };
 }
-
-/** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */
-export interface StoryBundle {
-  readonly story: ScriptedStory;
-  readonly replay: Replay;
-}

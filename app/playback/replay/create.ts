@@ -1,6 +1,7 @@
 import type { Compute } from "../playback.ts";
-import type { ReplayOptions, ReplayPlayback, StoryBundle } from "./controls.ts";
+import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
+import type { StoryBundle } from "./state.ts";
 
 export function createReplayPlayback(bundle: StoryBundle, compute: Compute): ReplayPlayback {
   return withClock(new ReplayPlayer(bundle, compute, defaultOptions()));

@@ -3,9 +3,9 @@ import { createStore } from "zustand/vanilla";
 import { type Command, type CommandRefusal, present } from "../../../engine/index.ts";
 import type { Plot, RecordedAction, Replay } from "../../../engine/replay.ts";
 import type { Compute } from "../playback.ts";
-import type { PresentationOptions, PresentationPlayback, StopPosition, StoryBundle } from "./controls.ts";
+import type { PresentationOptions, PresentationPlayback, StopPosition } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import { isAnsweredWrongly, isAsking, sceneIndex } from "./state.ts";
+import { isAnsweredWrongly, isAsking, sceneIndex, type StoryBundle } from "./state.ts";
 import { cacheReplays, legTo, type RecordReplay, replayAtStop, type Stop, stopsOf } from "./stops.ts";
 
 export class Presentation extends ReplayPlayer implements PresentationPlayback {

@@ -33,8 +33,8 @@ import {
 } from "../../../engine/replay.ts";
 import type { Speed } from "../../shared/speed.ts";
 import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
-import type { ReplayOptions, ReplayPlayback, StoryBundle } from "./controls.ts";
-import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex } from "./state.ts";
+import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
+import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex, type StoryBundle } from "./state.ts";
 import { stepTimes, topicOf, viewOf } from "./view.ts";
 
 /** A story opens on its poster frame, and then rewinds to its start. */

@@ -9,6 +9,7 @@ import {
   playbackTimeAt,
   type RecordedAction,
   type Replay,
+  type ScriptedStory,
   segmentAt,
   type TimeScale,
 } from "../../../engine/replay.ts";
@@ -86,4 +87,10 @@ export function sceneEntry(
 export function playhead(timeScale: TimeScale, wanted: number): Pick<ReplayState, "playbackTime" | "at" | "scene"> {
   const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
   return { playbackTime, at: instantAt(timeScale, playbackTime), scene: segmentAt(timeScale, playbackTime).scene };
+}
+
+/** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */
+export interface StoryBundle {
+  readonly story: ScriptedStory;
+  readonly replay: Replay;
 }

@@ -13,8 +13,7 @@ import {
   stillOf,
   type StoryScript,
 } from "../../../engine/replay.ts";
-import type { StoryBundle } from "./controls.ts";
-import type { ReplayState } from "./state.ts";
+import type { ReplayState, StoryBundle } from "./state.ts";
 
 export type RecordReplay = (plot: Plot, actions: readonly RecordedAction[]) => Promise<Replay>;
 

@@ -2,15 +2,15 @@ import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
-import { interactionOf, useInteraction } from "../../playback/store/interaction.ts";
 import { everLed, memberIds } from "../../playback/store/selectors.ts";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import type { StageLayout } from "./geometry.ts";
+import { interactionOf, useInteraction } from "./interaction.ts";
+import { carriedLabel, cellLabel, flightLabel } from "./labels.ts";
 import { clientFlights, drawClientMotion, drawMotion, type Drawn, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
-import { carriedLabel, cellLabel, flightLabel } from "./labels.ts";
 
 /** Loaded on demand, because logs are empty until the first election. */
 const loadTails = () => import("./tails.ts");

@@ -5,6 +5,7 @@
 import { type KeyboardEvent, memo, type MouseEvent } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
 import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
@@ -16,13 +17,12 @@ import {
   standsForClient,
   verdictOf,
 } from "../../playback/store/lock-facts.ts";
-import { interactionOf } from "../../playback/store/interaction.ts";
 import { SpanRing } from "../../shared/ui/span-ring.tsx";
-import { useMessages } from "../../i18n/store.ts";
-import { describeSession, SESSION_MESSAGES } from "../../playback/store/messages.ts";
+import { describeSession, SESSION_MESSAGES } from "../session-messages.ts";
 import type { StageLayout } from "./geometry.ts";
-import css from "./lab-marks.module.css";
 import { splitInTwo } from "./in-two.ts";
+import { interactionOf } from "./interaction.ts";
+import css from "./lab-marks.module.css";
 import { shorten } from "./labels.ts";
 
 const NO_ROWS: readonly LockRow[] = [];

@@ -1,11 +1,11 @@
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { interactionOf } from "../../playback/store/interaction.ts";
-import { originOf } from "../../playback/store/selectors.ts";
 import { useView, useWorld, useWorldId } from "../../playback/live/use.ts";
-import { arrivalText, flightName } from "./flight-labels.ts";
+import { originOf } from "../../playback/store/selectors.ts";
 import { FlightActions } from "./flight-actions.tsx";
+import { arrivalText, flightName } from "./flight-labels.ts";
 import { GlyphIcon } from "./glyph-icon.tsx";
+import { interactionOf } from "./interaction.ts";
 import css from "./stage.module.css";
 
 const LISTED = 40;

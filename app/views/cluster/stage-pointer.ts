@@ -1,11 +1,11 @@
 /** Connects the gesture recogniser to the stage: DOM events in, and menus, drawn paths and commands out. */
 import { isProcessId, type MessageId, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { interactionOf } from "../../playback/store/interaction.ts";
 import { readWorld } from "../../playback/store/worlds.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { Point, StageLayout } from "./geometry.ts";
 import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
+import { interactionOf } from "./interaction.ts";
 import { laneAside } from "./motion.ts";
 import { type Contact, Pointer, type PointerHandlers } from "./pointer.ts";
 

@@ -2,13 +2,13 @@ import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
-import { interactionOf, useInteraction } from "../../playback/store/interaction.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clientIds, leaderId, memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import { interactionOf, useInteraction } from "../cluster/interaction.ts";
 import css from "./panels.module.css";
 
 const WriteResults = lazyPanel(() => import("./write-results.tsx"));

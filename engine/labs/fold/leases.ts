@@ -1,6 +1,6 @@
 /** Records the lease history of a hold: each renewal, and how the hold ended. */
 import type { Micros } from "../../base/units.ts";
-import type { LossReason, QueueEntry } from "../../systems/contract/oracle.ts";
+import type { LockLossReason, QueueEntry } from "../../systems/contract/oracle.ts";
 import { type Hold, LEASES_SHOWN } from "../../trace/lab-view.ts";
 
 /** Returns the same object if the expiry time has not changed. */
@@ -10,7 +10,7 @@ export function renewed(hold: Hold, { expiresAt, span }: QueueEntry, from: Micro
   return { ...hold, leases: [...leases, { from, expiresAt, span }].slice(-LEASES_SHOWN) };
 }
 
-export function ended(hold: Hold, why: LossReason | null, to: Micros): Hold {
+export function ended(hold: Hold, why: LockLossReason | null, to: Micros): Hold {
   const expiresAt = hold.leases?.findLast((lease) => lease.expiresAt !== null)?.expiresAt ?? null;
   return {
     ...hold,

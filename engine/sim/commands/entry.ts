@@ -7,7 +7,7 @@ import type { Command, CommandOf, CommandRefusal, Commands, CommandType, DiskQua
 import type { SimContext } from "../context.ts";
 import type { AnyEvent } from "../events.ts";
 import type { NoteCategory } from "../note-category.ts";
-import type { Act, RandomFault } from "./random-fault.ts";
+import type { CommandGenerator, RandomFault } from "./random-fault.ts";
 
 /** The part of a command that a simulation runs. */
 export interface CommandHandler<Given> {
@@ -39,7 +39,7 @@ export interface CommandMetadata<Type extends CommandType> {
   /** Its forms in a fault file, such as "crash MEMBER". Alternative spellings follow after " | ". */
   readonly phrases?: Readonly<Record<string, CommandTemplate>>;
   /** Random fault generators for fuzzing, keyed by the name used in reports, or the reason why there are none. */
-  readonly storms: Readonly<Record<string, Act>> | string;
+  readonly storms: Readonly<Record<string, CommandGenerator>> | string;
   /** Returns the commands that repair this fault at the end of a fuzz run's fault phase. */
   readonly calm?: (fuzz: RandomFault) => readonly Command[];
   /** UI strings by dictionary key: the command's title and the messages for its notes. */

@@ -12,7 +12,7 @@ export interface RandomFaultContext {
   readonly messages: MessageId;
 }
 
-export interface Act {
+export interface CommandGenerator {
   /** Relative frequency among the faults that a seed enables. */
   readonly weight: number;
   /** Enabled for every seed. Default: for half of the seeds. */

@@ -19,7 +19,7 @@ export interface QueueEntry {
 }
 
 /** Why an identity is no longer in the queue. */
-export type LossReason =
+export type LockLossReason =
   | "deleted"
   | "lease-ended"
   | "expired"
@@ -38,7 +38,7 @@ export interface Oracle {
   endsAt(now: Micros): Micros | null;
   /** Engine 8 ignored `endsAt` here, and ended a hold only when the server deleted the key. */
   readonly deletesLazily?: boolean;
-  whyGone(identity: string): LossReason | null;
+  whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;
   /** For labs that use a version check instead of a lock: the current row. */

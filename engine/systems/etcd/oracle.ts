@@ -3,7 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import type { LeaseId } from "./core/api/ids.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type Countdown, type LossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
+import { clientOf, type Countdown, type LockLossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
 import { byCreation, type OwnedKey, Ownership, type OwnershipScope, type OwnershipState } from "./ownership.ts";
 
 type EtcdKey = OwnedKey<ProcessId>;
@@ -11,7 +11,7 @@ type EtcdKey = OwnedKey<ProcessId>;
 interface Saved {
   readonly ownership: OwnershipState<ProcessId>;
   readonly leases: ReadonlyMap<LeaseId, Countdown>;
-  readonly gone: ReadonlyMap<string, LossReason>;
+  readonly gone: ReadonlyMap<string, LockLossReason>;
 }
 
 /** `prefix`: the lock is the keys under its name. `key`: it is one key, and a holder is identified by its lease. */
@@ -24,7 +24,7 @@ export class EtcdOracle implements Oracle {
   };
   #ownership = new Ownership(this.#scope);
   #leases = new Map<LeaseId, Countdown>();
-  #gone = new Map<string, LossReason>();
+  #gone = new Map<string, LockLossReason>();
   /** Cached. Null after a change. */
   #queue: readonly QueueEntry[] | null = null;
 
@@ -75,7 +75,7 @@ export class EtcdOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): LossReason | null {
+  whyGone(identity: string): LockLossReason | null {
     return this.#gone.get(identity) ?? null;
   }
 

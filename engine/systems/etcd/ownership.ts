@@ -38,7 +38,7 @@ export interface OwnershipChange<Client> {
   readonly by: Client | null;
 }
 
-export interface AppliedEntry<Client> {
+export interface OwnershipUpdate<Client> {
   /** Null for an entry that a member proposed, and for a snapshot. */
   readonly call: CallId | null;
   readonly endsLease: boolean;
@@ -79,7 +79,7 @@ export class Ownership<Client> {
   }
 
   /** @returns null unless the event is the first application of an entry, or a snapshot that is ahead of all entries */
-  add(event: AnyEvent): AppliedEntry<Client> | null {
+  add(event: AnyEvent): OwnershipUpdate<Client> | null {
     const state = this.#state;
     if (event.type === "etcd-applied") return event.index > state.index ? this.#apply(event) : null;
     if (event.type === "etcd-restored") return event.revision > state.revision ? this.#restore(event) : null;
@@ -92,7 +92,7 @@ export class Ownership<Client> {
     return copyOf(this.#state);
   }
 
-  #apply({ key, index, revision, changes, granted, ended }: EventOf<"etcd-applied">): AppliedEntry<Client> {
+  #apply({ key, index, revision, changes, granted, ended }: EventOf<"etcd-applied">): OwnershipUpdate<Client> {
     const state = this.#state;
     const [call = null, caller = null] = state.proposals.get(key) ?? [];
     const endsLease = ended !== null;
@@ -121,7 +121,7 @@ export class Ownership<Client> {
     return { owner, writer, created: createRevision || main, modified: main, lease, value, isStuck };
   }
 
-  #restore({ revision, changes: history }: EventOf<"etcd-restored">): AppliedEntry<Client> {
+  #restore({ revision, changes: history }: EventOf<"etcd-restored">): OwnershipUpdate<Client> {
     const old = this.#state.keys;
     const keys = new Map<Bytes, OwnedKey<Client>>();
     for (const change of history) {

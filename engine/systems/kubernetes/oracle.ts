@@ -5,14 +5,14 @@
  */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { LossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
+import type { LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 import type { LeaseSpec } from "./core/api.ts";
 import { decoded, storageKey } from "./core/storage.ts";
 
 interface Facts {
   readonly index: number;
   readonly queue: readonly QueueEntry[];
-  readonly gone: ReadonlyMap<string, LossReason>;
+  readonly gone: ReadonlyMap<string, LockLossReason>;
 }
 
 export class LeaseOracle implements Oracle {
@@ -44,7 +44,7 @@ export class LeaseOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): LossReason | null {
+  whyGone(identity: string): LockLossReason | null {
     return this.#facts.gone.get(identity) ?? null;
   }
 

@@ -6,7 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type LossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
+import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
 import type { ReportedSession } from "./core/events.ts";
 import type { TextRow } from "./core/protocol.ts";
 
@@ -21,7 +21,7 @@ interface Facts {
   readonly timeline: number;
   readonly servers: ReadonlyMap<ProcessId, PgServerState>;
   readonly places: readonly QueueEntry[];
-  readonly gone: ReadonlyMap<string, LossReason>;
+  readonly gone: ReadonlyMap<string, LockLossReason>;
 }
 
 const NEW_SERVER: PgServerState = { sessions: [], row: null, clock: ProcessClock.started(0, WALL_AT_START).state() };
@@ -40,7 +40,7 @@ export abstract class PostgresOracle implements Oracle {
 
   protected abstract placesOn(server: PgServerState, now: Micros): readonly QueueEntry[];
   /** Why the holder lost the lock when the primary's state changed from `before`. */
-  protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LossReason;
+  protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LockLossReason;
 
   protected get primary(): PgServerState {
     return this.#server(this.facts.primary);
@@ -77,7 +77,7 @@ export abstract class PostgresOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): LossReason | null {
+  whyGone(identity: string): LockLossReason | null {
     return this.facts.gone.get(identity) ?? null;
   }
 

@@ -4,14 +4,14 @@
  */
 import { ProcessClock } from "../../sim/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";
-import { clientOf, type LossReason, type QueueEntry } from "../contract/oracle.ts";
+import { clientOf, type LockLossReason, type QueueEntry } from "../contract/oracle.ts";
 import type { ReportedSession } from "./core/events.ts";
 import { ownerOf, type PgServerState, PostgresOracle } from "./oracle.ts";
 
 const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
 
 export class SessionOracle extends PostgresOracle {
-  override whyGone(identity: string): LossReason | null {
+  override whyGone(identity: string): LockLossReason | null {
     return this.primary.sessions.some((session) => this.#takers(session).indexOf(identity) > 0)
       ? "same-session"
       : super.whyGone(identity);
@@ -48,7 +48,7 @@ export class SessionOracle extends PostgresOracle {
     return [{ ...placeOf(first), ...ends }, ...rest.map(placeOf)];
   }
 
-  protected whyLost({ identity }: QueueEntry, before: PgServerState): LossReason {
+  protected whyLost({ identity }: QueueEntry, before: PgServerState): LockLossReason {
     const had = before.sessions.find((session) => this.#takers(session).includes(identity));
     return this.primary.sessions.some(({ pid }) => pid === had?.pid) ? "released" : "session-ended";
   }

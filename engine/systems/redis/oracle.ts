@@ -3,7 +3,7 @@ import { type Micros, MS } from "../../base/units.ts";
 import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import { clientOf, type LossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
+import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
 import { textToBytes } from "./core/bytes.ts";
 import type { RedisEvent } from "./core/events.ts";
 
@@ -11,7 +11,7 @@ interface RedisFacts {
   primary: ProcessId;
   /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
-  gone: ReadonlyMap<string, LossReason>;
+  gone: ReadonlyMap<string, LockLossReason>;
   /** In `timestamp` mode: the value that the winner wrote. A loser may have overwritten it since. */
   owner: string | null;
   /** The last GET result on each connection. */
@@ -143,7 +143,7 @@ export class RedisOracle implements Oracle {
     return end !== null && end > now ? end : null;
   }
 
-  whyGone(identity: string): LossReason | null {
+  whyGone(identity: string): LockLossReason | null {
     const { gone, values, primary } = this.#facts;
     if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
     return gone.get(identity) ?? null;
@@ -222,12 +222,12 @@ export class RedisOracle implements Oracle {
     return Number.isSafeInteger(until) ? until * MS - WALL_AT_START : null;
   }
 
-  #disown(why: LossReason): void {
+  #disown(why: LockLossReason): void {
     if (this.#facts.owner !== null) this.#lose(this.#facts.owner, why);
     this.#facts.owner = null;
   }
 
-  #lose(identity: string, why: LossReason): void {
+  #lose(identity: string, why: LockLossReason): void {
     this.#facts.gone = new Map(this.#facts.gone).set(identity, why);
   }
 }

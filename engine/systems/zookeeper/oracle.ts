@@ -3,7 +3,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { SessionId } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
-import type { Countdown, LossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
+import type { Countdown, LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 
 interface ZkNode {
   readonly number: number;
@@ -16,7 +16,7 @@ interface ZkFacts {
   /** The sessions' countdowns on the leader. */
   readonly sessions: Map<SessionId, Countdown>;
   readonly owners: Map<SessionId, ProcessId>;
-  readonly gone: Map<string, LossReason>;
+  readonly gone: Map<string, LockLossReason>;
 }
 
 /** Tracks the lock's nodes under the root. The node with the lowest sequence number is the holder. */
@@ -83,7 +83,7 @@ export class ZooKeeperOracle implements Oracle {
     return null;
   }
 
-  whyGone(identity: string): LossReason | null {
+  whyGone(identity: string): LockLossReason | null {
     return this.#facts.gone.get(identity) ?? null;
   }
 

@@ -3,12 +3,12 @@ import type { Rng } from "../../base/rng.ts";
 import type { RunConfig } from "../../scenario/config.ts";
 import type { Command } from "../../sim/command.ts";
 import type { CommandMetadata } from "../../sim/commands/entry.ts";
-import type { Act, RandomFault } from "../../sim/commands/random-fault.ts";
+import type { CommandGenerator, RandomFault } from "../../sim/commands/random-fault.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 
-export type FaultGenerator = Act & { readonly name: string };
+export type FaultGenerator = CommandGenerator & { readonly name: string };
 
 const METADATA: readonly Pick<CommandMetadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
 

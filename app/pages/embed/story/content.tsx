@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { currentLang } from "../../../i18n/store.ts";
-import type { PresentationPlayback, StoryBundle } from "../../../playback/replay/controls.ts";
+import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { createPresentation } from "../../../playback/replay/create-presentation.ts";
-import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
+import { isFinished, sceneIndex, type StoryBundle } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";

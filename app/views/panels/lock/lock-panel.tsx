@@ -1,13 +1,13 @@
 /** The Lock panel: the queue, each client's believed and actual holds, and the protected resource. */
 import { memo } from "react";
 import { type LabView, serversNamed } from "../../../../engine/index.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
+import { useView, useWorld } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../../playback/live/use.ts";
 import { useThrottled } from "../../../shared/ui/throttle.ts";
-import { useMessages } from "../../../i18n/store.ts";
-import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
+import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { Gantt } from "./gantt.tsx";
 import css from "./lock.module.css";
 import { Queue } from "./queue.tsx";

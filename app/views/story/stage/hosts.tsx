@@ -2,7 +2,7 @@ import { clientName, isDown, type SessionView } from "../../../../engine/index.t
 import { holdsAt, hostsAt } from "../../../../engine/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
-import { describeSession, SESSION_MESSAGES } from "../../../playback/store/messages.ts";
+import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../messages.ts";
 import { toggle } from "./actions.ts";
 import css from "./hosts.module.css";

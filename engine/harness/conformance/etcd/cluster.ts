@@ -26,7 +26,7 @@ const PROBE = "c1" as ProcessId;
 /** Longer than any response takes, even after the loss of a leader. */
 const RESPONSE_TIMEOUT: Micros = 60 * SECOND;
 
-export type CallResult = { readonly body: object } | { readonly error: EtcdError };
+export type ProbeResult = { readonly body: object } | { readonly error: EtcdError };
 
 export interface OpenStream {
   readonly call: number;
@@ -45,7 +45,7 @@ export class EtcdCluster {
   #connection = "";
   #connected = false;
   #metadata: GrpcMetadata = { token: null, hasLeader: false };
-  readonly #answers = new Map<number, CallResult>();
+  readonly #answers = new Map<number, ProbeResult>();
   readonly #streams = new Map<number, OpenStream>();
 
   /** @param isQuick whether the network is as fast as loopback */
@@ -155,16 +155,16 @@ export class EtcdCluster {
     return null;
   }
 
-  answerOf(call: number): CallResult | null {
+  answerOf(call: number): ProbeResult | null {
     return this.#answers.get(call) ?? null;
   }
 
-  await(call: number, limit: Micros = RESPONSE_TIMEOUT): CallResult {
+  await(call: number, limit: Micros = RESPONSE_TIMEOUT): ProbeResult {
     this.until(() => this.#answers.has(call), limit);
     return this.#answers.get(call) ?? { error: { code: 4, message: "no answer came" } };
   }
 
-  call(method: UnaryMethod, body: object): CallResult {
+  call(method: UnaryMethod, body: object): ProbeResult {
     return this.await(this.start(method, body));
   }
 

@@ -10,7 +10,7 @@ import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts"
 import { STREAMS, type StreamMethod, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { decode, type Descriptor, encode } from "../../../systems/etcd/core/api/proto.ts";
 import { pause } from "../../loopback.ts";
-import type { CallResult } from "./cluster.ts";
+import type { ProbeResult } from "./cluster.ts";
 
 const HEAD = 5;
 
@@ -85,7 +85,7 @@ export async function callByGrpc(
   method: UnaryMethod,
   message: object,
   token: string | null,
-): Promise<CallResult> {
+): Promise<ProbeResult> {
   const stream = new GrpcStream(url, method, token);
   stream.send(message);
   stream.halfClose();

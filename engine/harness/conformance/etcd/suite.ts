@@ -21,7 +21,7 @@ import { type StreamMethod, STREAMS, UNARY, type UnaryMethod } from "../../../sy
 import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts";
 import { type EtcdRules, rulesOf } from "../../../systems/etcd/core/releases.ts";
 import type { Suite } from "../suite.ts";
-import { type CallResult, EtcdCluster, type OpenStream } from "./cluster.ts";
+import { type ProbeResult, EtcdCluster, type OpenStream } from "./cluster.ts";
 import { Compacting } from "./compacting.ts";
 import { EtcdNormaliser } from "./normalise.ts";
 import { type EtcdRecordingHeader, type EtcdStep, readRecording } from "./recording.ts";
@@ -238,7 +238,7 @@ class Replay {
     }
   }
 
-  #toRecordedForm(path: string, answer: CallResult): object {
+  #toRecordedForm(path: string, answer: ProbeResult): object {
     if ("error" in answer) return { status: httpStatus(answer.error, this.#gateway), err: answer.error };
     const method = unaryAt(path, this.#rules) as UnaryMethod;
     return { status: 200, res: this.#names.answer(path, writeMessage(UNARY[method].response, answer.body)) };

@@ -6,7 +6,7 @@ import {
   type ConfChangeRule,
   enterJoint,
   leaveJoint,
-  type Membership,
+  type RaftMembership,
   NO_MEMBERS,
 } from "../../../raft/configuration.ts";
 import { newProgress, type Progress, viewOf } from "../../../raft/progress.ts";
@@ -29,7 +29,7 @@ const REFUSALS: Readonly<Record<ConfChangeRule, string>> = {
 const INFLIGHT = { maxInflightMessages: 10, maxInflightBytes: Number.POSITIVE_INFINITY };
 
 export class ConfChanger {
-  #members: Membership = NO_MEMBERS;
+  #members: RaftMembership = NO_MEMBERS;
   #lastIndex = 0;
 
   run(command: TranscriptCommand): string {

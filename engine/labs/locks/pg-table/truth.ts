@@ -1,7 +1,7 @@
 /** The oracle: the holder is the owner in the primary's row, until the row expires on that server's wall clock. */
 import type { Micros } from "../../../base/units.ts";
 import { ProcessClock } from "../../../sim/clock.ts";
-import type { LossReason, Oracle, QueueEntry } from "../../../systems/contract/oracle.ts";
+import type { LockLossReason, Oracle, QueueEntry } from "../../../systems/contract/oracle.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";
 import { ownerOf, type PgServerState, PostgresOracle } from "../../../systems/postgres/oracle.ts";
@@ -25,7 +25,7 @@ class TableOracle extends PostgresOracle {
     return this.queue(now)[0]?.expiresAt ?? null;
   }
 
-  override whyGone(identity: string): LossReason | null {
+  override whyGone(identity: string): LockLossReason | null {
     return this.facts.places[0]?.identity === identity ? "expired" : super.whyGone(identity);
   }
 
@@ -39,7 +39,7 @@ class TableOracle extends PostgresOracle {
     ];
   }
 
-  protected whyLost({ expiresAt }: QueueEntry, _before: PgServerState, now: Micros): LossReason {
+  protected whyLost({ expiresAt }: QueueEntry, _before: PgServerState, now: Micros): LockLossReason {
     if ((expiresAt ?? 0) <= now) return "expired";
     return this.primary.row?.[1] ? "overwritten" : "deleted";
   }

@@ -1,6 +1,6 @@
 /** The oracle: there is no holder, only the counter's row. */
 import { rowName } from "../../../systems/postgres/core/events.ts";
-import type { LossReason, QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
+import type { LockLossReason, QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { ownerOf, PostgresOracle } from "../../../systems/postgres/oracle.ts";
 import type { VersionedRow } from "../../../trace/lab-view.ts";
 import type { LabConfig } from "../../config.ts";
@@ -15,7 +15,7 @@ class CounterOracle extends PostgresOracle {
     return [];
   }
 
-  protected whyLost(): LossReason {
+  protected whyLost(): LockLossReason {
     return "overwritten";
   }
 }

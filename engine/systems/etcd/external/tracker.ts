@@ -6,7 +6,7 @@ import type { RelayEvent } from "../core/client/relay.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import type { CommandOf, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import { type AppliedEntry, Ownership, type OwnershipState } from "../ownership.ts";
+import { type OwnershipUpdate, Ownership, type OwnershipState } from "../ownership.ts";
 import { ExternalCalls, type CallsState, type ClientId, remember, slotOf } from "./calls.ts";
 import { type ExternalClaim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
 import { intentsOf } from "./intent.ts";
@@ -121,7 +121,7 @@ export class LockTracker {
   }
 
   #applied(
-    { call, endsLease, revision, changes }: AppliedEntry<ClientId>,
+    { call, endsLease, revision, changes }: OwnershipUpdate<ClientId>,
     event: Extract<EtcdEvent, { readonly type: "etcd-applied" }> | null,
     at: Micros,
   ): void {

@@ -5,11 +5,9 @@
  * Only then is `expired` published (trace 06 to 08). A replica deletes nothing until the primary does, and the
  * primary's commands still see expired keys. WATCH, notifications and replication attach through `KeyspaceHooks`.
  */
-import { NO_SUCH_KEY, RedisCommandError, WRONG_TYPE } from "./reply.ts";
-import { type Collection, copyOf, emptyValue, sizeOf, type RedisValue, type ValueType } from "./values.ts";
 import type { RedisRules } from "./releases.ts";
-
-export const DATABASES = 16;
+import { NO_SUCH_KEY, RedisCommandError, WRONG_TYPE } from "./reply.ts";
+import { type Collection, copyOf, emptyValue, type RedisValue, sizeOf, type ValueType } from "./values.ts";
 
 /** The class letters of `notify-keyspace-events`. */
 export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | "d" | "n" | "m" | "o" | "c";

@@ -28,13 +28,6 @@ export const ACQUIRE_FENCED_SCRIPT =
 export const ACQUIRE_REENTRANT_SCRIPT =
   "if redis.call('exists',KEYS[1]) == 0 or redis.call('hexists',KEYS[1],ARGV[2]) == 1 then redis.call('hincrby',KEYS[1],ARGV[2],1) redis.call('pexpire',KEYS[1],ARGV[1]) return nil end return redis.call('pttl',KEYS[1])";
 
-/**
- * KEYS[1] lock, KEYS[2] channel, ARGV[1] ms, ARGV[2] owner. nil: not the owner; 0: still held; 1: released and
- * published.
- */
-export const RELEASE_REENTRANT_SCRIPT =
-  "if redis.call('hexists',KEYS[1],ARGV[2]) == 0 then return nil end if redis.call('hincrby',KEYS[1],ARGV[2],-1) > 0 then redis.call('pexpire',KEYS[1],ARGV[1]) return 0 end redis.call('del',KEYS[1]) redis.call('publish',KEYS[2],'released') return 1";
-
 /** SET key token NX PX ms. */
 export function acquireCommand(key: string, token: string, ms: number): readonly string[] {
   return ["SET", key, token, "NX", "PX", String(ms)];

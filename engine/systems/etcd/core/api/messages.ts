@@ -6,13 +6,13 @@ import type { LeaseId, MemberId } from "./ids.ts";
 import {
   bool,
   bytes,
+  type Descriptor,
   int,
   int64,
   many,
   maybe,
   message,
   named,
-  type Descriptor,
   type Of,
   oneOf,
   string,
@@ -233,7 +233,6 @@ export const LeaseCheckpointRequest = message("LeaseCheckpointRequest", {
   checkpoints: many(sub(1, () => LeaseCheckpoint)),
 });
 export type LeaseCheckpointRequest = Of<typeof LeaseCheckpointRequest>;
-export const LeaseCheckpointResponse = message("LeaseCheckpointResponse", { header: header() });
 export const LeaseKeepAliveRequest = message("LeaseKeepAliveRequest", { id: named("ID", leaseId(1)) });
 export type LeaseKeepAliveRequest = Of<typeof LeaseKeepAliveRequest>;
 export const LeaseKeepAliveResponse = message("LeaseKeepAliveResponse", {

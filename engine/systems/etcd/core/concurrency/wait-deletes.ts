@@ -6,7 +6,7 @@
 import { unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { ResponseHeader } from "../api/messages.ts";
-import { answerOf, byCreate, call, ownError, type RoutineReply, type RoutineTransition } from "./routine.ts";
+import { answerOf, byCreate, call, type RoutineReply, type RoutineTransition } from "./routine.ts";
 
 export interface WaitState {
   readonly prefix: Bytes;
@@ -44,9 +44,6 @@ export function waitDeletes(state: WaitState, reply: RoutineReply): RoutineTrans
       return unreachable(reply);
   }
 }
-
-/** A watch that ends by itself, without an error. */
-export const LOST_WATCHER = ownError("lost watcher waiting for delete");
 
 function ask(state: WaitState): RoutineTransition<WaitState, WaitResult> {
   return { state, step: call("KV/Range", byCreate(state.prefix, "last", state.maxCreateRevision)) };

@@ -2,7 +2,7 @@
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { MessageId, ProcessId, WorldId } from "../../../engine/index.ts";
-import { useWorldId } from "../live/use.ts";
+import { useWorldId } from "../../playback/live/use.ts";
 
 /** A position in the window, in CSS pixels. */
 interface At {

@@ -1,6 +1,6 @@
 /** Labels for database sessions, in the sandbox and on a story's stage. */
-import { clientName, type SessionView } from "../../../engine/index.ts";
-import { defineMessages } from "../../i18n/messages.ts";
+import { clientName, type SessionView } from "../../engine/index.ts";
+import { defineMessages } from "../i18n/messages.ts";
 
 const EN = {
   title: "Server sessions",
