@@ -38,8 +38,8 @@ const ttlOf = ({ ttl }: { readonly ttl: number }): string => `TTL ${ttl}`;
 const memberCount = ({ members }: { readonly members: readonly m.Member[] }): string => `${members.length} members`;
 
 /**
- * etcd confirms linearizable reads in batches, one batch at a time. This read is sent ahead of the other calls, so that it
- * is alone in the first batch and all other reads are in the second.
+ * etcd confirms linearizable reads in batches, one batch at a time. This read is sent ahead of the other calls, so that
+ * it is alone in the first batch and all other reads are in the second.
  */
 export const FIRST_READ = grpc("Range, first", "KV/Range", () => ({ key: "key" }), valueOf);
 
@@ -178,7 +178,7 @@ export const API_CALLS: readonly MatrixCall[] = [
   ...PROBES,
 ];
 
-/** Made once the cluster has recovered. */
+/** The calls that are made after the cluster has recovered. */
 export const RECOVERY_CALLS: readonly MatrixCall[] = [
   grpc("Range, the key of Put", "KV/Range", ({ index }) => ({ key: `put${index}` }), valueOf),
   grpc("Put", "KV/Put", () => ({ key: "other" })),

@@ -1,4 +1,7 @@
-/** A call is one row of the fault matrix. The builders here turn a request into a call with a comparable result. */
+/**
+ * The builders for the fault matrix's calls. A call sends a request to one member and reduces the response to a string
+ * that can be compared between etcd and Lockstep. See `conditions.ts` for the matrix's terms.
+ */
 import { on } from "node:events";
 import type { IncomingMessage } from "node:http";
 import type { LeaseId } from "../../../systems/etcd/core/api/ids.ts";
@@ -13,9 +16,9 @@ export interface CallTarget {
   readonly client: MemberClient;
   readonly index: number;
   readonly member: Member;
-  /** Root's token. Empty while authentication is off. */
+  /** The root user's auth token. Empty while authentication is off. */
   readonly token: string;
-  /** Rises with every use, across all targets. */
+  /** A counter that increases with every use, across all targets. */
   nextNumber(): number;
   /** True once the fault has ended and the cluster has had time to recover. */
   isRecovered(): boolean;

@@ -1,4 +1,7 @@
-/** The three-member cluster that the fault matrix runs against: a real one, or Lockstep's behind the gateway's wire code. */
+/**
+ * The interface of the three-member cluster that the fault matrix runs against: real etcd (`real.ts`), or Lockstep
+ * behind the gateway's protocol code (`simulated.ts`).
+ */
 import type { Duplex } from "node:stream";
 
 export type MemberFault = "pause" | "resume" | "kill" | "restart";

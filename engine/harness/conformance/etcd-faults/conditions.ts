@@ -1,4 +1,10 @@
-/** The conditions of the fault matrix: the cluster states in which its calls are made. */
+/**
+ * The conditions of the fault matrix, which compares Lockstep's responses under faults with those of a real etcd.
+ *
+ * A condition is a cluster state in which calls are made, such as "the leader has just been killed". A cell is one call
+ * to one member under a condition, and is named `ROLE: CALL`. A cell's outcome is how long the call blocked, and its
+ * result.
+ */
 import { API_CALLS } from "./api-calls.ts";
 import type { MatrixCall } from "./call.ts";
 import { ALARM_PROBES, AUTH_CALLS, PROTOCOL_CALLS } from "./protocol-calls.ts";
@@ -7,7 +13,7 @@ import { ALARM_PROBES, AUTH_CALLS, PROTOCOL_CALLS } from "./protocol-calls.ts";
 export type InitialRole = "leader" | "follower" | "other follower";
 
 export interface MatrixCondition {
-  /** Also the name of its recording. */
+  /** The condition's name, which also names its recording. */
   readonly name: string;
   readonly about: string;
   readonly calls: readonly MatrixCall[];
@@ -21,13 +27,13 @@ export interface MatrixCondition {
   readonly restart?: readonly InitialRole[];
   /** Whether watches, sessions and lock waiters are open when the fault is injected. */
   readonly openCalls?: true;
-  /** From the fault to the calls. Default: 0 */
+  /** The delay between the fault and the calls. Default: 0 */
   readonly delayMs?: number;
-  /** From the calls to the end of the fault. Default: long enough for two request timeouts in a row. */
+  /** How long the fault lasts after the calls start. Default: long enough for two consecutive request timeouts. */
   readonly durationMs?: number;
 }
 
-/** Every election is over by then, and etcd's peers have noticed a silent member (5 s). */
+/** By this time any election has finished, and etcd's peers have noticed a silent member (5 s). */
 const LATER_MS = 8_000;
 const FOLLOWERS = ["follower", "other follower"] as const;
 const ALL = ["leader", ...FOLLOWERS] as const;

@@ -1,6 +1,6 @@
 /**
- * The fault matrix cells in which Lockstep is known to differ from etcd. The table in docs/reference/etcd.md is the
- * only list.
+ * The fault matrix cells (one call to one member, under one cluster condition) in which Lockstep is known to differ
+ * from etcd. They are parsed from the table in docs/reference/etcd.md, which is the only list.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * The fault matrix against a real etcd.
+ * Runs the fault matrix against a real etcd, to record it or to compare it with Lockstep. A condition is a cluster
+ * state, such as a paused leader (see `conditions.ts`).
  *
  *     conformance etcd-faults --record [CONDITION…] [--runs N] [--release X]
  *     conformance etcd-faults --live [RUNS] [--release X]
@@ -65,7 +66,10 @@ export async function live(args: readonly string[]): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
-/** A few runs do not show every outcome of a race. Where they show a recorded one, the other recorded ones count too. */
+/**
+ * Adds the recorded outcomes of races, because a few fresh runs may miss some. If a cell shows any recorded outcome,
+ * all of its recorded outcomes are accepted.
+ */
 function withKnownRaces(fresh: MatrixRecording, file: string): MatrixRecording {
   if (!existsSync(file)) return fresh;
   const recorded = parseRecording(readFileSync(file, "utf8")).cells;

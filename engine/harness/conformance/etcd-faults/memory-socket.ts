@@ -1,7 +1,7 @@
-/** A connection inside the process. The kernel is not involved, so a caller can tell when all data has been handled. */
+/** An in-process socket pair. The kernel is not involved, so a caller can detect when all data has been handled. */
 import { Duplex } from "node:stream";
 
-/** It has the methods of `net.Socket` that the gateway and Node's HTTP modules use. */
+/** Implements the `net.Socket` methods that the gateway and Node's HTTP modules use. */
 export class MemorySocket extends Duplex {
   #peer: MemorySocket = this;
   readonly #onActivity: () => void;
@@ -44,7 +44,7 @@ export class MemorySocket extends Duplex {
     done(error);
   }
 
-  /** Never within the write: a real socket does not call its reader re-entrantly. */
+  /** Delivers asynchronously, because a real socket never calls its reader from within a write. */
   #deliver(chunk: Buffer | null): void {
     this.#onActivity();
     process.nextTick(() => this.#peer.push(chunk));

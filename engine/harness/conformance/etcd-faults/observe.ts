@@ -1,4 +1,7 @@
-/** Runs one condition of the fault matrix against a fresh cluster, and reports the outcome of every call. */
+/**
+ * Runs one condition of the fault matrix against a fresh cluster, and reports the outcome of every cell. A condition is
+ * a cluster state, such as a paused leader. A cell is one call to one member in that state.
+ */
 import { present } from "../../../base/assert.ts";
 import type { Member } from "../../../systems/etcd/core/api/messages.ts";
 import { API_CALLS, FIRST_READ, populate, RECOVERY_CALLS } from "./api-calls.ts";
@@ -8,7 +11,7 @@ import { type MatrixCluster, type MemberFault, MEMBERS } from "./cluster.ts";
 import type { MatrixCondition, InitialRole } from "./conditions.ts";
 import { OPEN_CALLS, releaseOpenCalls, SESSION_KEY } from "./open-calls.ts";
 
-/** By cell, which is `ROLE: CALL`: how long the call blocked, and its result. */
+/** Maps each cell's name (`ROLE: CALL`) to its outcome: how long the call blocked, and its result. */
 export type Outcomes = ReadonlyMap<string, string>;
 
 /** etcd refuses membership changes until its peers have been connected for 5 s. */
@@ -20,7 +23,7 @@ const RECOVERY_MS = 12_000;
 const HEAD_START_MS = 80;
 /** How long a healthy cluster may take for a call. */
 const PATIENCE_MS = 2_000;
-/** The classes lie around etcd's own durations: none, an election (1 to 5 s), one request timeout (7 s) and two. */
+/** Duration buckets around etcd's own waits: none, an election (1 to 5 s), one request timeout (7 s) and two. */
 const DURATIONS = [
   [500, "at once"],
   [6_000, "within 6 s"],
@@ -51,7 +54,7 @@ class Observation {
   readonly #condition: MatrixCondition;
   readonly #clients: readonly MemberClient[];
   readonly #started: Started[] = [];
-  /** Member numbers, the first leader's first. */
+  /** The member numbers, starting with the initial leader. */
   #order: readonly number[] = MEMBERS;
   #faultAtMs = 0;
   #faultEndedAtMs = Number.POSITIVE_INFINITY;
@@ -134,7 +137,10 @@ class Observation {
     await this.#cluster.sleep(PATIENCE_MS);
   }
 
-  /** Which follower wins an election is random, and the winner answers differently. So cells are named after the result. */
+  /**
+   * Names each target's role. The election's winner is random and responds differently, so cells are named by the role
+   * after the election.
+   */
   async #roles(targets: readonly CallTarget[]): Promise<ReadonlyMap<number, string>> {
     const [leader] = this.#order;
     const hasElection = targets.filter(({ index }) => index !== leader).length === 2;
@@ -170,7 +176,7 @@ class Observation {
       .run(target)
       .catch((error: Error) => (error instanceof CallFailed ? error.message : error));
     started.outcome = `${this.#durationSince(startMs)}: ${result}`;
-    // A queued call starts late, so it may rightly meet the election early.
+    // A queued call starts late, so a short wait for the election does not indicate a stall.
     const tookMs = this.#cluster.nowMs() - startMs;
     this.#hasStalled ||= call.queue === undefined && tookMs > STALL_MS_MIN && tookMs < STALL_MS_MAX;
   }

@@ -1,4 +1,6 @@
-/** Runs a condition against three real etcd processes on loopback. */
+/**
+ * Runs a fault matrix condition (a cluster state; see `conditions.ts`) against three real etcd processes on loopback.
+ */
 import { connect } from "node:net";
 import { performance } from "node:perf_hooks";
 import { RealEtcdCluster } from "../etcdctl/real-cluster.ts";
@@ -28,7 +30,7 @@ export async function observeReal({ etcd }: InstalledEtcd, condition: MatrixCond
     nowMs: () => performance.now(),
     sleep: pause,
   };
-  // Without its servers, a setup call that hangs fails.
+  // Stopping the servers makes a hung setup call fail.
   const watchdog = setTimeout(() => void real.destroy(), LIMIT_MS);
   try {
     await real.start();

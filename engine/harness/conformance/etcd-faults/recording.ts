@@ -1,6 +1,6 @@
 /**
- * Reads and writes a fault matrix recording. For each cell of one condition, it holds the outcomes that a real cluster
- * gave, and how often.
+ * Reads and writes a fault matrix recording. A recording covers one condition: a cluster state, such as a paused
+ * leader. For each cell (one call to one member), it holds the outcomes that a real cluster gave, and how often.
  */
 import type { MatrixCondition } from "./conditions.ts";
 import type { Outcomes } from "./observe.ts";

@@ -1,6 +1,7 @@
 /**
- * Runs a condition against Lockstep's cluster in simulated time. The calls pass through the gateway's HTTP/2, HTTP/1 and
- * WebSocket code as they do under `lockstep etcd`; only the sockets and the clock are replaced.
+ * Runs a fault matrix condition (a cluster state; see `conditions.ts`) against Lockstep's cluster in simulated time.
+ * The calls pass through the gateway's HTTP/2, HTTP/1 and WebSocket code as they do under `lockstep etcd`; only the
+ * sockets and the clock are replaced.
  */
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -35,7 +36,7 @@ const [STEP_MS_MIN, STEP_MS_MAX] = [2, 128];
 const LIMIT_MS = 180_000;
 /** Node's HTTP/2 and the connection manager each defer their writes by one turn of the event loop. */
 const IDLE_TURNS = 3;
-/** They only appear in the members' URLs. */
+/** These ports appear only in the members' URLs. */
 const PORTS = [2379, 22379, 32379];
 
 export async function observeSimulated(condition: MatrixCondition, options: SimulationOptions): Promise<Outcomes> {
@@ -119,7 +120,7 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
       await setImmediate();
       idle = this.#activity === before ? idle + 1 : 0;
     }
-    // What the clients sent enters the run at this instant, not after the next step.
+    // Client input enters the simulation at this instant, not after the next step.
     this.#connections.receive(await this.#session.turn());
   }
 }

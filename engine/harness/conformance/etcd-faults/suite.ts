@@ -1,4 +1,8 @@
-/** `conformance etcd-faults`: replays the recorded conditions of the fault matrix in simulated time. */
+/**
+ * `conformance etcd-faults`: replays each recorded condition of the fault matrix in simulated time, and compares every
+ * cell with the recording. A condition is a cluster state, such as a paused leader. A cell is one call to one member in
+ * that state.
+ */
 import { present } from "../../../base/assert.ts";
 import type { Suite } from "../suite.ts";
 import { releaseOf } from "../../../node/release.ts";

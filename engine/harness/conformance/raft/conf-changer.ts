@@ -1,4 +1,4 @@
-/** Runs the transcripts that test configuration changes without a cluster (FORMAT.md §8). */
+/** Runs the transcripts that test configuration changes without a cluster (go.etcd.io/raft's `confchange` package). */
 import { byLengthThenUnits } from "../../../base/compare.ts";
 import {
   changeSimply,

@@ -1,7 +1,7 @@
 /**
  * Generates random scripts in the test format of go.etcd.io/raft: cluster interactions, quorum tables and configuration
- * changes. Interactions use every command and option of FORMAT.md, in an order that usually lets the cluster make
- * progress.
+ * changes. Interactions use the commands and options of its `rafttest` package, in an order that usually lets the
+ * cluster make progress.
  *
  * A script runs while it is generated, because its output shows which node is the leader and what can be compacted.
  */

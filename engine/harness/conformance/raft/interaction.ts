@@ -1,5 +1,6 @@
 /**
- * Runs the commands of a go.etcd.io/raft interaction test on Lockstep's Raft (FORMAT.md §2, §3).
+ * Runs the commands of an interaction test on Lockstep's Raft, as `rafttest.InteractionEnv` does in go.etcd.io/raft. An
+ * interaction test is a script that drives a cluster step by step.
  *
  * Each node has a peer, storage, queues of storage work and a state machine history. All messages in flight are in one
  * list. Nothing happens without a command.

@@ -1,6 +1,4 @@
-/**
- * Formats a peer's events as the log lines of go.etcd.io/raft (FORMAT.md §5), which keeps that wording out of the core.
- */
+/** Formats a peer's events as the log lines of go.etcd.io/raft, which keeps that wording out of the core. */
 import { unreachable } from "../../../base/assert.ts";
 import type { RaftEvent, Reason } from "../../../raft/events.ts";
 import type { EntryId, NodeId } from "../../../raft/types.ts";

@@ -1,4 +1,4 @@
-/** Parses the options of the `add-nodes` command (FORMAT.md §3). */
+/** Parses the options of `add-nodes`, a command of go.etcd.io/raft's `rafttest` package. */
 import { NO_CONF } from "../../../raft/configuration.ts";
 import type { Limits, PeerConfig } from "../../../raft/peer.ts";
 import type { ConfState, NodeId } from "../../../raft/types.ts";

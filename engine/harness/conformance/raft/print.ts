@@ -1,4 +1,4 @@
-/** Formats messages, Ready structs and peer state as go.etcd.io/raft prints them (FORMAT.md §4). */
+/** Formats messages, Ready structs and peer state as go.etcd.io/raft prints them in `rafttest` transcripts. */
 import { unreachable } from "../../../base/assert.ts";
 import { type ConfChange, type ConfOperation, decodeConfChange } from "../../../raft/conf-change.ts";
 import { isJoint } from "../../../raft/configuration.ts";
@@ -308,9 +308,8 @@ function describeConfState(conf: ConfState): string {
 }
 
 /**
- * Protobuf's text format, for the one log line that prints the message itself. FORMAT.md §5 gives the form above for
- * that line, but the library does not print it. Spaces are single here, and builds of the newer protobuf library may
- * double them.
+ * Protobuf's text format, for the one log line in which the library prints the ConfState message itself instead of the
+ * form above. Spaces are single here, and builds of the newer protobuf library may double them.
  */
 export function describeConfStateAsText(conf: ConfState): string {
   const field = (name: string, ids: readonly NodeId[]): readonly string[] => ids.map((id) => `${name}:${decimal(id)}`);

@@ -1,4 +1,4 @@
-/** Runs the transcripts that test majority and joint quorums (FORMAT.md §7). */
+/** Runs the transcripts that test majority and joint quorums (go.etcd.io/raft's `quorum` package). */
 import { byLengthThenUnits } from "../../../base/compare.ts";
 import { jointCommittedIndex, jointVoteResult } from "../../../raft/quorum.ts";
 import { type LogIndex, type NodeId, nodeId } from "../../../raft/types.ts";

@@ -1,6 +1,6 @@
 /**
- * A node's log in an interaction test. Like etcd's MemoryStorage, it starts with a dummy entry that stands for the last
- * compacted entry (FORMAT.md §2).
+ * A node's log in an interaction test. Like go.etcd.io/raft's MemoryStorage, it starts with a dummy entry that holds
+ * the index and term of the last compacted entry.
  */
 import { NO_CONF } from "../../../raft/configuration.ts";
 import type { EntryId, HardState, LogEntry, LogIndex, Snapshot } from "../../../raft/types.ts";

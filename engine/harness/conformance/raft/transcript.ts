@@ -1,4 +1,7 @@
-/** Parses go.etcd.io/raft's test transcripts: commands, their input and their expected output (FORMAT.md §1). */
+/**
+ * Parses go.etcd.io/raft's test transcripts. A transcript lists commands, each with its input and expected output, in
+ * the cockroachdb/datadriven format that `rafttest` uses.
+ */
 import type { NodeId } from "../../../raft/types.ts";
 import { nodeId } from "../../../raft/types.ts";
 

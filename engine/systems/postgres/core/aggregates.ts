@@ -34,7 +34,7 @@ export function aggregate(
   return { type: isString(type) ? "text" : type, of: () => extreme(values(argument), type, name === "max") };
 }
 
-/** Ignores nulls. */
+/** Computes MIN or MAX, ignoring nulls. */
 export function extreme(values: readonly SqlValue[], type: TypedExpression["type"], isGreatest: boolean): SqlValue {
   const sorted = values.filter((value) => value !== null).sort((a, b) => compare(a, b, type) * (isGreatest ? -1 : 1));
   return sorted[0] ?? null;

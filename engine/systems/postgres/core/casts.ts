@@ -22,12 +22,12 @@ export interface TypedExpression {
   readonly of: (row: SqlRow) => SqlValue;
 }
 
-/** 2000-01-01, from which PostgreSQL counts, and away from which it rounds. */
+/** PostgreSQL's epoch, 2000-01-01, in Unix microseconds. Timestamps round ties away from it. */
 const POSTGRES_EPOCH = 946_684_800_000_000n;
 
 export const constant = (type: SqlType, value: SqlValue): TypedExpression => ({ type, of: () => value });
 
-/** Null if any operand is. */
+/** Builds a strict expression: its result is null if any operand is null. */
 export function strict(
   type: SqlType,
   operands: readonly TypedExpression[],
@@ -54,7 +54,7 @@ export function commonType(all: readonly TypedExpression[]): SqlType | undefined
   return known.length === 0 ? "text" : known.find((to) => known.every((from) => isImplicit(from, to)));
 }
 
-/** The conversions that an assignment allows. Null for any other. */
+/** Applies an assignment cast. Returns null if the conversion is not allowed in an assignment. */
 export function converted(from: TypedExpression, to: SqlType): TypedExpression | null {
   if (from.type === to) return from;
   if (from.type === "unknown") return constant(to, fromText(from.of([]) as string | null, to));

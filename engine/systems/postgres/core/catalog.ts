@@ -1,13 +1,13 @@
 /**
- * The names that a real PostgreSQL knows. A name that is listed here but not simulated is "not supported", and any other
- * is the user's mistake. The list is a Bloom filter, a tenth of the size of its text: a typo is taken for a real name
- * less than once in a hundred times, and a real name is never missed.
+ * The names that a real PostgreSQL knows. A name that is listed here but not simulated is reported as "not supported",
+ * and any other as the user's mistake. The list is stored as a Bloom filter, a tenth of the size of its text: fewer
+ * than 1% of typos are mistaken for a real name, and a real name is never missed.
  */
 import { crc32c, utf8Encode } from "../../../base/bytes.ts";
 import { mixString } from "../../../base/hash.ts";
 import { FILTER } from "./catalog-filter.ts";
 
-/** A column is named with its view: `pg_locks.page`. */
+/** Column names are qualified by their view, as in `pg_locks.page`. */
 export type NameKind = "function" | "keyword" | "setting" | "column";
 
 const HASHES = 7;
@@ -26,7 +26,7 @@ export function isInCatalog(kind: NameKind, name: string): boolean {
   });
 }
 
-/** @param entries each a kind, a space and a name */
+/** @param entries strings of the form `KIND NAME` */
 export function filterOf(entries: readonly string[]): string {
   const digits = new Uint8Array(DIGITS);
   for (const bit of entries.flatMap(positionsOf)) {

@@ -30,10 +30,10 @@ interface Call extends PgQueryRequest {
 export interface ClientState {
   incarnation: number;
   now: Micros;
-  /** Numbers calls and connections. */
+  /** The counter from which calls and connections get their numbers. */
   count: number;
   host: number;
-  /** Hosts that have failed the first call. */
+  /** The number of hosts that have been tried without success for the first queued call. */
   tried: number;
   connection: ConnectionId | null;
   phase: "connecting" | "idle" | "busy";
@@ -88,7 +88,7 @@ export class PostgresClient {
     this.#goOn();
   }
 
-  /** It is answered like a query, and at once. */
+  /** Closes the connection and fails all pending calls. Returns a call number, whose outcome is available at once. */
   close(): number {
     const n = ++this.state.count;
     this.#hangUp(NO_CONNECTION);
@@ -118,7 +118,7 @@ export class PostgresClient {
     return came;
   }
 
-  /** By the monotonic clock. */
+  /** Returns the pending deadlines, on the monotonic clock. */
   timers(): Micros[] {
     const { calls, phase, connectBy } = this.state;
     return running([calls[0]?.until ?? null, phase === "connecting" ? connectBy : null]);

@@ -76,7 +76,7 @@ export class Database {
     );
   }
 
-  /** The session's previous query must have finished. */
+  /** Starts a query. The session's previous query must have finished. */
   ask(pid: Pid, sql: string): void {
     const session = this.session(pid);
     const { mono, wall } = this.#around.now;
@@ -118,7 +118,7 @@ export class Database {
     });
   }
 
-  /** @returns whether anything happened */
+  /** @returns whether the session made progress */
   #advance(session: PgSession): boolean {
     const { query, signal, pid } = session;
     const wait = query?.wait ?? null;
@@ -180,7 +180,10 @@ export class Database {
     else query.wait = { on: "commit", lsn, needsReplica: this.#around.isSynchronous && level !== "local" };
   }
 
-  /** Until the commit is durable it keeps its locks and its writes are invisible. A cancel ends only the wait. */
+  /**
+   * Until a commit is durable, the transaction keeps its locks and its writes are invisible. A cancel request ends the
+   * wait but does not undo the commit.
+   */
   #awaitCommit(session: PgSession, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
     if (this.#around.flushed() < lsn) return false;
     const { signal } = session;

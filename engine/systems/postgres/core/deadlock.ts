@@ -17,7 +17,7 @@ import type { PgNotice } from "./protocol.ts";
 
 type Edge = readonly [waiter: PgLockRequest, blocker: PgLockRequest];
 
-/** Bounds the search, which is exponential. */
+/** Limits the queue reorderings to try, because the search is exponential. */
 const MOVES_MAX = 4;
 
 export function checkDeadlock(locks: Locks, pid: Pid): PgNotice | null {

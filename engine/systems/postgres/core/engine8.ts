@@ -1,7 +1,7 @@
 /**
- * Stored runs of engine 8 must replay exactly, including the SQL that it refused or misread. The differences reach from
- * the lexer to the text of a value, so the server selects them for the length of one synchronous step instead of passing
- * a flag through every function.
+ * Compatibility with engine 8, an earlier version of the simulation. Its stored runs must replay exactly, including the
+ * SQL that it refused or misread. The differences range from the lexer to value formatting, so the server sets a
+ * module-level flag for one synchronous step instead of passing it through every function.
  */
 let isActive = false;
 

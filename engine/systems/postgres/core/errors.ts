@@ -25,7 +25,9 @@ export function fail(code: string, message: string, more: More = {}): never {
   throw new SqlError(error(code, message, more));
 }
 
-/** For features that PostgreSQL has and the simulation lacks, so that they do not look like user errors. */
+/**
+ * Fails with "not supported". Used for real features that are not simulated, so that they do not look like user errors.
+ */
 export function unsupported(what: string, hint?: string): never {
   return fail(
     "0A000",
@@ -34,7 +36,7 @@ export function unsupported(what: string, hint?: string): never {
   );
 }
 
-/** The code of a notice about the simulation itself, which a real server never sends. */
+/** The SQLSTATE of notices about the simulation itself. A real server never sends it. */
 export const SIMULATION_NOTICE = "01LS0";
 
 export const TERMINATED = fatal("57P01", "terminating connection due to administrator command");

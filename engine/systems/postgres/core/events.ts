@@ -13,25 +13,25 @@ export interface ReportedLock {
 
 export interface ReportedSession {
   readonly pid: Pid;
-  /** Null while it lies in the pool, and when its client is gone. */
+  /** Null while the session is idle in the pool, or after its client has disconnected. */
   readonly connection: ConnectionId | null;
   readonly name: string;
   readonly isPooled: boolean;
-  /** As pg_stat_activity has it. */
+  /** The `state` column of pg_stat_activity. */
   readonly state: string;
   readonly holds: readonly ReportedLock[];
   readonly waits: (ReportedLock & { readonly since: Micros }) | null;
-  /** The timeout that will end it, by the server's monotonic clock. */
+  /** The timeout that will end the session. `at` is on the server's monotonic clock. */
   readonly timeout: { readonly at: Micros; readonly span: Micros } | null;
 }
 
 export interface ReportedRow {
-  /** `rowName`. */
+  /** The row's name, from `rowName`. */
   readonly row: string;
   readonly values: TextRow;
 }
 
-/** @param key the value of its first column */
+/** Names a row in trace events. `key` is the value of the row's first column. */
 export const rowName = (table: string, key: string): string => `${table}/${key}`;
 
 export type PostgresEvent =

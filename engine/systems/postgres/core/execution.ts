@@ -28,7 +28,7 @@ export class Execution {
   readonly query: Query;
   readonly transaction: Transaction;
   readonly now: Stamp;
-  /** Run before the first row, so that a subquery does not see what its own statement has written since. */
+  /** Table scans to run before the first row, so that a subquery does not see its own statement's writes. */
   readonly scans: (() => unknown)[] = [];
   #read = 0;
 
@@ -61,13 +61,13 @@ export class Execution {
     this.query.said.push({ severity, code, message });
   }
 
-  /** A notice about the simulation itself. A statement that runs again after a wait does not repeat it. */
+  /** Sends a notice about the simulation itself. A statement that is rerun after a wait does not repeat it. */
   remark(message: string): void {
     if (!isEngine8() && !this.query.said.some((one) => "message" in one && one.message === message))
       this.say("NOTICE", SIMULATION_NOTICE, message);
   }
 
-  /** Several statements in one query are a block too. */
+  /** Whether this is inside a transaction block. A multi-statement query counts as one. */
   get isInBlock(): boolean {
     return this.transaction.block !== "implicit" || this.query.isSeveral;
   }

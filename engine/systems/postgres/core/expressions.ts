@@ -121,7 +121,7 @@ function inQuery(sought: TypedExpression, { columns: [column, another], rows }: 
   return { type: "boolean", of };
 }
 
-/** The only arrays are those of `pg_blocking_pids`. */
+/** Compiles `x = ANY (array)`. The only arrays come from `pg_blocking_pids`, so only integers are supported. */
 function inArray(sought: TypedExpression, array: TypedExpression): TypedExpression {
   if (array.type !== "integer[]" || sought.type !== "integer") unsupported(`${sought.type} = ANY (${array.type})`);
   const of = (row: SqlRow): SqlValue => {

@@ -8,12 +8,12 @@ import type { Env, Process, ProcessInput, Stamp } from "../../../sim/process.ts"
 
 export interface Regime {
   readonly timeline: number;
-  /** Null while one is being chosen. */
+  /** Null while a new primary is being chosen. */
   readonly primary: ProcessId | null;
 }
 
 export type Check = { readonly type: "pg-check"; readonly regime: Regime };
-/** `timeline` and `lsn` are of the last commit on its disk. */
+/** A server's response to a health check. `timeline` and `lsn` identify the last commit on its disk. */
 export type PgHealth = {
   readonly type: "pg-health";
   readonly regime: Regime;
@@ -33,7 +33,7 @@ export interface MonitorConfig {
 interface State {
   readonly regime: Regime;
   readonly checksAt: Micros;
-  /** Checks since the primary last answered. */
+  /** The number of health checks since the primary last responded. */
   readonly missed: number;
   /** Responses to the last health check. */
   readonly heard: ReadonlyMap<ProcessId, PgHealth>;

@@ -9,17 +9,20 @@ import type { SqlExpression, FromItem, Join, Select } from "./sql/ast.ts";
 import type { SqlRow } from "./values.ts";
 import { viewNamed } from "./views.ts";
 
-/** One row of each item. */
+/** One row from each FROM item. */
 export type Tuple = readonly RowSnapshot[];
 
 export interface Source {
   readonly scope: SqlScope;
   readonly tuples: () => Iterable<Tuple>;
-  /** Locks the tuple's rows. Returns it, its newer versions if rows changed meanwhile, or null if it no longer joins. */
+  /**
+   * Locks the tuple's rows. Returns the tuple, with newer versions of any rows that changed meanwhile, or null if it no
+   * longer satisfies the join.
+   */
   readonly lock: (tuple: Tuple) => Tuple | null;
 }
 
-/** The parts of `select.ts` that a FROM clause needs in turn. */
+/** The functions of `select.ts` that a FROM clause calls back into. */
 export interface Planner {
   readonly query: (select: Select) => Plan;
   readonly condition: (scope: SqlScope, on: SqlExpression) => (row: SqlRow) => boolean;

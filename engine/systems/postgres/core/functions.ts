@@ -65,7 +65,7 @@ function signalling(signal: PgSession["signal"]): Body {
     const session = run.db.sessions.find((one) => one.pid === Number(pid));
     if (session === undefined) run.say("WARNING", "01000", `PID ${pid} is not a PostgreSQL backend process`);
     else if (session.signal !== "terminate") session.signal = signal;
-    // Its own signal reaches it before it can answer.
+    // A session that signals itself handles the signal before it can respond.
     if (session === run.session) run.suspend({ on: "sleep", until: run.now.mono });
     return session !== undefined;
   };
@@ -113,7 +113,7 @@ function makeInterval(_: Execution, [days, hours, minutes, seconds]: [bigint, bi
   return intervalOf(((days * 24n + hours) * 60n + minutes) * 60_000_000n + scaled(seconds, 6), days);
 }
 
-/** Those that engine 8 does not have. */
+/** The functions that engine 8 does not support. */
 const NEW_BUILTINS: readonly Builtin[] = [
   ["timezone", ["text", TIMESTAMP], INSTANT, atTimeZone],
   ["timezone", ["text", INSTANT], TIMESTAMP, atTimeZone],
@@ -152,7 +152,7 @@ export function call(run: Execution, name: string, args: readonly TypedExpressio
     called === name &&
     takes.length === args.length &&
     args.every(({ type }, i) => isImplicit(type, takes[i] as SqlType));
-  // A quoted constant could be of several types where a function has several forms.
+  // A quoted constant has no type yet, so a call to an overloaded function can be ambiguous.
   const isAmbiguous = (name === "timezone" || name === "extract") && args.at(-1)?.type === "unknown";
   const [, takes, gives, body] =
     BUILTINS.find(fits) ?? (isEngine8() || isAmbiguous ? undefined : NEW_BUILTINS.find(fits)) ?? missing(name, args);
@@ -160,7 +160,10 @@ export function call(run: Execution, name: string, args: readonly TypedExpressio
   return strict(gives, operands, (...values) => run.once((hasWaited) => body(run, values as never, hasWaited)));
 }
 
-/** Every form of the advisory lock functions is simulated, so a call that fits none is the user's mistake. */
+/**
+ * Fails a call that matches no function. Every overload of the advisory lock functions is simulated, so a mismatch
+ * there is the user's mistake.
+ */
 function missing(name: string, args: readonly TypedExpression[]): never {
   const signature = `${name}(${args.map(({ type }) => type).join(", ")})`;
   const isReal = isInCatalog("function", name) || isInCatalog("keyword", name);
@@ -170,7 +173,7 @@ function missing(name: string, args: readonly TypedExpression[]): never {
   });
 }
 
-/** The values, all cast to their common type. */
+/** Casts all values to their common type. */
 export function unified(what: string, values: readonly TypedExpression[]): TypedExpression[] {
   const known = isEngine8() ? values : values.filter(({ type }) => type !== "unknown");
   const other = isEngine8()

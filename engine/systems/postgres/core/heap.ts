@@ -25,29 +25,29 @@ export interface Versioned {
 }
 
 export interface RowVersion extends Versioned {
-  /** The same in all versions of a row. */
+  /** The row's ID, which all of its versions share. */
   readonly row: number;
   readonly values: SqlRow;
-  /** The deleting transaction held the row FOR UPDATE, as a DELETE or a change of a key does. */
+  /** Whether the deleting transaction locked the row FOR UPDATE, as a DELETE or an update of a key does. */
   keyGone: boolean;
 }
 
 export interface RowLock {
   readonly row: number;
-  /** It holds for this version, and for all later ones. */
+  /** The ID of the first locked version. The lock also covers all later versions. */
   readonly since: number;
   readonly xid: Xid;
   readonly mode: RowMode;
 }
 
-/** A named or multi-column key, or an index without one. */
+/** A named or multi-column key, or a non-unique index. */
 export interface PgIndex extends Versioned, Pick<IndexDefinition, "kind"> {
   readonly name: string;
-  /** Positions in a row. */
+  /** The indexed columns, as positions in a row. */
   readonly columns: readonly number[];
 }
 
-/** The log is written ahead of the values handed out, so a sequence skips some after a crash. */
+/** A sequence. Values are logged to the WAL ahead of use, so some are skipped after a crash. */
 export interface Sequence {
   last: number;
   logged: number;
@@ -60,7 +60,7 @@ export interface PgTable extends Versioned {
   versions: RowVersion[];
   rowLocks: RowLock[];
   indexes: PgIndex[];
-  /** By the name of a serial column. A rollback does not reset them. */
+  /** Keyed by the serial column's name. A rollback does not reset a sequence. */
   sequences: Record<string, Sequence>;
 }
 
@@ -107,7 +107,7 @@ export function redoOf({ tables }: Heap, xid: Xid): Redo[] {
   ]);
 }
 
-/** One commit of the log. */
+/** Applies one commit from the WAL. */
 export function replay(heap: Heap, changes: readonly Redo[]): void {
   const stamp = { xid: 0, commit: ++heap.commits };
   const fresh = { xmin: stamp, xmax: null };
@@ -146,7 +146,7 @@ export function rollBack(heap: Heap, xid: Xid): void {
   unlockRows(heap, xid);
 }
 
-/** @param oldest of the snapshots in use */
+/** Removes the versions that no snapshot can see. `oldest` is the oldest snapshot in use. */
 export function vacuum(heap: Heap, oldest: number): void {
   keepOnly(heap, ({ xmax }) => (xmax?.commit ?? Number.POSITIVE_INFINITY) > oldest);
 }

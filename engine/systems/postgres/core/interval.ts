@@ -1,6 +1,6 @@
 /**
- * Intervals of days and microseconds. '1 day' equals '24 hours' but prints differently, so a value is one `bigint` with the
- * total length in its high bits and the count of days in its low 32 bits.
+ * Intervals of days and microseconds. '1 day' equals '24 hours' but prints differently, so a value is one `bigint` with
+ * the total length in its high bits and the count of days in its low 32 bits.
  */
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
@@ -21,7 +21,7 @@ const ISO_8601 = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?
 export const microsOf = (interval: bigint): bigint => interval >> 32n;
 export const daysOf = (interval: bigint): bigint => BigInt.asIntN(32, interval);
 
-/** @param days how much of `micros` is counted in days. Default: as much as possible */
+/** @param days the number of days in `micros` to print as days. Default: all whole days */
 export function intervalOf(micros: bigint, days = micros / DAY): bigint {
   if (BigInt.asIntN(64, micros) !== micros)
     return isEngine8() ? fail("22008", "interval out of range") : unsupported("an interval of that length");
@@ -35,7 +35,7 @@ export function intervalText(interval: bigint): string {
   return days === 0n ? clock : `${days} ${days === 1n ? "day" : "days"}${rest === 0n ? "" : ` ${clock}`}`;
 }
 
-/** Null if the text has none of the supported forms. */
+/** Parses an interval. Returns null if the text has none of the supported forms. */
 export function intervalFrom(given: string): bigint | null {
   const iso = isEngine8() || !/\d/.test(given) ? null : ISO_8601.exec(given);
   if (iso !== null) return intervalFrom(["d", "h", "m", "s"].map((unit, i) => `${iso[i + 1] ?? 0}${unit}`).join(" "));
@@ -57,7 +57,10 @@ export function intervalFrom(given: string): bigint | null {
 
 const sizeOf = (unit: string): number | undefined => UNITS.find(([names]) => names.test(unit))?.[1];
 
-/** Beside other parts a bare number can mean days, and PostgreSQL rejects a field that is given twice. */
+/**
+ * Whether the parts can simply be added up. Next to other parts a bare number can mean days, and PostgreSQL rejects a
+ * field that is given twice.
+ */
 function isPlain(parts: readonly RegExpMatchArray[]): boolean {
   const sizes = parts.flatMap(([, clock, , unit = ""]) =>
     clock === undefined ? [sizeOf(unit)] : ["h", "m", "s", "ms", "us"].map(sizeOf),

@@ -10,7 +10,7 @@ export interface TcpKeepalive {
   readonly unackedSince: Micros | null;
 }
 
-/** What `tcp_retries2 = 15` comes to. */
+/** The total retransmission time with Linux's default, `tcp_retries2 = 15`. */
 const RETRANSMITS_FOR: Micros = 924_600 * MS;
 
 export const heardAt = (now: Micros): TcpKeepalive => ({ heardAt: now, probes: 0, probedAt: now, unackedSince: null });

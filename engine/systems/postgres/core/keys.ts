@@ -6,11 +6,11 @@ import { compare, type SqlRow, rowText } from "./values.ts";
 export interface Key {
   readonly name: string;
   readonly isPrimary: boolean;
-  /** Positions in a row. */
+  /** The key's columns, as positions in a row. */
   readonly columns: readonly number[];
 }
 
-/** In the order in which PostgreSQL creates and checks them. */
+/** Returns a table's keys, in the order in which PostgreSQL creates and checks them. */
 export function keysOf({ name: table, columns, indexes }: PgTable): Key[] {
   const ofColumns = columns.flatMap(({ name, key }, i): Key[] => {
     const isPrimary = key === "primary";
@@ -22,7 +22,7 @@ export function keysOf({ name: table, columns, indexes }: PgTable): Key[] {
   return [...ofColumns, ...ofIndexes].sort((a, b) => Number(b.isPrimary) - Number(a.isPrimary));
 }
 
-/** A null equals nothing. */
+/** Whether two rows have the same key. A null never equals another value, not even a null. */
 export function isSameKey(table: PgTable, { columns }: Pick<Key, "columns">, a: SqlRow, b: SqlRow): boolean {
   return columns.every(
     (at) => a[at] !== null && compare(a[at] ?? null, b[at] ?? null, table.columns[at]?.type ?? "text") === 0,
@@ -36,7 +36,7 @@ export function isNotNull(table: PgTable, at: number): boolean {
   );
 }
 
-/** As in an error's detail: `Key (a, b)=(1, 2)`. */
+/** Formats a key for an error's detail, as in `Key (a, b)=(1, 2)`. */
 export function keyText(table: PgTable, { columns }: Pick<Key, "columns">, values: SqlRow): string {
   const texts = rowText(values, table.columns);
   const names = columns.map((at) => quotedName(table.columns[at]?.name ?? ""));

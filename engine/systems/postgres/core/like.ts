@@ -1,6 +1,6 @@
 import { unsupported } from "./errors.ts";
 
-/** LIKE and ILIKE in the locale C. It backtracks only to the last `%`, so no pattern takes exponential time. */
+/** LIKE and ILIKE in the C locale. Matching backtracks only to the last `%`, so no pattern takes exponential time. */
 export function matchesLike(text: string, pattern: string, ignoresCase: boolean): boolean {
   const fold = (given: string): string =>
     ignoresCase ? given.replaceAll(/[A-Z]/g, (one) => one.toLowerCase()) : given;

@@ -14,10 +14,10 @@ export interface PgClientConnection {
   readonly name: string;
   readonly isPooled: boolean;
   pid: Pid | null;
-  /** The number of its last query, and when that came. */
+  /** The number of the client's last query. `askedAt` is its arrival time. */
   n: number;
   askedAt: Micros;
-  /** That query, while it waits for a session. */
+  /** The client's query, while it waits for a pooled session. */
   queued: string | null;
   /** The client has disconnected. The pool notices only when the client's turn comes. */
   isGone?: true;
@@ -25,11 +25,11 @@ export interface PgClientConnection {
 }
 
 const MAX_CONNECTIONS = 100;
-/** The simulated network has no TCP ACKs. A response this late requests one, since its client may be gone. */
+/** The simulated network has no TCP ACKs. A response that takes this long probes the client, which may be gone. */
 const LATE: Micros = 100_000;
 
 export class PgListener {
-  /** In the order of their last queries. */
+  /** Ordered by the arrival of each client's last query. */
   state: PgClientConnection[] = [];
   readonly #database: Database;
   readonly #pool: Pool | null;
@@ -99,7 +99,7 @@ export class PgListener {
     this.#out.probe?.(connection);
   }
 
-  /** Until nothing more can happen at this instant. */
+  /** Runs the sessions and the pool until no more progress is possible at this instant. */
   settle(): void {
     for (const client of this.state) this.#lookAfter(client);
     do {

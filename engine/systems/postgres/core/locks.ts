@@ -8,20 +8,20 @@ export type Pid = number;
 
 export interface PgLockRequest {
   readonly kind: "relation" | "tuple" | "transactionid" | "advisory";
-  /** As a deadlock's report names it: `transaction 731`. */
+  /** The locked object, as named in a deadlock report: `transaction 731`. */
   readonly tag: string;
   readonly mode: LockMode;
   readonly pid: Pid;
   /** `instant`: waits until the lock could be granted, without keeping it. */
   readonly scope: "session" | "transaction" | "instant";
-  /** The session's application_name when it asked: behind a pool, another client may have the session by now. */
+  /** The application_name at the time of the request. With a pool, the session may since have changed clients. */
   readonly by: string;
 }
 
 export interface Locks {
-  /** Once for each time that it was taken. */
+  /** One entry per acquisition, so a lock that is taken twice appears twice. */
   held: PgLockRequest[];
-  /** All queues in one list, each in its order. */
+  /** The wait queues of all locks in one list. Requests for the same lock are in queue order. */
   waiting: readonly PgLockRequest[];
 }
 
@@ -77,16 +77,16 @@ export function waitOf({ waiting }: Locks, pid: Pid): PgLockRequest | undefined 
   return waiting.find((waiter) => waiter.pid === pid);
 }
 
-/** Conflicting holders first, then conflicting waiters ahead in the queue. */
+/** Returns the requests that block a waiter: conflicting holders, then conflicting waiters ahead of it in the queue. */
 export function blockersOf({ held, waiting }: Locks, waiter: PgLockRequest): readonly PgLockRequest[] {
   return [...held, ...waiting.slice(0, waiting.indexOf(waiter))].filter((other) => locksConflict(other, waiter));
 }
 
-/** Oids of the one database, and of its first table. */
+/** The OIDs of the only database and of its first table. */
 export const DATABASE = 5;
 export const FIRST_OID = 16_384;
 
-/** One number of 64 bits and two of 32 never name the same lock. */
+/** Builds an advisory lock's tag. A 64-bit key and a pair of 32-bit keys never name the same lock. */
 export function advisoryTag([first = 0n, second]: readonly bigint[]): string {
   const parts = second === undefined ? [first >> 32n, first, 1n] : [first, second, 2n];
   return `advisory lock [${DATABASE},${parts.map((part) => BigInt.asUintN(32, part)).join(",")}]`;

@@ -1,10 +1,10 @@
-/** The write-ahead log: one checksummed line per commit. An LSN is a count of commits. */
+/** The write-ahead log (WAL): one checksummed line per commit. An LSN (log sequence number) is a count of commits. */
 import { crc32c, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import type { DiskFile, Out } from "../../../sim/process.ts";
 import type { Redo } from "./heap.ts";
 
 export interface Commit {
-  /** Each promotion begins a new one. */
+  /** Each promotion starts a new timeline. */
   readonly timeline: number;
   readonly changes: readonly Redo[];
 }
@@ -72,7 +72,7 @@ export class Log {
     this.state = { commits, flushed: Math.min(flushed, to), syncing: syncing.map((lsn) => Math.min(lsn, to)) };
   }
 
-  /** Where each of its timelines ends. */
+  /** Returns each timeline in the WAL with the LSN at which it ends. */
   history(): [timeline: number, end: number][] {
     return [...new Map(this.state.commits.map(({ timeline }, i) => [timeline, i + 1]))];
   }

@@ -1,6 +1,6 @@
 /** Lock conflicts, from the two tables in the manual's chapter "Explicit Locking". */
 
-/** Columns are in the order of the rows. */
+/** The conflict matrix. X marks a conflict, and the columns are in the same order as the rows. */
 const CONFLICTS = {
   AccessShare: ".......X",
   RowShare: "......XX",

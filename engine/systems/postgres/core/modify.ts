@@ -1,4 +1,4 @@
-/** INSERT, UPDATE and DELETE, in the two stages of `select.ts`. */
+/** INSERT, UPDATE and DELETE. Like SELECT (`select.ts`), each is planned first and then executed. */
 import { constant, converted, type TypedExpression, withModifiers } from "./casts.ts";
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
@@ -94,7 +94,7 @@ export function planChange(run: Execution, change: SqlUpdateOrDelete): () => PgR
   const renew = change.is === "UPDATE" ? setter(run, table, scope, change.set) : null;
   const scan = scanner(run, table);
   run.mustBeWritable(change.is);
-  /** The row has passed the condition together with `joined`. */
+  /** Updates or deletes a row that has matched the condition when joined with `joined`. */
   const changed = (seen: RowSnapshot, joined: SqlRow): SqlRow[] => {
     const values = renew?.([...seen.values, ...joined]);
     const keepsKeys =
@@ -153,7 +153,7 @@ export function planInsert(run: Execution, insert: Insert): () => PgResult {
 }
 
 function rowsOf(run: Execution, table: PgTable, { columns, rows }: Insert, scope: SqlScope): () => Iterable<SqlRow> {
-  /** @param given settles the value at this position of a row with `width` values */
+  /** @param given compiles the value at position `at` of an input row that has `width` values */
   const filled = (
     width: number,
     firstWidth: number,

@@ -1,4 +1,4 @@
-/** Exact decimals. A value is its text, whose digits after the point are its scale. */
+/** Exact decimals. A value is stored as text, and its scale is the number of digits after the point. */
 import { fail, unsupported } from "./errors.ts";
 
 const SCALE_MAX = 30;
@@ -34,7 +34,7 @@ export function calculate(operator: string, a: string, b: string): string {
   return numericText(scaled(a, scale) + (operator === "+" ? 1n : -1n) * scaled(b, scale), scale);
 }
 
-/** As `numeric(precision, scale)` stores it. */
+/** Rounds a value for storage as `numeric(precision, scale)`, and fails if it overflows. */
 export function withPrecision(text: string, precision: number, scale: number): string {
   const units = scaled(text, scale);
   if (String(units < 0n ? -units : units).length <= precision) return numericText(units, scale);

@@ -27,7 +27,7 @@ const ARITHMETIC: Readonly<Record<string, Arithmetic>> = {
   "/": (a, b) => a / divisor(b),
   "%": (a, b) => a % divisor(b),
 };
-/** These wrap around instead of overflowing. */
+/** The bitwise operators, which wrap around instead of raising an overflow error. */
 const BITWISE: Readonly<Record<string, (a: bigint, b: bigint, bits: bigint) => bigint>> = {
   "<<": (a, b, bits) => a << (b & (bits - 1n)),
   ">>": (a, b, bits) => a >> (b & (bits - 1n)),
@@ -38,7 +38,7 @@ const BITWISE: Readonly<Record<string, (a: bigint, b: bigint, bits: bigint) => b
 
 type Signature = readonly [left: SqlType, operators: string, right: SqlType, result: SqlType];
 
-/** The first that fits is taken. */
+/** The operator signatures. The first match wins. */
 const SIGNATURES: readonly Signature[] = [
   ["integer", "+ - * / % << >> & | #", "integer", "integer"],
   ["bigint", "<< >>", "integer", "bigint"],
@@ -70,7 +70,7 @@ export function operate(operator: string, left: TypedExpression, right: TypedExp
   );
 }
 
-/** PostgreSQL resolves these through types that are not simulated, such as double precision and arrays. */
+/** Whether PostgreSQL would resolve the operator through an unsimulated type, such as double precision or an array. */
 function isBeyond(operator: string, types: readonly SqlType[]): boolean {
   if (types.includes("integer[]") || (types.includes("regclass") && !(operator in COMPARISONS))) return true;
   if (operator === "-" && types[0] === "unknown" && types.some(isString)) return true;
@@ -111,7 +111,7 @@ function calculated(operator: string, left: TypedExpression, right: TypedExpress
       operators.split(" ").includes(operator) &&
       isImplicit(left.type, a) &&
       isImplicit(right.type, b) &&
-      // A constant beside a timestamptz is not taken for a timestamp.
+      // A quoted constant next to a timestamptz must not resolve to a timestamp.
       ([a, b].includes(TIMESTAMP) ? [left.type, right.type].includes(TIMESTAMP) : true),
   );
   if (found === undefined) return null;

@@ -17,7 +17,7 @@ export interface PoolConfig {
 export interface Pooled {
   readonly pid: Pid;
   readonly openedAt: Micros;
-  /** Null while it is lent, or being reset. */
+  /** Null while the session is lent to a client or is being reset. */
   readonly freeSince: Micros | null;
 }
 
@@ -43,7 +43,7 @@ export class Pool {
     this.#now = now;
   }
 
-  /** Null when all are lent. */
+  /** Lends a session to a client. Returns null if the pool is exhausted. */
   lend(name: string): Pid | null {
     const free = this.state.findLast(({ freeSince }) => freeSince !== null);
     if (free === undefined && this.state.length >= this.config.size) return null;

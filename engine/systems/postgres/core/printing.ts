@@ -1,4 +1,4 @@
-/** Answers as psql prints them. An error has its code, as under `\set VERBOSITY verbose`. */
+/** Formats responses as psql does. Errors include their SQLSTATE, as with `\set VERBOSITY verbose`. */
 import { errorIn, type PgNotice, type PgResponse, type PgResult, resultIn } from "./protocol.ts";
 
 const NUMBERS: ReadonlySet<string> = new Set(["integer", "bigint", "numeric"]);
@@ -34,7 +34,7 @@ function table({ tag, columns, rows = [] }: PgResult): string[] {
   ];
 }
 
-/** Its error, or its rows as `psql -At` has them, or its tag. */
+/** Summarises a response in one line: its error, or else its rows in `psql -At` format, or else its command tag. */
 export function inOneLine(answer: PgResponse): string {
   const result = resultIn(answer);
   return errorIn(answer)?.message ?? (result?.rows?.map((row) => row.join("|")).join(", ") || (result?.tag ?? ""));

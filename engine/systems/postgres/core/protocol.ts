@@ -17,7 +17,7 @@ export interface PgNotice {
 export type TextRow = readonly (string | null)[];
 
 export interface PgResult {
-  /** Of CommandComplete: `UPDATE 1`. */
+  /** The command tag from CommandComplete, such as `UPDATE 1`. */
   readonly tag: string;
   readonly columns?: readonly (readonly [name: string, type: string])[];
   readonly rows?: readonly TextRow[];
@@ -25,14 +25,16 @@ export interface PgResult {
 
 export interface PgResponse {
   readonly said: readonly (PgResult | PgNotice)[];
-  /** Of ReadyForQuery: idle, in a transaction, in a failed one. Null: the connection ends. */
+  /**
+   * The ReadyForQuery status: idle, in a transaction, or in a failed transaction. Null if the connection is closing.
+   */
   readonly status: "I" | "T" | "E" | null;
 }
 
 export interface Login {
   /** application_name. */
   readonly name: string;
-  /** To the server's own port, past the pool if there is one. */
+  /** Whether to connect to the server's own port, bypassing any pool. */
   readonly direct: boolean;
 }
 
@@ -50,7 +52,7 @@ export function errorIn({ said }: PgResponse): PgNotice | undefined {
   return said.find((one): one is PgNotice => "code" in one && (one.severity === "ERROR" || one.severity === "FATAL"));
 }
 
-/** Of its last statement. */
+/** Returns the last statement result in a response. */
 export function resultIn({ said }: PgResponse): PgResult | undefined {
   return said.findLast((one) => "tag" in one);
 }

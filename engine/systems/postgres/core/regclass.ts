@@ -1,4 +1,4 @@
-/** `relation::regclass` and `'jobs'::regclass`, by which queries of `pg_locks` name a table. */
+/** The casts `relation::regclass` and `'jobs'::regclass`, which `pg_locks` queries use to map table names and OIDs. */
 import { strict, type TypedExpression } from "./casts.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";

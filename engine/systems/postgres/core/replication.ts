@@ -63,7 +63,7 @@ export class Replication {
       this.state.confirmed = Math.max(this.state.confirmed, lsn);
   }
 
-  /** More of the log is on the disk. */
+  /** Called when more of the WAL has been flushed to disk. */
   flushed(): void {
     const { replicas, upstream, isInStep } = this.state;
     const lsn = this.#log.state.flushed;

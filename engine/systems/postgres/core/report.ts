@@ -73,7 +73,7 @@ function rowCalled({ heap }: DatabaseState, row: number): string {
   return "";
 }
 
-/** Null if nothing changed. */
+/** Compares two lists by key. Returns null if nothing changed. */
 export function difference<Item, Key>(
   before: readonly Item[],
   after: readonly Item[],

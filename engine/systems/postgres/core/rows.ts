@@ -16,7 +16,9 @@ export type RowSnapshot = Pick<RowVersion, "id" | "row" | "values">;
 export interface RowLockRequest {
   readonly mode: RowMode;
   readonly waitPolicy: LockWaitPolicy;
-  /** `upsert` does not go on to a newer version: it looks for its key again. */
+  /**
+   * The operation that takes the lock. `upsert` does not follow the row to a newer version, but looks up its key again.
+   */
   readonly by: "select" | "change" | "upsert";
 }
 
@@ -43,7 +45,7 @@ export function scanner(run: Execution, table: PgTable): () => readonly RowSnaps
   return scan;
 }
 
-/** A sequence logs so many values ahead (SEQ_LOG_VALS). */
+/** The number of sequence values that are logged in advance (SEQ_LOG_VALS). */
 const LOGGED_AHEAD = 32;
 
 export function nextValue(run: Execution, table: PgTable, column: string): bigint {
@@ -69,7 +71,7 @@ export function lockRow(run: Execution, table: PgTable, from: RowSnapshot, claim
 function newest(run: Execution, table: PgTable, from: RowSnapshot, { mode, by }: RowLockRequest): RowVersion | null {
   const chain = table.versions.filter(({ row, id }) => row === from.row && id >= from.id);
   const matters = chain.some((version) => isOutdated(version) && (mode !== "key share" || version.keyGone));
-  // A lock FOR KEY SHARE outlasts an update, and is met first.
+  // A FOR KEY SHARE lock survives an update, and the request waits for that lock before it notices the update.
   const isShared = table.rowLocks.some(
     ({ row, since, xid }) => row === from.row && since <= from.id && xid !== run.transaction.xid,
   );
@@ -147,7 +149,7 @@ export function mustSee(run: Execution, table: PgTable, version: RowSnapshot): v
   });
 }
 
-/** Of a row that it has locked. */
+/** Marks a row version as deleted. The transaction must have locked the row. */
 export function removeVersion(run: Execution, table: PgTable, old: RowSnapshot): void {
   run.once(() => {
     const version = versionOf(table, old);
@@ -156,7 +158,7 @@ export function removeVersion(run: Execution, table: PgTable, old: RowSnapshot):
   });
 }
 
-/** @param row null: a new one */
+/** @param row the ID of the updated row, or null to insert a new row */
 export function addVersion(run: Execution, table: PgTable, values: SqlRow, row: number | null): RowSnapshot {
   return run.once(() => {
     const xmin = { xid: run.xid(), commit: null };

@@ -46,7 +46,7 @@ export function dropTable(run: Execution, { is, name, lenient }: StatementOf<"DR
   else fail("42P01", `table "${name}" does not exist`);
 }
 
-/** The lock on the table keeps writers out until the transaction ends, so only it can meet the uncommitted index. */
+/** Adds an index. The table lock blocks other writers until this transaction ends, so none sees it uncommitted. */
 export function createIndex(
   run: Execution,
   { is, table: name, lenient, index }: StatementOf<"CREATE INDEX" | "ALTER TABLE">,
@@ -99,7 +99,7 @@ function addIndex(
   });
 }
 
-/** Tables and indexes share their names. */
+/** Whether a name is in use. Tables and indexes share one namespace. */
 function isTaken({ db: { heap }, transaction }: Execution, name: string): boolean {
   const hasIndex = (table: PgTable): boolean =>
     !isEngine8() && [...table.indexes, ...keysOf(table)].some((index) => index.name === name);

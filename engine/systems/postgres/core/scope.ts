@@ -29,7 +29,7 @@ export interface SqlScope {
   readonly queries?: ReadonlyMap<string, Plan>;
   /** Set where rows are aggregated, so that columns may appear only inside an aggregate. */
   readonly aggregated?: () => readonly SqlRow[];
-  /** Of the query around a subquery. */
+  /** In a subquery, the scope of the enclosing query. */
   readonly outer?: SqlScope;
 }
 

@@ -44,7 +44,7 @@ export function condition(
   return (row) => of(row) === true;
 }
 
-/** @param keepsUnknown leaves the type of a quoted constant to the column that receives it */
+/** @param keepsUnknown leaves quoted constants untyped, so that the target column decides their type */
 export function outputs(
   run: Execution,
   scope: SqlScope,
@@ -70,7 +70,11 @@ function allColumns(run: Execution, scope: SqlScope, table: string | null): Outp
   return scope.aggregated && columns[0] ? ungrouped(columns[0]) : columns;
 }
 
-/** @param isNested a name from a type or from CASE gives way to that of the expression around it */
+/**
+ * Derives an output column's name.
+ *
+ * @param isNested suppresses the fallback names (a cast's type, or "case"), so that the enclosing expression's is used
+ */
 function nameOf(value: SqlExpression, isNested = false): string | null {
   if (value.is === "cast") return nameOf(value.of, true) ?? (isNested ? null : catalogName(value.type));
   if (value.is === "case") return nameOf(value.otherwise, true) ?? (isNested ? null : "case");
@@ -80,7 +84,7 @@ function nameOf(value: SqlExpression, isNested = false): string | null {
   return "name" in value ? value.name : null;
 }
 
-/** The scope with the queries of a WITH clause, each of which sees those before it. */
+/** Extends a scope with the queries of a WITH clause. Each query can refer to the earlier ones. */
 export function withQueries(run: Execution, { with: queries = [] }: With, outer?: SqlScope): SqlScope | undefined {
   if (new Set(queries.map(({ name }) => name)).size < queries.length) unsupported("two WITH queries of one name");
   return queries.reduce<SqlScope | undefined>(
@@ -155,7 +159,7 @@ export function plan(
   return { columns, rows: memoized(rows()) };
 }
 
-/** An error in a row that the query does not need must not fail the query. */
+/** Whether another row exists. An error in a row that the query does not need must not fail the query. */
 function hasMore(candidates: Iterator<Tuple>): boolean {
   try {
     return candidates.next().done !== true;
@@ -165,14 +169,14 @@ function hasMore(candidates: Iterator<Tuple>): boolean {
   }
 }
 
-/** Whether reading one more row than the query returns can have no effect. */
+/** Whether reading one more row than the query returns is free of side effects. */
 function isHarmless({ from, joins, where, with: queries }: Select): boolean {
   const isSubquery = (part: SqlExpression): boolean => "select" in part;
   const isPlain = where === null || !contains(where, (part) => hasEffect(part) || isSubquery(part));
   return isPlain && from !== null && "name" in from && joins === undefined && queries === undefined;
 }
 
-/** A subquery runs once in a statement, however often it is read. */
+/** Caches a subquery's rows, so that it runs once per statement however often it is read. */
 function memoized(rows: Iterator<SqlRow, void>): Plan["rows"] {
   const found: SqlRow[] = [];
   return function* () {

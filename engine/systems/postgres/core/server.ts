@@ -29,10 +29,10 @@ export interface ServerConfig {
   readonly isAlone: boolean;
   /** `synchronous_standby_names = 'ANY 1 (*)'`. */
   readonly synchronous: boolean;
-  /** postgresql.conf. The pool has the same keep-alives. */
+  /** The settings in postgresql.conf. The pool uses the same keepalive settings. */
   readonly settings: Partial<PgSettings>;
   readonly pool: PoolConfig | null;
-  /** Run by a primary whose log is empty. */
+  /** Setup SQL, which a primary runs if its WAL is empty. */
   readonly prepared: readonly string[];
   readonly firstPid: number;
 }

@@ -22,7 +22,7 @@ export type PgSettings = Readonly<
   Record<NumericSetting, number> & Record<"application_name" | "synchronous_commit", string>
 >;
 
-/** The keep-alives are Linux's. */
+/** The default settings. The keepalive values are Linux's defaults. */
 export const DEFAULTS: PgSettings = {
   lock_timeout: 0,
   statement_timeout: 0,
@@ -79,7 +79,7 @@ function figureFrom(name: NumericSetting, text: string): number {
   if (unit !== "" && !IN_MS.has(unit))
     invalid(name, text, 'Valid units for this parameter are "us", "ms", "s", "min", "h", and "d".');
   const exact = (Number(digits) * (IN_MS.get(unit || own) ?? 1)) / (IN_MS.get(own) ?? 1);
-  // A half goes to the even neighbour.
+  // Ties round to even.
   const value = exact % 2 === 0.5 ? Math.floor(exact) : Math.round(exact);
   if (Math.abs(value) > INT_MAX) invalid(name, text, "Value exceeds integer range.");
   const least = name === "deadlock_timeout" ? 1 : 0;
@@ -89,7 +89,10 @@ function figureFrom(name: NumericSetting, text: string): number {
     : fail("22023", `${given} is outside the valid range for parameter "${name}" (${min} .. ${max})`);
 }
 
-/** In the greatest unit that leaves no rest. Those of TCP are read back from the socket, without one. */
+/**
+ * Formats a setting in the largest unit that divides it exactly. TCP settings have no unit, because PostgreSQL reads
+ * them back from the socket.
+ */
 export function settingText(settings: PgSettings, name: keyof PgSettings): string {
   const value = settings[name];
   if (typeof value === "string" || value === 0 || name.startsWith("tcp_")) return String(value);

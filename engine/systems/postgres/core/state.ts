@@ -10,9 +10,9 @@ export interface Transaction {
   /** `implicit`: ends with its query. `failed`: aborted, with its locks released, and waiting for ROLLBACK. */
   block: "implicit" | "explicit" | "failed";
   isolation: SqlIsolation;
-  /** From its first write or row lock on. */
+  /** Assigned at the transaction's first write or row lock. */
   xid: Xid | null;
-  /** Of its last statement that read; under REPEATABLE READ, of its first. */
+  /** The snapshot of the last statement that read data, or of the first under REPEATABLE READ. */
   snapshot: number | null;
   /** The value of `now()`, which is fixed for the whole transaction. */
   readonly beganAtWall: Micros;
@@ -22,19 +22,19 @@ export interface Transaction {
 }
 
 export type Wait =
-  /** `row`: the row that it is waiting for, if any. */
+  /** `row` is the ID of the row being waited for, if any. */
   | { readonly on: "lock"; readonly since: Micros; readonly row: number | null; checked: boolean }
   | { readonly on: "sleep"; readonly until: Micros }
   | { readonly on: "commit"; readonly lsn: number; needsReplica: boolean };
 
 export interface Query {
-  /** Those that are left; the first is running. */
+  /** The remaining statements. The first one is running. */
   statements: readonly Statement[];
   readonly isSeveral: boolean;
   readonly cameAt: Micros;
   readonly cameAtWall: Micros;
   statementSince: Micros;
-  /** See `execution.ts`. */
+  /** The recorded results that are replayed when the statement is rerun (see `execution.ts`). */
   journal: unknown[];
   wait: Wait | null;
   readonly said: (PgResult | PgNotice)[];
@@ -42,13 +42,13 @@ export interface Query {
 
 export interface PgSession {
   readonly pid: Pid;
-  /** What RESET goes back to. */
+  /** The settings at login, which RESET restores. */
   readonly atLogin: PgSettings;
   settings: PgSettings;
   transaction: Transaction | null;
   query: Query | null;
   lastSql: string;
-  /** When its last query arrived, and when that query began or ended. */
+  /** Wall times: when the session's last query arrived, and when that query began or ended. */
   queriedAtWall?: Micros;
   changedAtWall: Micros;
   idleSince: Micros;
@@ -70,7 +70,7 @@ export function newDatabase(nextPid: Pid): DatabaseState {
   return { heap: newHeap(), locks: { held: [], waiting: [] }, sessions: [], isStandby: true, nextPid, nextXid: 750 };
 }
 
-/** For a checkpoint: of arrays, plain objects and primitives. */
+/** Deep-copies arrays, plain objects and primitives, for a checkpoint. */
 export function copyOf<Data>(data: Data): Data {
   if (typeof data !== "object" || data === null) return data;
   if (Array.isArray(data)) return data.map(copyOf) as Data;

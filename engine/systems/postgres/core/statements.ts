@@ -55,7 +55,10 @@ export function execute(run: Execution, statement: Statement): PgResult {
   return { tag: statement.is };
 }
 
-/** Planning may wait for a table. READ COMMITTED sees what happened meanwhile, and REPEATABLE READ does not. */
+/**
+ * Plans and runs a statement that reads data. Planning may wait for a table lock: READ COMMITTED sees the commits made
+ * during that wait, and REPEATABLE READ does not.
+ */
 function reading(run: Execution, plan: () => () => PgResult): PgResult {
   run.takeSnapshot();
   const carryOut = plan();

@@ -17,7 +17,7 @@ export function clockFrom(text: string): bigint {
   return BigInt(Math.round((hours * 3_600 + minutes * 60 + seconds) * SECOND)) * (text.startsWith("-") ? -1n : 1n);
 }
 
-/** From 1970 to the first of that month. Years are counted from March, so that a leap day is the last. */
+/** Days from 1970-01-01 to the first of the month. Years start in March here, so that a leap day comes last. */
 function daysUntil(year: number, month: number): number {
   const [y, m] = month < 3 ? [year - 1, month + 9] : [year, month - 3];
   return (
@@ -35,7 +35,7 @@ export function instantText(micros: bigint): string {
   return `${String(year).padStart(4, "0")}-${two(month)}-${two(days - daysUntil(year, month) + 1)} ${clockText(clock)}`;
 }
 
-/** @param hasZone false ignores an offset in the text, as the type timestamp does */
+/** @param hasZone if false, a UTC offset in the text is ignored, as for `timestamp without time zone` */
 export function instantFrom(text: string, hasZone = true): bigint | null {
   if (text === "epoch") return 0n;
   if (/^(now|today|tomorrow|yesterday|-?infinity)$/.test(text)) unsupported(`the instant '${text}'`);

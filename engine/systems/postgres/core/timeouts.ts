@@ -1,4 +1,4 @@
-/** The timers of a session. They follow from its state, so none has to be set or cleared. */
+/** A session's timeouts. They are derived from its state, so no timer has to be set or cleared. */
 import { type Micros, MS } from "../../../base/units.ts";
 import { error, fatal } from "./errors.ts";
 import type { PgNotice } from "./protocol.ts";
@@ -24,7 +24,7 @@ const NOTICES = {
   client_connection_check_interval: CLIENT_LOST,
 } satisfies Partial<Record<NumericSetting, PgNotice | null>>;
 
-/** Sorted by time. A commit that waits has no timeout, however long its replica is unavailable. */
+/** Returns a session's timeouts, earliest first. A waiting commit has none, however long its replica is unavailable. */
 export function timeoutsOf({ settings, query, transaction, idleSince, abandonedAt }: PgSession): Timeout[] {
   if (query?.wait?.on === "commit") return [];
   const timeouts: Timeout[] = [];

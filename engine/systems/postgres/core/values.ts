@@ -1,4 +1,4 @@
-/** Types and their text. Integers, timestamps (in microseconds) and intervals are all `bigint`s. */
+/** SQL types and their text formats. Integers, timestamps (in microseconds) and intervals are all `bigint`s. */
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import { intervalFrom, intervalText, microsOf } from "./interval.ts";
@@ -6,10 +6,10 @@ import { canonical, numericKey } from "./numeric.ts";
 import { instantFrom, instantText } from "./time.ts";
 
 export const INSTANT = "timestamp with time zone";
-/** Sessions are always in UTC, so it differs from `INSTANT` only in its text. */
+/** Sessions are always in UTC, so this type differs from `INSTANT` only in its text format. */
 export const TIMESTAMP = "timestamp without time zone";
 export const VARCHAR = "character varying";
-/** `unknown`: a quoted constant, until its place says what it is. `regclass` is the id of a table. */
+/** `unknown` is the type of a quoted constant until its context gives it one. `regclass` is a table's OID. */
 export type SqlType =
   | "integer"
   | "bigint"
@@ -30,7 +30,7 @@ export type SqlRow = readonly SqlValue[];
 
 type Names = readonly (readonly [SqlType, ...string[]])[];
 
-/** The catalog's own name first. */
+/** Each row has a type, then its name in the system catalog, then any aliases. */
 const ENGINE_8_NAMES: Names = [
   ["integer", "int4", "int"],
   ["bigint", "int8"],
@@ -69,7 +69,7 @@ export function inRange(value: bigint, type: SqlType): bigint {
   return fail(isInteger(type) ? "22003" : "22008", `${isTimestamp(type) ? "timestamp" : type} out of range`);
 }
 
-/** Texts that PostgreSQL may accept in a form that is not simulated. */
+/** Input formats that PostgreSQL may accept but that are not simulated. */
 const OTHER_INTEGER = /^[-+]?(0[xob]\w+|\d[\d_]*)$/;
 const OTHER_NUMERIC = /^[-+]?(\.?\d[\w.+-]*|nan|inf(inity)?)$/;
 const OTHER_TIME = /\d|infinity|now|today|tomorrow|yesterday|epoch/;
@@ -118,7 +118,7 @@ export function rowText(row: SqlRow, columns: readonly { readonly type: SqlType 
   return columns.map(({ type }, i) => toText(row[i] ?? null, type));
 }
 
-/** Null comes last, and text is in the order of the locale C. */
+/** Compares two values for sorting. Nulls sort last, and text sorts as in the C locale. */
 export function compare(a: SqlValue, b: SqlValue, type: SqlType): number {
   if (a === null || b === null) return Number(a === null) - Number(b === null);
   const [first, second] = [keyOf(a, type), keyOf(b, type)];

@@ -33,10 +33,10 @@ const END = ["EXEC"];
 export class AppendOnlyFile {
   readonly #out: Out;
   #generation = 1;
-  /** The file before the rewritten one; it is written on until that one is durable. */
+  /** The file that a rewrite replaces. Writes still go to it until the new file is durable. */
   #old: string | null = null;
   #oldBuffer = "";
-  /** The database that the file's reader is in; -1: not known. */
+  /** The database that a replay would have selected at the end of the file; -1 forces a SELECT. */
   #db = -1;
   #buffer = "";
   #dirtySince: Micros | null = null;
@@ -65,7 +65,7 @@ export class AppendOnlyFile {
   }
 
   /**
-   * Reads the newest file whose beginning is whole. A torn end, or a transaction without its end, is cut off
+   * Loads the newest file whose initial dataset is complete. A torn tail or an unfinished transaction is truncated
    * (aof-load-truncated).
    */
   load(files: readonly DiskFile[]): Loaded {
@@ -77,7 +77,7 @@ export class AppendOnlyFile {
       .sort((a, b) => b.generation - a.generation);
     const chosen = ours.find(({ generation, commands }) => generation === 1 || commands.length > 0);
     for (const one of ours) if (one !== chosen) this.#out.remove(one.name);
-    // A name that was in use is not used again: its removal may not be durable.
+    // File names are never reused, because an old file's removal may not be durable.
     this.#generation = chosen?.generation ?? (ours[0]?.generation ?? 0) + 1;
     if (chosen === undefined) return { commands: [], tornBytes: 0 };
     if (chosen.tornBytes > 0) this.#out.truncate(chosen.name, chosen.kept);
@@ -124,7 +124,7 @@ export class AppendOnlyFile {
     this.write(now);
   }
 
-  /** The new file is durable. */
+  /** Removes the old file. Called once the rewritten file is durable. */
   rewritten(): void {
     if (this.#old !== null) this.#out.remove(this.#old);
     this.#old = null;
@@ -137,7 +137,7 @@ export class AppendOnlyFile {
     this.#out.remove(this.#name);
   }
 
-  /** Hands what was appended to the operating system. True if there was anything. */
+  /** Writes the buffer to the operating system, without an fsync. Returns false if the buffer was empty. */
   write(now: Micros): boolean {
     if (this.#buffer === "") return false;
     this.#out.append(this.#name, bytesToArray(this.#buffer));
@@ -148,7 +148,7 @@ export class AppendOnlyFile {
     return true;
   }
 
-  /** When an fsync is due by itself; null: nothing waits for one. */
+  /** Returns the time of the next periodic fsync or kernel writeback, or null if there is no unsynced data. */
   syncDue(policy: string): Micros | null {
     return this.#dirtySince === null ? null : this.#dirtySince + (policy === "no" ? WRITE_BACK : SECOND);
   }
@@ -170,7 +170,7 @@ function read(bytes: string): Loaded & { readonly kept: number } {
   return { commands: commands.slice(0, whole), kept, tornBytes: bytes.length - kept };
 }
 
-/** How many commands there are before a MULTI whose EXEC is missing. */
+/** Returns the number of commands to keep: all of them, or those before a MULTI whose EXEC is missing. */
 function wholeTransactions(commands: readonly (readonly string[])[]): number {
   const names = commands.map(([name = ""]) => lower(name));
   const begun = names.lastIndexOf("multi");

@@ -10,12 +10,12 @@ import { formatDouble, toDouble } from "./numbers.ts";
 import type { RedisRules } from "./releases.ts";
 import { bulk, bulks, RedisCommandError, type RedisReply } from "./reply.ts";
 
-/** Seconds; 0: for ever. */
+/** Parses the timeout, in seconds. 0 means no timeout. */
 export function blockingTimeout(args: readonly string[], rules: RedisRules): number {
   const seconds = toDouble(args.at(-1) ?? "");
   if (seconds === null) throw new RedisCommandError("ERR timeout is not a float or out of range");
   if (rules.overflowsRefused && seconds * 1_000 >= 2 ** 63) throw new RedisCommandError("ERR timeout is out of range");
-  // What 64 bits of milliseconds cannot hold comes out negative.
+  // A timeout that overflows 64 bits of milliseconds becomes negative in Redis.
   if (seconds < 0 || seconds * 1_000 >= 2 ** 63) throw new RedisCommandError("ERR timeout is negative");
   return seconds;
 }
@@ -26,7 +26,11 @@ export interface Popped {
   readonly done: readonly string[];
 }
 
-/** Null when there is nothing to take. @throws RedisCommandError for a key of another kind */
+/**
+ * Tries the pop without blocking. Returns null if there is nothing to pop.
+ *
+ * @throws RedisCommandError if a key has the wrong type
+ */
 export function popFrom(keys: Keyspace, args: readonly string[]): Popped | null {
   const name = lower(args[0] ?? "");
   const [, first = "", second = "", third = "", fourth = ""] = args;

@@ -1,17 +1,17 @@
 /**
- * Byte strings: Redis keys and values are bytes, kept as strings with one char (0 to 255) for each byte.
+ * Byte strings: Redis keys and values are bytes, stored as strings with one char (0 to 255) per byte.
  *
- * Inside this folder, and on the wire, every string is of this kind; text is turned into one at the client.
+ * Every string in this folder and on the wire is a byte string. The client converts to and from text.
  */
 import { utf8Encode } from "../../../base/bytes.ts";
 
-/** Whether it is its own byte string. */
+/** ASCII text needs no conversion to or from a byte string. */
 function isAscii(text: string): boolean {
   for (let i = 0; i < text.length; i += 1) if (text.charCodeAt(i) > 0x7f) return false;
   return true;
 }
 
-/** The UTF-8 bytes of a text. */
+/** Encodes text as a UTF-8 byte string. */
 export function textToBytes(text: string): string {
   return isAscii(text) ? text : arrayToBytes(utf8Encode(text));
 }
@@ -28,7 +28,7 @@ export function bytesToArray(bytes: string): Uint8Array {
   return out;
 }
 
-/** The text that the bytes are in UTF-8; each byte that cannot be becomes U+FFFD. */
+/** Decodes a UTF-8 byte string. Each invalid byte becomes U+FFFD. */
 export function bytesToText(bytes: string): string {
   if (isAscii(bytes)) return bytes;
   let text = "";
@@ -55,7 +55,7 @@ export function compareBytes(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** ASCII only, as Redis compares the words of a command. */
+/** Lowercases only ASCII letters, as Redis does when it compares command names and options. */
 export function lower(word: string): string {
   if (isAscii(word)) return word.toLowerCase();
   return word.replaceAll(/[A-Z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 32));
@@ -67,20 +67,20 @@ export function untilNul(text: string): string {
   return end < 0 ? text : text.slice(0, end);
 }
 
-/** A command as RESP writes it: the form of the replication stream and of the append-only file. */
+/** Encodes a command in RESP, the Redis wire format, which the replication stream and the append-only file use. */
 export function encodeCommand(args: readonly string[]): string {
   return `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join("")}`;
 }
 
 export interface DecodedCommands {
   readonly commands: readonly (readonly string[])[];
-  /** Where the last whole command ends. */
+  /** The offset after the last complete command. */
   readonly end: number;
-  /** Whether what follows is no beginning of a command. */
+  /** Whether the bytes after `end` are invalid RESP, as opposed to a truncated command. */
   readonly malformed: boolean;
 }
 
-/** Reads commands until the bytes end, or are no commands. */
+/** Decodes RESP commands up to the end of the input or the first malformed command. */
 export function decodeCommands(bytes: string): DecodedCommands {
   const commands: string[][] = [];
   let at = 0;

@@ -4,7 +4,7 @@ import type { Keyspace } from "./keyspace.ts";
 import type { RedisRules } from "./releases.ts";
 import type { RedisReply } from "./reply.ts";
 
-/** What the handler of a data command has. `args[0]` is the command's name as it was typed. */
+/** The context passed to a data command's handler. `args[0]` is the command name as the client sent it. */
 export interface RedisCall {
   readonly keys: Keyspace;
   readonly args: readonly string[];
@@ -17,34 +17,34 @@ export type Handler = (call: RedisCall) => RedisReply;
 
 export interface RedisCommandSpec {
   readonly name: string;
-  /** With the name; negative: at least so many. */
+  /** The number of arguments, including the command name. -n means at least n. */
   readonly arity: number;
   /**
    * `write`: rejected by a replica. `noscript`: not allowed in scripts. `pubsub`: allowed while subscribed. `nomulti`:
    * not allowed between MULTI and EXEC. `stale`: allowed on a replica that refuses to serve stale data.
    */
   readonly flags: ReadonlySet<CommandFlag>;
-  /** Null for those that need a connection or the server (`executor.ts`, `server-commands.ts`). */
+  /** Null for commands that need the connection or the server (see `executor.ts` and `server-commands.ts`). */
   readonly handler: Handler | null;
   /** The release rule that introduced the command. */
   readonly rule?: keyof RedisRules;
-  /** Of those whose first argument picks one of several, each with its own arity. */
+  /** Set for container commands, whose first argument selects a subcommand with its own arity. */
   readonly subcommands?: readonly RedisCommandSpec[];
 }
 
 export type CommandFlag = "write" | "noscript" | "pubsub" | "nomulti" | "stale";
 
-/** Reads a table row: name, arity, flags apart by spaces. */
+/** Builds a command table entry. `flags` is space-separated. */
 export function command(name: string, arity: number, flags: string, handler: Handler | null = null): RedisCommandSpec {
   return { name, arity, flags: new Set(flags.split(" ").filter((flag) => flag !== "") as CommandFlag[]), handler };
 }
 
-/** Rows that count only where the rule holds. There they take the place of earlier rows of the same name. */
+/** Restricts entries to the releases that have `rule`, where they override earlier entries of the same name. */
 export function since(rule: keyof RedisRules, ...rows: readonly RedisCommandSpec[]): RedisCommandSpec[] {
   return rows.map((row) => ({ ...row, rule }));
 }
 
-/** An argument that the arity promises. */
+/** Returns argument `i`, which the arity check guarantees to exist. */
 export function arg({ args }: { readonly args: readonly string[] }, i: number): string {
   return args[i] as string;
 }

@@ -59,7 +59,7 @@ export class Channels {
     return receivers;
   }
 
-  /** As far as notify-keyspace-events asks for it. */
+  /** Publishes a keyspace notification if `notify-keyspace-events` enables its class. */
   notify(kind: NotifyClass, event: string, key: string, db: number): void {
     const { events } = this.#around.options;
     if (events === "") return;
@@ -69,7 +69,7 @@ export class Channels {
     if (events.includes("E")) this.publish(`__keyevent@${db}__:${event}`, key);
   }
 
-  /** PUBSUB. */
+  /** Handles the PUBSUB command. */
   show(args: readonly string[]): RedisReply {
     const all = [...this.#sessions.values()];
     const channels = [...new Set(all.flatMap((session) => session.channels))];

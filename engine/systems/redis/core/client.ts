@@ -12,25 +12,25 @@ import { bytesToText, textToBytes } from "./bytes.ts";
 import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
 import type { RedisReply } from "./reply.ts";
 
-/** Names a call of one `RedisConn`, from 1 up. */
+/** Identifies a call on one `RedisConn`. Tickets start at 1. */
 export type RedisTicket = number;
 
 export interface RedisConnConfig {
-  /** Part of the connections' names: one process may have several. */
+  /** Used in connection IDs, to distinguish the clients of one process. */
   readonly name: string;
-  /** How long it waits for an answer, and for a connection. */
+  /** The timeout for a reply and for a connection attempt. */
   readonly timeout: Micros;
-  /** How long after a break it tries again. */
+  /** The delay before reconnecting. */
   readonly reconnectAfter: Micros;
 }
 
 /** Connection events. Strings are text, not byte strings. */
 export type ConnEvent =
   | { readonly type: "connected"; readonly server: ProcessId }
-  /** Refused, reset, closed, or not answered in time; it tries again by itself. */
+  /** The connection was refused, reset or closed, or timed out. The client reconnects automatically. */
   | { readonly type: "disconnected"; readonly server: ProcessId; readonly why: "refused" | "closed" | "timeout" }
   | { readonly type: "reply"; readonly ticket: RedisTicket; readonly reply: RedisReply }
-  /** No answer. `sent`: it may have been carried out all the same. */
+  /** The call will get no reply. If `sent` is set, the server may still have executed it. */
   | {
       readonly type: "lost";
       readonly ticket: RedisTicket;
@@ -44,7 +44,7 @@ interface Call {
   readonly ticket: RedisTicket;
   readonly args: readonly string[];
   readonly sent: boolean;
-  /** Awake time; null: it may wait for ever (a blocking pop, a WAIT). */
+  /** In awake time. Null means no timeout, as for a blocking pop or WAIT. */
   readonly deadline: Micros | null;
 }
 
@@ -55,7 +55,7 @@ export interface RedisConnCheckpoint {
   readonly connections: number;
   readonly tickets: RedisTicket;
   readonly calls: readonly Call[];
-  /** When it gives up connecting, or tries again. */
+  /** The time of the connect timeout or of the next reconnection attempt. */
   readonly dueAt: Micros | null;
 }
 
@@ -66,7 +66,7 @@ export class RedisConn {
   readonly #out: Out;
   #state: RedisConnCheckpoint;
 
-  /** @param config its `name` must differ between the incarnations of a process: put the incarnation into it */
+  /** @param config `name` must include the process's incarnation, so that it differs after each restart */
   constructor(config: RedisConnConfig, server: ProcessId, out: Out) {
     this.#config = config;
     this.#out = out;
@@ -80,12 +80,12 @@ export class RedisConn {
     return this.#state.open;
   }
 
-  /** Connects, if it is not connected or about to. */
+  /** Connects, unless already connected or connecting. */
   open(now: Micros): void {
     if (this.#state.connection === null) this.#connect(now);
   }
 
-  /** Talks to another server from now on; what was not answered is lost. */
+  /** Switches to another server. Unanswered calls are reported as lost. */
   moveTo(server: ProcessId, now: Micros): ConnEvent[] {
     const events = this.close();
     this.#state = { ...this.#state, server };
@@ -93,7 +93,7 @@ export class RedisConn {
     return events;
   }
 
-  /** Ends the connection for good: `open` begins anew. */
+  /** Closes the connection and stops reconnecting until `open` is called. */
   close(): ConnEvent[] {
     const { connection } = this.#state;
     if (connection !== null) this.#out.close(connection);
@@ -103,9 +103,9 @@ export class RedisConn {
   }
 
   /**
-   * Sends a command, now or once it is connected.
+   * Sends a command, or queues it until the connection is established.
    *
-   * @param timeout in place of the config's; null for a command that may wait for ever
+   * @param timeout overrides the configured timeout; null disables it
    */
   call(args: readonly string[], now: Micros, timeout: Micros | null = this.#config.timeout): RedisTicket {
     const ticket = this.#state.tickets + 1;
@@ -117,7 +117,7 @@ export class RedisConn {
     return ticket;
   }
 
-  /** The awake time at which `on` wants a wake; null: none. */
+  /** Returns the awake time at which the owner must next call `on`, or null if no timer is pending. */
   nextDue(): Micros | null {
     let { dueAt: due } = this.#state;
     for (const { deadline } of this.#state.calls)
@@ -125,7 +125,7 @@ export class RedisConn {
     return due;
   }
 
-  /** Takes any input of the process; what is not its own is passed over. */
+  /** Handles a process input. Inputs for other connections are ignored. */
   on(input: ProcessInput, now: Micros): ConnEvent[] {
     const { connection, server } = this.#state;
     switch (input.type) {
@@ -192,7 +192,7 @@ export class RedisConn {
     return calls.map(({ ticket, sent }) => ({ type: "lost", ticket, sent, why: "disconnected" }));
   }
 
-  /** Calls that were sent are lost; those that were not wait for the next connection. */
+  /** Handles a broken connection. Sent calls are lost, and unsent calls wait for the next connection. */
   #broken(now: Micros): ConnEvent[] {
     const { calls } = this.#state;
     const lost = calls.filter(({ sent }) => sent);

@@ -1,7 +1,7 @@
 /** The configuration of a Redis server process. */
 import type { ProcessId } from "../../../sim/command.ts";
 
-/** A server that others may name. `host` and `port` are what REPLICAOF is given. */
+/** A server's address. `host` and `port` are the arguments that REPLICAOF takes to reach it. */
 export interface RedisPeer {
   readonly id: ProcessId;
   readonly host: string;
@@ -9,11 +9,11 @@ export interface RedisPeer {
 }
 
 export interface RedisServerConfig {
-  /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
+  /** One of `RELEASES`, or the version of a real server to compare with. Default: the newest release */
   readonly release?: string;
-  /** Whom it follows from the start; null: it is a primary. */
+  /** The primary to replicate from at startup, or null to start as a primary. */
   readonly replicaOf: ProcessId | null;
   readonly peers: readonly RedisPeer[];
-  /** As on a command line: `--appendonly yes --hz 100`. */
+  /** Command-line options, such as `--appendonly yes --hz 100`. */
   readonly options: readonly string[];
 }

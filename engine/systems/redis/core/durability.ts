@@ -8,7 +8,7 @@ export interface AofPosition {
 
 export interface Durability {
   readonly writes: number;
-  /** Fsyncs on their way, and what each covers. */
+  /** The fsyncs in progress, each with the position that it covers. */
   readonly syncing: readonly (AofPosition & { readonly token: number })[];
   readonly synced: AofPosition;
 }
@@ -19,7 +19,7 @@ export function afterWrite(old: Durability): Durability {
   return { ...old, writes: old.writes + 1 };
 }
 
-/** The file does not hold the data any more, or not yet: nothing counts until the next fsync. */
+/** Marks all writes as unsynced until the next fsync, because the AOF does not hold the current dataset. */
 export function afterLoss({ writes }: Durability): Durability {
   return { writes, syncing: [], synced: { writes: -1, offset: -1 } };
 }

@@ -8,7 +8,7 @@ import type { ValueType } from "./values.ts";
 
 export const SHOWN_MAX = 200;
 
-/** Why a server follows another, or none. */
+/** The reason for a server's role: its configuration or a REPLICAOF command. */
 export type RoleReason = { readonly rule: "configured" } | { readonly rule: "replicaof"; readonly by: ConnectionId };
 
 export type RedisEvent =
@@ -17,7 +17,7 @@ export type RedisEvent =
       readonly type: "redis-command";
       readonly connection: ConnectionId;
       readonly args: readonly string[];
-      /** The reply in one line; null while it is still to come. */
+      /** A one-line summary of the reply, or null if the reply is deferred. */
       readonly reply: string | null;
     }
   | { readonly type: "redis-script"; readonly connection: ConnectionId; readonly sha: string; readonly calls: number }
@@ -30,7 +30,7 @@ export type RedisEvent =
       readonly expireAt: number | null;
     }
   | { readonly type: "redis-key-gone"; readonly db: number; readonly key: string; readonly why: "deleted" | "expired" }
-  /** The stream of writes has grown to this offset, in bytes. */
+  /** The replication offset advanced. It is in bytes. */
   | { readonly type: "redis-offset"; readonly offset: number }
   /** A replica acknowledged an offset. */
   | { readonly type: "redis-acked"; readonly replica: ProcessId; readonly offset: number }
@@ -41,7 +41,7 @@ export type RedisEvent =
       readonly offset: number;
       readonly why: RoleReason;
     }
-  /** A replica's link to its primary. `full`: it threw away what it had. */
+  /** A replica's link to its primary changed. `full` means a full resync, which discards the replica's data. */
   | {
       readonly type: "redis-link";
       readonly primary: ProcessId;
@@ -56,7 +56,7 @@ export type SentinelEvent =
       readonly type: "sentinel-switch";
       readonly from: ProcessId;
       readonly to: ProcessId;
-      /** What the chosen one has of the stream; the others have no more. */
+      /** The promoted replica's replication offset, the highest among the candidates. */
       readonly offset: number;
     }
   | { readonly type: "sentinel-gave-up"; readonly why: "no-replica" };

@@ -53,7 +53,7 @@ export interface ExecutorHost {
   isReplica(): boolean;
   /** Whether this is a disconnected replica that must not serve stale data (replica-serve-stale-data). */
   isStale(): boolean;
-  /** Answers a command that is the server's; null: it answers later, by `answer`. */
+  /** Handles a server command. Returns null if the reply is deferred; `answer` then sends it. */
   serverCommand(
     session: RedisSession,
     name: string,
@@ -63,10 +63,10 @@ export interface ExecutorHost {
   ): RedisReply | null;
   answer(session: RedisSession, n: number, reply: RedisReply): void;
   push(session: RedisSession, message: Push): void;
-  /** Commands for the stream and, if `file`, the append-only file. @returns the place after them */
+  /** Appends commands to the replication stream and, if `file` is set, to the AOF. Returns the position after them. */
   propagate(db: number, commands: readonly (readonly string[])[], file: boolean): AofPosition;
   closeAfterAnswer(session: RedisSession): void;
-  /** Whether enough replicas are near for a write to be taken (min-replicas-to-write). */
+  /** Whether enough replicas are within the lag limit to accept a write (min-replicas-to-write). */
   enoughReplicas(): boolean;
 }
 
@@ -90,7 +90,7 @@ export class Executor {
   readonly #tracking: Tracking;
   /** The last client ID. The server uses some IDs itself before any client connects. */
   #numbers: number;
-  /** What the current command propagates to replicas and the AOF. */
+  /** The commands to propagate to replicas and the AOF when the current command ends. */
   #toPropagate: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
   /** The keys that the current command changed, for trace events. */
   readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
@@ -142,7 +142,7 @@ export class Executor {
     this.#numbers = saved.numbers;
   }
 
-  /** The commands that load its functions. */
+  /** The FUNCTION LOAD commands that recreate the function libraries. */
   get libraries(): readonly (readonly string[])[] {
     return this.#scripts.functions.loadCommands();
   }
@@ -166,7 +166,7 @@ export class Executor {
     return [...this.#sessions.values()];
   }
 
-  /** Takes one command of a client and answers it, now or when it can. */
+  /** Executes a client's command and replies, or queues the command if the client is blocked. */
   take(session: RedisSession, n: number, args: readonly string[]): void {
     if (session.blocked !== null) {
       session.pending = [...session.pending, { n, args }];
@@ -186,7 +186,7 @@ export class Executor {
     this.#serveBlocked();
   }
 
-  /** Answers a blocked connection, and takes what it has sent since. */
+  /** Replies to a blocked client, then executes the commands that it sent meanwhile. */
   unblock(session: RedisSession, reply: RedisReply): void {
     const { blocked } = session;
     if (blocked === null) return;
@@ -202,7 +202,7 @@ export class Executor {
     this.#channels.answered();
   }
 
-  /** Ends waits whose time is over. */
+  /** Unblocks the clients whose timeout has expired. */
   timeOut(): void {
     for (const session of this.#sessions.values()) {
       const { blocked } = session;
@@ -211,7 +211,7 @@ export class Executor {
     }
   }
 
-  /** Blocked pops will not be served here any more. */
+  /** Fails all blocked pops, because a replica cannot serve them. */
   becameReplica(): void {
     for (const session of this.#sessions.values())
       if (session.blocked?.type === "list")
@@ -223,7 +223,7 @@ export class Executor {
 
   // ── expiry and replicated commands ──
 
-  /** The background cycle. */
+  /** Runs the active expiry cycle. */
   expireAll(): void {
     this.keys.expireAll();
     this.#settle(null);
@@ -294,7 +294,7 @@ export class Executor {
     return around.enoughReplicas() ? null : "NOREPLICAS Not enough good replicas to write.";
   }
 
-  /** Runs a command that nothing forbids. Null: the answer comes later. */
+  /** Executes a command that has passed the checks. Returns null if the reply is deferred. */
   #run(session: RedisSession, n: number, args: readonly string[], mayBlock: boolean): RedisReply | null {
     const name = lower(args[0] ?? "");
     try {
@@ -485,7 +485,7 @@ export class Executor {
     return popped?.reply ?? null;
   }
 
-  /** Those that came first are served first. */
+  /** Serves blocked pops, in the order in which their clients connected. */
   #serveBlocked(): void {
     if (this.#around.isReplica()) return;
     for (const session of this.#sessions.values()) {

@@ -6,7 +6,7 @@ import { array, bulk, error, int, NIL, OK, RedisCommandError, type RedisReply, s
 import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState } from "./script-engine.ts";
 
 export interface StoredFunction extends Omit<Registered, "callback"> {
-  /** Its library's code without the first line. */
+  /** The source of the function's library, without the shebang line. */
   readonly body: string;
 }
 
@@ -54,7 +54,11 @@ export class Functions {
     return reply;
   }
 
-  /** FUNCTION. @param changed called when the command has to be passed on */
+  /**
+   * Handles the FUNCTION command.
+   *
+   * @param changed called if the command must be propagated
+   */
   manage([, sub = "", ...args]: readonly string[], changed?: () => void): RedisReply {
     const before = this.#libraries;
     try {
@@ -67,7 +71,7 @@ export class Functions {
     }
   }
 
-  /** Functions have a Lua of their own, as in Redis. */
+  /** Functions run in a separate Lua interpreter from scripts, as in Redis. */
   get #lua(): ScriptEngine {
     this.#engine ??= new ScriptEngine(this.#release);
     return this.#engine;
@@ -117,12 +121,12 @@ export class Functions {
   }
 }
 
-/** Case tells libraries apart, but not functions. */
+/** Finds a function by name. Function names are case-insensitive, unlike library names. */
 function findIn(libraries: readonly Library[], name: string): StoredFunction | undefined {
   return libraries.flatMap(({ functions }) => functions).find((one) => lower(one.name) === lower(name));
 }
 
-/** `#!lua name=…`. The line's end stays, so that lines keep their numbers. */
+/** Parses the shebang line, `#!lua name=…`. The body keeps its newline, so line numbers are preserved. */
 function readHead(code: string): { readonly name: string; readonly body: string } {
   if (!code.startsWith("#!")) throw new RedisCommandError("ERR Missing library metadata");
   const end = code.indexOf("\n");
@@ -178,7 +182,7 @@ function stats(libraries: readonly Library[]): RedisReply {
   return fields({ running_script: NIL, engines: fields({ LUA: fields(counts) }) });
 }
 
-/** A map, as RESP2 has it. */
+/** Encodes a map for RESP2, as a flat array of keys and values. */
 function fields(map: Readonly<Record<string, RedisReply>>): RedisReply {
   return array(Object.entries(map).flatMap(([key, value]) => [bulk(key), value]));
 }

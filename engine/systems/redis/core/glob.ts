@@ -1,9 +1,9 @@
 /**
- * Redis's patterns (KEYS, SCAN, PSUBSCRIBE, CONFIG GET): `*`, `?`, `[a-c]`, `[^x]`, and a backslash before what is meant
- * as it stands. An unclosed class ends with the pattern.
+ * Redis's glob patterns (KEYS, SCAN, PSUBSCRIBE, CONFIG GET): `*`, `?`, `[a-c]`, `[^x]` and backslash escapes. An
+ * unclosed character class extends to the end of the pattern.
  */
 
-/** What a class says of a char, and where the class ends. */
+/** Returns whether a character class matches `char`, and the index at which the class ends. */
 function classTakes(pattern: string, from: number, char: string): { readonly takes: boolean; readonly end: number } {
   let at = from;
   const not = pattern[at] === "^";
@@ -22,7 +22,7 @@ function classTakes(pattern: string, from: number, char: string): { readonly tak
   return { takes: takes !== not, end: Math.min(at, pattern.length - 1) };
 }
 
-/** Whether the whole text is what the pattern says. Takes at most pattern × text steps: only the last `*` is tried again. */
+/** Whether the pattern matches the whole text. It backtracks only to the last `*`, so it takes O(pattern × text). */
 export function globMatches(pattern: string, text: string): boolean {
   let p = 0;
   let t = 0;

@@ -13,7 +13,7 @@ const VECTOR_SETS = array([
 ]);
 const BAD_NAME = "ERR Client names cannot contain spaces, newlines or special characters.";
 
-/** @param args without the command's name */
+/** @param args the arguments after the command name */
 export function auth(args: readonly string[]): RedisReply {
   if (args.length > 2) return error(SYNTAX);
   if (args.length === 1)
@@ -28,7 +28,7 @@ export function hello(session: RedisSession, args: readonly string[], release: s
     const version = toInt64(args[1] as string);
     if (version === null) return error("ERR Protocol version is not an integer or out of range");
     if (version < 2n || version > 3n) return error("NOPROTO unsupported protocol version");
-    // RESP3 is not spoken here: a client that asks for it has to go on with RESP2, as with an older server.
+    // RESP3 is not supported. The client must fall back to RESP2, as with an older server.
     if (version === 3n) return error("NOPROTO unsupported protocol version");
   }
   let name: string | null = null;

@@ -1,9 +1,10 @@
 /**
  * The keyspace: 16 databases, expiry by wall clock, and change notifications.
  *
- * An expired key is hidden at once, and deleted by the first command that touches it or by the active expiry cycle.
- * Only then is `expired` published (trace 06 to 08). A replica deletes nothing until the primary does, and the
- * primary's commands still see expired keys. WATCH, notifications and replication attach through `KeyspaceHooks`.
+ * An expired key is hidden at once, and deleted by the first command that touches it or by the active expiry cycle, a
+ * periodic background sweep. Only then is `expired` published (Redis recordings 06 to 08). A replica deletes nothing
+ * until the primary does, and the primary's commands still see expired keys. WATCH, notifications and replication
+ * attach through `KeyspaceHooks`.
  */
 import type { RedisRules } from "./releases.ts";
 import { NO_SUCH_KEY, RedisCommandError, WRONG_TYPE } from "./reply.ts";
@@ -24,7 +25,7 @@ export interface KeyspaceHooks {
 
 interface Entry {
   readonly value: RedisValue;
-  /** Wall time in ms; null: none. */
+  /** The expiry as wall time in ms, or null if the key never expires. */
   readonly expireAt: number | null;
 }
 
@@ -34,7 +35,7 @@ export interface KeyspaceCheckpoint {
 }
 
 export class Keyspace {
-  /** Those of the server's release. */
+  /** The behaviour flags of the server's release. */
   readonly rules: RedisRules;
   readonly #hooks: KeyspaceHooks;
   #databases = new Map<number, Map<string, Entry>>();
@@ -60,7 +61,7 @@ export class Keyspace {
   }
 
   restore({ epoch, databases }: KeyspaceCheckpoint): void {
-    // What is restored may be restored again elsewhere: it belongs to an older epoch.
+    // A checkpoint may be restored more than once. Starting a new epoch makes its collections copy-on-write.
     this.#epoch = epoch + 1;
     this.#databases = new Map(databases.map(([db, keys]) => [db, new Map(keys)]));
     this.#volatile = 0;
@@ -84,7 +85,7 @@ export class Keyspace {
     return entry === undefined || (this.expiry !== "ignore" && isExpired(entry, this.now)) ? null : entry.value;
   }
 
-  /** @throws RedisCommandError WRONGTYPE when it is of another kind */
+  /** @throws RedisCommandError WRONGTYPE if the key holds another type */
   readAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
     return typed(this.read(key), type);
   }
@@ -139,7 +140,7 @@ export class Keyspace {
     return copy;
   }
 
-  /** A key that was edited down to nothing goes away. True if so. */
+  /** Deletes the key if its collection is empty, and returns whether it did. */
   dropIfEmpty(key: string): boolean {
     const entry = this.#keys().get(key);
     if (entry === undefined || sizeOf(entry.value) > 0) return false;
@@ -148,7 +149,7 @@ export class Keyspace {
     return true;
   }
 
-  /** Puts a value in place of whatever there was. */
+  /** Sets a key's value and expiry, replacing any existing value. */
   put(key: string, value: RedisValue, expireAt: number | null): void {
     const isNew = this.peek(key) === null;
     this.#put(key, { value, expireAt });
@@ -156,7 +157,7 @@ export class Keyspace {
     this.touched(key);
   }
 
-  /** The same for commands whose value owes nothing to the old one: that has events of its own. */
+  /** Like `put`, but also sends `overwritten` and `type_changed`. For values that do not derive from the old one. */
   replace(key: string, value: RedisValue, expireAt: number | null = null): void {
     this.overwritten(key, this.peek(key), value);
     this.put(key, value, expireAt);
@@ -177,7 +178,7 @@ export class Keyspace {
     if (entry !== undefined) this.#put(key, { value: entry.value, expireAt });
   }
 
-  /** False if there was none to see. Publishes nothing. */
+  /** Deletes a key without a notification. Returns false if the key is missing or expired. */
   delete(key: string): boolean {
     return this.peek(key) !== null && this.drop(key);
   }
@@ -190,7 +191,7 @@ export class Keyspace {
     return true;
   }
 
-  /** @returns how many keys there were */
+  /** @returns the number of keys removed */
   flush(all: boolean): number {
     let removed = 0;
     for (const [db, keys] of this.#databases) {
@@ -206,7 +207,7 @@ export class Keyspace {
     return removed;
   }
 
-  /** Two databases change places. */
+  /** Swaps the contents of two databases. */
   swap(a: number, b: number): void {
     const [first, second] = [this.#databases.get(a) ?? new Map(), this.#databases.get(b) ?? new Map()];
     this.#databases.set(a, second);
@@ -258,7 +259,7 @@ export class Keyspace {
     for (const { db, key } of over) this.#expire(db, key);
   }
 
-  /** Every key with its value and time, for a copy of the whole. */
+  /** Yields every key with its value and expiry, for a full resync or an AOF rewrite. */
   *entries(): Generator<{ readonly db: number; readonly key: string } & Entry> {
     for (const [db, keys] of this.#databases) for (const [key, entry] of keys) yield { db, key, ...entry };
   }

@@ -1,6 +1,6 @@
 /**
- * INCRBYFLOAT's arithmetic: x86's 80-bit long double (a 64-bit mantissa), in exact integers, and Redis's way of writing
- * it (17 decimals, zeros at the end dropped). So 10.5 + 0.1 is 10.6 here as there, on every machine.
+ * INCRBYFLOAT's arithmetic. It emulates x86's 80-bit long double (a 64-bit mantissa) with exact integers, and formats
+ * results as Redis does (17 decimals, trailing zeros removed). So 10.5 + 0.1 is 10.6 on every platform, as in Redis.
  */
 
 /** mantissa × 2^exponent; the mantissa has at most 64 bits. */
@@ -11,10 +11,10 @@ interface LongDouble {
 
 const MANTISSA_BITS = 64;
 const DECIMALS = 17;
-/** Beyond these a value is infinite, or nothing: 2^16384 is near 1.2e4932. */
+/** Beyond this decimal exponent a value overflows to infinity or underflows to zero: 2^16384 is about 1.2e4932. */
 const DECIMAL_EXPONENT_MAX = 4_932;
 
-/** Null when the text is no number. Infinite is `"inf"`. */
+/** Parses a decimal number. Returns `"inf"` for infinity, and null if the text is not a number. */
 function parse(text: string): LongDouble | "inf" | null {
   const match = /^([+-]?)(\d*)\.?(\d*)(?:[eE]([+-]?\d{1,6}))?$/.exec(text);
   if (match === null || `${match[2]}${match[3]}` === "") return /^[+-]?inf(inity)?$/i.test(text) ? "inf" : null;
@@ -31,7 +31,7 @@ function bits(value: bigint): number {
   return (value < 0n ? -value : value).toString(2).length;
 }
 
-/** To the nearest of 64 bits, to even when halfway. */
+/** Rounds the mantissa to 64 bits, with ties to even. */
 function rounded(mantissa: bigint, exponent: number): LongDouble {
   const extra = bits(mantissa) - MANTISSA_BITS;
   if (extra <= 0) return { mantissa, exponent };
@@ -52,7 +52,7 @@ function quotientToEven(value: bigint, divisor: bigint): bigint {
 }
 
 function divided(above: bigint, below: bigint): LongDouble {
-  // Two bits more than are kept, and one that stands for all that follows: rounding then sees enough.
+  // Two guard bits and a sticky bit for the remainder are enough to round correctly.
   const shift = Math.max(0, MANTISSA_BITS + 2 - (bits(above) - bits(below)));
   const scaled = above << BigInt(shift);
   const sticky = scaled % below === 0n ? 0n : 1n;
@@ -78,7 +78,7 @@ function write({ mantissa, exponent }: LongDouble): string {
 
 export type FloatSum = { readonly value: string } | "not-a-float" | "not-finite";
 
-/** The sum of two numbers in text, as INCRBYFLOAT writes it. */
+/** Adds two decimal strings, and formats the sum as INCRBYFLOAT does. */
 export function addLongDouble(a: string, b: string): FloatSum {
   const [x, y] = [parse(a), parse(b)];
   if (x === null || y === null) return "not-a-float";

@@ -16,7 +16,7 @@ export function unknownCommand(args: readonly string[], rules: RedisRules): stri
   return `ERR unknown command '${untilNul((args[0] ?? "").slice(0, SHOWN))}'${rest}`.replaceAll(/[\r\n]/g, " ");
 }
 
-/** Null, or the error of a wrong count of arguments or an unknown subcommand. */
+/** Returns the error for a wrong number of arguments or an unknown subcommand, or null if the call is valid. */
 export function arityError(spec: RedisCommandSpec, args: readonly string[]): string | null {
   const container = spec.subcommands;
   if (container !== undefined && args.length >= 2) {
@@ -28,7 +28,7 @@ export function arityError(spec: RedisCommandSpec, args: readonly string[]): str
   return fits(spec.arity, args.length) ? null : wrongArity(spec.name);
 }
 
-/** Whether the command has it, or the subcommand that the arguments pick. */
+/** Whether the command, or the subcommand that `args` selects, has the flag. */
 export function hasFlag(spec: RedisCommandSpec, args: readonly string[], flag: CommandFlag): boolean {
   const sub = spec.subcommands?.find(({ name }) => name === lower(args[1] ?? ""));
   return [spec, sub].some((one) => one?.flags.has(flag));

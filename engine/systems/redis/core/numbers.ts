@@ -1,11 +1,11 @@
-/** Numbers in and out of byte strings, as strict as Redis is: 64-bit integers, doubles, `%.17g`. */
+/** Parses and formats 64-bit integers and doubles (`%.17g`), with Redis's strict rules. */
 import { NOT_A_FLOAT, NOT_AN_INTEGER, RedisCommandError } from "./reply.ts";
 import type { RedisRules } from "./releases.ts";
 
 export const INT64_MAX = 9_223_372_036_854_775_807n;
 export const INT64_MIN = -9_223_372_036_854_775_808n;
 
-/** Null unless it is the canonical form of a 64-bit integer: no spaces, no plus, no leading zero. */
+/** Parses a 64-bit integer. Returns null unless it is in canonical form: no spaces, plus sign or leading zero. */
 export function toInt64(text: string): bigint | null {
   if (!/^(0|-?[1-9]\d{0,18})$/.test(text)) return null;
   const value = BigInt(text);
@@ -18,7 +18,7 @@ export function int64(text: string, message = NOT_AN_INTEGER): bigint {
   return value;
 }
 
-/** For counts and indexes: what is beyond 2^53 is as good as infinite, and stays so. */
+/** Parses a count or an index. Values beyond 2^53 lose precision, but still exceed the size of any collection. */
 export function integer(text: string, message = NOT_AN_INTEGER): number {
   return Number(int64(text, message));
 }
@@ -26,7 +26,7 @@ export function integer(text: string, message = NOT_AN_INTEGER): number {
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/;
 const HEX = /^([+-]?)0[xX]([0-9a-fA-F]+)$/;
 
-/** What strtod takes in whole; null otherwise, and for NaN. */
+/** Parses a double. Returns null for NaN, or if strtod would not consume the whole text. */
 export function toDouble(text: string): number | null {
   if (DECIMAL.test(text)) return Number(text);
   if (/^\+?inf(inity)?$/i.test(text)) return Number.POSITIVE_INFINITY;
@@ -35,7 +35,7 @@ export function toDouble(text: string): number | null {
   return hex === null ? null : Number(`0x${hex[2]}`) * (hex[1] === "-" ? -1 : 1);
 }
 
-/** For scores: a number too large or too small for a double is none, though infinity is. */
+/** Parses a score. Overflow and underflow are errors, but an explicit infinity is valid. */
 export function double(text: string, message = NOT_A_FLOAT): number {
   const value = toDouble(text);
   if (value === null || (DECIMAL.test(text) && isBeyond(text, value))) throw new RedisCommandError(message);
@@ -46,11 +46,11 @@ function isBeyond(text: string, value: number): boolean {
   return !Number.isFinite(value) || (value === 0 && /^[^eE]*[1-9]/.test(text));
 }
 
-/** So many more digits show whether what is cut off is exactly a half. */
+/** The number of extra digits inspected to detect an exact tie when rounding. */
 const MORE_DIGITS = 40;
 const DIGITS_MAX = 100;
 
-/** `toExponential`, with halves to the even digit as C does it; JavaScript takes them up. */
+/** Like `toExponential`, but rounds ties to even, as C does. JavaScript rounds them up. */
 export function exponential(value: number, digits: number): string {
   const text = value.toExponential(digits);
   const [mantissa = "", exponent = "0"] = value.toExponential(Math.min(DIGITS_MAX, digits + MORE_DIGITS)).split("e");
@@ -58,7 +58,7 @@ export function exponential(value: number, digits: number): string {
   return !cut ? text : `${mantissa.slice(0, mantissa.indexOf(".") + 1 + digits).replace(/\.$/, "")}e${exponent}`;
 }
 
-/** Likewise `toFixed`, below 1e21. */
+/** Like `toFixed`, but rounds ties to even. Only for values below 1e21. */
 export function fixedPoint(value: number, digits: number): string {
   const text = value.toFixed(digits);
   const long = value.toFixed(Math.min(DIGITS_MAX, digits + MORE_DIGITS));
@@ -67,7 +67,7 @@ export function fixedPoint(value: number, digits: number): string {
   return !cut ? text : long.slice(0, point + 1 + digits).replace(/\.$/, "");
 }
 
-/** Whether the digits from `at` on are exactly a half, and the one before is even. */
+/** Whether the digits from `at` on are an exact tie (5, then zeros) and the preceding digit is even. */
 function isEvenHalf(digits: string, at: number): boolean {
   const before = Number(digits[at - 1] ?? "0");
   return before % 2 === 0 && /^50*$/.test(digits.slice(at));
@@ -86,16 +86,16 @@ export function formatG(value: number, digits: number): string {
 }
 
 function trimmed(text: string, value: number): string {
-  // toFixed gives up on decimals from 1e21 on, which %g with at most 17 digits never asks for.
+  // From 1e21 on, toFixed writes no decimals. %g with at most 17 digits never needs them there.
   if (Math.abs(value) >= 1e21 && !text.includes(".")) return text;
   return text.includes(".") ? text.replace(/\.?0+$/, "") : text;
 }
 
-/** How a score is answered. */
+/** Formats a score for a reply. */
 export function formatDouble(value: number, rules: RedisRules): string {
   if (!rules.shortestDoubles || !Number.isFinite(value) || value === 0) return formatG(value, 17);
   if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
-  // Where fpconv, which Redis uses, goes over to an exponent.
+  // Switch to exponent notation at the same thresholds as fpconv, the library that Redis uses.
   const text = value.toExponential();
   const [mantissa = "", power = "0"] = text.split("e");
   const exponent = Number(power);

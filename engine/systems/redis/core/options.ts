@@ -11,13 +11,13 @@ type Kind = "flag" | "events" | "text" | "fsync" | readonly [least: number, most
 interface Option {
   readonly kind: Kind;
   readonly value: string;
-  /** Only on the command line. */
+  /** The option can be set only on the command line, not by CONFIG SET. */
   readonly fixed?: true;
 }
 
 const INT_MAX = 2_147_483_647;
 
-/** The values are Redis's own, but for `save`: there are no snapshot files here. */
+/** The defaults are Redis's, except for `save`, because RDB snapshots are not simulated. */
 const OPTIONS: Readonly<Record<string, Option>> = {
   "active-expire-effort": { kind: [1, 10], value: "1" },
   appendfilename: { kind: "text", value: "appendonly.aof", fixed: true },
@@ -103,19 +103,19 @@ export class RedisOptions {
     const found = new Map<string, string>();
     for (const pattern of patterns)
       for (const name of [...Object.keys(OPTIONS), ...Object.keys(ALIASES)]) {
-        // One that is no pattern comes back as it was written.
+        // A literal option name is echoed in the client's letter case.
         const shown = lower(pattern) === name ? pattern : name;
         if (globMatches(lower(pattern), name)) found.set(shown, this.#shown(ALIASES[name] ?? name));
       }
     return bulks([...found].flat());
   }
 
-  /** Beside A, Redis does not show the classes that A leaves out, though they hold. */
+  /** Formats a value for CONFIG GET. After `A`, Redis omits the classes n, o and c, even though they are enabled. */
   #shown(name: string): string {
     return name === "notify-keyspace-events" ? this.#events.replace(/^A[noc]+/, "A") : this.text(name);
   }
 
-  /** CONFIG SET: all of them or none. */
+  /** Handles CONFIG SET atomically: if any value is invalid, none is applied. */
   set(pairs: readonly string[]): RedisReply {
     const next = new Map(this.#values);
     const seen = new Set<string>();
@@ -131,7 +131,7 @@ export class RedisOptions {
       seen.add(name);
       const checked = canonical(option.kind, value, this.#rules);
       if ("why" in checked) {
-        // Redis puts the old values back as it shows them.
+        // Redis rolls back to the old values as CONFIG GET shows them, which can drop event classes.
         this.restore(new Map([...this.#values, ...[...seen].map((one) => [one, this.#shown(one)] as const)]));
         return failed(checked.why);
       }
@@ -141,7 +141,7 @@ export class RedisOptions {
     return OK;
   }
 
-  /** Options of a command line: `--name value…`. Those that mean nothing here are passed over. */
+  /** Parses command-line options of the form `--name value…`. Unsupported options are ignored. */
   read(words: readonly string[]): void {
     const next = new Map(this.#values);
     for (let i = 0; i < words.length; i += 1) {

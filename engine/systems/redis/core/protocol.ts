@@ -7,25 +7,25 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { RedisReply } from "./reply.ts";
 import type { RedisValue } from "./values.ts";
 
-/** From a client. `n` comes back with the answer. Args are byte strings. */
+/** A client's command. The reply echoes `n`. The arguments are byte strings. */
 export interface ClientCommand {
   readonly type: "cmd";
   readonly n: number;
   readonly args: readonly string[];
 }
 
-/** Words; an invalidation ends in a list of keys, or in null for all. */
+/** The elements of a push message. An invalidation ends with a list of keys, or with null for all keys. */
 export type Push = readonly (string | readonly string[] | null)[];
 
 /** From a server to a client. */
 export type RedisServerMessage =
   | { readonly type: "reply"; readonly n: number; readonly reply: RedisReply }
-  /** `message`, `pmessage`; and further answers to a SUBSCRIBE of several channels. */
+  /** A Pub/Sub `message` or `pmessage`, or an additional reply to a SUBSCRIBE with several channels. */
   | { readonly type: "push"; readonly message: Push };
 
-/** One stretch of the stream: commands that belong together. */
+/** A segment of the replication stream: commands that are propagated together. */
 export interface StreamPart {
-  /** The offset before it. */
+  /** The replication offset at the start of the segment. */
   readonly from: number;
   readonly to: number;
   readonly commands: readonly (readonly string[])[];
@@ -41,7 +41,7 @@ export interface SnapshotEntry {
 /** From a replica to its primary. */
 export type ReplicaMessage =
   | { readonly type: "psync"; readonly replica: ProcessId; readonly replid: string | null; readonly offset: number }
-  /** `synced`: how far its append-only file is on its disk, if it has one. */
+  /** `synced` is the offset fsynced to the replica's append-only file, if it has one. */
   | { readonly type: "ack"; readonly offset: number; readonly synced?: number };
 
 /** From a primary to its replica. */
@@ -51,7 +51,7 @@ export type PrimaryMessage =
       readonly replid: string;
       readonly offset: number;
       readonly entries: readonly SnapshotEntry[];
-      /** The commands that load its functions. */
+      /** The FUNCTION LOAD commands that recreate the primary's function libraries. */
       readonly libraries: readonly (readonly string[])[];
     }
   | { readonly type: "continue"; readonly replid: string }

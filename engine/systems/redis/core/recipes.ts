@@ -6,24 +6,24 @@
  */
 import { rulesOf } from "./releases.ts";
 
-/** KEYS[1] lock, ARGV[1] token. 1: it was ours and is gone; 0: it was not. */
+/** KEYS[1] lock, ARGV[1] token. Returns 1 if the token matched and the lock was deleted, and otherwise 0. */
 export const RELEASE_SCRIPT =
   "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) else return 0 end";
 
-/** KEYS[1] lock, ARGV[1] token, ARGV[2] ms. 1: it is ours for that long from now. */
+/** KEYS[1] lock, ARGV[1] token, ARGV[2] TTL in ms. Returns 1 if the token matched and the TTL was reset. */
 export const RENEW_SCRIPT =
   "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('pexpire',KEYS[1],ARGV[2]) else return 0 end";
 
 /**
- * KEYS[1] lock, KEYS[2] counter, ARGV[1] token, ARGV[2] ms. The fencing number of a lock that was taken, or nil. A
- * failover that loses the write loses the count too, and gives the same number twice.
+ * KEYS[1] lock, KEYS[2] counter, ARGV[1] token, ARGV[2] TTL in ms. Returns the fencing token, or nil if the lock is
+ * held. A failover that loses the write also loses the increment, so the same fencing token is issued twice.
  */
 export const ACQUIRE_FENCED_SCRIPT =
   "if redis.call('set',KEYS[1],ARGV[1],'NX','PX',ARGV[2]) then return redis.call('incr',KEYS[2]) else return false end";
 
 /**
- * KEYS[1] lock (a hash of owner and count), ARGV[1] ms, ARGV[2] owner. nil: taken, again perhaps; else the ms that the
- * present owner has left. A reentrant lock.
+ * Acquires a reentrant lock. KEYS[1] lock (a hash from owner to hold count), ARGV[1] TTL in ms, ARGV[2] owner. Returns
+ * nil if the lock was acquired or re-entered, and otherwise its remaining TTL in ms.
  */
 export const ACQUIRE_REENTRANT_SCRIPT =
   "if redis.call('exists',KEYS[1]) == 0 or redis.call('hexists',KEYS[1],ARGV[2]) == 1 then redis.call('hincrby',KEYS[1],ARGV[2],1) redis.call('pexpire',KEYS[1],ARGV[1]) return nil end return redis.call('pttl',KEYS[1])";
@@ -32,17 +32,19 @@ export const ACQUIRE_REENTRANT_SCRIPT =
 export function acquireCommand(key: string, token: string, ms: number): readonly string[] {
   return ["SET", key, token, "NX", "PX", String(ms)];
 }
-/** Answers 1, or 0 when the lock was not ours. One command where the release has it, else the script. */
+/**
+ * Builds the release command: DELEX if the Redis release has it, else the script. The reply is 1, or 0 for a non-owner.
+ */
 export function releaseCommand(key: string, token: string, release: string): readonly string[] {
   return rulesOf(release).valueConditions ? ["DELEX", key, "IFEQ", token] : ["EVAL", RELEASE_SCRIPT, "1", key, token];
 }
-/** Its answer is for `wasRenewed`. */
+/** Builds the renewal command. Pass its reply to `wasRenewed`. */
 export function renewCommand(key: string, token: string, ms: number, release: string): readonly string[] {
   return rulesOf(release).valueConditions
     ? ["SET", key, token, "IFEQ", token, "PX", String(ms)]
     : ["EVAL", RENEW_SCRIPT, "1", key, token, String(ms)];
 }
-/** SET says OK or nil, the script 1 or 0. */
+/** Whether a renewal succeeded. SET replies OK or nil, and the script replies 1 or 0. */
 export function wasRenewed(answer: string | number | null): boolean {
   return answer === "OK" || answer === 1;
 }
@@ -50,24 +52,24 @@ export function acquireFencedCommand(key: string, counter: string, token: string
   return ["EVAL", ACQUIRE_FENCED_SCRIPT, "2", key, counter, token, String(ms)];
 }
 
-/** How many of the servers must have agreed. */
+/** The number of servers that must grant the lock: a majority. */
 export function quorum(servers: number): number {
   return Math.floor(servers / 2) + 1;
 }
 
-/** What clocks may differ by over that time: 1 %, and 2 ms for the precision of expiry. */
+/** The clock drift allowance for a TTL: 1 %, plus 2 ms for the precision of expiry. */
 export function drift(ms: number): number {
   return Math.round(ms * 0.01) + 2;
 }
 
-/** How long a lock that was taken on a majority may be relied on, from the end of taking it. Not above 0: not at all. */
+/** Redlock's validity time, counted from the end of the acquisition. The lock is unusable unless it is positive. */
 export function validity(ms: number, elapsedMs: number): number {
   return ms - elapsedMs - drift(ms);
 }
 
 export type RedlockVerdict =
   | { readonly type: "acquired"; readonly validMs: number }
-  /** Release everywhere, wait a random time, try again. */
+  /** The client must release the lock on all servers and retry after a random delay. */
   | {
       readonly type: "failed";
       readonly why: "no-quorum" | "no-time-left";
@@ -83,11 +85,11 @@ export function judgeRedlock(servers: number, granted: number, ms: number, elaps
   return { type: "acquired", validMs };
 }
 
-/** The timestamp lock: whether the time that the key shows is over by the client's own clock. */
+/** Whether a timestamp lock has expired, judged by the client's own clock. */
 export function isTimestampOver(value: string, nowMs: number): boolean {
   return Number(value) < nowMs;
 }
-/** It owns the lock if GETSET gave back just what GET had shown. */
+/** A client wins an expired timestamp lock if GETSET returns the same value as its earlier GET. */
 export function wonTakeover(shown: string, getsetGave: string | null): boolean {
   return shown === getsetGave;
 }

@@ -14,7 +14,7 @@ export const FLAGS: readonly string[] = [
   "allow-cross-slot-keys",
 ];
 export const NAME = /^\w+$/;
-/** Redis says so of functions' names too. */
+/** Redis uses this message for invalid function names too. */
 export const BAD_NAME =
   "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long";
 const REGISTER = "redis.register_function";
@@ -28,7 +28,11 @@ export interface Registered {
 
 type Fail = (why: string) => never;
 
-/** Runs a library's code. @throws LuaError */
+/**
+ * Runs a library's code and returns the functions that it registers.
+ *
+ * @throws LuaError
+ */
 export function registeredBy(main: LuaFunction, machine: Machine): readonly Registered[] {
   const { globals } = machine;
   const all: Registered[] = [];
@@ -57,7 +61,7 @@ export function registeredBy(main: LuaFunction, machine: Machine): readonly Regi
   }
 }
 
-/** To read what is not in it, and to write anything, is an error for a script. */
+/** Protects a table: a script gets an error if it reads a missing key or writes any key. */
 export function seal(table: LuaTable, machine: Machine): LuaTable {
   table.meta = library(machine, {
     __index: (args) => machine.fail(`Script attempted to access nonexistent global variable '${args.text(1)}'`),

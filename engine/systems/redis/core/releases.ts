@@ -1,22 +1,27 @@
-/** The releases of Redis that a server here can be, and the rules that tell them apart (`base/releases.ts`). */
+/**
+ * The Redis releases that can be simulated, and their rules. A rule is a flag for one behaviour that differs between
+ * releases (see `base/releases.ts`).
+ */
 import { type IntroducedIn, rulesFrom } from "../../../base/releases.ts";
 
-/** Each is exactly one release. The newest is the default. */
+/** Each entry is an exact version. The newest is the default. */
 export const RELEASES = ["8.8.0", "7.0.15"] as const;
 export type RedisRelease = (typeof RELEASES)[number];
 export const NEWEST: RedisRelease = RELEASES[0];
 
 const INTRODUCED_IN = {
   // ── commands ──
-  /** SET and DELEX compare the value first when asked to (IFEQ, IFNE, IFDEQ, IFDNE); DIGEST gives what the last two take. */
+  /** SET and DELEX accept value conditions (IFEQ, IFNE, IFDEQ, IFDNE). DIGEST returns the hash for the last two. */
   valueConditions: ["8.4.0"],
-  /** WAITAOF waits for fsyncs, here and on replicas. For that the offset counts commands while nobody follows. */
+  /**
+   * WAITAOF waits for local and replica fsyncs. To support it, the replication offset advances even without replicas.
+   */
   waitAof: ["7.2.0"],
-  /** MSETEX sets several keys with one time and one condition. */
+  /** MSETEX sets several keys with a shared expiry and condition. */
   msetex: ["8.4.0"],
-  /** HGETDEL takes fields out of a hash. */
+  /** HGETDEL returns and deletes hash fields. */
   hgetdel: ["8.0.0"],
-  /** CLIENT SETINFO, which libraries send first, and NO-TOUCH. */
+  /** CLIENT supports SETINFO, which client libraries send on connecting, and NO-TOUCH. */
   clientSetInfo: ["7.2.0"],
   /** ZRANK takes WITHSCORE. */
   rankWithScore: ["7.2.0"],
@@ -36,13 +41,13 @@ const INTRODUCED_IN = {
   smallCollectionsPacked: ["7.2.0"],
   /** Keyspace events `overwritten` and `type_changed` (classes o and c). */
   overwriteEvents: ["8.2.0"],
-  /** `notify-keyspace-events` takes letters for arrays and for fields of hashes. */
+  /** `notify-keyspace-events` accepts the class letters for arrays and hash fields. */
   subkeyEventLetters: ["8.8.0"],
 
   // ── refusals ──
   /** A timeout or a rank that would overflow is refused as out of range. */
   overflowsRefused: ["7.2.0"],
-  /** So is the count of LREM. */
+  /** An LREM count that would overflow is refused as out of range. */
   removalCountChecked: ["7.4.0"],
   /** BITCOUNT and BITPOS check their arguments before they look for the key. */
   bitRangeCheckedFirst: ["7.4.0"],
@@ -50,27 +55,27 @@ const INTRODUCED_IN = {
   bareUnknownCommand: ["8.6.0"],
 
   // ── scripts ──
-  /** Scripts may call blocking pops and WAIT, which answer at once there. */
+  /** Scripts may call blocking pops and WAIT, which then return immediately. */
   blockingInScripts: ["7.2.0"],
-  /** Tracking remembers the keys that a script reads; before, those that it was given. */
+  /** Tracking records the keys that a script reads; earlier releases record the keys passed to the script. */
   scriptReadsTracked: ["7.2.0"],
   /** Scripts have `os.clock`. */
   osClock: ["7.4.0"],
-  /** `cjson` can mark the arrays that it reads, so that an empty one is written as `[]` again. */
+  /** `cjson` can mark decoded arrays, so that an empty array is encoded as `[]` again. */
   jsonArraysMarked: ["8.4.0"],
-  /** `redis.log` calls a wrong level a log level, not a debug level. */
+  /** The error for an invalid `redis.log` level says "log level" instead of "debug level". */
   logLevelNamed: ["7.4.0"],
-  /** `redis.set_repl` says that it takes one argument; before, it said two. */
+  /** The arity error of `redis.set_repl` asks for one argument; earlier releases ask for two. */
   setReplCountsRight: ["7.2.0"],
 
   // ── the server ──
-  /** The module of vector sets is built in: HELLO names it, and it takes a number from the clients. */
+  /** The vector set module is built in: HELLO lists it, and it uses up one client ID. */
   vectorSetModule: ["8.0.0"],
-  /** ACL LIST shows that the default user's payloads are checked. */
+  /** ACL LIST shows `sanitize-payload` for the default user. */
   sanitizePayloadShown: ["7.2.0"],
 } as const satisfies IntroducedIn;
 
 export type RedisRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
-/** Which rules a release keeps. */
+/** Returns the rules of a release. */
 export const rulesOf: (release: string) => RedisRules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

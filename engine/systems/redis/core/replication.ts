@@ -1,5 +1,6 @@
 /**
- * Replication state: the stream with its offsets and backlog, a primary's replicas, and a replica's link.
+ * Replication state: the stream of writes with its offsets, the backlog (the stream's retained tail), a primary's
+ * replicas, and a replica's link.
  *
  * As in Redis, a replica sends its offset with PSYNC and gets a partial resync if the backlog covers it, or else a full
  * resync. It acknowledges its offset every second. A promoted replica starts a new replication ID and remembers the old
@@ -18,7 +19,7 @@ export interface Follower {
   readonly acked: number;
   /** The offset fsynced to the replica's AOF; -1 if it has none or has not reported it. */
   readonly synced: number;
-  /** Awake time of its last message. */
+  /** Awake time of the replica's last message. */
   readonly heardAt: Micros;
 }
 
@@ -31,7 +32,7 @@ export interface Link {
   readonly connection: ConnectionId | null;
   /** Awake time of the primary's last message, or of the last connection attempt. */
   readonly heardAt: Micros;
-  /** Since when it has been down; null while connected. */
+  /** The time at which the link went down; null while connected. */
   readonly downSince: Micros | null;
 }
 
@@ -51,10 +52,10 @@ export function newReplid(rng: Rng): string {
   return Array.from({ length: REPLID_DIGITS }, () => rng.below(16).toString(16)).join("");
 }
 
-/** The stream of writes that a server sends on, and who follows it. */
+/** A server's outgoing replication stream, and the replicas that receive it. */
 export class ReplicationStream {
   #replid: string;
-  /** The id under which the stream went before this server was promoted, and how far. */
+  /** The replication ID before the last promotion, and the offset up to which that ID is valid. */
   #former: StreamCheckpoint["former"] = null;
   #offset = 0;
   /** The database selected in the stream; -1 forces a SELECT. */
@@ -104,7 +105,7 @@ export class ReplicationStream {
     return this.#parts[0]?.from ?? this.#offset;
   }
 
-  /** Adds commands, with a SELECT in front when the followers are elsewhere. */
+  /** Appends commands, preceded by a SELECT if the stream has another database selected. */
   append(db: number, commands: readonly (readonly string[])[], backlogBytes: number): StreamPart {
     const whole = db === this.#db || db < 0 ? commands : [["SELECT", String(db)], ...commands];
     if (db >= 0) this.#db = db;
@@ -120,12 +121,12 @@ export class ReplicationStream {
     return this.#isActive;
   }
 
-  /** Moves the offset of a stream that is not kept. */
+  /** Advances the offset without storing commands, for use while there is no backlog. */
   skip(count: number): void {
     this.#offset += count;
   }
 
-  /** A part of the primary's stream is kept as it is, and sent on. */
+  /** Appends a segment of the primary's stream unchanged, so that it can be forwarded to sub-replicas. */
   follow(part: StreamPart, backlogBytes: number): void {
     assert(part.from === this.#offset, "the stream has no gap");
     this.#keep(part, backlogBytes);
@@ -138,7 +139,9 @@ export class ReplicationStream {
     if (cut > 0) this.#parts.splice(0, cut);
   }
 
-  /** What follows an offset of a stream with this id; null when that is not known here. */
+  /**
+   * Returns the backlog after an offset, for a partial resync. Null if the ID is unknown or the offset is not covered.
+   */
   after(replid: string | null, offset: number): readonly StreamPart[] | null {
     const isOurs = replid === this.#replid;
     const isFormer = this.#former !== null && replid === this.#former.replid && offset <= this.#former.until;
@@ -148,16 +151,16 @@ export class ReplicationStream {
     return this.#parts.slice(from);
   }
 
-  /** This server leads now: a new stream goes on where the old one ended. */
+  /** Starts a new replication ID at the current offset, when this server becomes a primary. */
   promote(replid: string): void {
-    // Its siblings may come with the old offset, even 0, and must get what was written meanwhile.
+    // Other replicas may resync from the old offset, even 0, and must receive the writes made since.
     this.#isActive = true;
     this.#former = { replid: this.#replid, until: this.#offset };
     this.#replid = replid;
     this.#db = -1;
   }
 
-  /** It takes over the primary's stream at this offset, and has nothing from before. */
+  /** Adopts the primary's replication ID and offset after a full resync, and discards the backlog. */
   resync(replid: string, offset: number): void {
     this.#replid = replid;
     this.#former = null;
@@ -166,7 +169,7 @@ export class ReplicationStream {
     this.#parts = [];
   }
 
-  /** The primary has a new id, and the stream goes on. */
+  /** Adopts the primary's new replication ID. The offset and backlog are kept. */
   rename(replid: string): void {
     if (replid === this.#replid) return;
     this.#former = { replid: this.#replid, until: this.#offset };
@@ -190,7 +193,7 @@ export class ReplicationStream {
     const follower = this.#followers.get(connection);
     if (follower !== undefined) this.#followers.set(connection, { ...follower, acked: offset, synced, heardAt: now });
   }
-  /** How many have at least this offset. */
+  /** Counts the replicas that have acknowledged or fsynced at least this offset. */
   countAt(offset: number, how: "acked" | "synced"): number {
     return [...this.#followers.values()].filter((follower) => follower[how] >= offset).length;
   }

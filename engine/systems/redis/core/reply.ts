@@ -1,4 +1,4 @@
-/** Replies by their RESP2 kinds, and the errors that many commands share, worded as Redis does. */
+/** The RESP2 reply types, and the error messages that many commands share, in Redis's wording. */
 
 export type RedisReply =
   | { readonly type: "status"; readonly value: string }
@@ -7,7 +7,7 @@ export type RedisReply =
   | { readonly type: "bulk"; readonly value: string }
   /** The null bulk string. */
   | { readonly type: "nil" }
-  /** The null array: EXEC after a broken WATCH, a blocking pop that timed out. */
+  /** The null array, returned by EXEC after a watched key changed and by a blocking pop that timed out. */
   | { readonly type: "nilarray" }
   | { readonly type: "array"; readonly items: readonly RedisReply[] };
 
@@ -20,7 +20,7 @@ export const EMPTY: RedisReply = { type: "array", items: [] };
 export function status(value: string): RedisReply {
   return { type: "status", value };
 }
-/** A bigint beyond 2^53 loses its last digits here, as in any client whose integers are doubles. */
+/** Builds an integer reply. A bigint beyond 2^53 loses precision, as in any client whose integers are doubles. */
 export function int(value: number | bigint | boolean): RedisReply {
   return { type: "int", value: Number(value) };
 }
@@ -33,12 +33,12 @@ export function array(items: readonly RedisReply[]): RedisReply {
 export function bulks(values: readonly (string | null | undefined)[]): RedisReply {
   return { type: "array", items: values.map(bulk) };
 }
-/** @param value the whole text with its code, `ERR …` */
+/** @param value the full message, including its code, such as `ERR …` */
 export function error(value: string): RedisReply {
   return { type: "error", value };
 }
 
-/** A command that cannot be carried out; it is answered with the text. Thrown before anything was changed. */
+/** A command failed, and the message becomes its error reply. It must be thrown before any data changes. */
 export class RedisCommandError extends Error {
   override readonly name = "RedisCommandError";
 }

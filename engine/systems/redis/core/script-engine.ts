@@ -30,25 +30,25 @@ const CHUNK = "user_script";
 const FUNCTION_CHUNK = "user_function";
 
 export interface ScriptHost {
-  /** For `os.clock`. */
+  /** The current time, for `os.clock`. */
   readonly now: Micros;
   /** Runs a command for the script. Writes are rejected if the script declared itself read-only. */
   call(args: readonly string[], isReadOnly: boolean): RedisReply;
-  /** Whether a command is known and has as many arguments as it needs; the error otherwise. */
+  /** Returns the error for an unknown command or a wrong number of arguments, or null if the call is valid. */
   checkCommand(args: readonly string[]): string | null;
 }
 
-/** A script that was read. */
+/** The result of compiling a script. */
 type Program =
   | { readonly main: LuaFunction; readonly isReadOnly: boolean }
-  /** The error's whole text. */
+  /** The full error message. */
   | { readonly failure: string };
 
 /** The state that lasts between scripts, which the server checkpoints. */
 export interface ScriptState {
-  /** Where `math.random` stands. */
+  /** The state of `math.random`. */
   readonly random: RandomState;
-  /** What scripts have set of `cjson`. */
+  /** The `cjson` settings, which scripts can change. */
   readonly json: JsonSettings;
 }
 
@@ -88,13 +88,13 @@ export class ScriptEngine {
     Object.assign(this.#machine, { random, json: { ...json } });
   }
 
-  /** @returns null, or the error's whole text */
+  /** Compiles a script, and returns the full error message, or null if it is valid. */
   check(source: string): string | null {
     const program = this.#program(source);
     return "failure" in program ? program.failure : null;
   }
 
-  /** With a first line `#!lua` that does not promise `no-writes`, it counts as a write before it has made any. */
+  /** Whether the script has a `#!lua` shebang without `no-writes`. It then counts as a write even before it writes. */
   isDeclaredWriter(source: string): boolean {
     const program = this.#program(source);
     return source.startsWith("#!") && !("failure" in program) && !program.isReadOnly;
@@ -111,7 +111,11 @@ export class ScriptEngine {
     return this.#answer(program.main, [], () => `${sha1Hex(source)}, on @${CHUNK}`);
   }
 
-  /** The functions that a library's code registers. @throws RedisCommandError */
+  /**
+   * Runs a library's code and returns the functions that it registers.
+   *
+   * @throws RedisCommandError
+   */
   register(body: string): readonly Registered[] {
     const machine = this.#machine;
     machine.begin(FUNCTION_CHUNK);
@@ -125,7 +129,7 @@ export class ScriptEngine {
     }
   }
 
-  /** The library's code runs anew for each call: a checkpoint could not hold what its closures keep. */
+  /** Calls a library function. The library is rerun for each call, because a checkpoint cannot hold closure state. */
   runFunction(
     body: string,
     name: string,
@@ -152,7 +156,7 @@ export class ScriptEngine {
 
   #luaError(thrown: unknown): LuaError {
     if (thrown instanceof LuaError) return thrown;
-    // The interpreter's own stack is smaller than Lua's.
+    // The JavaScript stack can overflow before Lua's call depth limit is reached.
     if (thrown instanceof RangeError) return new LuaError("stack overflow", this.#machine.line);
     throw thrown;
   }
@@ -179,7 +183,7 @@ export class ScriptEngine {
   }
 }
 
-/** A first line `#!lua flags=…`, which says what the script does not do. Its end stays, so that lines keep their numbers. */
+/** Parses the shebang line, `#!lua flags=…`. The body keeps its newline, so line numbers are preserved. */
 function readShebang(
   source: string,
 ): { readonly body: string; readonly isReadOnly: boolean } | { readonly failure: string } {
@@ -200,11 +204,11 @@ function readShebang(
   return { body: source.slice(end), isReadOnly: flags.includes("no-writes") };
 }
 
-/** Of the script that runs. */
+/** The state of the running script. */
 interface Running {
   host: ScriptHost | null;
   isReadOnly: boolean;
-  /** The protocol whose types its answers have: `redis.setresp`. */
+  /** The RESP version of the replies that the script receives, set by `redis.setresp`. */
   resp: 2 | 3;
 }
 
@@ -221,14 +225,14 @@ function plainText(value: LuaValue): string {
   return joinable(value) ?? String(value);
 }
 
-/** Globals are Redis's: reading one that is not there, and writing any, is an error. */
+/** Protects the globals as Redis does: reading an undefined global or writing any global is an error. */
 function protect(machine: Machine): void {
   const { globals } = machine;
   seal(globals, machine);
   for (const value of globals.rest.values()) if (value instanceof LuaTable) value.readonly = true;
 }
 
-/** What names a script. */
+/** Returns the hexadecimal SHA-1 digest, which identifies a script. */
 export function sha1Hex(bytes: string): string {
   return bytesToHex(sha1(bytesToArray(bytes)));
 }
@@ -239,7 +243,7 @@ function tableOf(texts: readonly string[]): LuaTable {
   return table;
 }
 
-/** Redis tells the processor's time. Here it is the server's, and a microsecond for each step of the script. */
+/** Installs `os.clock`. Redis returns CPU time; this returns the server's time plus 1 µs per script step. */
 function installClock(machine: Machine, running: Running): void {
   const clock = (): readonly LuaValue[] => [((running.host?.now ?? 0) + STEPS_MAX - machine.steps) / SECOND];
   machine.globals.set("os", library(machine, { clock }));
@@ -258,7 +262,7 @@ function installRedis(machine: Machine, running: Running, release: string): void
     const reply = hostOf().call(args as string[], running.isReadOnly);
     if (reply.type === "error") {
       const table = errorTable(reply.value);
-      // Redis's own note to itself, which a script can see.
+      // Redis sets this internal flag on the error table, and scripts can see it.
       table.set("ignore_error_stats_update", true);
       return table;
     }
@@ -336,7 +340,7 @@ function installRedis(machine: Machine, running: Running, release: string): void
 
 const LEVELS = ["LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"];
 
-/** An error without a code in front gets the general one. */
+/** Prefixes the generic code ERR to an error message that has no code. */
 function withCode(text: string): string {
   if (text.startsWith("-")) return withCode(text.slice(1));
   return text.includes(" ") ? text : `ERR ${text}`;

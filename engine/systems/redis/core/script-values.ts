@@ -14,7 +14,7 @@ export function errorTable(text: string): LuaTable {
   return table;
 }
 
-/** A reply as a script sees it: nil is false, a status or an error a table. */
+/** Converts a reply to a Lua value. Nil becomes false, and a status or an error becomes a table. */
 export function toLua(reply: RedisReply): LuaValue {
   switch (reply.type) {
     case "int":
@@ -43,7 +43,7 @@ const SETS = new Set(["smembers", "sinter", "sunion", "sdiff"]);
 const DOUBLES = new Set(["zscore", "zincrby"]);
 const MAPS = new Set(["hgetall", "config"]);
 
-/** Likewise after `redis.setresp(3)`: nil is nil, and maps, sets and doubles are tables that say so. */
+/** Like `toLua`, after `redis.setresp(3)`: nil stays nil, and maps, sets and doubles become tagged tables. */
 export function toLua3(name: string, args: readonly string[], reply: RedisReply): LuaValue {
   const wrapped = (kind: "map" | "set" | "double", value: LuaValue): LuaTable => {
     const table = new LuaTable();
@@ -81,7 +81,9 @@ export function toLua3(name: string, args: readonly string[], reply: RedisReply)
   return table;
 }
 
-/** What a script returns as a reply: numbers lose their fraction, a list ends at its first nil. */
+/**
+ * Converts a script's return value to a reply. Numbers are truncated to integers, and an array ends at its first nil.
+ */
 export function toReply(value: LuaValue, rules: RedisRules, depth = 0): RedisReply {
   if (typeof value === "string") return bulk(value);
   if (typeof value === "number") return int(toInt64(value));

@@ -45,15 +45,15 @@ const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
 export class ScriptCommands {
   readonly functions: Functions;
-  /** Those that the running script was given; null: none runs. */
+  /** The KEYS of the running script, or null if no script is running. */
   givenKeys: readonly string[] | null = null;
   readonly #around: Surroundings;
   readonly #known = new Map<string, string>();
-  /** The SHA-1 of each script that was seen; worked out again after a restart. */
+  /** Caches each script's SHA-1 digest. Digests are recomputed after a restart. */
   readonly #shas = new Map<string, string>();
   readonly #lua: ScriptEngine;
   #state: ScriptState = SCRIPT_START;
-  /** Commands called by the current script. */
+  /** The number of commands that the current script has called. */
   #calls = 0;
 
   constructor(around: Surroundings) {
@@ -72,7 +72,7 @@ export class ScriptCommands {
     this.#state = state;
   }
 
-  /** EVAL, EVALSHA, and their like that only read. */
+  /** Handles EVAL, EVALSHA and their read-only variants. */
   evaluate(session: RedisSession, name: string, args: readonly string[]): RedisReply {
     const bySha = name.startsWith("evalsha");
     const source = bySha ? this.#known.get(lower(args[1] ?? "")) : args[1];
@@ -90,7 +90,7 @@ export class ScriptCommands {
     return reply;
   }
 
-  /** FCALL and FCALL_RO. */
+  /** Handles FCALL and FCALL_RO. */
   callFunction(session: RedisSession, name: string, args: readonly string[]): RedisReply {
     const found = this.functions.find(args[1] ?? "");
     if (found === undefined) return error("ERR Function not found");
@@ -100,7 +100,11 @@ export class ScriptCommands {
     return this.#hosting(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
   }
 
-  /** What does not promise `no-writes` counts as a write before it has made any. @throws RedisCommandError */
+  /**
+   * Checks that writes are allowed, before running code that does not declare `no-writes`.
+   *
+   * @throws RedisCommandError
+   */
   #admitWriter(command: string): void {
     const unwritable = this.#around.whyNoWrite();
     if (unwritable !== null) throw new RedisCommandError(unwritable);
@@ -108,7 +112,7 @@ export class ScriptCommands {
       throw new RedisCommandError("ERR Can not execute a script with write flag using *_ro command.");
   }
 
-  /** @param sha of a script; of a function its name */
+  /** @param sha the script's digest, or the function's name */
   #hosting(
     session: RedisSession,
     command: string,
@@ -133,7 +137,7 @@ export class ScriptCommands {
     return reply;
   }
 
-  /** SCRIPT. */
+  /** Handles the SCRIPT command. */
   manage(args: readonly string[]): RedisReply {
     const sub = lower(args[1] ?? "");
     switch (sub) {
@@ -163,7 +167,7 @@ export class ScriptCommands {
     return sha;
   }
 
-  /** Keeps a script that can be read; otherwise says why it cannot. */
+  /** Caches a script if it compiles. Returns the compile error, or null. */
   #load(source: string): string | null {
     const sha = this.#shaOf(source);
     if (this.#known.has(sha)) return null;
@@ -190,14 +194,14 @@ export class ScriptCommands {
     const { db } = session;
     const { selected } = keys;
     const reply = this.#around.run(session, args);
-    // A script's SELECT is its own.
+    // A SELECT inside a script does not affect the calling client.
     if (spec.name !== "select") keys.selected = selected;
     session.db = db;
     return reply;
   }
 }
 
-/** The keys of a call, and its other arguments. */
+/** Splits the arguments of EVAL or FCALL into keys and other arguments, according to `numkeys`. */
 function split([, , given = "", ...words]: readonly string[], noNumber: string): readonly [string[], string[]] {
   const count = integer(given, noNumber);
   if (count > words.length) throw new RedisCommandError("ERR Number of keys can't be greater than number of args");

@@ -26,13 +26,13 @@ import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
 import { array, bulk, bulks, error, int, NIL_ARRAY, type RedisReply, status } from "./reply.ts";
 
 export interface SentinelConfig {
-  /** The name that clients ask for. */
+  /** The primary's service name, which clients use to look up its address. */
   readonly name: string;
   readonly servers: readonly RedisPeer[];
   readonly primary: ProcessId;
   /** Silence after which the primary counts as down (down-after-milliseconds). */
   readonly downAfter: Micros;
-  /** How often it asks each server. */
+  /** The interval between polls of each server. */
   readonly period: Micros;
 }
 
@@ -43,7 +43,7 @@ interface Seen {
   readonly heardAt: Micros;
   readonly down: boolean;
   readonly role: "master" | "slave" | null;
-  /** Whom it follows, as INFO has it. */
+  /** The server's primary, as reported by INFO. */
   readonly follows: { readonly host: string; readonly port: number } | null;
   readonly offset: number;
 }
@@ -53,9 +53,9 @@ interface State {
   primary: ProcessId;
   askAt: Micros;
   seen: Map<ProcessId, Seen>;
-  /** The promotion under way: nothing else is decided before it is answered. */
+  /** The promotion in progress. No other decision is made until its reply arrives. */
   promoting: { readonly server: ProcessId; readonly ticket: RedisTicket } | null;
-  /** Said once for each time that there is nobody to promote. */
+  /** Whether `sentinel-gave-up` has been emitted. It is not repeated until a replica has been found to promote. */
   gaveUp: boolean;
   listeners: ConnectionId[];
 }
@@ -236,7 +236,7 @@ export class Sentinel implements Process {
 
   // ── clients ──
 
-  /** True if it was a client's command. */
+  /** Handles a client's command. Returns false if the message is not a command. */
   #ask(connection: ConnectionId, data: unknown): boolean {
     const command = data as ClientCommand;
     if (command.type !== "cmd") return false;

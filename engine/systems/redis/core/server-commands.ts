@@ -1,4 +1,4 @@
-/** The commands about the server itself: INFO, ROLE, REPLICAOF, WAIT, CONFIG, CLIENT, DEBUG and the like. */
+/** Server administration commands, such as INFO, ROLE, REPLICAOF, WAIT, CONFIG, CLIENT and DEBUG. */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { lower } from "./bytes.ts";
@@ -26,7 +26,7 @@ export interface RedisServerView extends WaitView {
   hangUp(session: RedisSession, asker: RedisSession): void;
 }
 
-/** Null: the answer comes later. */
+/** Executes a server command. Returns null if the reply is deferred. */
 export function serverCommand(
   server: RedisServerView,
   session: RedisSession,
@@ -140,7 +140,7 @@ function client(server: RedisServerView, session: RedisSession, args: readonly s
   }
 }
 
-/** Only validates: the values are not stored, because CLIENT LIST has no such columns here. */
+/** Validates CLIENT SETINFO. The values are not stored, because the simulated CLIENT LIST omits those columns. */
 function checkInfo([name = "", value = ""]: readonly string[]): RedisReply {
   if (!["lib-name", "lib-ver"].includes(lower(name))) return error(`ERR Unrecognized option '${name}'`);
   return /[^!-~]/.test(value) ? error(`ERR ${name} cannot contain spaces, newlines or special characters.`) : OK;

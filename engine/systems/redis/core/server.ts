@@ -54,16 +54,16 @@ interface State {
   incarnation: number;
   connections: number;
   link: Link | null;
-  /** The database that the primary's stream is in. */
+  /** The database currently selected in the primary's replication stream. */
   applied: { db: number };
   activeExpire: boolean;
-  /** DEBUG SLEEP: until then nothing is looked at. */
+  /** The end of a DEBUG SLEEP. Inputs are queued in `asleep` until then. */
   asleepUntil: Micros | null;
   asleep: ProcessInput[];
   held: Held[];
-  /** The fsync that `held` waits for; null: none. */
+  /** The token of the fsync that the `held` replies wait for, or null. */
   holdsFor: number | null;
-  /** The fsync that makes a rewritten file durable; null: none. */
+  /** The token of the fsync that makes a rewritten AOF durable, or null. */
   rewrites: number | null;
   tokens: number;
   durability: Durability;
@@ -74,7 +74,7 @@ interface State {
   closing: ConnectionId[];
 }
 
-/** A replica tries again, and acknowledges, each second. */
+/** The interval at which a replica retries its connection and acknowledges its offset. */
 const CRON: Micros = SECOND;
 const NO_LINK_HEARD = 0;
 
@@ -280,7 +280,7 @@ export class RedisServer implements Process, RedisServerView {
     }
   }
 
-  /** Once a second: acknowledge, try again, ping. */
+  /** Runs the once-per-second replication tasks: acknowledgements, reconnection and pings. */
   #cron(): void {
     const { link } = this.#state;
     const timeout = this.options.number("repl-timeout") * SECOND;
@@ -362,7 +362,7 @@ export class RedisServer implements Process, RedisServerView {
     else for (const one of outbox) this.#release(one);
   }
 
-  /** @param isOwn false: the operating system writes back by itself, and the server does not learn of it */
+  /** @param isOwn false for a kernel writeback, which the server does not observe */
   #sync(isOwn = true): number {
     const state = this.#state;
     state.tokens += 1;
@@ -403,10 +403,10 @@ export class RedisServer implements Process, RedisServerView {
     this.#state.durability = afterWrite(this.#state.durability);
   }
 
-  /** BGREWRITEAOF, and what switching the file on does. */
+  /** Rewrites the AOF, for BGREWRITEAOF or when `appendonly` is turned on. */
   rewriteFile(keepOld: boolean): void {
     this.#file.rewrite(this.executor.keys.entries(), this.executor.libraries, keepOld, this.#now);
-    // What an old file does not hold is on no disk before the new one is.
+    // Without an old file, no data is durable until the new file has been fsynced.
     if (!keepOld) this.#state.durability = afterLoss(this.#state.durability);
     this.#state.rewrites = this.#sync();
   }
@@ -497,7 +497,7 @@ export class RedisServer implements Process, RedisServerView {
     this.#connect();
   }
 
-  /** REPLICAOF NO ONE. */
+  /** Becomes a primary (REPLICAOF NO ONE). */
   lead(why: RoleReason): void {
     const { link } = this.#state;
     if (link === null) return;
@@ -505,7 +505,7 @@ export class RedisServer implements Process, RedisServerView {
     this.#state.link = null;
     this.executor.keys.expiry = "remove";
     this.#stream.promote(newReplid(this.#rng));
-    // Followers of this one have the same stream under its old id: they are asked to go on from there.
+    // Disconnect this server's replicas, so that they resync partially and learn the new replication ID.
     this.#dropFollowers();
     this.#emitRole(why);
   }
@@ -614,7 +614,7 @@ export class RedisServer implements Process, RedisServerView {
     this.#send(connection, { type: "ack", offset, ...file } satisfies ReplicaMessage);
   }
 
-  // ── what the commands of `server-commands.ts` see ──
+  // ── the view used by `server-commands.ts` ──
 
   get now(): Micros {
     return this.#now;
@@ -655,12 +655,12 @@ function copied(state: State): State {
   };
 }
 
-/** Whole milliseconds. */
+/** Returns the wall time in whole milliseconds. */
 function wallMs({ wall }: Stamp): number {
   return Math.floor(wall / MS);
 }
 
-/** Commands of the stream that belong into the file. */
+/** Filters replicated commands down to those that are written to the AOF. */
 function replayable(commands: readonly (readonly string[])[]): readonly (readonly string[])[] {
   return commands.filter(([name = ""]) => !["ping", "replconf", "publish"].includes(lower(name)));
 }

@@ -9,20 +9,20 @@ export interface WatchedKey {
   readonly wasExpired: boolean;
 }
 
-/** What a blocked client waits for. Its further commands are queued meanwhile. */
+/** The condition that a blocked client waits for. Its further commands are queued meanwhile. */
 export type Blocked =
   | {
       readonly type: "wait";
       readonly n: number;
       readonly replicas: number;
       readonly offset: number;
-      /** Of WAITAOF, which counts fsyncs: whether the server's own is needed too. Null: WAIT. */
+      /** For WAITAOF, whether a local fsync is also required. Null for WAIT. */
       readonly local: boolean | null;
       readonly until: Micros | null;
     }
   | { readonly type: "list"; readonly n: number; readonly args: readonly string[]; readonly until: Micros | null };
 
-/** As CLIENT TRACKINGINFO names them, in its order. */
+/** The tracking flags, with the names and order of CLIENT TRACKINGINFO. */
 export const TRACKING_FLAGS = [
   "bcast",
   "optin",
@@ -46,22 +46,22 @@ export interface RedisSession {
   readonly number: number;
   name: string;
   db: number;
-  /** Commands since MULTI; null outside. */
+  /** The commands queued since MULTI, or null outside a transaction. */
   queue: readonly (readonly string[])[] | null;
-  /** A command was refused since MULTI: EXEC will not run. */
+  /** A command was rejected since MULTI, so EXEC will fail. */
   aborted: boolean;
   watched: readonly WatchedKey[];
   /** A watched key was changed. */
   broken: boolean;
   channels: readonly string[];
   patterns: readonly string[];
-  /** The offset of the stream after its last write, which WAIT waits for. */
+  /** The replication offset after the client's last write. WAIT waits for this offset. */
   wrote: number;
-  /** The number of its last write among those to the file, which WAITAOF waits for. */
+  /** The AOF write count after the client's last write. WAITAOF waits until that many writes are fsynced. */
   filed: number;
   tracking: TrackingMode | null;
   blocked: Blocked | null;
-  /** What it sent while it was blocked. */
+  /** The commands received while the client was blocked. */
   pending: readonly { readonly n: number; readonly args: readonly string[] }[];
 }
 

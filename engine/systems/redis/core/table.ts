@@ -23,7 +23,7 @@ const BLOCKING: readonly RedisCommandSpec[] = [
   command("bzpopmax", -3, "write"),
 ];
 
-/** Carried out by `executor.ts` or by the server around it. */
+/** The commands that `executor.ts` or the server implements directly. */
 const OTHERS: readonly RedisCommandSpec[] = [
   command("ping", -1, "pubsub"),
   command("echo", 2, "stale"),
@@ -89,7 +89,7 @@ const ROWS: readonly RedisCommandSpec[] = [
   ...OTHERS,
 ];
 
-/** Those whose first argument picks one of several, each with its own arity. */
+/** The container commands, whose first argument selects a subcommand with its own arity. */
 const CONTAINERS: Readonly<Record<string, readonly RedisCommandSpec[]>> = {
   object: objectSubcommands,
   script: [

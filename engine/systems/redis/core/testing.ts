@@ -25,7 +25,7 @@ interface ClientState {
   readonly conns: readonly (readonly [string, RedisConnCheckpoint])[];
 }
 
-/** One connection to each server. The test speaks through it between rounds. */
+/** A client with one connection to each server. Tests send commands through it between simulation steps. */
 class TestClient implements Process {
   readonly #env: Env;
   readonly #conns = new Map<string, RedisConn>();
@@ -69,10 +69,10 @@ class TestClient implements Process {
 
 export interface RedisWorldConfig {
   readonly servers: readonly string[];
-  /** The first is the primary, the others follow it; or each is alone. */
+  /** If set, the first server is the primary and the others are its replicas. Otherwise all are standalone. */
   readonly replicas?: boolean;
   readonly options?: readonly string[];
-  /** A sentinel that waits so long. */
+  /** If set, adds a sentinel with this down-after time. */
   readonly downAfter?: Micros;
   readonly tornWrites?: boolean;
   readonly seed?: number;
@@ -144,7 +144,7 @@ export class RedisWorld {
     this.world.runHere(this.host, this.world.now + span);
   }
 
-  /** Sends a command and lets time pass until its answer, at most `within`. Null: none came. */
+  /** Sends a command and runs the simulation until the reply arrives. Returns null if there is none within 5 s. */
   ask(server: string, ...args: readonly string[]): RedisReply | null {
     return this.askWithin(server, 5 * SECOND, args);
   }
@@ -163,14 +163,14 @@ export class RedisWorld {
     while (answer() === null && this.world.nextAt <= end) this.world.runRoundHere(this.host);
     return answer();
   }
-  /** The answer's value, or its type when it has none. */
+  /** Like `ask`, but returns the reply's value, or its type if it has no value. */
   value(server: string, ...args: readonly string[]): string | number | null {
     const reply = this.ask(server, ...args);
     if (reply === null) return null;
     return "value" in reply ? reply.value : reply.type;
   }
 
-  /** Sends without waiting. */
+  /** Sends a command without waiting for the reply. */
   send(server: string, ...args: readonly string[]): void {
     this.client.conn(server).call(args, this.world.now, null);
     this.client.flush();

@@ -1,4 +1,4 @@
-/** CLIENT TRACKING, CACHING and TRACKINGINFO: they set and show a connection's mode, and `tracking.ts` acts on it. */
+/** CLIENT TRACKING, CACHING and TRACKINGINFO. They set and show a connection's mode, which `tracking.ts` implements. */
 import { lower } from "./bytes.ts";
 import { integer } from "./numbers.ts";
 import { array, bulk, bulks, error, int, OK, RedisCommandError, type RedisReply, SYNTAX } from "./reply.ts";

@@ -35,7 +35,11 @@ export class Tracking {
     this.#asker = asker;
   }
 
-  /** A command that only reads was carried out, well or not. @param instead keys that count in place of its own */
+  /**
+   * Records the keys that a read-only command read, whether or not it succeeded.
+   *
+   * @param instead keys to record in place of the command's own
+   */
   read(session: RedisSession, args: readonly string[], instead: readonly string[] | null): void {
     if (session.tracking === null || has(session, "bcast") || has(session, "caching-no")) return;
     if (has(session, "optin") && !has(session, "caching-yes")) return;
@@ -43,7 +47,7 @@ export class Tracking {
       this.#readers.set(key, [...new Set(this.#readers.get(key)).add(session.number)]);
   }
 
-  /** @param key null: all */
+  /** @param key null invalidates all keys */
   invalidate(key: string | null, isByAsker: boolean): void {
     if (key === null) {
       this.#readers.clear();
@@ -59,7 +63,7 @@ export class Tracking {
     this.#readers.delete(key);
   }
 
-  /** The command is over: those who listen to prefixes get one message for each. */
+  /** Ends the current command, and sends each broadcast-mode client one invalidation per matching prefix. */
   end(): void {
     const asker = this.#asker;
     this.#asker = null;
@@ -96,7 +100,7 @@ export function addFlag(session: RedisSession, flag: TrackingFlag): void {
   if (!has(session, flag)) session.tracking &&= { ...session.tracking, flags: [...session.tracking.flags, flag] };
 }
 
-/** CLIENT CACHING holds for the next command or transaction. */
+/** Clears the CLIENT CACHING flag, which applies only to the next command or transaction. */
 export function endCaching(session: RedisSession, [name = ""]: readonly string[]): void {
   const { tracking } = session;
   if (tracking === null || session.queue !== null || lower(name) === "client") return;

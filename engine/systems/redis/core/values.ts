@@ -7,7 +7,7 @@ export interface StringValue {
   readonly type: "string";
   readonly text: string;
 }
-/** Fields in order of insertion, as Redis keeps small ones. */
+/** A hash. Fields are in insertion order, as in Redis's encoding of small hashes. */
 export interface HashValue {
   readonly type: "hash";
   readonly epoch: number;
@@ -30,7 +30,7 @@ export interface SortedSetValue {
 }
 
 export type RedisValue = StringValue | HashValue | ListValue | SetValue | SortedSetValue;
-/** What changes in place. */
+/** The value types that are mutated in place. */
 export type Collection = Exclude<RedisValue, StringValue>;
 export type ValueType = RedisValue["type"];
 
@@ -75,7 +75,7 @@ export function sizeOf(value: RedisValue): number {
   }
 }
 
-/** Whether it fits into one listpack of 8 kB, at about two more bytes an item. */
+/** Whether the list fits in one 8 kB listpack (Redis's compact encoding), at about 2 bytes of overhead per item. */
 export function isSmallList(items: readonly string[]): boolean {
   return items.reduce((bytes, { length }) => bytes + length + 2, 0) <= 8_192;
 }

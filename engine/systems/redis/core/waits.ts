@@ -1,4 +1,4 @@
-/** WAIT and WAITAOF: a connection waits until enough replicas have its writes, or have them on their disks. */
+/** WAIT and WAITAOF, which block a client until enough replicas have acknowledged or fsynced its writes. */
 import { type Micros, MS } from "../../../base/units.ts";
 import { lower } from "./bytes.ts";
 import type { Durability } from "./durability.ts";
@@ -9,7 +9,7 @@ import type { Link, ReplicationStream } from "./replication.ts";
 import { array, error, int, RedisCommandError, type RedisReply } from "./reply.ts";
 import type { Blocked, RedisSession } from "./session.ts";
 
-/** What they see of the server. */
+/** The part of the server that WAIT and WAITAOF use. */
 export interface WaitView {
   readonly options: RedisOptions;
   readonly executor: Executor;
@@ -27,7 +27,7 @@ type Asked = Pick<Wait, "replicas" | "local" | "until">;
 const NOT_POSITIVE = "ERR value is out of range, must be positive";
 const NO_FILE = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
 
-/** Null: the answer comes later. */
+/** Handles WAIT and WAITAOF. Returns null if the client blocks and the reply is deferred. */
 export function wait(
   server: WaitView,
   session: RedisSession,
@@ -44,7 +44,7 @@ export function wait(
   return null;
 }
 
-/** What it would be answered now. */
+/** Returns whether the wait is satisfied, and the reply that the client would get if it ended now. */
 export function progress(
   server: WaitView,
   session: RedisSession,

@@ -1,5 +1,5 @@
 /**
- * XXH3 of 64 bits without a seed, after xxHash's specification: what DIGEST answers. The packages that have it need
+ * Unseeded 64-bit XXH3, the hash that DIGEST returns, implemented from the xxHash specification. Existing packages need
  * WebAssembly or Node, and the engine may use neither.
  */
 import { bytesToArray } from "./bytes.ts";

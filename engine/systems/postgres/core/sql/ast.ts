@@ -13,7 +13,7 @@ export type SqlExpression =
       readonly whens: readonly (readonly [SqlExpression, SqlExpression])[];
       readonly otherwise: SqlExpression;
     }
-  /** `of` equals an element of the array. */
+  /** `of = ANY (array)`. */
   | { readonly is: "any"; readonly of: SqlExpression; readonly array: SqlExpression }
   | { readonly is: "call"; readonly name: string; readonly args: readonly SqlExpression[] }
   | { readonly is: "count" | "default" }
@@ -22,7 +22,7 @@ export type SqlExpression =
 
 export interface TypeName {
   readonly type: string;
-  /** The numbers of `varchar(64)` or `numeric(10, 2)`. */
+  /** The type modifiers: the numbers in `varchar(64)` or `numeric(10, 2)`. */
   readonly modifiers?: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export interface TableName {
 
 export type FromItem = TableName | { readonly select: Select; readonly as: string };
 
-/** A comma or CROSS JOIN has no condition. */
+/** A joined FROM item. `on` is null for a comma or CROSS JOIN. */
 export interface Join {
   readonly item: FromItem;
   readonly on: SqlExpression | null;
@@ -73,9 +73,9 @@ export interface Select extends With {
 }
 
 export interface OnConflict {
-  /** The columns or the name of a unique key. Null: any key. */
+  /** The conflict target: the columns or the name of a unique key. Null matches any key. */
   readonly key: readonly string[] | string | null;
-  /** Null: DO NOTHING. */
+  /** The assignments of DO UPDATE, or null for DO NOTHING. */
   readonly set: readonly Assignment[] | null;
   readonly where: SqlExpression | null;
 }
@@ -100,7 +100,7 @@ export interface SqlUpdateOrDelete extends With {
 }
 
 export interface IndexDefinition {
-  /** Null: PostgreSQL chooses one. */
+  /** Null if the name is to be generated. */
   readonly name: string | null;
   readonly kind: "primary" | "unique" | "plain";
   readonly columns: readonly string[];
@@ -111,7 +111,7 @@ export interface ColumnDefinition extends TypeName {
   readonly key: "primary" | "unique" | null;
   readonly notNull: boolean;
   readonly default: SqlExpression | null;
-  /** Its default comes from a sequence. */
+  /** Marks a serial column, whose default comes from a sequence. */
   readonly isSerial?: true;
 }
 
@@ -121,11 +121,11 @@ export type Statement =
   | SqlUpdateOrDelete
   | { readonly is: "BEGIN" | "START TRANSACTION" | "SET TRANSACTION"; readonly isolation: SqlIsolation | null }
   | { readonly is: "COMMIT" | "ROLLBACK" | "DISCARD ALL" }
-  /** `value` null: its default. */
+  /** A null `value` means the setting's default. */
   | { readonly is: "SET" | "RESET"; readonly name: string; readonly value: string | null; readonly local: boolean }
   | { readonly is: "SHOW"; readonly name: string }
   | { readonly is: "LOCK TABLE"; readonly name: string; readonly mode: LockMode; readonly nowait: boolean }
-  /** `lenient`: IF NOT EXISTS, IF EXISTS. */
+  /** `lenient` is set by IF NOT EXISTS or IF EXISTS. */
   | {
       readonly is: "CREATE TABLE";
       readonly name: string;

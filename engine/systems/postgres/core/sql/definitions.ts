@@ -1,4 +1,4 @@
-/** Reads CREATE TABLE, CREATE INDEX and ALTER TABLE … ADD, each after those words. */
+/** Parses CREATE TABLE, CREATE INDEX and ALTER TABLE … ADD. The caller has consumed the leading keywords. */
 import { isEngine8 } from "../engine8.ts";
 import { unsupported } from "../errors.ts";
 import type { ColumnDefinition, IndexDefinition, Statement } from "./ast.ts";
@@ -56,7 +56,7 @@ export function alterTable(tokens: SqlTokens): Statement {
   return { is: "ALTER TABLE", table, lenient: false, index: constraint(tokens) };
 }
 
-/** @param ofColumn the column that the constraint follows */
+/** @param ofColumn the column's name, if this is a column constraint */
 function constraint(tokens: SqlTokens, ofColumn?: string): IndexDefinition {
   const name = tokens.takes("constraint") ? tokens.name() : null;
   const kind = (tokens.takesOne("primary key", "unique") ?? tokens.refuse()) === "unique" ? "unique" : "primary";

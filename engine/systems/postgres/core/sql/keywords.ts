@@ -1,4 +1,4 @@
-/** The keywords that cannot be names. The others are in `catalog.ts`. */
+/** The reserved keywords, which cannot be identifiers. `catalog.ts` has the other keywords. */
 import { isEngine8 } from "../engine8.ts";
 
 export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
@@ -16,7 +16,7 @@ export const NEEDS_AS = words(
   "char character day filter hour minute month over precision second varying within without year",
 );
 
-/** A name as PostgreSQL prints it. */
+/** Quotes an identifier if PostgreSQL would quote it. */
 export function quotedName(name: string): string {
   const isPlain = /^[a-z_][a-z\d_]*$/.test(name) && !RESERVED.has(name);
   return isPlain || isEngine8() ? name : `"${name.replaceAll('"', '""')}"`;
@@ -26,7 +26,7 @@ export const ENGINE_8 = {
   reserved:
     words(`and as asc create desc do else end false for from in into is limit not null on or order primary returning
     select table then to true unique user when where`),
-  /** Reserved too, and reported as unsupported. */
+  /** Further reserved words, which engine 8 reports as unsupported. */
   beyond:
     words(`all any array between case cast check collate constraint cross current_date current_user default distinct except
     fetch foreign full group having ilike inner intersect join lateral left like natural offset only references right similar union

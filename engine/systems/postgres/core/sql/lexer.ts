@@ -1,22 +1,25 @@
-/** Splits SQL into tokens, by the manual's chapter "Lexical Structure". */
+/** Splits SQL into tokens, following the chapter "Lexical Structure" of the PostgreSQL manual. */
 import { utf8Length } from "../../../../base/bytes.ts";
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
 
 export interface SqlToken {
   readonly kind: "word" | "name" | "string" | "number" | "sign";
-  /** A word in lower case; a string or a quoted name without its quotes. */
+  /** The normalised text: words are lowercased, and strings and quoted identifiers lose their quotes. */
   readonly text: string;
   readonly typed: string;
 }
 
-/** Parser and evaluator recurse, so this bounds their stacks. */
+/** The parser and the evaluator are recursive, so this limit bounds their stack depth. */
 const TOKENS_MAX = 1_000;
 const LENGTH_MAX = 100_000;
 const NAME_BYTES_MAX = 63;
 
 const VALUES = String.raw`(?<word>[a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|(?<number>\d+\.?\d*|\.\d+)|'(?<string>(?:[^']|'')*)'(?!')|"(?<name>(?:[^"]|"")*)"(?!")`;
-/** An operator ends before a comment, and with + or - only if it also has one of the characters in the first class. */
+/**
+ * An operator stops at the start of a comment. A multi-character operator may end in + or - only if it also contains a
+ * character from the lookahead class in `OPERATOR`.
+ */
 const PART = String.raw`(?:(?!--|/\*)[-+*/<>=~!@#%^&|?\x60])`;
 const OPERATOR = String.raw`(?=${PART}*[~!@#%^&|?\x60])${PART}+|${PART}+(?<![-+])`;
 const tokenPattern = (signs: string): RegExp =>
@@ -30,7 +33,7 @@ const UNTERMINATED = new Map([
   ["/*", "/* comment"],
 ]);
 
-/** The rules for quotes differ inside these, so the rest of the query could be misread. */
+/** Unsupported string forms. Their quoting rules differ, so the rest of the query could be misread. */
 const OTHER_QUOTING: readonly (readonly [RegExp, string])[] = [
   [/([ebxn]'|u&['"])/iy, "strings with a prefix, such as E'…'"],
   [/\$([a-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$/iy, "dollar-quoted strings"],

@@ -21,7 +21,7 @@ const OTHER_STATEMENTS =
   execute explain fetch grant import listen load merge move notify prepare reassign refresh reindex release revoke savepoint security
   table truncate unlisten vacuum values with`);
 
-/** By their first words, which are taken. */
+/** Statement parsers, keyed by the leading keywords, which are consumed before the parser is called. */
 const READERS: Readonly<Record<string, (tokens: SqlTokens) => Statement>> = {
   select,
   insert,
@@ -46,7 +46,7 @@ const READERS: Readonly<Record<string, (tokens: SqlTokens) => Statement>> = {
   "drop table": (tokens) => ({ is: "DROP TABLE", lenient: tokens.takes("if exists"), name: relationName(tokens) }),
 };
 
-/** Those that engine 8 does not have. */
+/** Parsers for the statements that engine 8 does not support. */
 const NEW_READERS: typeof READERS = {
   with(tokens) {
     const queries = withClause(tokens);

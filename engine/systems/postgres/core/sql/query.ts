@@ -177,7 +177,7 @@ function conditional(tokens: SqlTokens): SqlExpression {
   return { is: "case", whens, otherwise };
 }
 
-/** Takes the name of the only schema, quoted or not, if so many names follow it. */
+/** Skips the qualifier `public.` (the only schema), quoted or not, if `names` more name parts follow it. */
 function skipSchema(tokens: SqlTokens, names: number): void {
   const isThere = tokens.next?.text === "public" && tokens.next.kind !== "string" && tokens.peek(1)?.typed === ".";
   if (!isEngine8() && isThere && (names === 1 || tokens.peek(3)?.typed === "."))
@@ -236,7 +236,7 @@ export function clause(tokens: SqlTokens, word: string): SqlExpression | null {
   return tokens.takes(word) ? expression(tokens) : null;
 }
 
-/** The list of a WITH clause, after that word. */
+/** Parses the queries of a WITH clause. The caller has consumed WITH. */
 export function withClause(tokens: SqlTokens): With {
   if (tokens.sees("recursive")) unsupported("WITH RECURSIVE");
   const queries = tokens.list(() => {
@@ -257,7 +257,7 @@ function subquery(tokens: SqlTokens): Select {
 
 const CLAUSES = words("where order limit offset for )");
 
-/** After its first word. */
+/** Parses a SELECT statement. The caller has consumed SELECT. */
 export function select(tokens: SqlTokens): Select {
   const isEmpty =
     tokens.next === undefined ||

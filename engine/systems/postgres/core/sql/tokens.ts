@@ -6,14 +6,14 @@ import { ENGINE_8, RESERVED, words } from "./keywords.ts";
 import { type SqlToken, tokensOf } from "./lexer.ts";
 
 const DEPTH_MAX = 50;
-/** Every statement needs more after these. Most other keywords can also be a name or a label. */
+/** No statement can end with these tokens. Most other keywords can also be an identifier or a column label. */
 const NEEDS_MORE = words("from for skip where by into , ( = < > + - / . ::");
 
 export class SqlTokens {
   readonly #all: readonly SqlToken[];
   #at = 0;
   #depth = 0;
-  /** The position after the last token that was taken for a name. */
+  /** The position after the last token that was consumed as an identifier. */
   #namesUntil = -1;
 
   constructor(sql: string) {
@@ -24,7 +24,7 @@ export class SqlTokens {
     return this.#all[this.#at];
   }
 
-  /** @param phrase keywords and signs, with spaces between */
+  /** Whether the next tokens match `phrase`, a space-separated list of keywords and symbols. Consumes nothing. */
   sees(phrase: string): boolean {
     return phrase.split(" ").every((word, i) => this.#all[this.#at + i]?.typed.toLowerCase() === word);
   }
@@ -35,7 +35,7 @@ export class SqlTokens {
     return isThere;
   }
 
-  /** For syntax that engine 8 does not have. */
+  /** Like `sees`, but always false under engine 8, which lacks the syntax. */
   seesNew(phrase: string): boolean {
     return !isEngine8() && this.sees(phrase);
   }
@@ -44,7 +44,7 @@ export class SqlTokens {
     return isEngine8() ? undefined : this.takesOne(...phrases);
   }
 
-  /** The token so many places after the next one. */
+  /** Returns the token `ahead` positions after the next one. */
   peek(ahead: number): SqlToken | undefined {
     return this.#all[this.#at + ahead];
   }
@@ -57,7 +57,10 @@ export class SqlTokens {
     for (const word of phrase.split(" ")) if (!this.takes(word)) this.refuse();
   }
 
-  /** PostgreSQL must allow nothing else here. The error names the first word with which none of them goes on. */
+  /**
+   * Consumes one of the phrases, or reports a syntax error at the first word that matches none of them. Use it only
+   * where PostgreSQL accepts nothing else.
+   */
   needsOne<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
     const found = this.takesOne(...phrases);
     if (found !== undefined) return found;
@@ -103,8 +106,9 @@ export class SqlTokens {
   }
 
   /**
-   * Ends with the next token, which this parser cannot take. The parser knows only part of PostgreSQL's grammar, and the
-   * rest begins with a keyword or a sign. So it reports a syntax error only where neither can be the cause.
+   * Fails at the next token, which this parser cannot accept. The parser covers only part of PostgreSQL's grammar, and
+   * the missing parts all begin with a keyword or a symbol. So it reports a syntax error only where neither can be the
+   * cause, and otherwise reports the syntax as unsupported.
    */
   refuse(): never {
     const { next } = this;
@@ -122,7 +126,7 @@ export class SqlTokens {
     return this.reject();
   }
 
-  /** Ends with a syntax error at the next token, which PostgreSQL is known to reject. */
+  /** Throws a syntax error at the next token, which PostgreSQL is known to reject. */
   reject(): never {
     return fail(
       "42601",
@@ -136,7 +140,7 @@ export class SqlTokens {
     if (next === undefined || next.typed === ";")
       return this.#depth > 0 || (!afterName && NEEDS_MORE.has(previous?.typed.toLowerCase() ?? ""));
     if (next.typed === ")") return this.#depth === 0;
-    // A string can follow a type, and continue another string on the next line.
+    // A string may be valid here: it can follow a type name, or continue a string from the previous line.
     if (next.kind === "sign" || next.kind === "string" || isKeyword(next)) return false;
     return !afterName;
   }

@@ -1,4 +1,4 @@
-/** Reads the names of types, and interval literals. */
+/** Parses type names and interval literals. */
 import { isEngine8 } from "../engine8.ts";
 import { unsupported } from "../errors.ts";
 import type { TypeName } from "./ast.ts";
@@ -25,7 +25,7 @@ export function intervalLiteral(tokens: SqlTokens): string {
   const text = tokens.takesKind("string") ?? tokens.refuse();
   const field = tokens.takesOne(...INTERVAL_FIELDS);
   if (field === undefined) return text;
-  // A field also truncates the value, and can give other text another meaning.
+  // A field qualifier truncates the value and can change how other text is read, so only plain numbers are supported.
   const isWhole = (field === "second" ? /^\s*[-+]?\d+(\.\d+)?\s*$/ : /^\s*[-+]?\d+\s*$/).test(text);
   return isWhole ? `${text} ${field}` : unsupported(`interval '${text}' ${field}`);
 }

@@ -13,7 +13,7 @@ function offsetOf(text: string): number {
   return offset;
 }
 
-/** 0 or 1, or another when the call says so. */
+/** Parses a bit argument. Anything but 0 or 1 is rejected with the message `why`. */
 function bitOf(text: string, why: string): 0 | 1 {
   if (text !== "0" && text !== "1") throw new RedisCommandError(why);
   return text === "1" ? 1 : 0;
@@ -44,13 +44,13 @@ function setbit(call: RedisCall): RedisReply {
 }
 
 interface Stretch {
-  /** In bits. */
+  /** Bit offsets. `from` is inclusive and `to` is exclusive. */
   readonly from: number;
   readonly to: number;
   readonly hasEnd: boolean;
 }
 
-/** Of `start [end [BYTE|BIT]]` from the argument `at` on, in a string of `length` bytes; null: nothing. */
+/** Parses `start [end [BYTE|BIT]]` at argument `at`, for a string of `length` bytes. Null if the range is empty. */
 function stretchOf(call: RedisCall, at: number, length: number): Stretch | null {
   const { args } = call;
   if (args.length <= at) return length === 0 ? null : { from: 0, to: length * 8, hasEnd: false };
@@ -59,7 +59,7 @@ function stretchOf(call: RedisCall, at: number, length: number): Stretch | null 
   const hasEnd = args.length > at + 1;
   const isCount = lower(arg(call, 0)) === "bitcount";
   const isUnit = unit === "byte" || unit === "bit";
-  // BITPOS reads the unit before the end, BITCOUNT after it.
+  // BITPOS validates the unit before the end, and BITCOUNT after it, which decides the error that is returned.
   const end = hasEnd && (isUnit || isCount) ? integer(arg(call, at + 1)) : -1;
   if (!isUnit) throw new RedisCommandError(SYNTAX);
   const size = unit === "bit" ? length * 8 : length;
@@ -77,7 +77,7 @@ function bitcount(call: RedisCall): RedisReply {
   };
   if (call.keys.rules.bitRangeCheckedFirst) within(0);
   const text = call.keys.readAs(arg(call, 1), "string")?.text;
-  // Of a key that is not there no more is read.
+  // For a missing key, the remaining arguments are not parsed.
   if (text === undefined) return int(0);
   const stretch = within(text.length);
   let count = 0;
@@ -97,7 +97,7 @@ function bitpos(call: RedisCall): RedisReply {
   const stretch = within(value.text.length);
   if (stretch === null) return int(-1);
   for (let i = stretch.from; i < stretch.to; i += 1) if (bitAt(value.text, i) === bit) return int(i);
-  // Behind the end of the string there are zeros, unless an end was asked for.
+  // The string counts as padded with zeros on the right, unless the command gave an end.
   return int(bit === 0 && !stretch.hasEnd ? value.text.length * 8 : -1);
 }
 

@@ -13,7 +13,7 @@ export interface ValueCondition {
   readonly operand: string;
 }
 
-/** @param value null: there is no such key, which equals nothing */
+/** @param value null if the key is missing, in which case it equals no operand */
 export function holds({ word, operand }: ValueCondition, value: string | null): boolean {
   const wantsEqual = word.endsWith("eq");
   if (value === null) return !wantsEqual;

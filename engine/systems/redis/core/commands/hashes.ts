@@ -113,7 +113,7 @@ function hrandfield(call: RedisCall): RedisReply {
   return some.length === 0 ? EMPTY : bulks(some.flatMap(([field, value]) => (withValues ? [field, value] : [field])));
 }
 
-/** `count` of them, each at most once; below 0: that many, any as often as it comes. */
+/** Picks up to `count` distinct items at random. A negative count picks exactly -count items, allowing repeats. */
 export function drawn<T>({ rng }: RedisCall, all: readonly T[], count: number): T[] {
   if (all.length === 0) return [];
   if (count < 0) return Array.from({ length: -count }, () => all[rng.below(all.length)] as T);

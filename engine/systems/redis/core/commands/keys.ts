@@ -62,7 +62,11 @@ function readCondition(words: readonly string[]): ReadonlySet<string> {
   return only;
 }
 
-/** @param show what is answered for a time; -2: no key, -1: no time */
+/**
+ * Builds the handler for TTL and its variants, which reply -2 for a missing key and -1 for a key with no expiry.
+ *
+ * @param show converts the expiry time to the reply
+ */
 function time(show: (at: number, now: number) => number) {
   return (call: RedisCall): RedisReply => {
     const { keys } = call;
@@ -170,7 +174,7 @@ export function readDb(text: string): number {
   return db;
 }
 
-/** In the order of a hash of the key, so that a walk with cursors meets each key that stays. */
+/** Sorts names by hash, so that a cursor scan visits every key that exists throughout the scan. */
 function inHashOrder(names: readonly string[]): { readonly name: string; readonly hash: number }[] {
   return names
     .map((name) => ({ name, hash: (mixString(1, name) >>> 0) + 1 }))
@@ -210,7 +214,7 @@ function scanOptions(call: RedisCall, from: number): ScanOptions {
   return { match, count, type, withValues };
 }
 
-/** One step of a walk: names from the cursor on, `count` of them and all that share the last one's hash. */
+/** One scan step: returns `count` names from the cursor on, plus any that share the last name's hash. */
 function walk(
   names: readonly string[],
   cursor: string,
@@ -228,7 +232,7 @@ function walk(
 
 function cursorOf(text: string): string {
   if (!/^-?\d{1,20}$/.test(text)) throw new RedisCommandError("ERR invalid cursor");
-  // A negative one wraps to something greater than every hash.
+  // A negative cursor wraps to an unsigned value greater than every hash.
   return text.startsWith("-") ? "Infinity" : text;
 }
 
@@ -246,7 +250,7 @@ function scan(call: RedisCall): RedisReply {
   return array([bulk(next), bulks(found)]);
 }
 
-/** HSCAN, SSCAN and ZSCAN: small collections come whole, as Redis does with listpacks and intsets. */
+/** HSCAN, SSCAN and ZSCAN. A small collection is returned in one reply, as Redis does for listpacks and intsets. */
 export function scanWithin(call: RedisCall, all: readonly (readonly [string, ...string[]])[]): RedisReply {
   const cursor = cursorOf(arg(call, 2));
   if (all.length === 0) return array([bulk("0"), array([])]);

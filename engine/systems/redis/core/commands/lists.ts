@@ -99,7 +99,10 @@ function items(call: RedisCall): readonly string[] {
   return call.keys.readAs(arg(call, 1), "list")?.items ?? [];
 }
 
-/** Both ends included, from the end when below 0. Empty when start is after stop. */
+/**
+ * Resolves a range whose `start` and `stop` are inclusive. Negative indices count from the end. The range is empty if
+ * start is after stop.
+ */
 export function span(start: number, stop: number, length: number): readonly [number, number] {
   const from = Math.max(0, start < 0 ? length + start : start);
   const to = Math.min(length - 1, stop < 0 ? length + stop : stop);
@@ -125,7 +128,7 @@ function ltrim(call: RedisCall): RedisReply {
   return OK;
 }
 
-/** A number whose sign tells the direction. */
+/** Parses an integer whose sign gives a direction. `isChecked` rejects INT64_MIN, which cannot be negated. */
 function negatable(text: string, isChecked: boolean): number {
   if (isChecked && int64(text) === INT64_MIN)
     throw new RedisCommandError(`ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
@@ -214,7 +217,7 @@ export function endOf(text: string): End {
   return word;
 }
 
-/** Takes from one list and puts into another, or the same. Null when there is nothing to take. */
+/** Moves one element between two lists, which may be the same. Returns the element, or null if the source is empty. */
 export function moveOne(keys: Keyspace, from: string, to: string, take: End, put: End): string | null {
   if (keys.readAs(from, "list") === null) return null;
   keys.peekAs(to, "list");

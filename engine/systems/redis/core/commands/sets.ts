@@ -1,4 +1,6 @@
-/** Sets. One of integers only is answered in their order, as Redis's intset is; others in order of insertion. */
+/**
+ * Set commands. An all-integer set is returned in numeric order, like Redis's intset; other sets in insertion order.
+ */
 import { lower } from "../bytes.ts";
 import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { integer, toInt64 } from "../numbers.ts";

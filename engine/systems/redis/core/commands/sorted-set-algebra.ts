@@ -1,4 +1,4 @@
-/** Unions, intersections and differences of sorted sets (plain sets count with a score of 1), answered or stored. */
+/** ZUNION, ZINTER, ZDIFF and their variants. Members of a plain set count with a score of 1. */
 import { lower } from "../bytes.ts";
 import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { double, integer } from "../numbers.ts";
@@ -16,7 +16,7 @@ interface Asked {
   readonly withScores: boolean;
 }
 
-/** Of infinities that cancel out there is nothing left. */
+/** Adds two scores. Opposite infinities sum to 0 instead of NaN. */
 const sum = (a: number, b: number): number => (Number.isNaN(a + b) ? 0 : a + b);
 const AGGREGATES: Readonly<Record<string, Asked["aggregate"]>> = { sum, min: Math.min, max: Math.max };
 
@@ -30,7 +30,7 @@ function sourceOf({ keys }: RedisCall, key: string): Scores {
   throw new RedisCommandError(WRONG_TYPE);
 }
 
-/** `numkeys key … [WEIGHTS …] [AGGREGATE …] [WITHSCORES]`, the count at argument `at`. */
+/** Parses `numkeys key … [WEIGHTS …] [AGGREGATE …] [WITHSCORES]`, where `numkeys` is argument `at`. */
 function asked(call: RedisCall, at: number, kind: Kind, isStored: boolean): Asked {
   const { args } = call;
   const name = lower(arg(call, 0));

@@ -26,7 +26,6 @@ const NAN = "ERR resulting score is not a number (NaN)";
 const BAD_RANGE = "ERR min or max is not a float";
 const BAD_LEX = "ERR min or max not valid string range item";
 
-/** By score, then by the member's bytes. */
 type WithKeys = Pick<RedisCall, "keys">;
 
 function rows({ keys }: WithKeys, key: string): ScoredMember[] {
@@ -34,6 +33,7 @@ function rows({ keys }: WithKeys, key: string): ScoredMember[] {
   return scores === undefined ? [] : ordered([...scores]);
 }
 
+/** Sorts by score, then by the member's bytes. */
 export function ordered(found: readonly ScoredMember[]): ScoredMember[] {
   return found.toSorted(([a, x], [b, y]) => (x === y ? compareBytes(a, b) : x < y ? -1 : 1));
 }
@@ -132,14 +132,17 @@ function byScore(min: string, max: string): (row: ScoredMember) => boolean {
     (low.open ? score > low.value : score >= low.value) && (high.open ? score < high.value : score <= high.value);
 }
 
-/** Null stands for the end that `-` or `+` names. */
+/** Parses a lexicographic bound: `[value` (inclusive), `(value` (exclusive), or `-` and `+` (unbounded). */
 function lexBound(text: string): Bound<string> | "-" | "+" {
   if (text === "-" || text === "+") return text;
   if (!/^[[(]/.test(text)) throw new RedisCommandError(BAD_LEX);
   return { value: text.slice(1), open: text.startsWith("(") };
 }
 
-/** One stretch: where scores differ, members are not in order, and Redis stops at the first that is not in the range. */
+/**
+ * Returns one contiguous run of members. If scores differ, members are not in lexicographic order, and Redis stops at
+ * the first member outside the range.
+ */
 function lexRange(all: readonly ScoredMember[], min: string, max: string, reverse: boolean): ScoredMember[] {
   const { above, below } = byLex(min, max);
   const [first, last] = [all[0], all.at(-1)];
@@ -191,7 +194,7 @@ function rangeOptions(call: RedisCall, from: number, fixed: Partial<RangeOptions
   return options;
 }
 
-/** Of the range whose key is argument `at`. */
+/** Returns the members in a range. The key is argument `at`, and the two bounds follow it. */
 function found(call: RedisCall, at: number, options: RangeOptions): readonly ScoredMember[] {
   const [first, second] = [arg(call, at + 1), arg(call, at + 2)];
   const key = arg(call, at);
@@ -269,7 +272,7 @@ function pop(most: boolean) {
   };
 }
 
-/** Takes one from a sorted set, or null: for pops that may wait. */
+/** Pops the lowest-scored member (the highest if `most` is set) for a blocking pop. Null if the key is missing. */
 export function popOneOf(call: WithKeys, key: string, most: boolean): ScoredMember | null {
   if (call.keys.peekAs(key, "zset") === null) return null;
   const all = rows(call, key);
@@ -306,7 +309,7 @@ function mpop(call: RedisCall): RedisReply {
   return NIL_ARRAY;
 }
 
-/** `[COUNT n]` from an argument on. */
+/** Parses `[COUNT n]`, starting at argument `from`. Default: 1 */
 export function popCount(call: RedisCall, from: number): number {
   let count = 1;
   for (let i = from; i < call.args.length; i += 2) {
@@ -328,7 +331,7 @@ function randmember(call: RedisCall): RedisReply {
   return answer(call, drawn(call, all, count), withScores);
 }
 
-/** A listpack keeps whole scores as integers, and ZSCAN shows what it finds. */
+/** Formats a score for ZSCAN, which shows the stored form. A listpack stores whole scores as integers. */
 function scannedScore(call: RedisCall, value: number): string {
   return Number.isInteger(value) && Math.abs(value) < 2 ** 62
     ? String(BigInt(value))

@@ -1,4 +1,4 @@
-/** Strings and counters. */
+/** String and counter commands. */
 import { lower } from "../bytes.ts";
 import { arg, command, type RedisCall, type RedisCommandSpec, since } from "../call.ts";
 import { addLongDouble, isLongDouble } from "../long-double.ts";
@@ -36,7 +36,7 @@ interface StringOptions {
   readonly time: { readonly text: string; readonly unit: TimeUnit } | null;
 }
 
-/** The options of SET and GETEX, none against another; of one that comes twice the last counts. */
+/** Parses the options of SET and GETEX. Conflicting options are a syntax error; the last of a repeated option wins. */
 function readOptions(args: readonly string[], allowed: readonly string[]): StringOptions {
   let exists: "nx" | "xx" | null = null;
   let [get, keep, persist] = [false, false, false];

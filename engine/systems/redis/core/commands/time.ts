@@ -1,4 +1,4 @@
-/** Times as commands give them: seconds or milliseconds, from now or absolute. */
+/** Parses expiry arguments, which are in seconds or milliseconds, and either relative or absolute. */
 import { int64, INT64_MAX, INT64_MIN } from "../numbers.ts";
 import { RedisCommandError } from "../reply.ts";
 
@@ -9,9 +9,9 @@ function invalid(by: string): RedisCommandError {
 }
 
 /**
- * The instant in ms of wall time, for commands that take only times above 0.
+ * Returns the expiry as wall time in ms, for commands that accept only positive values.
  *
- * @param by the command's name, for its error
+ * @param by the command's name, for the error message
  */
 export function readTime(text: string, unit: TimeUnit, now: number, by: string): number {
   const value = int64(text);
@@ -19,7 +19,7 @@ export function readTime(text: string, unit: TimeUnit, now: number, by: string):
   return absolute(value, unit, now, by);
 }
 
-/** The same for EXPIRE and its like, which take what is past too. */
+/** Like `readTime`, but also accepts zero and negative values, as EXPIRE and its variants do. */
 export function readAnyTime(text: string, unit: TimeUnit, now: number, by: string): number {
   return absolute(int64(text), unit, now, by);
 }

@@ -4,12 +4,12 @@ import { type LuaFunction, LuaTable, type LuaValue, typeName } from "./value.ts"
 
 export type Native = (args: Arguments) => readonly LuaValue[];
 
-/** A call's arguments, and the errors for wrong ones. */
+/** The arguments of one library call. Each accessor raises Lua's "bad argument" error for an invalid value. */
 export class Arguments {
   readonly machine: Machine;
   readonly name: string;
   readonly values: readonly LuaValue[];
-  /** Called as `object:name(…)`: the object does not count in errors. */
+  /** Whether the call has the form `object:name(…)`. Argument numbers in errors then skip the object. */
   readonly isMethod: boolean;
 
   constructor(machine: Machine, name: string, values: readonly LuaValue[], isMethod: boolean) {
@@ -21,7 +21,7 @@ export class Arguments {
 
   bad(i: number, why: string): never {
     const { machine, name } = this;
-    // Lua has no name for a function that the library itself called.
+    // Lua cannot name a function that was called from another library function, so it prints '?'.
     if (machine.isPlaceless) return machine.fail(`bad argument #${i + 1} to '?' (${why})`);
     if (this.isMethod && i === 0) return machine.fail(`calling '${name}' on bad self (${why})`);
     return machine.fail(`bad argument #${this.isMethod ? i : i + 1} to '${name}' (${why})`);
@@ -50,7 +50,7 @@ export class Arguments {
   }
 }
 
-/** A table of functions. */
+/** Builds a Lua table from native functions. */
 export function library(machine: Machine, functions: Readonly<Record<string, Native>>): LuaTable {
   const table = new LuaTable();
   for (const [name, native] of Object.entries(functions)) table.set(name, nativeFunction(machine, name, native));

@@ -1,7 +1,7 @@
-/** Numbers as bytes, the most significant first. */
+/** Converts numbers to and from big-endian byte strings. */
 import { arrayToBytes, bytesToArray } from "../bytes.ts";
 
-/** The last `size` bytes of a whole number; one below 0 as two's complement. */
+/** Encodes the low `size` bytes of an integer, in two's complement if it is negative. */
 export function unsignedBytes(value: bigint, size: number): string {
   let out = "";
   for (let i = BigInt(size - 1); i >= 0n; i -= 1n) out += String.fromCharCode(Number((value >> (8n * i)) & 255n));

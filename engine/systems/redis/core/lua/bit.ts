@@ -1,8 +1,8 @@
-/** `bit`: Lua BitOp, as Redis has it. Numbers wrap to 32 bits; results are signed. */
+/** The `bit` library (Lua BitOp) that Redis bundles. Numbers wrap to 32 bits, and results are signed. */
 import { type Arguments, library } from "./arguments.ts";
 import type { Machine } from "./machine.ts";
 
-/** The nearest whole number, halves to the even one, in 32 bits. */
+/** Rounds argument `i` to the nearest integer (ties to even) and wraps it to 32 bits. */
 function bits(args: Arguments, i: number): number {
   const value = args.number(i);
   const down = Math.floor(value);

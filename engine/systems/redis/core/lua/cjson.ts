@@ -1,4 +1,4 @@
-/** `cjson`: JSON, as Redis has it (lua-cjson 2.1.0), with its settings, which last from script to script. */
+/** The `cjson` library (lua-cjson 2.1.0) that Redis bundles. Its settings persist between scripts. */
 import { type Arguments, library } from "./arguments.ts";
 import { decodeJson } from "./json-reader.ts";
 import { ARRAY_MARK, type JsonSettings, jsonSettings } from "./json-settings.ts";
@@ -123,7 +123,7 @@ function encode(value: LuaValue, machine: Machine, settings: JsonSettings, depth
 const refused = (machine: Machine, value: LuaValue, why: string): never =>
   machine.fail(`Cannot serialise ${typeName(value)}: ${why}`);
 
-/** The largest key when all are whole and above 0; else -1. */
+/** Returns the largest key if all keys are positive integers, and otherwise -1. */
 function arrayLength(keys: readonly LuaValue[]): number {
   let most = 0;
   for (const key of keys) {
@@ -163,7 +163,7 @@ const SHORT: Readonly<Record<string, string>> = {
 function quoted(text: string): string {
   const escaped = text.replaceAll(/["\\/]|\p{Cc}/gu, (char) => {
     const code = char.charCodeAt(0);
-    // Beyond ASCII a control character is a byte of something longer.
+    // Above ASCII, a control character is a byte of a multi-byte sequence, so it is not escaped.
     return SHORT[char] ?? (code > 0x7f ? char : `\\u${code.toString(16).padStart(4, "0")}`);
   });
   return `"${escaped}"`;

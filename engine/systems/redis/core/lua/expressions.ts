@@ -1,13 +1,13 @@
-/** Compiles Lua expressions to closures over a frame. */
+/** Compiles Lua expressions to closures. Each closure takes a frame: the variables of one function call. */
 import type { Machine, Naming } from "./machine.ts";
 import { LuaTable, type LuaValue, truthy } from "./value.ts";
 
-/** Holds a variable, so that functions can share it. */
+/** A boxed variable, so that closures can share it. */
 export interface LuaCell {
   value: LuaValue;
 }
 
-/** What a function has while it runs. */
+/** The runtime state of one function call. */
 export interface LuaFrame {
   readonly slots: LuaCell[];
   readonly upvalues: readonly LuaCell[];
@@ -16,14 +16,14 @@ export interface LuaFrame {
 
 export type Evaluate = (frame: LuaFrame) => LuaValue;
 type EvaluateAll = (frame: LuaFrame) => readonly LuaValue[];
-/** Looks where the value will go, which is done before the value is worked out. */
+/** Resolves an assignment target and returns its setter. The target is resolved before the value is evaluated. */
 type Target = (frame: LuaFrame) => (value: LuaValue) => void;
 
 export interface LuaExpression {
   readonly one: Evaluate;
-  /** For calls and `...`, which may give several values, or none. */
+  /** Evaluates a call or `...`, which can yield any number of values. Null for other expressions. */
   readonly many: EvaluateAll | null;
-  /** For what can be assigned to. */
+  /** Null if the expression is not assignable. */
   readonly target: Target | null;
   readonly isCall: boolean;
   readonly naming: Naming;
@@ -35,7 +35,7 @@ export function plain(one: Evaluate, naming: Naming = ""): LuaExpression {
 
 export const VARARGS: LuaExpression = { ...plain((frame) => frame.varargs[0]), many: (frame) => frame.varargs };
 
-/** The last one may give several values, all others give one. */
+/** Evaluates an expression list. Only the last expression may yield several values. */
 export function allOf(list: readonly LuaExpression[], frame: LuaFrame): readonly LuaValue[] {
   const last = list.at(-1);
   if (last === undefined) return [];
@@ -208,7 +208,7 @@ export function table(
     machine.step(line);
     for (const { key, value } of fields) machine.rawSet(made, key(frame), value(frame));
     const values = allOf(items, frame);
-    // A place in the list wins over a key that was written out.
+    // A positional item overrides an explicit key with the same index.
     if (fields.length === 0) made.items = [...values];
     else for (const [i, value] of values.entries()) made.set(i + 1, value);
     return made;

@@ -1,4 +1,4 @@
-/** Reads JSON as lua-cjson does, with its errors and with what it lets pass: numbers as C's strtod takes them. */
+/** Parses JSON with lua-cjson's errors and leniency: it accepts any number that C's strtod accepts. */
 import { utf8Encode } from "../../../../base/bytes.ts";
 import { arrayToBytes } from "../bytes.ts";
 import { ARRAY_MARK, type JsonSettings } from "./json-settings.ts";
@@ -164,7 +164,7 @@ class Reader {
     return { type: "T_ERROR", why: "invalid token", at };
   }
 
-  /** With a plus or a zero in front, hexadecimal, infinite, or none at all: what JSON itself does not know. */
+  /** Whether the next number is invalid in strict JSON: a leading plus or zero, hexadecimal, infinity or NaN. */
   #isInvalidNumber(): boolean {
     return /^(\+|-?(0x|0\d|inf|nan))/i.test(this.#text.slice(this.#at, this.#at + 5));
   }
@@ -209,7 +209,7 @@ class Reader {
     return { type: "T_STRING", text, at: start };
   }
 
-  /** The UTF-8 bytes of an escape, or of the two that make a pair; null when it is none. */
+  /** Decodes a `\u` escape or a surrogate pair to UTF-8 bytes. Returns null if the escape is invalid. */
   #unicode(at: number): string | null {
     const unit = (from: number): number | null => {
       const digits = /^\\u([0-9a-f]{4})/i.exec(this.#text.slice(from, from + 6))?.[1];

@@ -1,6 +1,6 @@
-/** How `cjson` reads and writes: its defaults, and what a script may set. */
+/** The `cjson` settings that a script can change, and their defaults. */
 
-/** In the metatable of what is an array even when it is empty. */
+/** The metatable key that marks a table as an array, even when the table is empty. */
 export const ARRAY_MARK = "__is_cjson_array";
 
 export interface JsonSettings {

@@ -1,4 +1,4 @@
-/** Lua 5.1's tokens. Errors are worded as Lua words them, with the chunk's name and the line. */
+/** The Lua 5.1 lexer. Error messages match Lua's, including the chunk name and line number. */
 import { LuaSyntaxError } from "./value.ts";
 
 const KEYWORDS = new Set(
@@ -10,11 +10,11 @@ const SYMBOLS = ["...", "..", "==", "~=", "<=", ">=", ..."+-*/%^#<>=(){}[];:,.".
 
 export interface LuaToken {
   readonly type: "name" | "number" | "string" | "symbol" | "end";
-  /** A keyword is a symbol. */
+  /** The token's text. Keywords have the type "symbol". */
   readonly text: string;
   readonly number: number;
   readonly line: number;
-  /** As an error shows it; nothing is shown of a NUL. */
+  /** The token as quoted after "near" in an error. For a NUL, the error omits that part. */
   readonly near: string;
 }
 
@@ -98,7 +98,7 @@ export class Lexer {
     }
   }
 
-  /** How many equals signs a long bracket that opens here has; null when none does. */
+  /** Returns the level (number of equals signs) of the long bracket that opens here, or null if there is none. */
   #longLevel(): number | null {
     const bracket = /\[(=*)\[/y;
     bracket.lastIndex = this.#at;
@@ -120,7 +120,7 @@ export class Lexer {
   }
 
   #number(): LuaToken {
-    // Lua takes all that could belong to a number, and only then looks whether it is one.
+    // Lua first consumes every character that could belong to a number, and then validates the result.
     const candidate = /[\d.]+(?:[eE][+-]?)?\w*/y;
     candidate.lastIndex = this.#at;
     const text = candidate.exec(this.#source)?.[0] ?? "";

@@ -1,6 +1,6 @@
 /**
- * The library that Redis 7 gives to scripts: base functions, string, table, math. There is no io, no os, no print; no
- * coroutines here.
+ * The standard library that Redis 7 gives to scripts: the base functions, string, table and math. As in Redis, there is
+ * no io, os or print. Coroutines are not implemented.
  */
 import { type Arguments, library, type Native, nativeFunction } from "./arguments.ts";
 import { isFunction, joinable, type Machine, toNumber } from "./machine.ts";
@@ -10,7 +10,7 @@ import { drawn, seeded } from "./random.ts";
 import { acos, asin, atan, atan2, cos, exp, log, log10, parts, scaled, sin } from "./transcendental.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue, truthy, typeName } from "./value.ts";
 
-/** Fills the globals of a machine. */
+/** Installs the standard library in a machine's globals. */
 export function installLibrary(machine: Machine): void {
   const { globals } = machine;
   const stringMeta = new LuaTable();
@@ -40,24 +40,24 @@ function tostring(machine: Machine, value: LuaValue): string {
 
 const GARBAGE_KB = 48;
 
-/** Redis shows an address, which no script can rely on. */
+/** Formats a table or function for `tostring`. Redis prints an address; scripts cannot rely on it, so it is 0 here. */
 export function opaque(value: LuaTable | LuaFunction): string {
   return `${typeName(value)}: 0x0000000000000000`;
 }
 
-/** What `pcall` gives of an error: Redis hands over the text alone of an error reply. */
+/** Converts an error to the value that `pcall` returns. Redis unwraps an error reply to its message. */
 function caught(value: LuaValue): LuaValue {
   const text = value instanceof LuaTable ? value.get("err") : undefined;
   return typeof text === "string" ? text : value;
 }
 
-/** A write by the library itself. Its error has no source position. */
+/** Writes to a table from a library function. The error for a read-only table has no source position. */
 function write(machine: Machine, table: LuaTable, key: LuaValue, value: LuaValue): void {
   if (table.readonly) machine.placeless(() => machine.rawSet(table, key, value));
   else machine.rawSet(table, key, value);
 }
 
-/** How Lua names a piece of source in errors, from the name that it was loaded by (luaO_chunkid). */
+/** Derives the chunk name shown in errors from the name that the source was loaded with (luaO_chunkid). */
 function chunkId(name: string): string {
   const SHOWN = 60;
   if (name.startsWith("=") || name.startsWith("@")) return name.slice(1, SHOWN);
@@ -169,7 +169,7 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
     },
     pairs: (args) => [iterate(args.table(0)), args.table(0), undefined],
     pcall: (args) => {
-      // Redis's own pcall puts `true` in front first: without a function that is what is called.
+      // Redis's pcall pushes `true` before the call, so without arguments it tries to call `true`.
       const callee = args.values.length === 0 ? true : args.values[0];
       const call = (): readonly LuaValue[] => machine.call(callee, args.values.slice(1));
       const isScript = isFunction(callee) && callee.native !== true;
@@ -230,7 +230,7 @@ function inBase(text: string, base: number): number | undefined {
     if (digit < 0 || digit >= base) return undefined;
     value = value * base + digit;
   }
-  // An unsigned number of C: it wraps.
+  // C parses the number as unsigned, so a negative value wraps around.
   return negative && value > 0 ? 2 ** 64 - value : value;
 }
 

@@ -1,6 +1,6 @@
 /**
  * The state shared by running Lua code (step budget, current line, call stack, globals) and the operators, with Lua
- * 5.1's error messages.
+ * 5.1's error messages. A chunk is Lua's unit of compilation: one script or loaded string.
  *
  * The interpreter compiles the program to closures and does not use `eval`. fengari was not an option: it is Lua 5.3,
  * with integers and different error messages, and it cannot limit a script's steps.
@@ -11,15 +11,15 @@ import { exp, log } from "./transcendental.ts";
 import { RANDOM_START, type RandomState } from "./random.ts";
 import { LuaError, type LuaFunction, LuaTable, type LuaValue, typeName } from "./value.ts";
 
-/** A script may take so many steps (an operation, a call, a turn of a loop); then it is ended with an error. */
+/** A script's step budget. A step is an operation, a call or a loop iteration. Exceeding the budget is an error. */
 export const STEPS_MAX = 2_000_000;
 const DEPTH_MAX = 180;
 export const STRING_MAX = 16_000_000;
 
-/** How an operand was written, for errors: `local 'x'`, `field 'y'`; empty for what has no name. */
+/** Describes an operand in errors, such as `local 'x'` or `field 'y'`. Empty if the operand has no name. */
 export type Naming = string;
 
-/** Where a script function was called from. */
+/** The call site of a Lua function. */
 interface Place {
   readonly chunk: string;
   readonly line: number;
@@ -29,14 +29,14 @@ export class Machine {
   globals: LuaTable;
   readonly strings: LuaTable;
   steps = STEPS_MAX;
-  /** Whose code runs, as errors name it. */
+  /** The name of the running chunk, as shown in errors. */
   chunk: string;
   line = 1;
-  /** Of each script function's caller, outermost first. */
+  /** The call sites of the active Lua functions, outermost first. */
   readonly calls: Place[] = [];
   /** A library function is running with no Lua function above it, so errors have no source position. */
   isPlaceless = false;
-  /** The function that is called next is called as a method: errors do not count the object. */
+  /** Whether the next call is a method call. Argument numbers in errors then skip the object. */
   isMethod = false;
   json: JsonSettings = jsonSettings();
   random: RandomState = RANDOM_START;
@@ -47,7 +47,7 @@ export class Machine {
     this.strings = strings;
   }
 
-  /** As new, but for what the library keeps: before each script. */
+  /** Resets the machine before each script. The library's state (cjson settings, RNG) is kept. */
   begin(chunk: string): void {
     this.steps = STEPS_MAX;
     this.chunk = chunk;
@@ -63,7 +63,7 @@ export class Machine {
     if (this.steps < 0) this.fail("the script has used up its budget of steps");
   }
 
-  /** Prefixes the source position, as Lua's own errors do. */
+  /** Throws a Lua error, prefixed with the source position as Lua's own errors are. */
   fail(message: string): never {
     throw new LuaError(this.isPlaceless ? message : `${this.chunk}:${this.line}: ${message}`, this.line);
   }
@@ -95,7 +95,7 @@ export class Machine {
     return this.call(handler, [callee, ...args]);
   }
 
-  /** Runs a script function's body one level deeper. */
+  /** Runs a Lua function's body in a new call stack entry. */
   enter<T>(chunk: string, body: () => T): T {
     if (this.calls.length >= DEPTH_MAX) this.fail("stack overflow");
     const from: Place = { chunk: this.chunk, line: this.line };
@@ -193,7 +193,7 @@ export class Machine {
     return result !== undefined && result !== false;
   }
 
-  /** a < b, or a ≤ b. */
+  /** Evaluates `a < b`, or `a <= b` if `orEqual` is set. */
   less(a: LuaValue, b: LuaValue, orEqual: boolean): boolean {
     if (typeof a === "number" && typeof b === "number") return orEqual ? a <= b : a < b;
     if (typeof a === "string" && typeof b === "string") return orEqual ? a <= b : a < b;
@@ -233,7 +233,7 @@ function compute(op: string, x: number, y: number): number {
   }
 }
 
-/** Whole exponents by multiplication, halves by square roots: the same on every machine. */
+/** Uses multiplication for integer exponents and square roots for halves, so that all platforms agree. */
 function power(base: number, exponent: number): number {
   if (exponent < 0) return 1 / power(base, -exponent);
   if (!Number.isInteger(exponent)) {
@@ -252,7 +252,7 @@ export function isFunction(value: LuaValue): value is LuaFunction {
   return typeof value === "object" && "kind" in value && value.kind === "function";
 }
 
-/** A number, or a string that is one. */
+/** Coerces a number or numeric string to a number. Returns undefined for any other value. */
 export function toNumber(value: LuaValue): number | undefined {
   if (typeof value === "number") return value;
   if (typeof value !== "string") return undefined;
@@ -260,12 +260,12 @@ export function toNumber(value: LuaValue): number | undefined {
   return /^[+-]?nan$/i.test(text) ? Number.NaN : (toDouble(text) ?? undefined);
 }
 
-/** What `..` takes. */
+/** Coerces an operand of `..` to a string. Returns undefined unless it is a string or a number. */
 export function joinable(value: LuaValue): string | undefined {
   return typeof value === "string" ? value : typeof value === "number" ? numberText(value) : undefined;
 }
 
-/** Lua's `%.14g`. */
+/** Formats a number as Lua does, with `%.14g`. */
 export function numberText(value: number): string {
   return Number.isNaN(value) ? "-nan" : formatG(value, 14);
 }

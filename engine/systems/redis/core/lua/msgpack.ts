@@ -1,10 +1,10 @@
-/** `cmsgpack`: MessagePack, as Redis has it (lua-cmsgpack 0.4.0). */
+/** The `cmsgpack` MessagePack library (lua-cmsgpack 0.4.0) that Redis bundles. */
 import { doubleBytes, doubleOf, floatBytes, floatOf, unsignedBytes, unsignedOf } from "./binary.ts";
 import { type Arguments, library } from "./arguments.ts";
 import type { Machine } from "./machine.ts";
 import { LuaTable, type LuaValue } from "./value.ts";
 
-/** What lies deeper is written as nil. */
+/** A table nested inside this many tables is encoded as nil. */
 const NESTING_MAX = 16;
 const byte = (code: number): string => String.fromCharCode(code & 255);
 
@@ -49,7 +49,7 @@ function arrayLength(keys: readonly LuaValue[]): number | null {
   return whole && keys.every((key) => (key as number) <= keys.length) ? keys.length : null;
 }
 
-/** The head of what has a length: in one byte, or with 1, 2 or 4 bytes behind it. */
+/** Encodes a string, array or map header. The length is in the type byte, or in the next 1, 2 or 4 bytes. */
 function sized(
   size: number,
   fixed: number,
@@ -156,7 +156,10 @@ class Cursor {
   }
 }
 
-/** All values from `offset` on, or at most `limit`, then with the offset behind them in front: -1 at the end. */
+/**
+ * Decodes all values if `limit` and `offset` are both 0. Otherwise decodes at most `limit` values from `offset`, and
+ * returns the next offset (-1 at the end of the input) before them.
+ */
 function unpack(args: Arguments, limit: number, offset: number): readonly LuaValue[] {
   const { machine } = args;
   const text = args.text(0);

@@ -196,7 +196,7 @@ class Parser {
   #repeat(line: number): LuaStatement {
     const scope = this.#scope;
     this.#tokens.advance();
-    // The condition sees the locals of the body: both are one block.
+    // The `until` condition can see the body's locals, so both share one block.
     scope.openBlock();
     scope.loops += 1;
     const body = this.#statements();
@@ -242,7 +242,7 @@ class Parser {
     return genericFor(this.#machine, slots, sources, body, line);
   }
 
-  /** `function a.b:c()` is an assignment to a member of a member. */
+  /** Parses `function a.b:c()`, which is an assignment to a nested field. */
   #namedFunction(line: number): LuaStatement {
     const tokens = this.#tokens;
     tokens.advance();
@@ -265,7 +265,7 @@ class Parser {
     const names = [tokens.name()];
     while (tokens.take(",")) names.push(tokens.name());
     const values = tokens.take("=") ? this.#expressions() : [];
-    // Declared after the values were read: `local x = x` means the outer one.
+    // The names are declared after the values are parsed, so `local x = x` reads the outer `x`.
     return declaration(
       names.map((name) => this.#scope.declare(name)),
       values,
@@ -278,7 +278,7 @@ class Parser {
     return returning(values);
   }
 
-  /** A call, or an assignment. */
+  /** Parses a call statement or an assignment. */
   #expressionStatement(line: number): LuaStatement {
     const tokens = this.#tokens;
     const first = this.#suffixed();
@@ -366,7 +366,7 @@ class Parser {
     return plain(one, naming);
   }
 
-  /** What stands first, with all members and calls behind it. */
+  /** Parses a primary expression and the field accesses and calls that follow it. */
   #suffixed(): LuaExpression {
     const tokens = this.#tokens;
     const machine = this.#machine;
@@ -387,7 +387,7 @@ class Parser {
     }
   }
 
-  /** The name of a member comes next. */
+  /** Parses the field name in a field access on `object`. */
   #member(object: LuaExpression): LuaExpression {
     const name = this.#tokens.name();
     return member(
@@ -398,7 +398,7 @@ class Parser {
     );
   }
 
-  /** A key in brackets: a string that stands there gives the field its name in errors. */
+  /** Parses a key in brackets. A string literal key becomes the field's name in errors. */
   #keyExpression(): LuaExpression {
     const tokens = this.#tokens;
     const naming = tokens.at.type === "string" && tokens.peek().text === "]" ? tokens.at.text : "";
@@ -443,7 +443,7 @@ class Parser {
     return table(this.#machine, items, fields, line);
   }
 
-  /** From its parameters to its `end`; a method has one more, `self`. */
+  /** Parses a function from its parameter list to its `end`. A method gets the implicit parameter `self`. */
   #function(line: number, isMethod: boolean): Evaluate {
     const tokens = this.#tokens;
     const outer = this.#scope;

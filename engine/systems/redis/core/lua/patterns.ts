@@ -4,25 +4,25 @@ export class PatternError extends Error {
   override readonly name = "PatternError";
 }
 
-/** A capture: where it starts and its length; -1 while it is open, -2 for a position. */
+/** A capture's start and length. The length is -1 while the capture is open, and -2 for a position capture. */
 interface Capture {
   start: number;
   length: number;
 }
 const OPEN = -1;
 const POSITION = -2;
-/** How often a match may call itself, and how many steps it may take. */
+/** Limits on one match: recursion depth and number of steps. */
 const DEPTH_MAX = 200;
 const STEPS_MAX = 500_000;
 
 export interface Match {
   readonly start: number;
   readonly end: number;
-  /** A number is a position. */
+  /** Captured strings. A position capture, `()`, yields a number. */
   readonly captures: readonly (string | number)[];
 }
 
-/** The first match at or after `from`; with `^` only there. */
+/** Finds the first match at or after `from`. A pattern that starts with `^` matches only at `from`. */
 export function find(text: string, pattern: string, from: number): Match | null {
   const anchored = pattern.startsWith("^");
   const matcher = new Matcher(text, pattern);
@@ -168,7 +168,7 @@ class Matcher {
     return null;
   }
 
-  /** Where the single class that starts at `p` ends. */
+  /** Returns the end index of the single-character class that starts at `p`. */
   #classEnd(p: number): number {
     const pattern = this.#pattern;
     if (pattern[p] === "%") {
@@ -194,7 +194,7 @@ class Matcher {
     return mark === char;
   }
 
-  /** @param last where its `]` stands */
+  /** @param last the index of the set's closing `]` */
   #inSet(char: string, p: number, last: number): boolean {
     const pattern = this.#pattern;
     let at = p + 1;
@@ -230,6 +230,6 @@ function inClass(char: string, name: string): boolean {
   const lowered = name.toLowerCase();
   const found = CLASSES[lowered];
   if (found === undefined) return char === name;
-  // Only ASCII has classes here, as in C's own locale.
+  // Character classes cover only ASCII, as in the C locale.
   return (char <= "\x7f" && found.test(char)) === (name === lowered);
 }

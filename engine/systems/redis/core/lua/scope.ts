@@ -5,7 +5,7 @@
 
 export interface Upvalue {
   readonly name: string;
-  /** In the frame of the function around it, or among that one's upvalues. */
+  /** Whether `index` is a slot in the enclosing function's frame. If not, it indexes that function's upvalues. */
   readonly fromParentSlot: boolean;
   readonly index: number;
 }
@@ -14,10 +14,10 @@ export class LuaScope {
   readonly parent: LuaScope | null;
   readonly hasVarargs: boolean;
   usesVarargs = false;
-  /** How many loops are open: `break` wants one. */
+  /** The number of enclosing loops. `break` requires at least one. */
   loops = 0;
   readonly upvalues: Upvalue[] = [];
-  /** Innermost last. A name may be declared twice, and then means the later one. */
+  /** The open blocks, innermost last. A redeclared name shadows the earlier declaration. */
   readonly #blocks: Map<string, number>[] = [new Map()];
   #slots = 0;
 

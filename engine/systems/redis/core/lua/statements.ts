@@ -4,7 +4,7 @@ import { type Machine, toNumber } from "./machine.ts";
 import type { Upvalue } from "./scope.ts";
 import { type LuaFunction, LuaTable, type LuaValue, truthy } from "./value.ts";
 
-/** Undefined: go on. "break", or the values that are returned. */
+/** A statement's result: undefined to continue with the next statement, "break", or the values of a `return`. */
 type Outcome = undefined | "break" | readonly LuaValue[];
 export type LuaStatement = (frame: LuaFrame) => Outcome;
 
@@ -67,7 +67,7 @@ export function repeatLoop(machine: Machine, body: LuaStatement, test: Evaluate,
 
 const PARTS = ["initial value", "limit", "step"];
 
-/** @param parts where it begins, where it ends, and how far it goes each time, which may be left out */
+/** @param parts the start, the limit and the optional step */
 export function numericFor(
   machine: Machine,
   slot: number,
@@ -130,7 +130,7 @@ export function declaration(slots: readonly number[], values: readonly LuaExpres
   };
 }
 
-/** Its own name is known in it. */
+/** Compiles `local function`. The name is in scope in the body, so the function can recurse. */
 export function localFunction(slot: number, made: Evaluate): LuaStatement {
   return (frame) => {
     const box: LuaCell = { value: undefined };
@@ -160,7 +160,7 @@ export function assignment(
 export interface FunctionBody {
   readonly parameters: number;
   readonly hasVarargs: boolean;
-  /** Whether it has its other arguments in a table too, as `arg`: one that does not use `...` does. */
+  /** Whether the extra arguments are also in the table `arg`, as in a vararg function that never uses `...`. */
   readonly hasArgTable: boolean;
   readonly body: LuaStatement;
 }

@@ -6,7 +6,7 @@ import { isFunction, joinable, type Machine, numberText, STRING_MAX } from "./ma
 import { find, type Match, PatternError } from "./patterns.ts";
 import { LuaTable, type LuaValue, truthy, typeName } from "./value.ts";
 
-/** From 1, from the end when below 0; as a slice's two ends. */
+/** Returns the substring from `i` to `j` inclusive. Indices are 1-based; negative indices count from the end. */
 function slice(text: string, i: number, j: number): string {
   const from = i < 0 ? Math.max(text.length + i, 0) : Math.max(i - 1, 0);
   const to = j < 0 ? text.length + j + 1 : Math.min(j, text.length);
@@ -69,7 +69,7 @@ export function stringFunctions(machine: Machine): Record<string, Native> {
     ],
     dump: (args) => {
       const value = args.any(0);
-      // A script cannot load what it is given: only that there is something.
+      // Scripts cannot load bytecode, so a header alone is enough.
       return [isFunction(value) ? "\x1bLuaQ" : args.bad(0, `function expected, got ${typeName(value)}`)];
     },
     find: (args) => search(args, true),
@@ -166,7 +166,7 @@ function format(args: Arguments): string {
           case "u":
             return padded(String(toUint64(args.number(next))), true);
           case "c": {
-            // C's string ends there.
+            // A NUL terminates the C string, so nothing is output.
             const code = args.whole(next) & 255;
             return code === 0 ? "" : padded(String.fromCharCode(code), false);
           }
@@ -211,18 +211,18 @@ function floating(value: number, kind: string, precision: number): string {
   return exponential(value, precision).replace(/e([+-])(\d)$/, "e$10$2");
 }
 
-/** A double cast to 64 bits; what does not fit is the least, as x86 has it. */
+/** Casts a double to int64. Overflow and NaN yield INT64_MIN, as on x86. */
 export function toInt64(value: number): bigint {
   return Number.isNaN(value) || value >= 2 ** 63 || value < -(2 ** 63) ? -(2n ** 63n) : BigInt(Math.trunc(value));
 }
 
-/** Cast to 64 bits without a sign: what is too large comes out as 0 there. */
+/** Casts a double to uint64. Values of 2^64 or more yield 0, as on x86. */
 function toUint64(value: number): bigint {
   if (!(value >= 2 ** 63)) return BigInt.asUintN(64, toInt64(value));
   return value < 2 ** 64 ? BigInt(value) : 0n;
 }
 
-/** `toFixed` beyond its own range of 1e21. */
+/** Like `toFixed`, but also for values of 1e21 or more. */
 function fixed(value: number, digits: number): string {
   if (Math.abs(value) < 1e21) return fixedPoint(value, Math.min(digits, 100));
   return `${BigInt(value)}${digits > 0 ? `.${"0".repeat(digits)}` : ""}`;

@@ -1,25 +1,28 @@
-/** `struct`: numbers and strings to bytes by a format, and back, as Redis has it (Roberto Ierusalimschy's library). */
+/**
+ * The `struct` library (by Roberto Ierusalimschy) that Redis bundles. It packs and unpacks binary data by a format
+ * string.
+ */
 import { doubleBytes, doubleOf, floatBytes, floatOf, reversed, unsignedBytes, unsignedOf } from "./binary.ts";
 import { Arguments, library } from "./arguments.ts";
 import { type Machine, STRING_MAX } from "./machine.ts";
 import { toInt64 } from "./strings.ts";
 import type { LuaValue } from "./value.ts";
 
-/** Bytes of a whole number at most, and what `!` alone aligns to. */
+/** The maximum size of an integer, and the alignment of a bare `!`, both in bytes. */
 const SIZE_MAX = 32;
 const ALIGN_DEFAULT = 8;
 const SIZES: Readonly<Record<string, number>> = { b: 1, h: 2, l: 8, t: 8, f: 4, d: 8, x: 1 };
 
 interface Item {
   readonly option: string;
-  /** 0: as long as the string, or as the number before says. */
+  /** In bytes. 0 means variable: the string's length when packing, or the preceding number when unpacking. */
   readonly size: number;
   readonly isLittle: boolean;
-  /** Bytes to be left out in front. */
+  /** The number of alignment bytes before the item. */
   readonly padding: number;
 }
 
-/** Reads a format item by item; `at` is where the item would begin. */
+/** Iterates over the items of a format string. `next` takes the current data offset, to compute the padding. */
 class Format {
   readonly #text: string;
   readonly #args: Arguments;
@@ -44,7 +47,7 @@ class Format {
     return null;
   }
 
-  /** Null: it only sets how others are read. */
+  /** Returns an option's size in bytes, or null for an option that only affects later items, such as endianness. */
   #sizeOf(option: string): number | null {
     const known = SIZES[option.toLowerCase()];
     if (known !== undefined && (/[bhlx]/i.test(option) ? option !== "X" : /[Tfd]/.test(option))) return known;
@@ -100,7 +103,7 @@ export function installStruct(machine: Machine): void {
   machine.globals.set(
     "struct",
     library(machine, {
-      // A mark stands behind the arguments: one that is missing is found to be nil.
+      // The C library pushes a nil marker after the arguments, so a missing argument is reported as nil.
       pack: ({ name, values, isMethod }) => [pack(new Arguments(machine, name, [...values, undefined], isMethod))],
       unpack: (args) => unpack(args),
       size: (args) => {
@@ -146,7 +149,7 @@ function pack(args: Arguments): string {
   return out;
 }
 
-/** Beyond eight bytes there are zeros, also in front of a number below 0. */
+/** Encodes an integer. Sizes above eight bytes are zero-extended, even for negative numbers. */
 function integerBytes(value: number, size: number): string {
   return unsignedBytes(BigInt.asUintN(64, toInt64(value)), size);
 }

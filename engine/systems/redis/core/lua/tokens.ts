@@ -6,7 +6,7 @@ export class LuaTokens {
   #ahead: LuaToken | null = null;
   /** The current token. */
   at: LuaToken;
-  /** The line of the token before it: Lua puts an operation down to the last token that it read for it. */
+  /** The previous token's line. Lua attributes an operation to the line of the last token that it consumed. */
   lastLine = 1;
 
   constructor(source: string, chunk: string) {
@@ -41,7 +41,7 @@ export class LuaTokens {
     if (!this.take(symbol)) this.expected(symbol);
   }
 
-  /** What was opened at `line` has to end. */
+  /** Consumes the `symbol` that closes the `opening` token on `line`, or raises a syntax error. */
   expectClosing(symbol: string, opening: string, line: number): void {
     if (this.take(symbol)) return;
     if (line === this.at.line) this.expected(symbol);

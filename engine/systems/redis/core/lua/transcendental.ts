@@ -9,14 +9,14 @@ const HALF_PI_HIGH = 1.570_796_326_734_125_6;
 const HALF_PI_LOW = 6.077_100_506_506_192e-11;
 const TERMS = 24;
 
-/** 2^n · value, for any whole n that a double can have. */
+/** Returns value · 2^n for any integer n in a double's exponent range, like C's ldexp. */
 export function scaled(value: number, n: number): number {
   let result = value;
   for (let i = Math.min(Math.abs(n), 2_200); i > 0; i -= 1) result = n < 0 ? result / 2 : result * 2;
   return result;
 }
 
-/** The part of at least a half and below 1, and its power of two. */
+/** Splits a value into a fraction with magnitude in [0.5, 1) and a binary exponent, like C's frexp. */
 export function parts(value: number): { readonly part: number; readonly exponent: number } {
   let [part, exponent] = [value, 0];
   if (value === 0 || !Number.isFinite(value)) return { part, exponent };
@@ -58,7 +58,7 @@ export function log10(x: number): number {
 export const sin = (x: number): number => turned(x, 0);
 export const cos = (x: number): number => turned(x, 1);
 
-/** Sine of x and so many quarter turns. */
+/** Returns sin(x + quarters · π/2). */
 function turned(x: number, quarters: number): number {
   if (!Number.isFinite(x)) return Number.NaN;
   const n = Math.round(x / (HALF_PI_HIGH + HALF_PI_LOW));
@@ -77,7 +77,7 @@ function turned(x: number, quarters: number): number {
 export function atan(x: number): number {
   if (Number.isNaN(x)) return x;
   if (!Number.isFinite(x)) return x > 0 ? Math.PI / 2 : -Math.PI / 2;
-  // Two halvings of the angle, then the series.
+  // Halve the angle twice, so that the series converges quickly.
   const half = (tangent: number): number => tangent / (1 + Math.sqrt(1 + tangent * tangent));
   const t = half(half(x));
   let sum = 0;

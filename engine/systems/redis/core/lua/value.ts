@@ -2,27 +2,27 @@
 
 export type LuaValue = undefined | boolean | number | string | LuaTable | LuaFunction | LuaPointer;
 
-/** A light userdata of C. */
+/** A light userdata value: a bare C pointer. */
 export interface LuaPointer {
   readonly kind: "userdata";
 }
 
-/** The null pointer: what cjson has for JSON's null, a value that is not nil. */
+/** The null pointer. cjson uses it for JSON's null, because it is distinct from nil. */
 export const NULL: LuaPointer = { kind: "userdata" };
 
 export interface LuaFunction {
   readonly kind: "function";
-  /** A library function. Its errors have no source position when another library function calls it. */
+  /** Marks a library function. Its errors have no source position when another library function calls it. */
   readonly native?: true;
   call(args: readonly LuaValue[]): readonly LuaValue[];
 }
 
-/** An array part for 1…n and a map for the rest, which `pairs` walks in order of insertion. */
+/** A Lua table: an array part for keys 1…n and a map for the rest, which `pairs` visits in insertion order. */
 export class LuaTable {
   items: LuaValue[] = [];
   readonly rest = new Map<LuaValue, LuaValue>();
   meta: LuaTable | null = null;
-  /** Redis's own tables, globals among them, cannot be written by a script. */
+  /** Whether scripts are forbidden to write to the table. Set on Redis's own tables, including the globals. */
   readonly = false;
 
   get(key: LuaValue): LuaValue {
@@ -50,7 +50,7 @@ export class LuaTable {
     else rest.set(key, value);
   }
 
-  /** A border: an n with t[n] there and t[n + 1] not. */
+  /** The result of `#`, which Lua calls a border: an n where t[n] is not nil and t[n + 1] is nil. */
   get length(): number {
     const { items } = this;
     if (items.length === 0 || items.at(-1) !== undefined) return items.length;
@@ -81,7 +81,7 @@ export function truthy(value: LuaValue): boolean {
   return value !== undefined && value !== false;
 }
 
-/** An error on its way; `line` is where the innermost script function stood. */
+/** A Lua runtime error. `line` is the line that the innermost Lua function was executing. */
 export class LuaError extends Error {
   override readonly name = "LuaError";
   readonly value: LuaValue;
@@ -94,7 +94,7 @@ export class LuaError extends Error {
   }
 }
 
-/** The script cannot be read. */
+/** A script failed to compile. */
 export class LuaSyntaxError extends Error {
   override readonly name = "LuaSyntaxError";
 }
