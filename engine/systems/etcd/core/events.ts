@@ -9,7 +9,7 @@ import type { EtcdError } from "./api/errors.ts";
 import type { LeaseId, MemberId } from "./api/ids.ts";
 import type { MvccChange } from "./mvcc/history.ts";
 
-/** A request of a client: its connection and its call on it. */
+/** Identifies a client request by its connection and call number. */
 export type CallId = string;
 
 export type EtcdEvent =
@@ -23,7 +23,7 @@ export type EtcdEvent =
     }
   /** The request was proposed under `key`; `forwarded` if another member is the leader. */
   | { readonly type: "etcd-proposed"; readonly call: CallId; readonly key: RequestKey; readonly forwarded: boolean }
-  /** A linearizable read: this member has applied all that was committed when it was asked. */
+  /** A linearizable read can proceed: this member has applied everything committed before the read began. */
   | { readonly type: "etcd-read-confirmed"; readonly call: CallId }
   | {
       readonly type: "etcd-answered";
@@ -38,10 +38,10 @@ export type EtcdEvent =
       readonly index: number;
       readonly revision: number;
       readonly changes: readonly MvccChange[];
-      /** Leases that it granted or ended. */
+      /** The lease that the entry granted, if any. `ended` is the lease that it revoked. */
       readonly granted: { readonly lease: LeaseId; readonly ttl: number } | null;
       readonly ended: LeaseId | null;
-      /** Up to where it compacted. */
+      /** The revision that the entry compacted to, if any. */
       readonly compacted: number | null;
     }
   /** The store's metrics, emitted when they change. */
@@ -55,7 +55,7 @@ export type EtcdEvent =
       readonly alarms: readonly string[];
       readonly watchers: number;
       readonly isLearner: boolean;
-      /** It serves no clients yet. */
+      /** The member is not serving clients yet. */
       readonly isStarting?: true;
     }
   /** The leader set a lease's expiry to `expiresIn` from now, on its own clock. */
@@ -66,7 +66,7 @@ export type EtcdEvent =
       readonly expiresIn: Micros;
       readonly by: "grant" | "keep-alive" | "leader-change" | "checkpoint";
     }
-  /** The leader found that a lease's time is over, and proposes to revoke it. */
+  /** The leader found an expired lease and proposes to revoke it. */
   | { readonly type: "etcd-lease-expired"; readonly lease: LeaseId }
   /** A former leader stopped tracking lease expiry. */
   | { readonly type: "etcd-leases-uncounted" }
@@ -89,7 +89,7 @@ export type EtcdEvent =
   /** The watch became, or stopped being, a slow watcher because its stream is full. */
   | { readonly type: "etcd-watch-slowed"; readonly watch: string; readonly slow: boolean }
   | { readonly type: "etcd-watch-ended"; readonly watch: string; readonly why: string | null }
-  /** A change of membership, at this place in the log, was applied to this member's list; `member` is where it runs. */
+  /** This member applied the membership change at log index `index`. `member` is the affected member's node. */
   | {
       readonly type: "etcd-member-changed";
       readonly index: number;
@@ -97,7 +97,7 @@ export type EtcdEvent =
       readonly id: MemberId;
       readonly member: NodeId;
     }
-  /** The store was taken from a snapshot, of a disk or of the leader: all that it holds. */
+  /** The store was restored from a snapshot, on disk or from the leader. The event carries its full contents. */
   | {
       readonly type: "etcd-restored";
       readonly revision: number;

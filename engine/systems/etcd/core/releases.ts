@@ -6,20 +6,20 @@ import { type IntroducedIn, rulesFrom } from "../../../base/releases.ts";
 
 export { lineOf } from "../../../base/releases.ts";
 
-/** Each is exactly one release; servers and console are of the same. The newest is the default. */
+/** The exact releases that can be simulated. Servers and console use the same one; the default is the newest. */
 export const RELEASES = ["3.7.4", "3.4.23"] as const;
 export type EtcdRelease = (typeof RELEASES)[number];
 export const NEWEST: EtcdRelease = RELEASES[0];
 
 const INTRODUCED_IN = {
   // ── calls ──
-  /** MemberList asks the leader first, when its request says so. */
+  /** MemberList can be linearizable, if the request asks for it. */
   linearizableMemberList: ["3.5.0"],
-  /** There is a call AuthStatus. */
+  /** The AuthStatus RPC exists. */
   authStatusCall: ["3.5.0"],
-  /** There is a call Downgrade. */
+  /** The Downgrade RPC exists. */
   downgradeCall: ["3.5.0"],
-  /** There is a call RangeStream. */
+  /** The RangeStream RPC exists. */
   rangeStreamCall: ["3.7.0"],
   /** An unknown sort order is rejected. */
   sortOrderChecked: ["3.6.0"],
@@ -29,55 +29,61 @@ const INTRODUCED_IN = {
   learnerRefusesForGood: ["3.6.0"],
   /** Status also reports the quota, the storage version and downgrade info. */
   extendedStatus: ["3.6.0"],
-  /** Alarms among Status's errors end without a blank, as Google's protobuf writes them. */
+  /** Alarms in Status's errors have no trailing space, as Google's protobuf library formats them. */
   statusErrorsTrimmed: ["3.7.0"],
-  /** A member may be added while others are down, if a quorum is left with the new one; before, all had to run. */
+  /** A member may be added while others are down, if the enlarged cluster has a quorum; before, all had to be up. */
   addNeedsQuorum: ["3.5.30", "3.6.11"],
   /** A learner whose address is changed stays a learner. */
   updateKeepsLearner: ["3.5.31", "3.6.12"],
-  /** Promoting an unknown member fails at the leader; before, only when the change was applied. Also in late 3.5 releases. */
+  /**
+   * Promoting an unknown member fails at the leader; before, only when the change was applied. Also in late 3.5
+   * releases.
+   */
   promoteChecksMember: ["3.6.0"],
   /** A paused peer counts as connected however long it is silent; before, reading from it timed out after 5 s. */
   pausedPeerConnected: ["3.5.0"],
-  /** An alarm call that times out has the code Unavailable; before, Unknown. */
+  /** An Alarm call that times out has the code Unavailable; before, Unknown. */
   alarmErrorsCoded: ["3.5.0"],
 
   // ── HTTP ──
-  /** There are `/livez` and `/readyz`. */
+  /** The `/livez` and `/readyz` endpoints exist. */
   livezAndReadyz: ["3.4.29", "3.5.11"],
-  /** `/health` gives a reason and reads a range; before, it sent a v2 read through the log. Exact for 3.4.23 and from 3.6. */
+  /**
+   * `/health` gives a reason and reads a range; before, it sent a v2 read through the log. Exact for 3.4.23 and from
+   * 3.6.
+   */
   healthByRange: ["3.5.0"],
   /** A token may have the prefix `Bearer `. Also in late 3.5 and 3.6 releases. */
   bearerTokens: ["3.7.0"],
 
   // ── store ──
-  /** HashKV answers at the compacted revision itself. */
+  /** HashKV accepts the compacted revision itself. */
   hashAtCompacted: ["3.5.10"],
   /** HashKV reports the revision that it hashed. */
   hashRevisionReported: ["3.6.0"],
-  /** What HashKV was at a compaction, before it, is remembered and given again, for the last ten. */
+  /** The hashes computed just before the last ten compactions are retained, and HashKV returns them. */
   hashOfCompactionKept: ["3.5.5"],
-  /** Keys without their values are read from the index, which knows no leases. */
+  /** Keys-only ranges are served from the index, which has no lease IDs. */
   keysOnlyFromIndex: ["3.7.0"],
-  /** A transaction's operations are checked in their order, and a put's lease first; before, all puts and then all ranges. */
+  /** A transaction's operations are checked in order, a put's lease first; before, all puts and then all ranges. */
   checkedInOrder: ["3.6.0"],
-  /** What a nested transaction puts counts for the quota. */
+  /** Puts in nested transactions count towards the quota. */
   nestedPutsCounted: ["3.5.33", "3.6.14", "3.7.1"],
-  /** With two kinds of alarms raised both hold back requests; before, the one that was raised last. */
+  /** When both alarm types are active, both block requests; before, only the one raised last did. */
   alarmsAddUp: ["3.6.0"],
   /** A compaction keeps a tombstone at its own revision. */
   tombstoneAtCompactedKept: ["3.4.34", "3.5.16"],
-  /** Sorting ties fall as Go 1.21 and newer leave them. */
+  /** Ties in a sorted range are ordered as by Go 1.21 and newer. */
   sortsLikeGo121: ["3.4.28", "3.5.10"],
   /** A snapshot reports its storage version. */
   snapshotVersionReported: ["3.6.0"],
-  /** An answer to an alarm has a header. */
+  /** Alarm responses have a header. */
   alarmHeader: ["3.5.0"],
 
   // ── watches ──
-  /** A watch from a revision below zero is refused as compacted. */
+  /** A watch from a negative revision is rejected as compacted. */
   negativeWatchRefused: ["3.4.38", "3.5.24", "3.6.6"],
-  /** A watch from a key on needs the right to all of it; before, to its first key. */
+  /** An open-ended watch needs permission for its whole range; before, only for its first key. */
   openWatchGuarded: ["3.5.33", "3.6.14", "3.7.1"],
   /** Progress notifications are sent only when all watchers of the stream are synced. */
   progressWhenSynced: ["3.4.25", "3.5.8"],
@@ -85,7 +91,7 @@ const INTRODUCED_IN = {
   noProgressAhead: ["3.4.38", "3.5.22", "3.6.2"],
 
   // ── leases ──
-  /** After a pause the leader makes sure that it leads before it ends leases. */
+  /** After a pause, the leader confirms its leadership before it expires leases. */
   expiryVerified: ["3.4.31", "3.5.13"],
 
   // ── users ──
@@ -105,19 +111,19 @@ const INTRODUCED_IN = {
   missingUserReported: ["3.5.0"],
   /** RoleGet lists full permissions for the root role. */
   rootPermissionShown: ["3.5.0"],
-  /** A permission for a span that ends before it begins is refused. */
+  /** A permission whose range ends before it begins is rejected. */
   permissionRangeChecked: ["3.5.0"],
 
   // ── clients ──
-  /** A token is asked for once, wherever the balancer says, instead of one endpoint after another. */
+  /** The client requests a token once, through the balancer, instead of trying each endpoint in turn. */
   tokenFromBalancer: ["3.5.0"],
   /** A lock waiter rereads its own key before it considers the lock acquired. */
   lockReadsOwnKey: ["3.5.0"],
-  /** A mutex can be unlocked once. */
+  /** Unlocking a mutex twice is an error. */
   secondUnlockRefused: ["3.6.0"],
 } as const satisfies IntroducedIn;
 
 export type EtcdRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
-/** Which rules a release keeps. */
+/** The rules that apply to a release. */
 export const rulesOf: (release: string) => EtcdRules = /* @__PURE__ */ rulesFrom(INTRODUCED_IN);

@@ -36,18 +36,18 @@ import { type EtcdRelease, type EtcdRules, lineOf, rulesOf } from "./releases.ts
 
 export interface EtcdStateConfig {
   readonly release: EtcdRelease;
-  /** Seconds. */
+  /** The minimum lease TTL, in seconds. */
   readonly minLeaseTtl: number;
-  /** Bytes of the backend; etcd's --quota-backend-bytes. A negative one is none. */
+  /** The backend quota, in bytes (etcd's --quota-backend-bytes). A negative value disables it. */
   readonly quotaBytes: number;
   readonly members: readonly ClusterMember[];
 }
 
 /** The result of applying an entry. */
 export interface ApplyResult {
-  /** A response, whose header knows the revision at most; or etcd's error. */
+  /** The response, with at most the revision in its header, or an error. */
   readonly response: object | EtcdError;
-  /** The keys that it changed, for the watches. */
+  /** The key changes, to be delivered to watchers. */
   readonly changes: readonly MvccChange[];
 }
 
@@ -62,7 +62,7 @@ export interface EtcdCheckpoint {
   readonly clusterVersion: string;
 }
 
-/** What etcd reckons that a key-value pair, or a lease, costs besides its bytes. */
+/** etcd's estimates of the overhead of a key-value pair and of a lease, in bytes. */
 const KV_OVERHEAD = 256;
 const LEASE_OVERHEAD = 64;
 
@@ -75,8 +75,8 @@ export class EtcdState {
   readonly #quotaBytes: number;
   #alarms: AlarmMember[] = [];
   /**
-   * The alarm that holds back requests where alarms do not add up: with two kinds raised the one that was raised last, and
-   * none once the last alarm of either kind was taken back (each replaces the other's applier).
+   * The alarm that blocks requests in releases without `alarmsAddUp`. Each alarm type replaces the other's applier, so
+   * the type raised last wins, and clearing the last alarm of either type unblocks requests.
    */
   #guard: AlarmType = "NONE";
   readonly #release: EtcdRelease;
@@ -94,17 +94,17 @@ export class EtcdState {
     this.#clusterVersion = this.versionDue;
   }
 
-  /** The cluster's version, which has no patch. */
+  /** The cluster version. Its patch number is always 0. */
   get clusterVersion(): string {
     return this.#clusterVersion;
   }
 
-  /** What the leader will set it to: that of a downgrade, or else the members' own. */
+  /** The cluster version that the leader will set: the downgrade target, or else the members' own version. */
   get versionDue(): string {
     return this.#downgrade ?? `${lineOf(this.#release)}.0`;
   }
 
-  /** The version that a downgrade which was enabled leads to; null while none is under way. */
+  /** The target version of the enabled downgrade; null if there is none. */
   get downgrade(): string | null {
     return this.#downgrade;
   }
@@ -125,7 +125,7 @@ export class EtcdState {
     return isError(found) ? found : { ...found.response, header: revisionHeader(found.revision) };
   }
 
-  /** A transaction that has only ranges. */
+  /** Executes a read-only transaction. */
   readTxn(request: TxnRequest): TxnResponse | EtcdError {
     return txn(this.mvcc, this.lessor, request);
   }
@@ -139,8 +139,8 @@ export class EtcdState {
   // ── the log ──
 
   /**
-   * @param index of the entry: it completes a token
-   * @param now the member's own clock, by which a leader counts leases
+   * @param index the entry's log index, which becomes part of a new auth token
+   * @param now this member's clock, which a leader uses for lease expiry
    */
   apply(request: InternalRaftRequest, index: number, now: Micros): ApplyResult {
     const info: AuthInfo | null =
@@ -244,7 +244,7 @@ export class EtcdState {
     return only(isError(done) ? done : { header: this.#header(), ...done });
   }
 
-  /** The keys go with their lease, in one revision, in the order of their bytes. */
+  /** Revokes a lease and deletes its keys in one revision, in key order. */
   #revoke(id: LeaseId): ApplyResult {
     const keys = this.lessor.revoke(id);
     if (isError(keys)) return { response: keys, changes: NONE };
@@ -279,7 +279,7 @@ export class EtcdState {
     }
   }
 
-  /** Since an alarm is a member's, it goes with the member. */
+  /** Drops the alarms of a removed member. */
   forgetMember(id: MemberId): void {
     this.#alarms = this.#alarms.filter(({ memberId }) => memberId !== id);
   }

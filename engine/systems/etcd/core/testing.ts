@@ -21,7 +21,7 @@ import { isError } from "./mvcc/txn.ts";
 import { NEWEST, rulesOf } from "./releases.ts";
 import { type ApplyResult, EtcdState, type EtcdStateConfig } from "./state.ts";
 
-/** Of the newest release. */
+/** The rules of the newest release. */
 export const RULES = rulesOf(NEWEST);
 
 export const lease = (id: number | string): LeaseId => String(id) as LeaseId;
@@ -43,7 +43,7 @@ export const op = {
   txn: (given: Partial<TxnRequest>): RequestOp => create(RequestOp, { requestTxn: txnOf(given) }),
 };
 
-/** A state that is asked as a member asks it, and has applied one entry a request. */
+/** Drives an `EtcdState` as a member would, applying one log entry per request. */
 export class EtcdStateFixture {
   readonly state: EtcdState;
   now: Micros = 0;
@@ -90,7 +90,7 @@ export class EtcdStateFixture {
     return this.state.mvcc.revision;
   }
 
-  /** Keys and values, as people write them. */
+  /** All keys and values, as `key=value` strings. */
   all(revision = 0): readonly string[] {
     return this.get("\0", { rangeEnd: "\0", revision }).kvs.map(({ key, value }) => `${key}=${value}`);
   }
@@ -100,7 +100,7 @@ export class EtcdStateFixture {
   }
 }
 
-/** The text of an error, without the `etcdserver: ` before it; null when it is none. */
+/** An error's message without the `etcdserver: ` prefix; null if the response is not an error. */
 export function textOf(response: object | EtcdError | null): string | null {
   return response !== null && isError(response) ? response.message.replace("etcdserver: ", "") : null;
 }

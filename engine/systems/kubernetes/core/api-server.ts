@@ -14,7 +14,7 @@ interface Handling {
   readonly connection: ConnectionId;
   readonly stream: number;
   readonly request: ApiRequest;
-  /** Null while it reads. */
+  /** The pending write; null while the request is still reading. */
   readonly writing: Write | null;
 }
 
@@ -27,7 +27,7 @@ export class ApiServer {
   readonly #out: Out;
   readonly #toEtcd: (frame: ClientFrame) => void;
   #calls = 0;
-  /** By the call to etcd that each waits for. */
+  /** Requests in flight, keyed by the etcd call that each waits for. */
   #open = new Map<number, Handling>();
 
   constructor(out: Out, toEtcd: (frame: ClientFrame) => void) {

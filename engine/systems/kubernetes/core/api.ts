@@ -22,14 +22,14 @@ export interface Lease {
   readonly spec: LeaseSpec;
 }
 
-/** `name` is that of the URL. */
+/** `name` is the name in the URL. */
 export type ApiRequest =
   | { readonly method: "GET"; readonly name: string }
   | { readonly method: "POST"; readonly lease: Lease }
   | { readonly method: "PUT"; readonly name: string; readonly lease: Lease }
   | { readonly method: "DELETE"; readonly name: string; readonly preconditions?: ObjectVersion };
 
-/** The object, or what a Status says of a failure; a deletion has neither. */
+/** Carries the Lease, or the Status fields of a failure. A successful deletion has neither. */
 export interface ApiResponse {
   readonly code: number;
   readonly lease?: Lease;
@@ -40,12 +40,12 @@ export interface ApiResponse {
 export type ApiFrame =
   | { readonly type: "http-request"; readonly stream: number; readonly request: ApiRequest }
   | { readonly type: "http-response"; readonly stream: number; readonly response: ApiResponse }
-  /** HTTP/2's RST_STREAM: the client waits no longer. */
+  /** HTTP/2's RST_STREAM: the client cancels the request. */
   | { readonly type: "http-reset"; readonly stream: number };
 
 export function nameIn(request: ApiRequest): string {
   return request.method === "POST" ? (request.lease.metadata.name ?? "") : request.name;
 }
 
-/** In etcd. */
+/** A Lease's key in etcd. */
 export const keyOf = (name: string): string => `/registry/leases/${NAMESPACE}/${name}`;

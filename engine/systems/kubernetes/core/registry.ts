@@ -18,7 +18,7 @@ import { faultsOfNew, faultsOfSpec, invalidValue } from "./validation.ts";
 
 export interface Write {
   readonly code: number;
-  /** Without a resource version, which etcd gives. Null: it is deleted. */
+  /** The Lease to store, without the resource version, which etcd assigns. Null deletes the Lease. */
   readonly write: Lease | null;
 }
 
@@ -26,7 +26,7 @@ const RESOURCE = "leases.coordination.k8s.io";
 const KIND = "Lease.coordination.k8s.io";
 const MODIFIED = "the object has been modified; please apply your changes to the latest version and try again";
 
-/** @param uid for an object that is made */
+/** @param uid the UID to assign if an object is created */
 export function decide(request: ApiRequest, stored: Lease | null, uid: string): ApiResponse | Write {
   if ("lease" in request && (request.lease.metadata.namespace || NAMESPACE) !== NAMESPACE)
     return badRequest("the namespace of the provided object does not match the namespace sent on the request");
@@ -66,7 +66,7 @@ function update(name: string, { metadata, spec }: Lease, stored: Lease | null, n
   if (Number(resourceVersion) !== Number(stored.metadata.resourceVersion)) return conflict(name, MODIFIED);
   const faults = faultsOfSpec(spec);
   if (faults.length > 0) return invalid(KIND, name, faults);
-  // What changes nothing is not written, and keeps its version.
+  // An update that changes nothing is not written, so the resource version stays the same.
   if (JSON.stringify(inOrder(spec)) === JSON.stringify(stored.spec)) return { code: 200, lease: stored };
   return { code: 200, write: { metadata: { name, namespace: NAMESPACE, uid }, spec: inOrder(spec) } };
 }

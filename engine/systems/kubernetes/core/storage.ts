@@ -1,4 +1,4 @@
-/** A Lease in etcd: JSON under its key, written by a transaction that compares the key's mod revision. */
+/** Stores a Lease in etcd as JSON, using a transaction that compares the key's mod revision. */
 import { type Bytes, fromText, toText } from "../../etcd/core/api/bytes.ts";
 import {
   Compare,

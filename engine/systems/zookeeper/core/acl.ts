@@ -25,20 +25,20 @@ export const READ_ONLY_ACL: readonly Acl[] = [{ ...ANYONE, perms: PERMS.read }];
 /** Every simulated client has the loopback address. */
 export const OWN_ADDRESS: Id = { scheme: "ip", id: "127.0.0.1" };
 
-/** What `addAuth` makes of a name and password; null: there is no such scheme. */
+/** The ID that `addAuth` derives from credentials; null for an unknown scheme. */
 export function authenticated(scheme: string, auth: string): Id | null {
   if (scheme === "ip") return OWN_ADDRESS;
   return scheme === "digest" ? { scheme, id: digestId(auth) } : null;
 }
 
-/** `user:password` as `user:` and the hash of the whole, in base64. */
+/** Converts `user:password` to `user:` followed by the base64 SHA-1 of the whole string. */
 function digestId(auth: string): string {
   return `${auth.split(":")[0] ?? ""}:${base64(bytesToHex(sha1(utf8Encode(auth))))}`;
 }
 
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-/** Of hexadecimal digits: three are two letters. */
+/** Converts hexadecimal to base64: three digits become two characters. */
 function base64(hex: string): string {
   const bits = hex.length * 4;
   const padded = hex.padEnd(Math.ceil(bits / 24) * 6, "0");

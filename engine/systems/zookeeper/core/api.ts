@@ -9,7 +9,7 @@ import type { Brand } from "../../../base/brand.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Acl, Id } from "./acl.ts";
 
-/** Every write consumes a zxid, even a failed one. So do session creation and closing. */
+/** A ZooKeeper transaction ID. Every write consumes one, even if it fails, as do session creation and closing. */
 export type Zxid = number;
 /** 64 bits in hexadecimal, as ZooKeeper prints it. */
 export type SessionId = Brand<string, "SessionId">;
@@ -19,9 +19,9 @@ export type CreateMode =
   | "EPHEMERAL"
   | "PERSISTENT_SEQUENTIAL"
   | "EPHEMERAL_SEQUENTIAL"
-  /** Goes away some time after its last child has gone. */
+  /** Deleted some time after its last child is deleted. */
   | "CONTAINER"
-  /** Go away when they have no children and were not written for their ttl. */
+  /** TTL nodes are deleted once they have no children and have not been written for their TTL. */
   | "PERSISTENT_WITH_TTL"
   | "PERSISTENT_SEQUENTIAL_WITH_TTL";
 
@@ -41,7 +41,7 @@ export type ErrorName =
   | "RuntimeInconsistency"
   | "SessionExpired"
   | "SessionMoved"
-  /** Of the client itself: the connection broke, and whether the request was carried out is not known. */
+  /** Raised by the client: the connection broke, and the request may or may not have been applied. */
   | "ConnectionLoss";
 
 /** Versions and counters are signed 32-bit integers and wrap. */
@@ -49,14 +49,14 @@ export interface Stat {
   readonly czxid: Zxid;
   readonly mzxid: Zxid;
   readonly pzxid: Zxid;
-  /** Milliseconds of the wall clock of the member that took the request. */
+  /** Wall-clock time, in milliseconds, of the member that received the request. */
   readonly ctime: number;
   readonly mtime: number;
   readonly version: number;
   readonly cversion: number;
   readonly aversion: number;
   readonly ephemeralOwner: SessionId | null;
-  /** UTF-8 bytes. */
+  /** The data's length in UTF-8 bytes. */
   readonly dataLength: number;
   readonly numChildren: number;
 }
@@ -65,13 +65,13 @@ interface Create {
   readonly path: string;
   readonly data: string;
   readonly mode: CreateMode;
-  /** Left out: anyone may do anything. */
+  /** Default: all permissions for everyone. */
   readonly acl?: readonly Acl[];
-  /** Milliseconds, for the modes with one. */
+  /** In milliseconds; only for the TTL modes. */
   readonly ttl?: number;
 }
 
-/** Version -1 stands for any. */
+/** Version -1 matches any version. */
 export type MultiOp =
   | ({ readonly call: "create" | "create2" } & Create)
   | { readonly call: "delete"; readonly path: string; readonly version: number }
@@ -81,7 +81,7 @@ export type MultiOp =
 export type WriteCall =
   | MultiOp
   | { readonly call: "multi"; readonly ops: readonly MultiOp[] }
-  /** `version`: of the ACL, the Stat's aversion. */
+  /** `version` is the ACL's version (`aversion` in the Stat). */
   | { readonly call: "setACL"; readonly path: string; readonly acl: readonly Acl[]; readonly version: number };
 
 export type WatcherType = "data" | "children" | "persistent" | "recursive" | "any";
@@ -107,14 +107,17 @@ export type ReadCall =
   | { readonly call: "addWatch"; readonly path: string; readonly mode: "persistent" | "recursive" }
   | { readonly call: "removeWatches"; readonly path: string; readonly type: WatcherType };
 
-/** `sync` brings the member that the client is connected to up to date; it writes nothing. */
+/** `sync` brings the client's member up to date, and writes nothing. */
 export type ZkCall =
   | WriteCall
   | ReadCall
   | { readonly call: "sync"; readonly path: string }
   | { readonly call: "closeSession" };
 
-/** Of one part of a multi. In one that failed: OK for those before the bad one, RuntimeInconsistency for those after. */
+/**
+ * The result of one operation in a multi. If the multi fails, operations before the failing one report OK, and those
+ * after it report RuntimeInconsistency.
+ */
 export type MultiResult =
   | { readonly op: "create"; readonly path: string }
   | { readonly op: "create2"; readonly path: string; readonly stat: Stat }
@@ -122,16 +125,16 @@ export type MultiResult =
   | { readonly op: "delete" | "check" }
   | { readonly err: ErrorName | "OK" };
 
-/** Which of these are there depends on the call, as in the Java API. */
+/** The fields that are set depend on the call, as in the Java API. */
 export interface ZkResult {
   readonly path?: string;
   readonly stat?: Stat;
   readonly data?: string;
-  /** In no order that means anything; sorted here. */
+  /** ZooKeeper guarantees no order; here they are sorted. */
   readonly children?: readonly string[];
   readonly results?: readonly MultiResult[];
   readonly acl?: readonly Acl[];
-  /** Of all nodes below. */
+  /** The number of descendants. */
   readonly count?: number;
   readonly ids?: readonly Id[];
 }
@@ -152,7 +155,7 @@ export interface ZkCredentials {
 }
 
 export type ToServer =
-  /** The first packet of a connection. `session` null asks for a new one. */
+  /** The first packet of a connection. A null `session` requests a new session. */
   | {
       readonly type: "connect";
       readonly timeout: Micros;
@@ -163,9 +166,9 @@ export type ToServer =
   | { readonly type: "ping" };
 
 export type ToClient =
-  /** `session` null: it has expired, and the connection ends. */
+  /** A null `session` means that the session has expired, and the connection closes. */
   | { readonly type: "connected"; readonly timeout: Micros; readonly session: ZkCredentials | null }
-  /** `zxid`: the last that this member had applied; of a write, its own. */
+  /** `zxid` is the write's own zxid, or for a read the last one that this member had applied. */
   | { readonly type: "reply"; readonly xid: number; readonly zxid: Zxid; readonly answer: ZkResponse }
   | { readonly type: "event"; readonly event: WatchEvent }
   | { readonly type: "pong"; readonly zxid: Zxid };

@@ -35,7 +35,7 @@ export class ClientWatches {
     for (const paths of kinds) paths.delete(call.path);
   }
 
-  /** An event came: the standard watches that it stands for are used up. */
+  /** Removes the one-time watches that an event consumes. */
   fired({ type, path }: WatchEvent): void {
     const { data, exist, child } = this.#paths;
     if (type !== "NodeChildrenChanged") {

@@ -23,16 +23,16 @@ import { callLabel } from "./label.ts";
 export interface ZkConfig {
   /** The connect string. */
   readonly servers: readonly ProcessId[];
-  /** What is asked for; the server decides. */
+  /** The requested session timeout. The server decides the actual one. */
   readonly timeout: Micros;
   /**
    * Whether watches are re-registered after a reconnect. Every real library does so; one story needs a client that does
    * not.
    */
   readonly watchesAgain: boolean;
-  /** False in runs of engine 8, where a close that reached no server left the session alive. */
+  /** False in engine version 8, where a close that reached no server left the session alive. */
   readonly closesUnheard?: boolean;
-  /** Whether a session is given up, and another asked for, after its timeout without a connection. */
+  /** Whether to abandon the session and start another after a session timeout without a connection. */
   readonly givesUp: boolean;
 }
 
@@ -42,32 +42,32 @@ export type ZkState = "new" | "connecting" | "connected" | "disconnected" | "exp
 /** Notifications to the program, in order. `Lost`: the library has abandoned the session (Curator's LOST). */
 export type ZkNotice =
   | { readonly type: "state"; readonly state: "SyncConnected" | "Disconnected" | "Lost" | "Expired" | "Closed" }
-  /** `zxid` null: the library's own answer (ConnectionLoss, SessionExpired). */
+  /** `zxid` is null if the library generated the reply (ConnectionLoss, SessionExpired). */
   | { readonly type: "reply"; readonly xid: number; readonly answer: ZkResponse; readonly zxid: Zxid | null }
   | { readonly type: "event"; readonly event: WatchEvent };
 
 interface Asked {
   readonly xid: number;
   readonly call: ZkCall;
-  /** Null: not yet. */
+  /** Null until the request has been sent. */
   readonly sentAt: Micros | null;
 }
 
 interface Saved {
   state: ZkState;
   incarnation: number;
-  /** In the order in which they are tried. */
+  /** The servers, in the order in which they are tried. */
   servers: readonly ProcessId[];
   next: number;
   connections: number;
   connection: ConnectionId | null;
   server: ProcessId | null;
   credentials: ZkCredentials | null;
-  /** As granted; as asked for before the first answer. */
+  /** The negotiated session timeout, or the requested one until a server has answered. */
   timeout: Micros;
   xid: number;
   lastZxid: Zxid;
-  /** Monotonic time. `heardAt`: of the last packet, or of the start of the attempt. */
+  /** Monotonic time of the last packet received, or of the start of the connection attempt. */
   heardAt: Micros;
   sentAt: Micros;
   /** The send time of the last answered packet. The server renewed the session no earlier than this. */
@@ -76,9 +76,9 @@ interface Saved {
   pingedAt: Micros;
   /** While disconnected: when the next server is tried. */
   retryAt: Micros;
-  /** Since when there is no connection; null while there is one, and before the first. */
+  /** When the connection was lost; null while connected, and before the first connection. */
   lostAt: Micros | null;
-  /** Not sent yet, and sent and not answered. */
+  /** Requests not sent yet. `unanswered` holds those that await a reply. */
   queue: readonly Asked[];
   unanswered: readonly Asked[];
 }
@@ -90,9 +90,9 @@ export interface ZkCheckpoint {
 }
 
 const NO_WATCHES: WatchList = { data: [], exist: [], child: [], persistent: [], recursive: [] };
-/** Xid of the library's own `setWatches`, as in the Java client. */
+/** The xid (request ID) of the library's own `setWatches`, as in the Java client. */
 const SET_WATCHES_XID = -8;
-/** The Java client waits a random part of this before it tries another server. */
+/** The Java client waits a random time up to this long before it tries another server. */
 const RETRY_MAX: Micros = 1 * SECOND;
 
 export class ZkConn {
@@ -104,7 +104,7 @@ export class ZkConn {
   #notices: ZkNotice[] = [];
   #s: Saved;
 
-  /** @param name begins the names of its connections: the process's id, and a number when it has several of these */
+  /** @param name the prefix of connection names: the process ID, plus a number if the process has several clients */
   constructor(name: string, config: ZkConfig, out: Out, rng: Rng) {
     this.#name = name;
     this.#config = config;
@@ -147,7 +147,7 @@ export class ZkConn {
     return this.#s.timeout;
   }
 
-  /** Monotonic: from then on the session lasts for its timeout at least, by this clock. */
+  /** The session lasts at least one timeout from this monotonic time. */
   get renewedAt(): Micros {
     return this.#s.renewedAt;
   }
@@ -162,7 +162,7 @@ export class ZkConn {
     this.#connect(stamp);
   }
 
-  /** Sent in order; answered with this number. One that is made while there is no connection waits for the next. */
+  /** Sends a request, in order, and returns the xid of its reply. Without a connection it waits for the next one. */
   request(call: ZkCall, stamp: Stamp): number {
     this.#s.xid += 1;
     const asked: Asked = { xid: this.#s.xid, call, sentAt: null };
@@ -173,12 +173,12 @@ export class ZkConn {
     return asked.xid;
   }
 
-  /** Ends the session in order: its ephemeral nodes go at once. */
+  /** Closes the session gracefully, which deletes its ephemeral nodes at once. */
   close(stamp: Stamp): number {
     return this.request({ call: "closeSession" }, stamp);
   }
 
-  /** Any input of the process: what is not this connection's is left alone. */
+  /** Handles a process input, ignoring those for other connections. */
   step(input: ProcessInput, stamp: Stamp): void {
     this.#checkTimes(stamp);
     if (!("connection" in input) || input.connection !== this.#s.connection) return;
@@ -202,7 +202,7 @@ export class ZkConn {
     return notices;
   }
 
-  /** The awake times at which `step` should be given a wake. */
+  /** The awake times at which `step` must be called with a wake input. */
   timers({ mono, awake }: Stamp): Micros[] {
     const { state, heardAt, sentAt, retryAt, timeout } = this.#s;
     const due = (...ends: Micros[]): Micros[] => running(ends).map((at) => awake + Math.max(0, at - mono));
@@ -238,7 +238,7 @@ export class ZkConn {
     return Math.floor(this.#s.timeout / this.#config.servers.length);
   }
 
-  /** Infinite when the session is not to be given up. */
+  /** When the session will be abandoned; Infinity if it will not be. */
   get #givesUpAt(): Micros {
     const { lostAt, credentials, timeout } = this.#s;
     const mayGiveUp = this.#config.givesUp && lostAt !== null && credentials !== null;
@@ -344,7 +344,7 @@ export class ZkConn {
     const member = s.server as ProcessId;
     this.#emit({ type: "zk-connected", member, session: credentials.session, timeout, again });
     this.#notices.push({ type: "state", state: "SyncConnected" });
-    // Before anything else, so that no change falls between the old watches and the new.
+    // Re-register the watches before any other request, so that no change is missed.
     if (again && this.#config.watchesAgain && !this.#watches.isEmpty) {
       const call: ZkCall = { call: "setWatches", lastZxid: s.lastZxid, ...this.#watches.list() };
       this.#send({ xid: SET_WATCHES_XID, call, sentAt: null }, stamp);

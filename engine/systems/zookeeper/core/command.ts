@@ -12,7 +12,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { Id } from "./acl.ts";
 import type { MultiOp, SessionId, WriteCall } from "./api.ts";
 
-/** A pipe: `era` counts the pipes of one incarnation of a member. */
+/** Identifies a pipe. `era` numbers the pipes within one incarnation of a member. */
 export interface Pipe {
   readonly incarnation: number;
   readonly era: number;
@@ -27,14 +27,14 @@ export type Body =
   /** The leader found an empty container or an expired TTL node. */
   | { readonly type: "clean"; readonly path: string }
   | { readonly type: "close"; readonly session: SessionId; readonly why: "asked" | "expired" }
-  /** Nothing but its place in the log; takes no zxid. */
+  /** A marker in the log that changes nothing. Consumes no zxid. */
   | { readonly type: "sync"; readonly session: SessionId; readonly path: string };
 
 export interface ZkCommand extends Pipe {
   readonly member: ProcessId;
-  /** From 1 in each pipe. */
+  /** The sequence number, starting at 1 in each pipe. */
   readonly number: number;
-  /** Milliseconds of the member's wall clock. */
+  /** The member's wall-clock time, in milliseconds. */
   readonly time: number;
   readonly body: Body;
 }

@@ -3,12 +3,12 @@ import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { SessionId, WatcherMode, WatchEventType, ZkResponse, Zxid } from "./api.ts";
 
-/** Why a member does not serve a client, or a client's library gives a server up. */
+/** Why a member refuses or drops a client, or a client library leaves a server. */
 export type ZooKeeperReason =
   /** A member without a leader serves no requests, not even reads, because it cannot tell how stale they are. */
   | { readonly rule: "no-leader" }
   | { readonly rule: "leader-changed"; readonly from: ProcessId | null; readonly to: ProcessId | null }
-  /** The member was too far behind for the log: what its clients' watches missed is not known. */
+  /** The member caught up from a snapshot, so it cannot tell which changes its clients' watches missed. */
   | { readonly rule: "snapshot-installed" }
   /** The client has seen a newer zxid than this member, so serving it would go back in time. */
   | { readonly rule: "client-is-ahead"; readonly theirs: Zxid; readonly ours: Zxid }
@@ -18,13 +18,13 @@ export type ZooKeeperReason =
   /** The client has opened another connection for its session. */
   | { readonly rule: "client-reconnected"; readonly session: SessionId }
   | { readonly rule: "connection-closed" }
-  /** In bytes. */
+  /** `length` and `most` are in bytes. */
   | { readonly rule: "packet-too-long"; readonly length: number; readonly most: number }
   | { readonly rule: "connect-timeout"; readonly timeout: Micros }
   /** Nothing was received for two thirds of the session timeout. */
   | { readonly rule: "read-timeout"; readonly timeout: Micros };
 
-/** What each member does as it applies the log: the same on all of them, each at its own time. */
+/** Events from applying the log. Every member emits the same ones, each at its own time. */
 export type ZooKeeperApplied =
   | {
       readonly type: "znode-created";
@@ -90,7 +90,7 @@ export type ZooKeeperServerEvent =
       readonly client: ProcessId;
       readonly xid: number;
       readonly label: string;
-      /** The log entry's place in the member's pipe; null for what is answered here. */
+      /** The command's position in the member's pipe (`command.ts`); null for a request answered locally. */
       readonly key: string | null;
     }
   | {
@@ -115,10 +115,10 @@ export type ZooKeeperServerEvent =
       readonly zxid: Zxid;
     }
   | { readonly type: "watch-removed"; readonly client: ProcessId; readonly path: string }
-  /** The connection is gone, and what it watched with it. */
+  /** The connection closed, and its watches were dropped. */
   | { readonly type: "watches-lost"; readonly client: ProcessId; readonly paths: readonly string[] };
 
-/** What the client's library believes; the servers may say otherwise. */
+/** Events from the client library. Its view of the session may differ from the servers'. */
 export type ZooKeeperClientEvent =
   | { readonly type: "zk-connecting"; readonly member: ProcessId; readonly session: SessionId | null }
   | {
@@ -135,7 +135,7 @@ export type ZooKeeperClientEvent =
       readonly why: ZooKeeperReason;
     }
   | { readonly type: "zk-expired"; readonly session: SessionId }
-  /** By the library's own clock: it had no connection for that long. */
+  /** The library abandoned the session after `timeout` without a connection, by its own clock. */
   | { readonly type: "zk-given-up"; readonly session: SessionId; readonly timeout: Micros }
   | { readonly type: "zk-request"; readonly xid: number; readonly label: string }
   | { readonly type: "zk-reply"; readonly xid: number; readonly err: ZkResponse["err"]; readonly zxid: Zxid | null }

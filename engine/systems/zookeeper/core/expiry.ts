@@ -47,7 +47,7 @@ export class ExpiryQueue {
     this.#ends.clear();
   }
 
-  /** The next end of a bucket with sessions in it; infinite when there is none. */
+  /** The expiry time of the earliest non-empty bucket; Infinity if there is none. */
   get nextAt(): Micros {
     let next = Number.POSITIVE_INFINITY;
     for (const end of this.#ends.values()) next = Math.min(next, end);

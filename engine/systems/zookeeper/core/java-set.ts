@@ -1,9 +1,9 @@
 /**
- * A set of strings that is walked in the order of Java's HashSet.
+ * A set of strings that iterates in the order of Java's HashSet.
  *
- * A session's end deletes its ephemeral nodes in that order, and watchers see it. It follows from the strings alone:
- * buckets by hash, in a bucket the order of insertion. (Java turns a bucket of more than eight into a tree; that order
- * is not followed.)
+ * When a session ends, its ephemeral nodes are deleted in that order, which watchers can observe. Buckets are ordered
+ * by hash, and entries within a bucket by insertion. (Java turns a bucket of more than eight entries into a tree; that
+ * order is not reproduced.)
  */
 
 const FIRST_CAPACITY = 16;
@@ -39,7 +39,7 @@ export class JavaSet {
     this.#items.delete(item);
   }
 
-  /** As a copy of the set is walked: it has a table of its own size. */
+  /** The iteration order of a copy of the set, whose hash table is sized for its contents. */
   inOrderOfCopy(): string[] {
     const original = byBucket([...this.#items], this.#capacity);
     return byBucket(original, powerOfTwoFrom(Math.floor(original.length / 0.75 + 1)));
@@ -57,7 +57,7 @@ function byBucket(items: readonly string[], capacity: number): string[] {
     .map(({ item }) => item);
 }
 
-/** With its high half mixed into the low one, as HashMap does. */
+/** Mixes the hash's high half into its low half, as HashMap does. */
 function spreadHash(text: string): number {
   const hash = hashCode(text);
   return hash ^ (hash >>> 16);

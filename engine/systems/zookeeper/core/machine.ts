@@ -15,13 +15,13 @@ import { Tree, type TreeCheckpoint, type TreeOptions, type TreeState, type Znode
 
 export interface ZkSession {
   readonly password: string;
-  /** As negotiated by its newest connection. */
+  /** The timeout negotiated by the session's latest connection. */
   readonly timeout: Micros;
-  /** The member that its client is connected to, as far as the log tells: writes from elsewhere are refused. */
+  /** The member that the client is connected to, according to the log. Writes through other members are rejected. */
   readonly member: ProcessId;
 }
 
-/** What a command did. */
+/** The result of applying a command. */
 export type ZkApplyResult =
   /** Out of sequence: a duplicate, or an earlier command is missing. */
   | { readonly type: "passed-over" }
@@ -40,7 +40,7 @@ export type ZkApplyResult =
       readonly answer: ZkResponse;
       readonly changes: readonly ZnodeChange[];
     }
-  /** `zxid` null: it had ended before. */
+  /** `zxid` is null if the session had already ended. */
   | {
       readonly type: "ended";
       readonly session: SessionId;
@@ -76,7 +76,7 @@ export class ZooKeeperMachine {
     this.tree = new Tree(options, rules);
   }
 
-  /** The last that was given. */
+  /** The last zxid assigned. */
   get zxid(): Zxid {
     return this.#zxid;
   }

@@ -12,12 +12,12 @@ export interface Znode {
   readonly ctime: number;
   mtime: number;
   version: number;
-  /** How many children were ever created: the next sequence number. (The Stat's cversion is made of it.) */
+  /** The number of children ever created, which is the next sequence number. The Stat's cversion derives from it. */
   counter: number;
   readonly owner: SessionId | null;
   acl: readonly Acl[];
   aversion: number;
-  /** Milliseconds. 0 for a container; null for a node that the server never cleans up. */
+  /** The TTL, in milliseconds. 0 for a container; null for a node that the server never cleans up. */
   readonly ttl: number | null;
   /** Copy-on-write epoch. A node from an older epoch is shared with a checkpoint. */
   readonly epoch: number;
@@ -26,7 +26,7 @@ export interface Znode {
   inOrder: readonly string[] | null;
 }
 
-/** Without what most have alike, and without the children, which follow from the paths. */
+/** A serialized znode. It omits default values, and the children, which follow from the paths. */
 export type SavedNode = Omit<Znode, "children" | "inOrder" | "acl" | "aversion" | "ttl" | "epoch"> &
   Partial<Pick<Znode, "acl" | "aversion" | "ttl">>;
 
@@ -72,7 +72,7 @@ export function addChild(parent: Znode, path: string): void {
   parent.inOrder &&= parent.inOrder.toSpliced(placeIn(parent.inOrder, name), 0, name);
 }
 
-/** How many of a list in order stand before the name. */
+/** The number of names in a sorted list that precede `name`. */
 function placeIn(names: readonly string[], name: string): number {
   let [low, high] = [0, names.length];
   while (low < high) {
@@ -90,12 +90,12 @@ export function removeChild(parent: Znode, path: string): void {
   if (parent.inOrder?.[at] === name) parent.inOrder = parent.inOrder.toSpliced(at, 1);
 }
 
-/** The cversion counts creates and deletes: each child that was ever created twice, but for those that are still there. */
+/** `cversion` counts child creations and deletions: twice the children ever created, minus those that remain. */
 export function statOf(node: Znode): Stat {
   const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, aversion, children } = node;
   const cversion = (Math.imul(counter, 2) - children.size) | 0;
   const dataLength = utf8Length(data);
-  // Flat, and not of spreads: every read of every client that waits makes one.
+  // Avoids spreads, because every read by every waiting client builds a Stat.
   return {
     czxid,
     mzxid,

@@ -7,7 +7,7 @@ import { type ZkCommand, encodeCommand } from "./command.ts";
 interface Sent {
   readonly number: number;
   readonly bytes: Uint8Array;
-  /** Who waits for it. */
+  /** The connection that waits for the result. */
   readonly connection: ConnectionId | null;
 }
 
@@ -24,7 +24,7 @@ export class Outbox {
   #era = 0;
   #number = 0;
   #sent: Sent[] = [];
-  /** Awake time at which the first of `sent` was proposed last. */
+  /** The awake time of the last progress: the first proposal, a re-proposal, or an applied command. */
   #movedAt: Micros = 0;
 
   boot(incarnation: number): void {
@@ -43,7 +43,7 @@ export class Outbox {
     return `${member}/${this.#incarnation}/${this.#era}/${this.#number + 1}`;
   }
 
-  /** @returns what is to be proposed */
+  /** @returns the encoded command to propose */
   add(command: Pick<ZkCommand, "member" | "time" | "body">, connection: ConnectionId | null, now: Micros): Uint8Array {
     this.#number += 1;
     const bytes = encodeCommand({ incarnation: this.#incarnation, era: this.#era, number: this.#number, ...command });

@@ -7,14 +7,14 @@ import type { MultiOp, ZkCall } from "./api.ts";
 export const PACKET_MAX = 0xfffff;
 
 const INT = 4;
-/** The request's number and its kind. */
+/** The request header: its xid and opcode. */
 const HEAD = 2 * INT;
-/** Before each part of a transaction, and after the last. */
+/** The header before each operation of a multi, and after the last one. */
 const PART_HEAD = 2 * INT + 1;
 
 const textLength = (value: string): number => INT + utf8Length(value);
 
-/** Of writes; whatever else a client asks is short. */
+/** A request's size in bytes. Only writes are measured, because other requests are short. */
 export function requestLength(call: ZkCall): number {
   switch (call.call) {
     case "multi":
@@ -31,7 +31,7 @@ export function requestLength(call: ZkCall): number {
 }
 
 function opLength(op: MultiOp): number {
-  // Behind the path and the data stands a number: the mode, or the version.
+  // An integer follows the path and data: the create mode, or the version.
   const length = textLength(op.path) + INT;
   if (!("data" in op)) return length;
   const acl = "mode" in op ? (op.acl ?? OPEN_ACL) : null;

@@ -1,14 +1,14 @@
-/** Paths of znodes: which are allowed, and what a path's parts are (ZooKeeper's PathUtils). */
+/** Validation and parsing of znode paths (ZooKeeper's PathUtils). */
 
 /** ZooKeeper's own nodes, which cannot be deleted. */
 export const SYSTEM_PATHS: ReadonlySet<string> = new Set(["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]);
 
-/** The node that anyone may read and nobody may write. */
+/** This node is readable by everyone and writable by no one. */
 export const CONFIG_PATH = "/zookeeper/config";
 
 /**
- * Whether a node may have this path: absolute, no trailing slash, no empty, `.` or `..` part, and none of the
- * characters that Java's client or a terminal cannot show.
+ * Whether a path is valid: absolute, with no trailing slash, no empty, `.` or `..` segment, and no character that the
+ * Java client or a terminal cannot display.
  */
 export function isValidPath(path: string): boolean {
   if (path === "/") return true;
@@ -26,7 +26,7 @@ function hasBadUnit(path: string): boolean {
   return false;
 }
 
-/** The path as far as its last slash; empty for the children of the root, null where there is no parent to name. */
+/** The path up to its last slash: empty for a child of the root, and null if the path is malformed. */
 export function parentOf(path: string): string | null {
   const slash = path.lastIndexOf("/");
   return slash === -1 || path.includes("\0") ? null : path.slice(0, slash);
@@ -36,12 +36,12 @@ export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
-/** The root answers to the empty path too. */
+/** An empty path means the root. */
 export function nodeKey(path: string): string {
   return path === "" ? "/" : path;
 }
 
-/** The path and all above it, down to up: `/a/b`, `/a`, `/`. */
+/** The path and its ancestors, deepest first: `/a/b`, `/a`, `/`. */
 export function pathAndParents(path: string): readonly string[] {
   const paths = [path];
   if (!path.startsWith("/")) return paths;
@@ -52,7 +52,7 @@ export function pathAndParents(path: string): readonly string[] {
   return paths;
 }
 
-/** The number that a sequential create adds, as Java's `%010d` prints it. */
+/** The suffix of a sequential node, formatted like Java's `%010d`. */
 export function sequenceSuffix(counter: number): string {
   return counter < 0 ? `-${String(-counter).padStart(9, "0")}` : String(counter).padStart(10, "0");
 }

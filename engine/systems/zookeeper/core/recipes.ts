@@ -7,29 +7,29 @@
  */
 import { nameOf, parentOf } from "./path.ts";
 
-/** Where the labs keep their locks. */
+/** The parent znode of the labs' locks. */
 export const ZK_ROOT = "/locks";
 
 export interface LockNode {
-  /** Without its parent's path. */
+  /** The node's name, without the parent path. */
   readonly name: string;
-  /** What was asked for, before the number. */
+  /** The name that the client requested, before the sequence number. */
   readonly prefix: string;
   readonly number: number;
 }
 
-/** What to create, for the server to add a number to. */
+/** The path to create. The server appends the sequence number. */
 export function lockPath(root: string, lock: string, guid: string | null = null): string {
   return `${root}/${guid === null ? "" : `${guid}-`}${lock}_lock_`;
 }
 
-/** A sequential node's name taken apart; null when it has no number. After 2147483647 the number is below 0. */
+/** Parses a sequential node's name; null if it has no number. The number turns negative after 2147483647. */
 export function parseLockNode(pathOrName: string): LockNode | null {
   const name = nameOf(pathOrName);
   let from = name.length;
   while (from > 0 && isDigit(name.charCodeAt(from - 1))) from -= 1;
   const digits = name.length - from;
-  // Below zero it is written with nine or ten digits behind its minus, else with ten.
+  // A negative number has nine or ten digits after the minus sign; any other has ten.
   if ((digits === 9 || digits === 10) && name.charAt(from - 1) === "-") from -= 1;
   else if (digits >= 10) from = name.length - 10;
   else return null;
@@ -60,7 +60,7 @@ interface Queue {
 /** Cached by the immutable children list, which all waiters on one server share. */
 const queues = new WeakMap<readonly string[], Queue>();
 
-/** The nodes of one lock among a root's children, oldest first. A guid before the lock's name does not matter. */
+/** One lock's nodes among a root's children, oldest first. GUID prefixes are ignored. */
 export function lockQueue(
   children: readonly string[],
   lock: string,
@@ -101,7 +101,7 @@ export function placeOf(ownPath: string, queue: readonly LockNode[]): LockQueueP
   return { type: "waiter", predecessor: `${parentOf(ownPath) ?? ""}/${before.name}`, ahead: at };
 }
 
-/** Which watch a waiter sets: on the one before it, or on the root, which wakes all at each change (the herd). */
+/** The watch that a waiter sets: on its predecessor, or on the root, which wakes every waiter (the herd effect). */
 export function watchFor(
   place: LockQueuePosition & { readonly type: "waiter" },
   root: string,
@@ -112,7 +112,7 @@ export function watchFor(
     : ({ call: "getChildren", path: root, watch: true } as const);
 }
 
-/** The node of a create whose answer was lost: by its guid, among the root's children. */
+/** Finds a node by its GUID among the root's children, after the create's response was lost. */
 export function findByGuid(children: readonly string[], guid: string): string | null {
   return children.find((name) => name.startsWith(`${guid}-`)) ?? null;
 }

@@ -7,7 +7,7 @@ import type { Tree } from "./tree.ts";
 
 type Emit = (event: ZooKeeperServerEvent) => void;
 
-/** @param member whose client asked for it */
+/** @param member the member whose client sent the command */
 export function emitApplied(emit: Emit, tree: Tree, member: ProcessId, applied: ZkApplyResult): void {
   switch (applied.type) {
     case "opened": {
@@ -46,7 +46,7 @@ function tellChanges(
   if (zxid === null) return;
   for (const { type, path } of changes) {
     const found = type === "NodeDeleted" ? null : tree.dataOf(path);
-    // One that a multi made and deleted is gone by now.
+    // A node that one multi both created and deleted no longer exists.
     const { data, stat } = found ?? { data: "", stat: null };
     if (type === "NodeCreated") emit({ type: "znode-created", path, zxid, data, owner: stat?.ephemeralOwner ?? null });
     else if (type === "NodeDataChanged") emit({ type: "znode-changed", path, zxid, data });

@@ -41,15 +41,15 @@ import type { TreeOptions, ZnodeChange } from "./tree.ts";
 import { type WatchNotification, type WatchSet, ZkWatchManager } from "./watches.ts";
 
 export interface ZooKeeperConfig {
-  /** One of `RELEASES`, or that of a real server to compare with. Left out: the newest. */
+  /** One of `RELEASES`, or the release of a real server under comparison. Default: the newest. */
   readonly release?: string;
-  /** ZooKeeper's tickTime; sessions run out at its multiples. */
+  /** ZooKeeper's tickTime. Sessions expire at multiples of it. */
   readonly tick: Micros;
-  /** A session's timeout is at least this many ticks (2) … */
+  /** The minimum session timeout, in ticks. Default: 2. */
   readonly minTimeoutTicks: number;
-  /** … and at most this many (20). */
+  /** The maximum session timeout, in ticks. Default: 20. */
   readonly maxTimeoutTicks: number;
-  /** A command that has not come back after this time is proposed again: it may have been lost on the way. */
+  /** A command that has not been applied after this time is proposed again, because it may have been lost. */
   readonly proposeAgain: Micros;
   readonly tree: TreeOptions;
 }
@@ -71,26 +71,26 @@ export type ZkPeerMessage =
     }
   | { readonly type: "touched-ack"; readonly report: number };
 
-/** What a member needs of the replica that it runs on. Calls take effect in the order in which they are made. */
+/** The services that the server needs from its replica. Calls take effect in order. */
 export interface ZooKeeperHost {
   /** Proposes a command. It may be lost silently, or applied twice. */
   propose(command: Uint8Array): void;
   transmit(connection: ConnectionId, packet: ToClient): void;
   close(connection: ConnectionId): void;
-  /** A datagram to another member: it may be lost, doubled or overtaken. */
+  /** Sends a datagram to another member. It may be lost, duplicated or reordered. */
   sendToPeer(member: ProcessId, message: ZkPeerMessage): void;
   /** Null when tracing is off. */
   readonly emit: ((event: ZooKeeperServerEvent) => void) | null;
 }
 
-/** What waits, in order, for its answer. Reads wait only for the writes before them. */
+/** A request queued for an in-order reply. Reads wait only for earlier writes. */
 type Waiting =
   | { readonly type: "ping" }
   | { readonly type: "request"; readonly xid: number; readonly call: ZkCall; readonly inLog: boolean };
 
 interface Client {
   readonly id: ProcessId;
-  /** `greeting`: its first packet has not come; `joining`: its session is on its way through the log. */
+  /** `greeting`: awaiting the connect packet. `joining`: the session command is going through the log. */
   readonly state: "greeting" | "joining" | "ready";
   readonly session: SessionId | null;
   readonly timeout: Micros;
@@ -117,11 +117,11 @@ export class ZooKeeperServer {
   readonly #machine: ZooKeeperMachine;
   readonly #watches: ZkWatchManager;
   readonly #clients = new Map<ConnectionId, Client>();
-  /** Its own commands that are on their way. */
+  /** This member's proposals that have not been applied yet. */
   readonly #outbox = new Outbox();
   /** Used only while this member leads. */
   readonly #expiry: ExpiryQueue;
-  /** Used only while another one leads. */
+  /** Used only while this member is a follower. */
   readonly #touches: TouchReport;
   #leader: ProcessId | null = null;
   /** When the leader last checked for expired containers and TTL nodes, on its monotonic clock. */
@@ -207,7 +207,7 @@ export class ZooKeeperServer {
     }
   }
 
-  /** A command of the log, of whichever member. */
+  /** Applies a committed command, whichever member proposed it. */
   apply(logged: LogCommand, stamp: Stamp): void {
     this.#stamp = stamp;
     const command = logged.as(decodeCommand);
@@ -235,7 +235,7 @@ export class ZooKeeperServer {
     for (const bytes of this.#outbox.again(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
   }
 
-  /** The awake times at which `tick` has something to do. */
+  /** The awake times at which `tick` must run. */
   timers({ mono, awake }: Stamp): Micros[] {
     const due = [this.#expiry.nextAt, this.#leader === this.#id ? this.#cleanAt() : this.#touches.nextAt];
     return running([
@@ -252,7 +252,7 @@ export class ZooKeeperServer {
     for (const path of this.#machine.tree.over(Math.floor(wall / MS))) this.#propose(null, { type: "clean", path });
   }
 
-  /** On the monotonic clock; infinite while there is nothing of the kind. */
+  /** The monotonic time of the next cleanup; Infinity while there are no containers or TTL nodes. */
   #cleanAt(): Micros {
     return this.#machine.tree.hasTransient ? this.#cleanedAt + CLEAN_EVERY : Number.POSITIVE_INFINITY;
   }
@@ -295,7 +295,7 @@ export class ZooKeeperServer {
     };
   }
 
-  /** After the machine was restored, on a new object. */
+  /** Restores a checkpoint into a new instance. The state machine must be restored first. */
   resume(saved: ServerCheckpoint): void {
     for (const [connection, client] of saved.clients) this.#clients.set(connection, client);
     this.#watches.load(saved.watches);
@@ -374,7 +374,7 @@ export class ZooKeeperServer {
     this.#answerReads(connection);
   }
 
-  /** As far as the next that waits for the log. */
+  /** Answers queued requests up to the first that waits for the log. */
   #answerReads(connection: ConnectionId): void {
     for (;;) {
       const client = this.#clients.get(connection);
@@ -398,7 +398,7 @@ export class ZooKeeperServer {
       case "getData":
       case "getChildren": {
         const answer = tree[call.call](call.path, client.ids);
-        // Of a node that is not there only `exists` leaves a watch: for its creation.
+        // On a missing node only `exists` sets a watch, which fires when the node is created.
         const leaves = answer.err === "OK" || (call.call === "exists" && answer.err === "NoNode");
         if (call.watch && leaves)
           this.#watch(connection, client, call.path, call.call === "getChildren" ? "children" : "data");
@@ -498,7 +498,7 @@ export class ZooKeeperServer {
     this.#answerReads(connection);
   }
 
-  /** Those of a session that has ended. The one that asked for it has its reply by now. */
+  /** Closes the connections of an ended session. The connection that requested the close already has its reply. */
   #closeConnectionsOf(applied: ZkApplyResult, origin: ConnectionId | null): void {
     if (applied.type !== "ended") return;
     const { session, why } = applied;
@@ -573,13 +573,13 @@ function isInLog(waiting: Waiting): boolean {
   return waiting.type === "request" && waiting.inLog;
 }
 
-/** ZooKeeper's ContainerManager: how often it looks. */
+/** The check interval of ZooKeeper's ContainerManager. */
 const CLEAN_EVERY: Micros = 60_000 * MS;
 
-/** Of `user:hash` the user. */
+/** Extracts the user from `user:hash`. */
 const userOf = (id: string): string => id.split(":")[0] ?? id;
 
-/** The command that a call needs in the log; null for what the member answers by itself. */
+/** The log command for a call; null if the member answers the call locally. */
 function bodyOf(call: ZkCall, session: SessionId, ids: readonly Id[]): Body | null {
   if (isWrite(call)) return { type: "write", session, call, ...(ids.length === 0 ? {} : { ids }) };
   if (call.call === "sync") return { type: "sync", session, path: call.path };

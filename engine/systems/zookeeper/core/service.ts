@@ -17,14 +17,14 @@ interface ServiceCheckpoint {
 }
 
 export class ZooKeeperService implements Service {
-  /** SyncRequestProcessor. */
+  /** Log writes do not block request handling, as with ZooKeeper's SyncRequestProcessor thread. */
   readonly logsAside = true;
   readonly #server: ZooKeeperServer;
   #host: ServiceHost | null = null;
-  /** It goes on from a checkpoint, and has been booted before. */
+  /** True after resuming from a checkpoint, in which case the server has already booted. */
   #resumed = false;
 
-  /** @param id the member's own */
+  /** @param id this member's ID */
   constructor(id: ProcessId, config: ZooKeeperConfig) {
     const running = (): ServiceHost => present(this.#host, "a service is started before it is asked");
     this.#server = new ZooKeeperServer(id, config, {
@@ -70,7 +70,7 @@ export class ZooKeeperService implements Service {
 
   readable(): void {}
 
-  /** It is proposed again in time, unless there is another leader by then. */
+  /** A refused proposal is retried after a timeout, unless the leader has changed by then. */
   refused(): void {}
 
   roleChanged({ leader }: PeerStatus, stamp: Stamp): void {

@@ -136,7 +136,7 @@ export class ZkEnsembleFixture {
     return (this.#host.get(name as ProcessId) as Program).heard;
   }
 
-  /** Events of this type with their instant and process. */
+  /** The events of this type, each with its time and process. */
   of(type: string): readonly { readonly at: Micros; readonly process: string; readonly event: object }[] {
     return this.events
       .filter((event) => (event.event as { readonly type: string }).type === type)
@@ -148,7 +148,7 @@ export class ZkEnsembleFixture {
     return restarted?.process as ProcessId;
   }
 
-  /** Throws the world away and goes on from what was kept of it. */
+  /** Discards the simulation and resumes it from a checkpoint. */
   goOnFromCheckpoint(): void {
     const state = this.#world.state();
     const kept = this.#world.living().map((spec) => ({

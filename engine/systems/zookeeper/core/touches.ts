@@ -1,5 +1,5 @@
 /**
- * A follower's reports to the leader of the sessions it has heard from.
+ * A follower's reports to the leader of touched sessions. Any packet from a client "touches" (renews) its session.
  *
  * ZooKeeper's followers send these in reply to the leader's pings, every half tick, over TCP. Here they are datagrams,
  * so unacknowledged reports are resent, or a lost message could expire a live session. Unlike ZooKeeper's, a report
@@ -8,14 +8,14 @@
 import type { Micros } from "../../../base/units.ts";
 import type { SessionId } from "./api.ts";
 
-/** A session, its timeout, and how long ago it was heard of when the report left. */
+/** A session, its timeout, and the time since it was last touched, as of sending the report. */
 export type Touch = readonly [session: SessionId, timeout: Micros, age: Micros];
 
 interface Touched {
   readonly timeout: Micros;
-  /** Monotonic time of this member. */
+  /** When the session was last touched, on this member's monotonic clock. */
   readonly heardAt: Micros;
-  /** The last report that has it; null: none yet. */
+  /** The last report that included this touch; null if none has. */
   readonly report: number | null;
 }
 

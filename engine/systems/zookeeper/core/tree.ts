@@ -38,13 +38,15 @@ import { NEWEST, rulesOf, type ZkRules } from "./releases.ts";
 
 export interface TreeOptions {
   /**
-   * What a parent's counter does after 2147483647. `wraps`: to -2147483648, as the documentation says and as ZooKeeper
-   * up to 3.5 does. `sticks`: the tree takes no smaller counter than it has (since 3.6; seen on 3.8.0), so a further
-   * sequential create of the same name is answered NodeExists, for ever; only within one multi it goes on into the
-   * negative.
+   * How a parent's sequence counter behaves after 2147483647.
+   *
+   * `wraps`: it continues at -2147483648, as documented and as in ZooKeeper up to 3.5.
+   *
+   * `sticks`: the tree never lowers a counter (since 3.6; observed on 3.8.0), so every further sequential create of the
+   * same name fails with NodeExists. The counter turns negative only within a single multi.
    */
   readonly overflow: "wraps" | "sticks";
-  /** Where the counter of a path begins when it is created, for labs that look at its end; 0 elsewhere. */
+  /** Initial sequence counters by path, for labs that demonstrate overflow. Other paths start at 0. */
   readonly counters: Readonly<Record<string, number>>;
 }
 
@@ -53,7 +55,7 @@ export interface Stamped {
   readonly session: SessionId;
   readonly zxid: Zxid;
   readonly time: number;
-  /** Beside its address. */
+  /** The client's authenticated IDs, apart from its address. */
   readonly ids: readonly Id[];
 }
 
@@ -67,18 +69,18 @@ export interface ZnodeChange {
 
 export interface ZkWriteResult {
   readonly answer: ZkResponse;
-  /** In the order in which they were made. */
+  /** The changes, in order. */
   readonly changes: readonly ZnodeChange[];
 }
 
-/** Shares the nodes with the tree, which copies those that it changes. */
+/** Shares its nodes with the tree, which copies a node before changing it. */
 export interface TreeCheckpoint {
   readonly epoch: number;
   readonly nodes: ReadonlyMap<string, Znode>;
   readonly ephemerals: readonly (readonly [SessionId, JavaSetState])[];
 }
 
-/** As a snapshot of the log has it. */
+/** The tree's serialized form in a Raft snapshot. */
 export interface TreeState {
   readonly nodes: readonly (readonly [string, SavedNode])[];
   readonly ephemerals: readonly (readonly [SessionId, JavaSetState])[];
@@ -88,7 +90,7 @@ export interface TreeState {
 interface Attempt extends Stamped {
   readonly undo: (() => void)[];
   readonly changes: ZnodeChange[];
-  /** Counters within a multi, which run ahead of the tree's where that sticks; null outside. */
+  /** Sequence counters within a multi, which can run ahead of a stuck counter in the tree. Null outside a multi. */
   readonly counters: Map<string, number> | null;
 }
 
@@ -99,10 +101,10 @@ export class Tree {
   readonly #rules: ZkRules;
   #nodes = new Map<string, Znode>();
   #epoch = 0;
-  /** The last that was given, as long as nothing has changed since. */
+  /** The last checkpoint, cached until the tree changes. */
   #checkpoint: TreeCheckpoint | null = null;
   readonly #ephemerals = new Map<SessionId, JavaSet>();
-  /** Containers and nodes with a ttl. */
+  /** The paths of containers and TTL nodes. */
   readonly #transient = new Set<string>();
 
   constructor(options: TreeOptions, rules = rulesOf(NEWEST)) {
@@ -126,7 +128,7 @@ export class Tree {
     return this.#nodes.size;
   }
 
-  /** Carries a write out, or does nothing and says why. */
+  /** Applies a write atomically, or changes nothing and returns an error. */
   write(call: WriteCall, stamped: Stamped): ZkWriteResult {
     this.#checkpoint = null;
     const { ids, session, zxid, time } = stamped;
@@ -187,9 +189,9 @@ export class Tree {
     return node === undefined ? null : { data: node.data, stat: statOf(node) };
   }
 
-  // ── containers and nodes with a ttl ──
+  // ── containers and TTL nodes ──
 
-  /** Whether there may be something to clean away in time. */
+  /** Whether any container or TTL node exists. */
   get hasTransient(): boolean {
     return this.#transient.size > 0;
   }
@@ -206,7 +208,7 @@ export class Tree {
     });
   }
 
-  /** Deletes one of them, if it has no children by now. */
+  /** Deletes a container or TTL node, provided that it still has no children. */
   clean(path: string, zxid: Zxid): readonly ZnodeChange[] {
     const node = this.#nodes.get(path);
     if (node === undefined || node.ttl === null || node.children.size > 0) return [];
@@ -290,7 +292,7 @@ export class Tree {
     }
   }
 
-  /** The order of the checks decides which error is answered; it is the server's. */
+  /** The checks run in the real server's order, which decides the error returned. */
   #create(op: MultiOp & { readonly call: "create" | "create2" }, attempt: Attempt): Outcome {
     const parentPath = parentOf(op.path);
     const ttl = ttlOf(op);
@@ -420,7 +422,7 @@ export class Tree {
     return parent;
   }
 
-  /** A node that may be changed in place. */
+  /** Returns a node that is safe to mutate, copying it first if a checkpoint shares it. */
   #own(path: string): Znode {
     const node = present(this.#nodes.get(path), "the node that changes");
     if (node.epoch === this.#epoch) return node;
@@ -434,7 +436,7 @@ export class Tree {
     return { type, path, acl: node.acl, parentAcl: this.#parent(path).acl };
   }
 
-  /** Who may read a node; null: there is none. */
+  /** A node's ACL; null if the node does not exist. */
   aclOf(path: string): readonly Acl[] | null {
     return this.#nodes.get(nodeKey(path))?.acl ?? null;
   }
@@ -491,7 +493,7 @@ export class Tree {
 
 const TTL_MAX = 2 ** 40 - 1;
 
-/** Null: none, for modes without; 0: a container. */
+/** A new node's TTL: null for modes without one, 0 for a container, and "bad" if it is invalid. */
 function ttlOf({ mode, ttl = -1 }: { readonly mode: CreateMode; readonly ttl?: number }): number | null | "bad" {
   if (mode === "CONTAINER") return 0;
   if (!mode.endsWith("_TTL")) return null;

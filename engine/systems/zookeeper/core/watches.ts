@@ -1,9 +1,8 @@
 /**
- * The watches that one member keeps for its own clients (ZooKeeper's WatchManager, twice: data and children).
+ * A member's watches for its own clients (ZooKeeper's two WatchManagers, for data and for children).
  *
- * They are not replicated: they live as long as the connection, on the member that the client is connected to. A
- * standard watch fires once. Whether it stands beside a persistent one on the same path, or takes its place, depends on
- * the release.
+ * Watches are not replicated, and last only as long as the connection. A standard watch fires once; a persistent one
+ * stays until it is removed. Whether both can coexist on one path depends on the release.
  */
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { WatcherMode, WatcherType, WatchEvent, WatchEventType, WatchList, Zxid } from "./api.ts";
@@ -43,13 +42,13 @@ export class ZkWatchManager {
     this.#add(this.#children, path, connection, mode);
   }
 
-  /** Sees the changes of the path itself and of its children, or of all below it, until it is removed. */
+  /** Adds a watch that stays until removed: on the node and its children, or on its whole subtree if `recursive`. */
   addWatch(path: string, connection: ConnectionId, mode: "persistent" | "recursive"): void {
     if (mode === "persistent" || !this.#rules.watchModesCoexist) this.watchChildren(path, connection, mode);
     this.watchData(path, connection, mode);
   }
 
-  /** Whether there was one. */
+  /** Removes a watch, and returns whether it existed. */
   remove(path: string, connection: ConnectionId, type: WatcherType): boolean {
     const named = type === "data" || type === "children" ? "standard" : type;
     const mode = this.#rules.watchesRemovedByMode ? named : "any";
@@ -58,7 +57,7 @@ export class ZkWatchManager {
     return child || data;
   }
 
-  /** The connection is gone; returns what it watched. */
+  /** Removes and returns the watches of a closed connection. */
   forget(connection: ConnectionId): readonly WatchSet[] {
     const lost = this.all().filter((watch) => watch.connection === connection);
     for (const { path } of lost) this.remove(path, connection, "any");

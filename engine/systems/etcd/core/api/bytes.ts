@@ -7,7 +7,7 @@
  */
 import { utf8Decode, utf8Encode } from "../../../../base/bytes.ts";
 
-/** One character a byte. */
+/** A string with one character per byte. */
 export type Bytes = string;
 
 const CHUNK = 8_192;
@@ -66,8 +66,8 @@ function isAscii(text: string): boolean {
 }
 
 /**
- * The end of the range of all keys that begin with `prefix`: the prefix with its last byte that is not 0xff raised by
- * one. `\0` (from the key on) when there is none (etcd clientv3, GetPrefixRangeEnd).
+ * The range end for all keys that begin with `prefix`: the prefix, with its last byte below 0xff incremented. Returns
+ * `\0` (no upper bound) if there is no such byte (etcd clientv3, GetPrefixRangeEnd).
  */
 export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i -= 1) {
@@ -77,5 +77,5 @@ export function prefixEnd(prefix: Bytes): Bytes {
   return FROM_KEY;
 }
 
-/** As a `rangeEnd`: all keys from `key` on. */
+/** The `rangeEnd` that selects all keys from `key` on. */
 export const FROM_KEY: Bytes = "\0";

@@ -60,7 +60,7 @@ function checkOp(op: RequestOp, budget: number, rules: EtcdRules): EtcdError | n
   return etcdError("KeyNotFound");
 }
 
-/** The keys that a branch puts, and the spans that it deletes. */
+/** The keys that a transaction branch puts, and the ranges that it deletes. */
 interface Touched {
   readonly puts: Set<Bytes>;
   readonly deletes: { readonly from: Bytes; readonly to: Bytes | null }[];
@@ -107,7 +107,7 @@ function isIn({ from, to }: Touched["deletes"][number], key: Bytes): boolean {
   return to === null ? key === from : key >= from && key < to;
 }
 
-/** Whether it may be answered like a read: it has ranges only, on both sides. */
+/** Whether both branches contain only ranges, so that the transaction can be served as a read. */
 export function isReadOnlyTxn({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every(({ requestRange }) => requestRange !== null);
 }

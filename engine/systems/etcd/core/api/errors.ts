@@ -3,7 +3,7 @@
  * whether to retry.
  */
 
-/** gRPC's codes, those that etcd uses. */
+/** The gRPC status codes that etcd uses. */
 export const CODES = {
   Canceled: 1,
   Unknown: 2,
@@ -81,7 +81,7 @@ const ERRORS = {
   Unhealthy: ["Unavailable", "unhealthy cluster"],
   Corrupt: ["DataLoss", "corrupt cluster"],
   NotSupportedForLearner: ["Unavailable", "rpc not supported for learner"],
-  /** The same with the code that later releases give it. */
+  /** The same error, with the code that later releases use. */
   RefusedByLearner: ["FailedPrecondition", "rpc not supported for learner"],
   BadLeaderTransferee: ["FailedPrecondition", "bad leader transferee"],
 } as const satisfies Readonly<Record<string, readonly [CodeName, string]>>;
@@ -93,13 +93,13 @@ export function etcdError(name: EtcdErrorName): EtcdError {
   return { code: CODES[code], message: `etcdserver: ${text}` };
 }
 
-/** gRPC's name of an error's code, as it stands in texts. */
+/** The gRPC name of an error's code, as printed in messages. */
 export function codeName({ code }: EtcdError): CodeName {
   for (const [name, known] of Object.entries(CODES)) if (known === code) return name as CodeName;
   return "Unknown";
 }
 
-/** Which of etcd's errors it is; null when it is none of them. */
+/** The name of a known etcd error; null for any other error. */
 export function errorName({ code, message }: EtcdError): EtcdErrorName | null {
   for (const [name, [codeName, text]] of Object.entries(ERRORS))
     if (CODES[codeName] === code && message === `etcdserver: ${text}`) return name as EtcdErrorName;

@@ -14,7 +14,7 @@ export const WINDOW_UPDATE_BYTES = Math.floor(WINDOW_BYTES / 4);
 
 const HEAD_BYTES = 40;
 
-/** About as many bytes as its protobuf has. */
+/** Estimates a watch response's protobuf size, in bytes. */
 export function watchBytes({ events }: Pick<WatchResponse, "events">): number {
   return events.reduce((sum, event) => sum + eventBytes(event), HEAD_BYTES);
 }

@@ -15,12 +15,12 @@ export type MemberId = Brand<string, "MemberId">;
 export const NO_LEASE = "0" as LeaseId;
 export const NO_MEMBER = "0" as MemberId;
 
-/** Lower case, without padding, negative ones with a minus sign: as Go's `%x` writes an int64, and so as lock keys have it. */
+/** Formats a lease ID like Go's `%x`, as in lock keys: lower case, unpadded, with a minus sign if negative. */
 export function leaseHex(id: LeaseId): string {
   return BigInt(id).toString(16);
 }
 
-/** As etcdctl reads a lease: hexadecimal. Null when it is none, or does not fit. */
+/** Parses a hexadecimal lease ID as etcdctl does. Returns null if it is malformed or out of range. */
 export function leaseFromHex(text: string): LeaseId | null {
   const parts = /^([+-]?)(?:0[xX])?([0-9a-fA-F]+)$/.exec(text);
   if (parts === null) return null;
@@ -32,7 +32,7 @@ export function memberHex(id: MemberId): string {
   return BigInt(id).toString(16);
 }
 
-/** Two halves of 32 bits, high first, as an unsigned decimal. */
+/** Combines two 32-bit halves into an unsigned decimal string. */
 export function id64(high: number, low: number): string {
   assert(high >>> 0 === high && low >>> 0 === low, "halves have 32 bits");
   return ((BigInt(high) << 32n) | BigInt(low)).toString();

@@ -270,7 +270,7 @@ export type LeaderKey = Of<typeof LeaderKey>;
 export const CampaignRequest = message("CampaignRequest", { name: bytes(1), lease: leaseId(2), value: bytes(3) });
 export const CampaignResponse = message("CampaignResponse", { header: header(), leader: sub(2, () => LeaderKey) });
 export const LeaderRequest = message("LeaderRequest", { name: bytes(1) });
-/** Also what Observe streams. */
+/** Observe streams this message too. */
 export const LeaderResponse = message("LeaderResponse", { header: header(), kv: sub(2, () => KeyValue) });
 export type LeaderResponse = Of<typeof LeaderResponse>;
 export const ResignRequest = message("ResignRequest", { leader: sub(1, () => LeaderKey) });
@@ -434,7 +434,7 @@ export const AuthRoleRevokePermissionRequest = message("AuthRoleRevokePermission
   key: bytes(2),
   rangeEnd: bytes(3),
 });
-/** What the other calls of the auth service answer: a header, and nothing else. */
+/** The header-only response of the remaining Auth RPCs. */
 export const AuthResponse = message("AuthResponse", { header: header() });
 
 // ── the log ──
@@ -458,7 +458,7 @@ export const ClusterMemberAttrSetRequest = message("ClusterMemberAttrSetRequest"
 
 export const DowngradeInfoSetRequest = message("DowngradeInfoSetRequest", { enabled: bool(1), ver: string(2) });
 
-/** One entry of the log: a header, and one of the requests. */
+/** The payload of a log entry: a header and one request. */
 export const InternalRaftRequest = message("InternalRaftRequest", {
   id: named("ID", uint64(1)),
   range: sub(3, () => RangeRequest),

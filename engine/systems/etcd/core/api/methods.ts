@@ -13,7 +13,7 @@ interface Method {
 
 const unary = <Q extends Descriptor, A extends Descriptor>(request: Q, response: A) => ({ request, response });
 
-/** One request, one response. */
+/** Unary RPCs: one request, one response. */
 export const UNARY = {
   "KV/Range": unary(m.RangeRequest, m.RangeResponse),
   "KV/Put": unary(m.PutRequest, m.PutResponse),
@@ -87,20 +87,20 @@ export type RequestOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY &
 export type ResponseOf<M extends UnaryMethod | StreamMethod> = Of<(typeof UNARY & typeof STREAMS)[M]["response"]>;
 
 /**
- * Gives root's rights to the gateway's health probes, as etcd's `WithRoot` does. It has the form of a simple token, with an
- * index that no log entry has. The gateway does not accept it from a client.
+ * Grants root permissions to the gateway's health probes, as etcd's `WithRoot` does. It has the form of a simple token,
+ * with an index that no log entry has. The gateway does not accept it from a client.
  */
 export const PROBE_TOKEN = "internalprobekey.0";
 
 /** gRPC request metadata. */
 export interface GrpcMetadata {
-  /** What Authenticate gave; null without one. */
+  /** The token returned by Authenticate, or null. */
   readonly token: string | null;
-  /** The client wants an error rather than to wait at a member that has no leader (clientv3's WithRequireLeader). */
+  /** Fail instead of waiting if the member has no leader (clientv3's WithRequireLeader). */
   readonly hasLeader: boolean;
 }
 
-/** From a client. `call` is the client's own number for it, unique on the connection. */
+/** A frame sent by a client. `call` is a client-chosen ID, unique on the connection. */
 export type ClientFrame =
   | {
       readonly type: "call";
@@ -117,16 +117,18 @@ export type ClientFrame =
   | { readonly type: "window"; readonly call: number; readonly bytes: number }
   /** Cancels a unary call or a stream. */
   | { readonly type: "cancel"; readonly call: number }
-  /** HTTP/2's PING: the other end answers at once with `pong`, whatever it is busy with. */
+  /** HTTP/2's PING. The peer replies with `pong` at once, even while busy. */
   | { readonly type: "ping" };
 
 export type ServerFrame =
   | { readonly type: "answer"; readonly call: number; readonly body: object }
   | { readonly type: "error"; readonly call: number; readonly error: EtcdError }
-  /** One response of a stream. */
+  /** One response on a stream. */
   | { readonly type: "message"; readonly call: number; readonly body: object }
   /** The stream ended without an error. */
   | { readonly type: "end"; readonly call: number }
-  /** HTTP/2's first frame from a server. The kernel accepts connections earlier, also for a paused or starting member. */
+  /**
+   * HTTP/2's first frame from a server. The kernel accepts connections earlier, also for a paused or starting member.
+   */
   | { readonly type: "settings" }
   | { readonly type: "pong" };

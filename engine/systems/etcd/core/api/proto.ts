@@ -18,7 +18,7 @@ interface Kinds {
   bool: boolean;
   /** A safe integer; signed. */
   int: number;
-  /** At most 32 bits: JSON has it as a number, not as a string. */
+  /** At most 32 bits. JSON encodes it as a number, not a string. */
   uint32: number;
   /** A decimal string; signed. */
   int64: string;
@@ -29,7 +29,7 @@ interface Kinds {
 export interface ProtoField<T = unknown> {
   readonly number: number;
   readonly kind: keyof Kinds | "enum" | "message";
-  /** The names of an enum's values, each at its number. */
+  /** An enum's value names, indexed by number. */
   readonly names: readonly string[] | null;
   readonly message: (() => Descriptor) | null;
   readonly repeated: boolean;
@@ -37,7 +37,7 @@ export interface ProtoField<T = unknown> {
   readonly nullable: boolean;
   /** Part of the message's oneof: the last member decoded clears the others. */
   readonly isChoice: boolean;
-  /** As the .proto file has it, when that is not the name in snake_case. */
+  /** The name in the .proto file, if it is not the key in snake_case. */
   readonly protoName: string | null;
   /** A phantom field that carries the type. */
   readonly is?: T;
@@ -89,7 +89,7 @@ export const sub = <T>(n: number, of: () => Descriptor<T>): ProtoField<T | null>
   field(n, "message", { message: of, nullable: true });
 export const many = <T>(of: ProtoField<T>): ProtoField<readonly Exclude<T, null>[]> =>
   ({ ...of, repeated: true, nullable: false }) as ProtoField<never>;
-/** A member of a oneof: null when it is not the one. */
+/** A member of a oneof; null unless it is the chosen member. */
 export const maybe = <T>(of: ProtoField<T>): ProtoField<T | null> => ({ ...of, nullable: true, isChoice: true });
 export const named = <T>(name: string, of: ProtoField<T>): ProtoField<T> => ({ ...of, protoName: name });
 
@@ -97,7 +97,7 @@ export function protoName(key: string, { protoName: given }: ProtoField): string
   return given ?? key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-/** A message with the fields that are given; the others are zero. */
+/** Creates a message. Omitted fields get their zero values. */
 export function create<T>(of: Descriptor<T>, given: Partial<T> | null = null): T {
   const made = codingOf(of).make();
   for (const key in given) made[key] = given[key];
@@ -181,7 +181,7 @@ const LENGTH_DELIMITED = 2;
 const GROUP = 3;
 const FIXED_32 = 5;
 
-/** A field with what its coding needs, worked out once. */
+/** A field with its precomputed encoding details. */
 interface Coded {
   readonly key: string;
   readonly field: ProtoField;
@@ -195,11 +195,11 @@ interface Coded {
 }
 
 interface Coding {
-  /** In the order of their numbers, as Go's encoder has them. */
+  /** Sorted by field number, the order in which Go encodes them. */
   readonly fields: readonly Coded[];
   readonly byNumber: ReadonlyMap<number, Coded>;
   readonly byKey: ReadonlyMap<string, Coded>;
-  /** A message whose fields are all zero. */
+  /** Creates a message with all fields zero. */
   readonly make: () => Record<string, unknown>;
 }
 
@@ -330,10 +330,10 @@ function writeScalar({ kind, field: { names } }: Coded, value: unknown, out: Byt
   }
 }
 
-/** Decimal numbers of fewer digits are safe integers. */
+/** A decimal number with fewer digits than this is a safe integer. */
 const SAFE_DIGITS = 16;
 
-/** Ten bytes when negative: two's complement of 64 bits. */
+/** Writes a 64-bit varint. A negative value takes ten bytes (two's complement). */
 function writeBig(value: bigint, out: ByteWriter): void {
   const whole = BigInt.asUintN(64, value);
   const low = Number(whole & 0xfffffffn);
@@ -359,13 +359,16 @@ export function decode<T>(of: Descriptor<T>, data: Uint8Array): T {
   return read(of, new ByteReader(data), data.length) as T;
 }
 
-/** One that `encodeInto` wrote. */
+/** Decodes a length-prefixed message written by `encodeInto`. */
 export function decodeFrom<T>(of: Descriptor<T>, reader: ByteReader): T {
   const length = reader.varint();
   return read(of, reader, reader.at + length) as T;
 }
 
-/** Deeper than any transaction that etcd takes. Where the stack ends differs between engines, and must not show. */
+/**
+ * The nesting limit, deeper than any transaction that etcd accepts. It keeps results independent of the JavaScript
+ * engine's stack size.
+ */
 const DEPTH_MAX = 300;
 
 function read(of: Descriptor, reader: ByteReader, end: number, depth = 0): object {
@@ -380,7 +383,7 @@ function read(of: Descriptor, reader: ByteReader, end: number, depth = 0): objec
       if (coded.field.isChoice) for (const other of coding.fields) if (other.field.isChoice) value[other.key] = null;
       value[coded.key] = readOne(coded, reader, depth);
     } else {
-      // The zero is shared: the first item makes a list of its own.
+      // The empty list is shared, so the first item allocates a new one.
       const items = value[coded.key] === NONE ? [] : (value[coded.key] as unknown[]);
       value[coded.key] = items;
       if (!coded.packed || tag !== coded.tag) items.push(readOne(coded, reader, depth));
@@ -413,7 +416,7 @@ export function safe(value: bigint): number {
   return Number(value > most ? most : value < -most ? -most : value);
 }
 
-/** A number while it has at most seven groups of seven bits, which most have. */
+/** Reads a varint. Returns a number if it fits in 49 bits (seven bytes), as most do, and otherwise a bigint. */
 function readBig(reader: ByteReader): number | bigint {
   let low = 0;
   for (let scale = 1; scale < 2 ** 49; scale *= 128) {
@@ -422,7 +425,7 @@ function readBig(reader: ByteReader): number | bigint {
     if (byte < 128) return low;
   }
   const byte = reader.u8();
-  // Seven bits more at most, or the sign of all that is behind.
+  // The eighth and ninth bytes add seven bits each, and the tenth holds only bit 63.
   const eighth = byte & 127;
   if (byte < 128) return BigInt(low) | (BigInt(eighth) << 49n);
   const ninth = reader.u8();

@@ -26,7 +26,7 @@ import type { EtcdRules } from "../releases.ts";
 import { allows, isValidRange } from "./permissions.ts";
 
 const ROOT = "root";
-/** etcd has no gRPC error for this one: it is sent as it is (auth.ErrNoPasswordUser). */
+/** etcd has no gRPC mapping for auth.ErrNoPasswordUser, so it is sent unconverted. */
 const NO_PASSWORD_USER: EtcdError = {
   code: CODES.Unknown,
   message: "auth: authentication failed, password was given for no password user",
@@ -40,7 +40,7 @@ export interface AuthInfo {
 
 interface User {
   readonly name: string;
-  /** Null: it cannot authenticate by a password. */
+  /** Null if the user cannot authenticate with a password. */
   password: string | null;
   roles: readonly string[];
 }
@@ -143,7 +143,7 @@ export class AuthStore {
     return this.#enabled && info === null ? etcdError("UserEmpty") : null;
   }
 
-  /** All compares, and the operations of both branches: it is not known yet which runs. */
+  /** Checks all compares and both branches, because it is not yet known which branch will run. */
   checkTxn(info: AuthInfo | null, { compare, success, failure }: TxnRequest): EtcdError | null {
     for (const span of compare) {
       const problem = this.checkRange(info, span);
@@ -191,7 +191,7 @@ export class AuthStore {
     return user?.roles.includes(ROOT) ?? false;
   }
 
-  // ── the log's requests; each gives its response without a header, or an error ──
+  // ── applying log entries; each returns a response without a header, or an error ──
 
   apply(request: InternalRaftRequest, info: AuthInfo | null): object | EtcdError {
     const { authStatus, authUserGet, authRoleGet } = request;
@@ -318,7 +318,7 @@ export class AuthStore {
     if (this.#rules.permissionRangeChecked && !isValidRange(permission)) return etcdError("InvalidAuthMgmt");
     const role = this.#roles.get(name);
     if (role === undefined) return etcdError("RoleNotFound");
-    // Only the first permission of the same key is looked at, so one for another span of it can come twice.
+    // Only the first permission with the same key is compared, so one with another range end can be duplicated.
     const at = role.permissions.findIndex(({ key }) => key >= permission.key);
     const before = role.permissions[at];
     role.permissions =

@@ -3,13 +3,13 @@ import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 import type { Permission } from "../api/messages.ts";
 import type { MvccKeyRange } from "../mvcc/span.ts";
 
-/** Half open; null: without an end. */
+/** A half-open interval. A null `to` means no upper bound. */
 interface Interval {
   readonly from: Bytes;
   readonly to: Bytes | null;
 }
 
-/** A single key is the interval up to the next possible one. */
+/** A single key becomes the interval that ends at the next possible key. */
 export function intervalOf({ key, rangeEnd }: MvccKeyRange): Interval {
   if (rangeEnd === "") return { from: key, to: `${key}\0` };
   return { from: key, to: rangeEnd === FROM_KEY ? null : rangeEnd };
@@ -33,7 +33,7 @@ export function allows(permissions: readonly Permission[], type: "READ" | "WRITE
   return false;
 }
 
-/** Whether its end lies behind its beginning, if it has one. */
+/** Whether the key is non-empty and sorts before the range end, if there is one. */
 export function isValidRange({ key, rangeEnd }: MvccKeyRange): boolean {
   return key !== "" && (rangeEnd === "" || rangeEnd === FROM_KEY || key < rangeEnd);
 }

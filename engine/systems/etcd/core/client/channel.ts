@@ -2,7 +2,7 @@
  * A client's unary calls and streams, with retries, deadlines and auth tokens. It models gRPC's channel and clientv3's
  * interceptors (client/v3/client.go, retry_interceptor.go). Load balancing is in `connections.ts`. A call's states:
  *
- * |waiting    for a ready connection or a token; not sent yet
+ *     waiting    for a ready connection or a token; not sent yet
  *     back-off   an attempt failed and will be retried after a delay
  *     sent       if the connection is lost, a write fails with an unknown outcome, a read is retried elsewhere,
  *                and a stream ends unless it is repeatable and has received nothing
@@ -32,13 +32,13 @@ import {
 } from "./policy.ts";
 import { tooLarge } from "./sizes.ts";
 
-/** Names a call or a stream of this client. */
+/** Identifies a call or stream of this client. */
 export type EtcdTicket = number;
 
 export interface CallOptions {
   /** Time until the call fails with DeadlineExceeded. Null: no deadline. Default: the client's `requestTimeout`. */
   readonly timeout?: Micros | null;
-  /** Only to this member, whether it is among the endpoints or not. */
+  /** Sends the call only to this member, even if it is not among the endpoints. */
   readonly endpoint?: ProcessId;
   readonly requireLeader?: boolean;
 }
@@ -71,10 +71,10 @@ interface Common {
   readonly deadline: Micros | null;
   state: "waiting" | "back-off" | "sent";
   member: ProcessId | null;
-  /** Its number on the connection. */
+  /** The call's ID on its connection. */
   wire: number;
   attempt: number;
-  /** The end of its back-off. */
+  /** When the back-off ends. */
   until: Micros | null;
 }
 
@@ -82,9 +82,9 @@ interface UnaryCall extends Common {
   readonly kind: "unary";
   readonly method: UnaryMethod;
   readonly body: object;
-  /** An attempt before this one may have been carried out. */
+  /** An earlier attempt may have been applied. */
   readonly unknown: boolean;
-  /** The client's own Authenticate. */
+  /** True for the channel's internal Authenticate call. */
   readonly own: boolean;
 }
 
@@ -111,7 +111,7 @@ interface State {
   /** `none`: no user is configured, or auth is disabled. */
   auth: "none" | "wanted" | "asking" | "known";
   token: string | null;
-  /** See `tokenCall`. */
+  /** The number of the current attempt to get a token; see `tokenCall`. */
   tokenTurn: number;
 }
 
@@ -173,7 +173,7 @@ export class Channel {
     return this.#unary(method, body, options, false);
   }
 
-  /** A stream; what is sent on it waits until it has a connection. */
+  /** Opens a stream. Its messages are queued until it has a connection. */
   open(method: StreamMethod, options: CallOptions = {}): EtcdTicket {
     const common = this.#common(options, null);
     // The token may have expired, and a stream is not retried (etcd issue 11954).
@@ -494,7 +494,7 @@ export class Channel {
     call.consumedBytes = isDue ? 0 : bytes;
   }
 
-  /** Its connection is gone. */
+  /** Handles the calls that were in flight on a lost connection. */
   #lost(member: ProcessId, error: EtcdError): void {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "sent" || call.member !== member) continue;

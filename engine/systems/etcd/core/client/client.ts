@@ -3,7 +3,7 @@
  * outcome of a later input. The owning process passes its inputs to `on`, handles the outcomes, and schedules a wake-up
  * at `wakeAt()`.
  *
- * |channel.ts        calls and streams: balancing, retries, deadlines, tokens
+ *     channel.ts        calls and streams: balancing, retries, deadlines, tokens
  *     watcher.ts        watches that survive a broken stream
  *     lease-keeper.ts   lease keep-alives
  *
@@ -50,12 +50,12 @@ export class EtcdClient {
     return this.#channel.now;
   }
 
-  /** One request; fields that are left out have their zero values. Ends in an `answer` or a `failed` of this ticket. */
+  /** Starts a unary call; omitted fields are zero. It ends with an `answer` or `failed` outcome for the ticket. */
   call<M extends UnaryMethod>(method: M, body: Partial<RequestOf<M>>, options?: CallOptions): EtcdTicket {
     return this.#channel.call(method, create(UNARY[method].request as Descriptor<object>, body), options);
   }
 
-  /** A stream: `message`s, and then `ended`. */
+  /** Opens a stream, which produces `message` outcomes and finally `ended`. */
   open(method: StreamMethod, options?: CallOptions): EtcdTicket {
     return this.#channel.open(method, options);
   }
@@ -73,12 +73,12 @@ export class EtcdClient {
     this.#channel.cancel(ticket);
   }
 
-  /** As `cancel`, without an outcome. */
+  /** Like `cancel`, but produces no outcome. */
   discard(ticket: EtcdTicket): void {
     this.#channel.discard(ticket);
   }
 
-  /** A watch, by its own number: `watch-events` until `watch-closed`. */
+  /** Starts a watch and returns its ID. It produces `watch-events` outcomes and finally `watch-closed`. */
   watch(key: Bytes, options?: WatchOptions): number {
     return this.#watcher.watch(key, options);
   }
@@ -87,7 +87,7 @@ export class EtcdClient {
     this.#watcher.cancel(watch);
   }
 
-  /** As `cancelWatch`, without an outcome. */
+  /** Like `cancelWatch`, but produces no outcome. */
   discardWatch(watch: number): void {
     this.#watcher.discard(watch);
   }
@@ -128,18 +128,18 @@ export class EtcdClient {
     return [...others, ...watched, ...kept];
   }
 
-  /** The awake time by which it must be given another input; null when it waits for nothing but the network. */
+  /** The awake time at which the client must be woken; null if it is waiting only for the network. */
   wakeAt(): Micros | null {
     return nearest(this.timers());
   }
 
-  /** When its timers end, and its owner's (`more`, on the monotonic clock), in awake time. */
+  /** The client's timers and its owner's (`more`, in monotonic time), converted to awake time. */
   timers(more: readonly (Micros | null)[] = []): Micros[] {
     const all = [...this.#channel.timers(), this.#watcher.wakeAt(), ...this.#keeper.timers(), ...more];
     return running(all).map((mono) => mono + this.#paused);
   }
 
-  /** The awake time at which a monotonic instant comes, if the process is not paused until then. */
+  /** Converts monotonic time to awake time, assuming no further pause. */
   awake(mono: Micros | null): Micros | null {
     return mono === null ? null : mono + this.#paused;
   }
@@ -164,7 +164,7 @@ export class EtcdClient {
   }
 }
 
-/** The smallest of those that are there. */
+/** The earliest non-null time. */
 export function earliest(times: readonly (Micros | null)[]): Micros | null {
   return times.reduce((least, at) => (at === null ? least : least === null ? at : Math.min(least, at)), null);
 }

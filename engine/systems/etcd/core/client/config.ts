@@ -6,23 +6,23 @@ import { type EtcdRelease, NEWEST } from "../releases.ts";
 export interface EtcdClientConfig {
   readonly endpoints: readonly ProcessId[];
   /**
-   * `round-robin`: a connection to each endpoint, calls take turns (clientv3 since 3.4). `pick-first`: one connection, to
-   * the first endpoint that takes it; calls stay there until it is lost.
+   * `round-robin` connects to every endpoint and rotates calls among them (clientv3 since 3.4). `pick-first` sends all
+   * calls to the first endpoint that accepts a connection, until that connection is lost.
    */
   readonly balance: "round-robin" | "pick-first";
-  /** How long opening one connection may take. */
+  /** The timeout for opening one connection. */
   readonly dialTimeout: Micros;
   /** Default time limit of a call, including retries. Null: no limit. */
   readonly requestTimeout: Micros | null;
-  /** Between attempts to connect to one endpoint; grows by 1.6 each time (gRPC's connection back-off). */
+  /** The delay between attempts to connect to an endpoint. It grows 1.6 times per failure, as in gRPC. */
   readonly backOffMin: Micros;
   readonly backOffMax: Micros;
   /** gRPC keepalive: ping after `time` of silence, and drop the connection without a reply within `timeout`. */
   readonly keepAlive: { readonly time: Micros; readonly timeout: Micros } | null;
-  /** WithRequireLeader: rather an error than waiting at a member that has no leader. */
+  /** Fail instead of waiting if the member has no leader (WithRequireLeader). */
   readonly requireLeader: boolean;
   readonly user: { readonly name: string; readonly password: string } | null;
-  /** A token that was got elsewhere, instead of a user. */
+  /** A token obtained elsewhere, used instead of `user`. */
   readonly token?: string | null;
   /** Size limits per message. Without them, messages are not measured. */
   readonly bytesMax?: { readonly send: number; readonly receive: number };
@@ -33,7 +33,7 @@ export interface EtcdClientConfig {
   readonly release: EtcdRelease;
 }
 
-/** clientv3's and gRPC's defaults. */
+/** Creates a configuration with clientv3's and gRPC's defaults. */
 export function etcdClientConfig(
   endpoints: readonly ProcessId[],
   given: Partial<Omit<EtcdClientConfig, "endpoints">> = {},
@@ -53,7 +53,7 @@ export function etcdClientConfig(
   };
 }
 
-/** Attempts at one call, the first included (clientv3, defaultUnaryMaxRetries). */
+/** Maximum attempts per call, including the first (clientv3, defaultUnaryMaxRetries). */
 export const ATTEMPTS_MAX = 100;
 /** The delay after each round through a quorum of endpoints. The jitter is 10%. */
 export const RETRY_WAIT: Micros = 25 * MS;

@@ -17,21 +17,21 @@ interface Connection {
   /** `idle`: not requested yet. `back-off`: waiting to reconnect after a failure. */
   readonly state: "idle" | "opening" | "ready" | "back-off";
   readonly id: ConnectionId | null;
-  /** When opening is given up, or the back-off ends. */
+  /** When the dial times out, or the back-off ends. */
   readonly until: Micros | null;
-  /** Failures to connect since it was last ready. */
+  /** Failed connection attempts since the connection was last ready. */
   readonly failures: number;
   /** When the last frame arrived from the member. */
   lastReceivedAt: Micros;
-  /** The ping that is not answered yet. */
+  /** When the unanswered ping was sent, if there is one. */
   pingedAt: Micros | null;
 }
 
 interface State {
   incarnation: number;
-  /** How many were ever opened. */
+  /** The total number of connections opened. */
   opened: number;
-  /** The turn of the balancer. */
+  /** The balancer's position in the endpoint list. */
   turn: number;
   members: Map<ProcessId, Connection>;
 }
@@ -42,7 +42,7 @@ export type ConnectionsCheckpoint = Readonly<State>;
 interface Owner {
   now(): Micros;
   rng(): Rng;
-  /** Whether calls are under way there. */
+  /** Whether any calls are in flight to the member. */
   isUsed(member: ProcessId): boolean;
   changed(member: ProcessId, ready: boolean): void;
   /** Calls sent to this member will get no response. */
@@ -77,9 +77,9 @@ export class Connections {
     this.#state = copyOf(saved);
   }
 
-  // ── for a call ──
+  // ── picking a member ──
 
-  /** A member that is connected and may take a call; asks for a connection when there is none. */
+  /** Picks a connected member for a call. If there is none, starts connecting and returns null. */
   pick(endpoint: ProcessId | null): ProcessId | null {
     if (endpoint !== null) {
       const connection = this.#connection(endpoint);
@@ -89,7 +89,7 @@ export class Connections {
     return this.#config.balance === "round-robin" ? this.#nextInTurn() : this.#firstThatTakes();
   }
 
-  /** The connection to a member, while there is one. */
+  /** The current connection to a member, or null. */
   to(member: ProcessId): ConnectionId | null {
     return this.#state.members.get(member)?.id ?? null;
   }
@@ -146,7 +146,7 @@ export class Connections {
 
   // ── connection events ──
 
-  /** The member's kernel has accepted. gRPC sends no call before the server's first frame, which `ready` reports. */
+  /** The member's kernel accepted the connection. gRPC sends no call before the server's first frame (`ready`). */
   connected(id: ConnectionId): void {
     if (predates(9, this.#env)) this.ready(id);
   }
@@ -185,7 +185,7 @@ export class Connections {
     const { member } = connection;
     const wasReady = connection.state === "ready";
     const failures = wasReady ? 0 : connection.failures + 1;
-    // A connection that worked is opened again at once; one that did not after a while.
+    // A connection that was ready is reopened at once; a failed attempt is retried after a back-off.
     const retryIn = wasReady ? 0 : backOff(failures, this.#config, this.#owner.rng());
     const until = wasReady ? null : this.#owner.now() + retryIn;
     const state = wasReady ? "idle" : "back-off";
@@ -199,7 +199,7 @@ export class Connections {
 
   // ── time ──
 
-  /** When `tick` has something to do; infinite when nothing waits. */
+  /** The next time that `tick` must run; Infinity if no timer is set. */
   nextAt(): Micros {
     let at = Number.POSITIVE_INFINITY;
     for (const connection of this.#state.members.values())
@@ -232,8 +232,8 @@ export class Connections {
   }
 
   /**
-   * When a ping is to be sent, or its answer is too late; null when pings are off. Only a connection that carries calls is
-   * pinged (gRPC, without PermitWithoutStream).
+   * When the next ping is due or the current one times out; null if pings are off. Only a connection with active calls
+   * is pinged (gRPC, without PermitWithoutStream).
    */
   #pingDue({ state, member, lastReceivedAt, pingedAt }: Connection): Micros | null {
     const { keepAlive } = this.#config;
@@ -246,7 +246,7 @@ function idle(member: ProcessId): Connection {
   return { member, state: "idle", id: null, until: null, failures: 0, lastReceivedAt: 0, pingedAt: null };
 }
 
-/** gRPC's connection back-off: 1.6 times longer with each failure, a fifth up or down. */
+/** gRPC's connection back-off: 1.6 times longer after each failure, with ±20% jitter. */
 function backOff(failures: number, { backOffMin, backOffMax }: EtcdClientConfig, rng: Rng): Micros {
   let span = backOffMin;
   for (let i = 1; i < failures && span < backOffMax; i += 1) span = Math.floor((span * 8) / 5);

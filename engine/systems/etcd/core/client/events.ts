@@ -13,7 +13,7 @@ export type ConnectionLoss = "refused" | "reset" | "closed" | "dial-timeout" | "
 
 export type ChannelEvent =
   | { readonly type: "connection-opening" | "connection-ready"; readonly member: ProcessId }
-  /** `retryIn`: until it tries that member again. */
+  /** `retryIn`: the delay before reconnecting to the member. */
   | {
       readonly type: "connection-lost";
       readonly member: ProcessId;
@@ -35,7 +35,7 @@ export type ChannelEvent =
       readonly call: number;
       readonly method: UnaryMethod;
       readonly member: ProcessId;
-      /** Of the answer's header; 0 without one. */
+      /** The revision in the response header; 0 if there is no header. */
       readonly revision: number;
     }
   /** The call will be retried, because it is idempotent or was certainly not applied. */
@@ -64,7 +64,7 @@ export type ChannelEvent =
   | { readonly type: "token-renewed"; readonly user: string };
 
 export type WatcherEvent =
-  /** A member has taken the watch; `resumed` when another stream had carried it before. */
+  /** A member created the watch. `resumed` is true if it was carried over from an earlier stream. */
   | {
       readonly type: "watch-opened";
       readonly watch: number;
@@ -89,7 +89,7 @@ export type KeepAliveLoss = "expired" | "no-answer" | "halted";
 export type ConcurrencyEvent =
   | { readonly type: "session-begun"; readonly session: number; readonly lease: LeaseId; readonly ttl: number }
   | { readonly type: "session-ended"; readonly session: number; readonly lease: LeaseId; readonly why: SessionEnd }
-  /** `behind`: the key that it watches; its own key's revision is its place in the queue. */
+  /** `behind`: the key that the waiter watches. The revision of the waiter's own key is its queue position. */
   | {
       readonly type: "queue-waiting";
       readonly task: number;

@@ -16,7 +16,7 @@ import { isHalt } from "./policy.ts";
 
 export type KeeperOutcome =
   | { readonly type: "kept-alive"; readonly lease: LeaseId; readonly response: LeaseKeepAliveResponse }
-  /** It is not kept alive any more. `error` when the stream cannot go on. */
+  /** Renewal of the lease has stopped. `error` is set if the stream failed permanently. */
   | {
       readonly type: "keep-alive-ended";
       readonly lease: LeaseId;
@@ -35,13 +35,13 @@ interface Kept {
 interface State {
   leases: Map<LeaseId, Kept>;
   stream: EtcdTicket | null;
-  /** When it opens another stream; null when it has one, or needs none. */
+  /** When to reopen the stream; null if it is open or not needed. */
   reopenAt: Micros | null;
 }
 
 /** Used until the first response reports the TTL (clientv3, defaultTTL). */
 const FIRST_TIMEOUT: Micros = 5 * SECOND;
-/** Between a break and the next stream, and between requests that got no answer (clientv3, retryConnWait). */
+/** The delay before reopening a broken stream, and between unanswered requests (clientv3, retryConnWait). */
 const RETRY_WAIT: Micros = 500 * MS;
 
 export class LeaseKeeper {

@@ -59,7 +59,7 @@ const READS: ReadonlySet<UnaryMethod | StreamMethod> = new Set<UnaryMethod>([
 
 export const DEADLINE_EXCEEDED: EtcdError = { code: CODES.DeadlineExceeded, message: "context deadline exceeded" };
 export const CANCELED: EtcdError = { code: CODES.Canceled, message: "context canceled" };
-/** As gRPC words a connection that broke under a call. */
+/** gRPC's error for a connection that broke during a call. */
 export const CONNECTION_LOST: EtcdError = { code: CODES.Unavailable, message: "error reading from server: EOF" };
 export const PING_UNANSWERED: EtcdError = {
   code: CODES.Unavailable,
@@ -70,7 +70,7 @@ export function isRepeatableStream(method: StreamMethod): boolean {
   return REPEATABLE_STREAMS.has(method);
 }
 
-/** Whether it is sent again after this error (isSafeRetry in client/v3/retry_interceptor.go). */
+/** Whether the call may be retried after this error (isSafeRetry in client/v3/retry_interceptor.go). */
 export function isSafeRetry(method: UnaryMethod | StreamMethod, error: EtcdError, endpoints: number): boolean {
   const name = errorName(error);
   if (name === "NotSupportedForLearner" || name === "RefusedByLearner") return endpoints > 1;
@@ -78,7 +78,7 @@ export function isSafeRetry(method: UnaryMethod | StreamMethod, error: EtcdError
   return isRepeatable && error.code === CODES.Unavailable;
 }
 
-/** The token is renewed and the call sent again: it was refused before anything was done. */
+/** Whether to renew the token and retry. These errors reject a call before it has any effect. */
 export function wantsNewToken(error: EtcdError): boolean {
   const name = errorName(error);
   return name === "InvalidAuthToken" || name === "AuthOldRevision" || name === "UserEmpty";
@@ -116,7 +116,7 @@ const UNSURE: ReadonlySet<number> = new Set([
   CODES.Internal,
 ]);
 
-/** Whether a call that was sent and ended with this error may have been carried out, or may yet be. */
+/** Whether a call that was sent and failed with this error may have been applied, or may still be. */
 export function mayHaveHappened(method: UnaryMethod, error: EtcdError): boolean {
   if (READS.has(method) || !UNSURE.has(error.code)) return false;
   const name = errorName(error);

@@ -14,7 +14,7 @@ import { decode } from "../api/proto.ts";
 
 export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
 
-/** `connection` is the gateway's number. */
+/** `connection` is the ID assigned by the gateway. */
 export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-opened"; readonly member: ProcessId; readonly name: string }
   | { readonly type: "outside-agent"; readonly agent: string }
@@ -58,7 +58,7 @@ export class Relay implements Process {
     else if (input.type === "asked" && input.ask.type === "outside") this.#onInput(input.ask.input);
     else if (input.type === "received") this.#onFrame(numberOf(input.connection), input.data as ServerFrame);
     else if (input.type === "closed") this.#closed(numberOf(input.connection));
-    // Only a member's first frame shows that it serves. Engine 8's members sent none unasked.
+    // Only a member's first frame shows that it is serving. In engine version 8, members send none unprompted.
     else if (input.type === "connected" && predates(9, this.#env))
       this.#transmit(numberOf(input.connection), { type: "ping" });
   }
@@ -124,7 +124,7 @@ export class Relay implements Process {
     if (body !== null) this.#transmit(call.connection, { type: "send", call: call.call, body });
   }
 
-  /** Null, and the call has failed, when the bytes are no such message. */
+  /** Decodes a request. If the bytes are malformed, fails the call and returns null. */
   #read(of: Call, bytes: Bytes): object | null {
     const { connection, call, method } = of;
     try {

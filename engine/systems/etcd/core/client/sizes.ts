@@ -7,7 +7,7 @@ import type { EtcdClientConfig } from "./config.ts";
 const METHODS = { ...UNARY, ...STREAMS };
 const ERROR_PREFIX = { send: "trying to send", receive: "grpc: received" };
 
-/** Null: it fits. */
+/** Returns an error if the message exceeds the limit, and otherwise null. */
 export function tooLarge(
   { bytesMax }: EtcdClientConfig,
   way: "send" | "receive",

@@ -17,15 +17,15 @@ export class EtcdClientFixture {
   readonly out = new EffectList();
   readonly client: EtcdClient;
   readonly config: EtcdClientConfig;
-  /** Monotonic. */
+  /** The current monotonic time. */
   now: Micros = 0;
-  /** For how long it has been paused. */
+  /** The total time spent paused. */
   paused: Micros = 0;
   /** Frames that the client sent, with the member they went to. */
   readonly sent: { readonly to: ProcessId; readonly frame: ClientFrame }[] = [];
   readonly events: EtcdClientEvent[] = [];
   readonly outcomes: ClientOutcome[] = [];
-  /** Whether members take connections. */
+  /** Whether each member accepts connections. */
   readonly up = new Map<ProcessId, boolean>();
   readonly #members = new Map<ConnectionId, ProcessId>();
 
@@ -41,7 +41,7 @@ export class EtcdClientFixture {
     this.settle();
   }
 
-  /** Takes effects: connections open, or are refused, at once. */
+  /** Processes the client's effects. Connections are accepted or refused at once. */
   settle(): void {
     for (const effect of this.out.take()) {
       if (effect[0] === "emit") this.events.push(effect[1] as EtcdClientEvent);
@@ -57,7 +57,7 @@ export class EtcdClientFixture {
     this.outcomes.push(...this.client.take());
   }
 
-  /** Lets time pass, with every wake on the way. */
+  /** Advances time, delivering every wake-up that falls due. */
   pass(span: Micros): void {
     const end = this.now + span;
     for (;;) {

@@ -31,7 +31,10 @@ export type WatchOptions = Partial<Omit<WatchCreateRequest, "key" | "watchId">> 
 export type WatchOutcome =
   /** Reported once, and only with `createdNotify`. */
   | { readonly type: "watch-created"; readonly watch: number; readonly header: ResponseHeader | null }
-  /** Whole revisions, in order; no events: a progress notification, everything up to the header's revision was seen. */
+  /**
+   * Events of whole revisions, in order. An empty list is a progress notification: the watch is up to date through the
+   * header's revision.
+   */
   | {
       readonly type: "watch-events";
       readonly watch: number;
@@ -44,7 +47,7 @@ export type WatchOutcome =
       readonly watch: number;
       readonly error: EtcdError | null;
       readonly compactRevision: number;
-      /** Of the member's answer that ended it. */
+      /** The header of the response that ended the watch. */
       readonly header: ResponseHeader | null;
     };
 
@@ -54,21 +57,21 @@ interface Watch {
   readonly notify: boolean;
   /** The revision to resume from; 0 until a member has reported its current revision. */
   nextRevision: number;
-  /** The member's id for it on the present stream; null until it is created there. */
+  /** The member's watch ID on the current stream; null until the watch is created there. */
   readonly id: number | null;
   readonly seenBefore: boolean;
-  /** Parts of a response that is not whole yet. */
+  /** Events of a fragmented response that is not complete yet. */
   fragments: readonly Event[];
 }
 
 interface State {
   watches: Map<number, Watch>;
-  /** Watches that wait to be created on the present stream; the first one is under way when `asked`. */
+  /** Watches waiting to be created on the current stream. If `asked`, the first one's request is in flight. */
   creating: number[];
   asked: boolean;
   stream: EtcdTicket | null;
   count: number;
-  /** When it opens another stream; null when it has one, or needs none. */
+  /** When to reopen the stream; null if it is open or not needed. */
   reopenAt: Micros | null;
   backOff: Micros;
 }
@@ -100,7 +103,7 @@ export class Watcher {
     this.#emit = emit;
   }
 
-  /** @param key empty: with a `rangeEnd` of `\0` all keys */
+  /** @param key an empty key with a `rangeEnd` of `\0` watches all keys */
   watch(key: Bytes, { createdNotify, ...options }: WatchOptions = {}): number {
     const state = this.#state;
     state.count += 1;
@@ -143,7 +146,7 @@ export class Watcher {
     this.#leaveWhenEmpty();
   }
 
-  /** Asks for a progress notification of all watches on the stream. */
+  /** Requests a progress notification for all watches on the stream. */
   requestProgress(): void {
     const { stream } = this.#state;
     if (stream === null) return;
@@ -215,7 +218,7 @@ export class Watcher {
     this.#state.backOff = BACK_OFF_MIN;
     if (response.created) return this.#created(response);
     if (response.watchId === -1) {
-      // Progress of the whole stream.
+      // A progress notification for the whole stream.
       for (const known of this.#state.watches.values()) if (known.id !== null) this.#deliver(known, response);
       return;
     }
@@ -229,7 +232,7 @@ export class Watcher {
     state.asked = false;
     const known = watch === undefined ? undefined : state.watches.get(watch);
     if (known === undefined) {
-      // Given up while it was under way.
+      // The watch was cancelled while its create request was in flight.
       if (!response.canceled) this.#sendCancel(response.watchId);
       this.#createNext();
       return this.#leaveWhenEmpty();
@@ -239,7 +242,7 @@ export class Watcher {
       this.#createNext();
       return this.#leaveWhenEmpty();
     }
-    // From now on it must miss nothing, also when the stream breaks before the first event.
+    // Record the resume revision now, so that no event is missed if the stream breaks before the first one.
     const { startRevision, key, rangeEnd } = known.request;
     const revision = response.header?.revision ?? 0;
     const nextRevision = known.nextRevision === 0 ? revision + 1 : known.nextRevision;
@@ -261,7 +264,7 @@ export class Watcher {
   #delivered(known: Watch, response: WatchResponse): void {
     if (response.canceled) {
       this.#close(known, refusal(response), response.compactRevision, response.header);
-      // A member keeps the id of a watch that it ended until that is cancelled.
+      // A member keeps the ID of a watch that it ended until the client cancels it.
       if (known.id !== null) this.#sendCancel(known.id);
       return this.#leaveWhenEmpty();
     }
@@ -276,7 +279,7 @@ export class Watcher {
     const events = known.fragments.length === 0 ? last : [...known.fragments, ...last];
     const revision = header?.revision ?? 0;
     const newest = events.at(-1)?.kv?.modRevision ?? 0;
-    // Without events everything up to the header's revision was seen.
+    // A response without events means that the watch is up to date through the header's revision.
     const nextRevision = events.length > 0 ? newest + 1 : Math.max(known.nextRevision, revision + 1);
     known.nextRevision = nextRevision;
     if (known.fragments.length > 0) known.fragments = [];
@@ -324,7 +327,7 @@ export class Watcher {
   }
 }
 
-/** Why a member ended a watch (clientv3, WatchResponse.Err). */
+/** The error with which a member ended a watch (clientv3, WatchResponse.Err). */
 function refusal({ compactRevision, cancelReason }: WatchResponse): EtcdError {
   if (compactRevision !== 0) return etcdError("Compacted");
   if (cancelReason !== "") return { code: CODES.FailedPrecondition, message: cancelReason };

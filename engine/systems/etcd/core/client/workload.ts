@@ -34,13 +34,13 @@ export interface WorkloadConfig {
   readonly client: EtcdClientConfig;
   /** Number of keys shared by all clients. Few keys cause contention. */
   readonly keys: number;
-  /** The longest pause between two calls. */
+  /** The maximum pause between two calls. */
   readonly thinkMax: Micros;
-  /** Watches at a time. */
+  /** The number of concurrent watches. */
   readonly watches: number;
 }
 
-/** The history. `operation` counts a client's calls over all its incarnations by `incarnation`. */
+/** Events of the operation history. `operation` numbers a client's calls within one incarnation. */
 export type WorkloadEvent =
   | {
       readonly type: "operation-called";
@@ -108,12 +108,12 @@ const PREFIX_END = "w0";
 interface State {
   incarnation: number;
   operations: number;
-  /** Null while it thinks. */
+  /** The call in flight; null between calls. */
   ticket: EtcdTicket | null;
   thinkUntil: Micros | null;
   /** The highest revision seen in a response. */
   revision: number;
-  /** Where it last saw each key. */
+  /** The last mod revision seen for each key. */
   modRevisions: Map<Bytes, number>;
   leases: LeaseId[];
   watches: number[];
@@ -354,7 +354,7 @@ export class Workload implements Process {
   }
 }
 
-/** A client's settings for a cluster in which a call that takes longer than `timeout` is better given up. */
+/** Client settings for a workload that abandons calls after `timeout`. */
 export function workloadClient(config: EtcdClientConfig, timeout: Micros): EtcdClientConfig {
   return {
     ...config,

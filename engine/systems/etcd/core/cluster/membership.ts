@@ -12,14 +12,14 @@ import { id64, type MemberId } from "../api/ids.ts";
 import { Member } from "../api/messages.ts";
 import { decode, encode } from "../api/proto.ts";
 
-/** As many learners as etcd allows at once. */
+/** etcd's limit on the number of learners. */
 const MAX_LEARNERS = 1;
 
 export interface ClusterMember extends Member {
   readonly node: NodeId;
 }
 
-/** What a change of membership carries: the member as it shall be. */
+/** The payload of a membership change. `member` is the member's state after the change. */
 export interface MemberChange {
   readonly kind: "add" | "promote" | "remove" | "update";
   readonly member: ClusterMember;
@@ -31,7 +31,7 @@ export interface MembershipCheckpoint {
   readonly removed: readonly MemberId[];
 }
 
-/** A member's id: of its peer URLs, the cluster's token, and for one that joins later the time. 16 hexadecimal digits. */
+/** Derives a 16-digit hexadecimal member ID from the peer URLs and cluster token (plus the time, for a later join). */
 export function memberIdOf(peerUrls: readonly string[], token: string): MemberId {
   return idOf(`${peerUrls.toSorted().join("")}${token}`) as MemberId;
 }
@@ -40,7 +40,7 @@ export function clusterIdOf(members: readonly MemberId[]): string {
   return idOf(members.toSorted().join(" "));
 }
 
-/** Its first digit is not 0, and as a signed number it is positive. */
+/** Hashes text to an ID that has no leading zero in hexadecimal and is positive as an int64. */
 function idOf(text: string): string {
   const high = ((mixString(1, text) >>> 0) & 0x7fffffff) | 0x10000000;
   return id64(high >>> 0, mixString(2, text) >>> 0);
@@ -72,17 +72,17 @@ export class Membership {
     this.found(initial);
   }
 
-  /** Of the members that it was founded with. */
+  /** Derived from the IDs of the founding members. */
   get clusterId(): string {
     return this.#clusterId;
   }
 
-  /** A new cluster: nothing is left of the one before. */
+  /** Bootstraps a new cluster, discarding the existing membership. */
   found(members: readonly ClusterMember[]): void {
     this.resume({ clusterId: clusterIdOf(members.map(({ id }) => id)), members, removed: [] });
   }
 
-  /** In the order of their ids, as etcd lists them. */
+  /** The members sorted by ID, as etcd lists them. */
   list(): readonly ClusterMember[] {
     return [...this.#members.values()].sort((a, b) => compareIds(a.id, b.id));
   }
@@ -220,7 +220,7 @@ export class Membership {
   }
 }
 
-/** Decimal numbers without leading zeros: the longer one is the larger. */
+/** Compares decimal strings without leading zeros, so the longer one is the larger. */
 function compareIds(a: string, b: string): number {
   return a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);
 }

@@ -55,7 +55,7 @@ export const SESSION_TTL = 60;
 export type StmFunctions = Readonly<Record<string, (stm: Stm, args: unknown) => void>>;
 
 export interface TaskOptions {
-  /** The whole task fails with DeadlineExceeded then; null or left out: never. */
+  /** The whole task fails with DeadlineExceeded after this time. Default: no timeout. */
   readonly timeout?: Micros | null;
 }
 
@@ -68,7 +68,7 @@ export type ConcurrencyOutcome =
   | { readonly type: "unlocked"; readonly task: number; readonly header: ResponseHeader | null }
   | ({ readonly type: "elected"; readonly task: number } & Elected)
   | { readonly type: "proclaimed" | "resigned"; readonly task: number; readonly header: ResponseHeader | null }
-  /** Of `leader` once, of `observe` again and again. */
+  /** Reported once by `leader`, and repeatedly by `observe`. */
   | ({ readonly type: "leader"; readonly task: number } & Observed)
   | ({ readonly type: "committed"; readonly task: number } & Committed)
   | { readonly type: "task-failed"; readonly task: number; readonly error: EtcdError };
@@ -77,7 +77,7 @@ interface SessionState {
   readonly session: number;
   readonly ttl: number;
   readonly lease: LeaseId | null;
-  /** Its grant, or its revocation. */
+  /** The pending LeaseGrant or LeaseRevoke call. */
   readonly ticket: EtcdTicket | null;
   readonly state: "granting" | "alive" | "closing" | "over";
 }
@@ -87,7 +87,7 @@ type Work =
   | { readonly kind: "campaign"; readonly state: CampaignState }
   | { readonly kind: "observe"; readonly state: ObserveState }
   | { readonly kind: "stm"; readonly state: StmState; readonly name: string; readonly args: unknown }
-  /** One call each. */
+  /** Tasks that consist of a single call. */
   | { readonly kind: "unlock" | "proclaim" | "resign" | "leader" };
 
 interface Task {
@@ -101,7 +101,7 @@ interface Task {
 /** An acquired lock, as `unlock` and `ownerCompare` need it. */
 interface Held {
   readonly prefix: Bytes;
-  /** Null once it was released. */
+  /** Null once the lock has been released. */
   readonly key: Bytes | null;
   readonly ownRevision: number;
 }
@@ -134,7 +134,7 @@ export class Concurrency {
 
   // ── sessions ──
 
-  /** A lease that is kept alive: a new one of `ttl` seconds, or the one that is given. */
+  /** Starts a session, which keeps a lease alive: the given lease, or a new one of `ttl` seconds. */
   session({ ttl = SESSION_TTL, lease }: { readonly ttl?: number; readonly lease?: LeaseId } = {}): number {
     const session = this.#next();
     if (lease === undefined) {
@@ -175,7 +175,7 @@ export class Concurrency {
     return this.#begin({ kind: "lock", state }, step, options);
   }
 
-  /** @param locked the task that got the lock */
+  /** @param locked the task that acquired the lock */
   unlock(locked: number, options: TaskOptions = {}): number {
     const held = this.#state.held.get(locked);
     assert(held !== undefined, "what is unlocked was locked");
@@ -254,7 +254,7 @@ export class Concurrency {
     return own.length === 0 ? others : [...others, ...own];
   }
 
-  /** As the client's: an awake time. */
+  /** The earliest task deadline, in awake time. */
   wakeAt(): Micros | null {
     return this.#client.awake(earliest([...this.#state.tasks.values()].map(({ deadline }) => deadline)));
   }

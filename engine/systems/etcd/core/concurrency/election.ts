@@ -1,6 +1,6 @@
 /**
- * An election: the queue of a lock (mutex.ts), where each key carries its candidate's value
- * (etcd client/v3/concurrency/election.go).
+ * Leader election (etcd client/v3/concurrency/election.go). Candidates queue as for a lock (`mutex.ts`): each creates a
+ * key that holds its value, and the oldest key leads. To proclaim is to change the leader's value.
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
@@ -44,7 +44,7 @@ export interface CampaignState {
   readonly at: "enter" | "proclaim" | "wait" | "resign";
   /** Null until the first txn returns. */
   readonly leadership: Leadership | null;
-  /** Of the first txn: it may be older than what came after. */
+  /** The header of the first txn, which may predate later responses. */
   readonly header: ResponseHeader | null;
   readonly wait: WaitState | null;
   readonly error: EtcdError | null;
@@ -96,7 +96,7 @@ export function campaign(state: CampaignState, reply: RoutineReply): CampaignTur
   }
 }
 
-/** The caller's context is cancelled: the candidate's key is taken back. Null when that is being done already. */
+/** Models a cancelled context by deleting the candidate's key. Returns null if that is already in progress. */
 export function abandonCampaign(state: CampaignState, error: EtcdError): CampaignTurn | null {
   if (state.at === "resign") return null;
   if (state.leadership === null) return { state, step: { type: "failed", error } };
@@ -138,7 +138,7 @@ export function resignTxn({ key, revision }: Leadership): TxnRequest {
   return txn([createdAt(key, revision)], [deleteOp({ key })]);
 }
 
-/** Null when the proclamation stands. */
+/** The error for a failed Proclaim; null if it succeeded. */
 export function proclaimRefused(succeeded: boolean): EtcdError | null {
   return succeeded ? null : ELECTION_NOT_LEADER;
 }
@@ -154,7 +154,7 @@ export function leaderOf({ kvs, header }: RangeResponse): Observed | EtcdError {
 
 // ── observe ──
 
-/** A leader, or a new value of it. */
+/** A new leader, or a new value proclaimed by the current one. */
 export interface Observed {
   readonly header: ResponseHeader | null;
   readonly kv: KeyValue;
@@ -162,9 +162,9 @@ export interface Observed {
 
 export interface ObserveState {
   readonly prefix: Bytes;
-  /** `get`: asks for the leader. `first`: watches the prefix for the first candidate. `follow`: watches the leader's key. */
+  /** `get` reads the leader, `first` watches the prefix for a candidate, and `follow` watches the leader's key. */
   readonly at: "get" | "first" | "follow";
-  /** The key that is followed. */
+  /** The leader key being watched. */
   readonly key: Bytes | null;
 }
 

@@ -1,11 +1,11 @@
 /**
- * A lock that is fair: a key for each session under the lock's prefix; the oldest key holds the lock
- * (etcd client/v3/concurrency/mutex.go; releases differ as `releases.ts` says).
+ * A fair lock (etcd client/v3/concurrency/mutex.go; `releases.ts` lists the differences between releases). A session is
+ * a lease that the client keeps alive. Each session creates a key under the lock's prefix, and the oldest key wins.
  *
- *     acquire   one txn: make the own key, or find it; and get the oldest key
- *     wait      until all older keys are gone (wait-deletes.ts)
- *     recheck   since 3.5: is the own key still there? If not, its lease ran out while it waited
- *     give-up   after a failure, or a lock that was only tried for: take the own key back
+ *     acquire   one txn: create or find the session's key, and get the oldest key
+ *     wait      until all older keys are deleted (wait-deletes.ts)
+ *     recheck   since 3.5: reread the session's key; if it is missing, the lease expired during the wait
+ *     give-up   after an error or a failed TryLock: delete the session's key
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
 import type { Bytes } from "../api/bytes.ts";
@@ -40,7 +40,7 @@ import {
 } from "./routine.ts";
 import { beginWait, waitDeletes, type WaitState } from "./wait-deletes.ts";
 
-/** `name` becomes `name/`, under which each session has its key. */
+/** The key prefix of a lock: `name/`. Each session has one key under it. */
 export function lockPrefix(name: Bytes): Bytes {
   return `${name}/`;
 }
@@ -57,7 +57,7 @@ export function mutexTxn(prefix: Bytes, lease: LeaseId): TxnRequest {
 }
 
 export interface Acquired {
-  /** The create revision of the own key: its place in the queue, and the fencing token. */
+  /** The create revision of the session's key: its queue position, and the fencing token. */
   readonly ownRevision: number;
   /** The oldest key; null when there is none. */
   readonly owner: KeyValue | null;
@@ -86,9 +86,9 @@ export interface LockState {
   readonly at: "acquire" | "wait" | "recheck" | "give-up";
   /** 0 until the first txn returns. */
   readonly ownRevision: number;
-  /** While it waits. */
+  /** The state of the wait for older keys; null in other phases. */
   readonly wait: WaitState | null;
-  /** Why it gives up. */
+  /** The reason for giving up. */
   readonly error: EtcdError | null;
 }
 
@@ -171,17 +171,17 @@ function giveUpError(state: LockState, reply: RoutineReply): EtcdError {
   return state.tryOnly && reply.type === "error" ? reply.error : state.error;
 }
 
-/** Deletes the own key. */
+/** Deletes the session's key. */
 export function unlockCall(key: Bytes): RoutineStep<never> {
   return call("KV/DeleteRange", create(DeleteRangeRequest, { key }));
 }
 
-/** Why a lock cannot be unlocked; null when it can. Before 3.6 a second Unlock deletes a key that nobody has. */
+/** The error for an invalid Unlock, or null. Before 3.6, a second Unlock deletes a nonexistent key. */
 export function unlockRefused(prefix: Bytes, key: Bytes | null, { secondUnlockRefused }: EtcdRules): EtcdError | null {
   if (!secondUnlockRefused) return null;
   if (key === null) return MUTEX_RELEASED;
   return key.startsWith(prefix) ? null : ownError(`invalid key ${key}, it should have prefix ${prefix}`);
 }
 
-/** The key that a Mutex names once it has released its lock. */
+/** The placeholder key of a Mutex that has released its lock. */
 export const RELEASED_KEY: Bytes = "\0";

@@ -33,7 +33,7 @@ export interface CallStep {
 export interface WatchStep {
   readonly type: "watch";
   readonly key: Bytes;
-  /** As in a range: empty for one key. */
+  /** Empty for a single key, as in a range request. */
   readonly rangeEnd: Bytes;
   readonly startRevision: number;
 }
@@ -53,7 +53,7 @@ export type RoutineReply =
   | { readonly type: "events"; readonly header: ResponseHeader | null; readonly events: readonly Event[] }
   | { readonly type: "watch-ended"; readonly error: EtcdError };
 
-/** The state after a transition, and what the routine wants now. */
+/** The state after a transition, and the next step to perform. */
 export interface RoutineTransition<State, Result> {
   readonly state: State;
   readonly step: RoutineStep<Result>;
@@ -76,7 +76,7 @@ export function call(method: RoutineMethod, body: object): CallStep {
   return { type: "call", method, body };
 }
 
-/** An answer's body as its method's message. */
+/** Casts a reply's body to the method's response type. */
 export function answerOf<M extends RoutineMethod>(_method: M, reply: RoutineReply & { type: "answer" }): ResponseOf<M> {
   return reply.body as ResponseOf<M>;
 }
@@ -86,7 +86,7 @@ export const putOp = (given: Partial<PutRequest>): RequestOp => op({ requestPut:
 export const deleteOp = (given: Partial<DeleteRangeRequest>): RequestOp =>
   op({ requestDeleteRange: make(DeleteRangeRequest, given) });
 
-/** The key's create revision is `createRevision`; 0: there is no such key. */
+/** Compares the key's create revision with `createRevision`; 0 means that the key does not exist. */
 export function createdAt(key: Bytes, createRevision: number): Compare {
   return make(Compare, { result: "EQUAL", target: "CREATE", key, createRevision });
 }

@@ -6,7 +6,7 @@
  * from the start, with earlier reads served from the read set. The state between steps is therefore just the read set
  * and the write set.
  *
- * |read     fetch the keys that the function asked for
+ *     read     fetch the keys that the function asked for
  *     commit   one txn: if the read set is unchanged, apply the writes
  */
 import { assert, unreachable } from "../../../../base/assert.ts";
@@ -17,18 +17,18 @@ import { Compare, type KeyValue, type RequestOp, type ResponseHeader, type TxnRe
 import { answerOf, call, deleteOp, putOp, rangeOp, type RoutineReply, txn, type RoutineTransition } from "./routine.ts";
 
 /**
- * `serializable-snapshot`: reads are of one revision, and neither what was read nor what is written was changed since.
- * `serializable`: reads are of one revision and unchanged. `repeatable-reads`: what was read is unchanged.
- * `read-committed`: nothing is compared.
+ * `serializable-snapshot`: reads see one revision, and the commit fails if a key that was read or written has changed.
+ * `serializable`: reads see one revision, and the commit fails if a key that was read has changed. `repeatable-reads`:
+ * the commit fails if a key that was read has changed. `read-committed`: no conflict detection.
  */
 export type StmIsolation = "serializable-snapshot" | "serializable" | "repeatable-reads" | "read-committed";
 
-/** What the function may do. */
+/** The operations available to an STM function. */
 export interface Stm {
-  /** The value of the first of the keys that is there, own writes first; empty when there is none. */
+  /** The value of the first key that exists, checking this transaction's writes first; empty if none exists. */
   get(...keys: readonly Bytes[]): Bytes;
   put(key: Bytes, value: Bytes, lease?: LeaseId): void;
-  /** The mod revision that was read; 0 when the key is not there. */
+  /** The key's mod revision; 0 if the key does not exist. */
   rev(key: Bytes): number;
   del(key: Bytes): void;
 }
@@ -36,18 +36,18 @@ export interface Stm {
 /** Must be deterministic. It throws `StmAbort` to end without committing. */
 export type StmFunction = (stm: Stm) => void;
 
-/** Thrown by the function: the transaction ends without a trace. */
+/** Thrown by an STM function to end the transaction without writing anything. */
 export class StmAbort extends Error {
   override readonly name = "StmAbort";
 }
 
-/** A key as it was read, null when it was not there, and the revision of the store then. */
+/** A read-set entry: the key-value pair (null if missing) and the store revision at the time of the read. */
 interface Read {
   readonly kv: KeyValue | null;
   readonly revision: number;
 }
 
-/** Null for a delete. */
+/** A write-set entry. `value` is null for a delete. */
 interface Write {
   readonly value: Bytes | null;
   readonly lease: LeaseId;
@@ -59,23 +59,23 @@ type Writes = readonly (readonly [Bytes, Write])[];
 export interface StmState {
   readonly isolation: StmIsolation;
   readonly at: "read" | "commit";
-  /** What the function has read in this attempt, in the order in which it did. */
+  /** This attempt's read set, in read order. */
   readonly reads: Reads;
   /** Values returned by a failed commit, used for the first read of each key in the next attempt. */
   readonly prefetched: Reads;
-  /** The revision that all later reads are of; 0 while it is open. */
+  /** The revision used for all later reads; 0 until it is pinned. */
   readonly pinned: number;
-  /** What is being fetched, or committed. */
+  /** The keys being fetched or committed. */
   readonly keys: readonly Bytes[];
   readonly writes: Writes;
-  /** Attempts that have failed. */
+  /** The number of attempts that failed with a conflict. */
   readonly conflicts: number;
 }
 
 export interface Committed {
   readonly header: ResponseHeader | null;
   readonly conflicts: number;
-  /** False when the function gave up. */
+  /** False if the function aborted. */
   readonly committed: boolean;
 }
 
@@ -121,7 +121,7 @@ export function stm(state: StmState, reply: RoutineReply, apply: StmFunction): S
   }
 }
 
-/** Signals that the function cannot go on without these keys. Never leaves this module. */
+/** Signals that the function needs these keys to be fetched. It is always caught within this module. */
 class Missing extends Error {
   readonly keys: readonly Bytes[];
 
@@ -131,7 +131,7 @@ class Missing extends Error {
   }
 }
 
-/** One run of the function over what is known. */
+/** One run of the STM function against the keys fetched so far. */
 class Attempt implements Stm {
   readonly reads: Map<Bytes, Read>;
   readonly prefetched: Map<Bytes, Read>;
@@ -168,7 +168,7 @@ class Attempt implements Stm {
     this.writes.set(key, { value: null, lease: NO_LEASE });
   }
 
-  /** The first of the keys that is there. */
+  /** Returns the first of the keys that exists. */
   #read(keys: readonly Bytes[]): KeyValue | null {
     const missing = keys.filter((key) => !this.reads.has(key));
     if (missing.length > 0) throw new Missing(missing);
@@ -210,7 +210,8 @@ function run(state: StmState, apply: StmFunction): StmTurn {
     writes: [...attempt.writes],
   };
   if (missing.length === 0) return commit(known);
-  // Pinned reads may be served by any member: the revision fixes what they see. The weaker levels read locally at once.
+  // Any member may serve a pinned read, because the revision fixes the result. Weaker isolation levels always read
+  // locally.
   const serializable = pinned !== 0 || !isPinned(state.isolation);
   const ops = missing.map((key) => rangeOp({ key, revision: pinned, serializable }));
   return { state: { ...known, at: "read", keys: missing }, step: call("KV/Txn", txn([], ops)) };
@@ -250,7 +251,7 @@ function readsIn(keys: readonly Bytes[], { header, responses }: TxnResponse): Re
   });
 }
 
-/** The first read of an attempt fixes the revision of those that follow. */
+/** An attempt's first read pins the revision for later reads. */
 function pin({ isolation, pinned, reads }: StmState, revision: number): number {
   return isPinned(isolation) && reads.length === 0 ? revision : pinned;
 }

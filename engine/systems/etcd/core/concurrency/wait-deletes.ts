@@ -11,7 +11,7 @@ import { answerOf, byCreate, call, type RoutineReply, type RoutineTransition } f
 export interface WaitState {
   readonly prefix: Bytes;
   readonly maxCreateRevision: number;
-  /** The key that is watched, and the revision of the get that found it; null while it asks. */
+  /** The watched key, and the revision of the get that found it. Null while the get is in flight. */
   readonly watching: { readonly key: Bytes; readonly createRevision: number; readonly revision: number } | null;
 }
 

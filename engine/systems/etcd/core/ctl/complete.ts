@@ -29,7 +29,7 @@ export function releaseHint(tool: string, args: readonly string[], release: Etcd
   const rules = toolRulesOf(release);
   if (tool === "etcdutl") return rules.etcdutl ? null : { rule: "no-etcdutl", figures: { release } };
   const [verb = "", operand = ""] = tool === "etcdctl" ? args.filter((word) => !word.startsWith("-")) : [tool, ...args];
-  // `set -e` and `set A=1` are the shell's
+  // `set -e` and `set A=1` are shell commands, not the v2 API's `set`.
   const isOld = tool === "etcdctl" ? API_2.includes(verb) : verb === "set" && /^[^-+=][^=]*$/.test(operand);
   if (isOld) return { rule: "api-2", figures: { name: verb } };
   if (tool !== "etcdctl" || resolve(etcdctlOf(release), args).type === "run") return null;
@@ -40,7 +40,7 @@ export function releaseHint(tool: string, args: readonly string[], release: Etcd
     : null;
 }
 
-/** What could stand instead of the last word that is being typed: tools, commands, or flags. Sorted. */
+/** Sorted completions for the last word: tools, commands or flags. */
 export function completions(text: string, release: EtcdRelease = NEWEST): readonly string[] {
   const read = readCommand(`${text}\n`);
   const last = read.type === "steps" ? read.steps.at(-1)?.pipe.at(-1) : undefined;

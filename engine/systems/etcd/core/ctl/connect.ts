@@ -12,7 +12,7 @@ import { type Format, FORMATS } from "./format/printable.ts";
 
 const variable = (flag: string) => `ETCDCTL_${flag.toUpperCase().replaceAll("-", "_")}`;
 
-/** Values of flags that were not given, from the environment; a bad one counts for nothing. */
+/** Fills in unset flags from environment variables. Invalid values are ignored. */
 export function withEnvironment(path: Path, flags: FlagValues, env: Readonly<Record<string, string>>): FlagValues {
   const values = { ...flags.values };
   const changed = [...flags.changed];
@@ -27,7 +27,7 @@ export function withEnvironment(path: Path, flags: FlagValues, env: Readonly<Rec
   return { ...flags, values, changed };
 }
 
-/** A flag that is given and set in the environment as well is an error. */
+/** Exits with an error if a flag is set both on the command line and in the environment. */
 export function refuseConflicts(ctl: Ctl, path: Path, given: readonly string[]): void {
   for (const of of inheritedFlags(path)) {
     const name = variable(of.name);
@@ -47,7 +47,7 @@ function conflictText({ rules }: Ctl, name: string): string {
   });
 }
 
-/** With `--debug`: every global flag as a variable. */
+/** With `--debug`, prints every global flag as an environment variable. */
 export function printDebug(ctl: Ctl, path: Path): void {
   if (!ctl.bool("debug")) return;
   for (const of of inheritedFlags(path)) {
@@ -80,7 +80,7 @@ export function settleFormat(ctl: Ctl): void {
   ctl.format = format satisfies Format;
 }
 
-/** Certificates are looked for and not found: there is no TLS in the page. */
+/** Checks the certificate flags and that their files exist. TLS itself is not simulated. */
 export function checkCertificates(ctl: Ctl): void {
   for (const name of ["cert", "key", "cacert"])
     if (ctl.given(name) && ctl.text(name) === "") ctl.fail(EXIT.badArgs, `empty string is passed to --${name} option`);
@@ -93,13 +93,13 @@ export function checkCertificates(ctl: Ctl): void {
 
 export interface CtlCredentials {
   readonly name: string;
-  /** Null: it has to be asked for. */
+  /** Null if the password must be prompted for. */
   readonly password: string | null;
 }
 
 const NOBODY: CtlCredentials = { name: "", password: "" };
 
-/** From `--user` and `--password`. */
+/** Reads the credentials from `--user` and `--password`. */
 export function credentials(ctl: Ctl): CtlCredentials {
   const [user, password] = [ctl.text("user"), ctl.text("password")];
   if (user === "" || ctl.text("auth-jwt-token") !== "") return NOBODY;
@@ -108,7 +108,7 @@ export function credentials(ctl: Ctl): CtlCredentials {
   return colon < 0 ? { name: user, password: null } : { name: user.slice(0, colon), password: user.slice(colon + 1) };
 }
 
-/** Why the client library makes no client; null: it does. */
+/** The error that clientv3.New would return; null if the configuration is valid. */
 export function clientProblem(ctl: Ctl): string | null {
   if (ctl.list("endpoints").length === 0) return "etcdclient: no available endpoints";
   const [send, receive] = [ctl.number("max-request-bytes"), ctl.number("max-recv-bytes")];

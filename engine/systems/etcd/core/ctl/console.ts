@@ -39,7 +39,7 @@ import { type Tool, toolsOf } from "./tree/index.ts";
 export interface ConsoleConfig {
   /** Maps each `host:port` to its process. */
   readonly addresses: Readonly<Record<string, ProcessId>>;
-  /** What `--endpoints` means when it is not given; null: the tool's own default. */
+  /** The default for `--endpoints`; null keeps etcdctl's own default. */
   readonly endpoints: string | null;
   readonly release: EtcdRelease;
 }
@@ -52,7 +52,7 @@ export type ConsoleEvent =
       readonly text: Bytes;
       readonly said?: ConsoleMessage;
     }
-  /** Typed text was read: at the prompt as a command, or by a command that runs or is not whole yet. */
+  /** Typed text was consumed, either at the prompt or by a running or incomplete command. */
   | { readonly type: "console-read"; readonly by: "prompt" | "command"; readonly text: string }
   /** The number of unread lines, and whether a command is incomplete. */
   | { readonly type: "console-waits"; readonly lines: number; readonly isOpen: boolean }
@@ -154,9 +154,9 @@ export class Console implements Process {
   #files: Files;
   #shell: Shell;
   #run: CtlInvocation | null = null;
-  /** Of `sleep`, in awake time. */
+  /** When the current `sleep` ends, in awake time. */
   #sleepsUntil: Micros | null = null;
-  /** Of the run. */
+  /** The environment variables of the current invocation. */
   #variables: Variables = {};
   #byShell = false;
   /** Whether the hint about an unknown address has been shown for this command. */
@@ -258,7 +258,7 @@ export class Console implements Process {
     const { release } = this.#config;
     const tools: Tools = {
       has: (name) => toolsOf(toolRulesOf(release)).includes(name as Tool),
-      // Not among the tools, which are looked for behind `docker exec`: containers are often called etcd.
+      // `etcd` is not in the tool list, which is searched after `docker exec`, because containers are often named etcd.
       toolFor: (word, loosely) => (isServer(word) ? "etcd" : toolFor(word, loosely, release)),
       releaseHint: (name, args) => releaseHint(name, args, release),
       start: (tool, args, stdin, env) =>
@@ -268,7 +268,7 @@ export class Console implements Process {
         this.#sleepsUntil = this.#stamp.awake + span;
       },
       typedInto: typedIntoTxn,
-      // documents set these to the members' addresses
+      // Tutorials set these variables to the members' addresses.
       preset: (name) => (/ENDPOINTS?$/.test(name) ? (this.#config.endpoints ?? "127.0.0.1:2379") : null),
     };
     const screen: ShellOutput = {
@@ -316,7 +316,7 @@ export class Console implements Process {
     this.#starter.start(args, { files: this.#files, env, release, machines: Object.values(addresses) }, byShell);
   }
 
-  /** Of the shell's programs that are no `Run`. */
+  /** Reports the exit of a program that is not a `CtlInvocation`, such as `sleep`. */
   #ended(code: number): void {
     this.#sleepsUntil = null;
     this.#emit?.({ type: "console-exit", code });
@@ -340,18 +340,18 @@ export class Console implements Process {
     };
   }
 
-  /** The incarnation is part of it: a console that was switched off and on does not use a name again. */
+  /** A unique client number. It includes the incarnation, so connection names are not reused after a restart. */
   #number(): number {
     this.#clients += 1;
-    // one more draw, so that two runs do not draw alike
+    // Advances the RNG, so that two invocations get different random sequences.
     this.#rng.below(2);
     assert(this.#clients < 1_000_000, "a console makes fewer clients");
     return this.#incarnation * 1_000_000 + this.#clients;
   }
 
-  /** An address with a scheme or without; with TLS nobody answers. */
+  /** Resolves an endpoint, with or without a scheme. TLS endpoints refuse the connection. */
   #resolve(endpoint: string): ProcessId {
-    // of a URL the path counts for nothing
+    // A URL's path is ignored.
     const plain = /^http:\/\/([^/]+)(?:\/.*)?$/.exec(endpoint)?.[1] ?? endpoint;
     const found = this.#config.addresses[plain];
     if (found === undefined && this.#byShell && !this.#isHintShown) {
@@ -380,7 +380,7 @@ export class Console implements Process {
     this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${formatMessage(said)}\n`), said });
   }
 
-  /** Asked anew: the shell may have started one. */
+  /** Rereads the field, because the shell may have started an invocation in the meantime. */
   #running(): CtlInvocation | null {
     return this.#run;
   }
@@ -411,7 +411,7 @@ export class Console implements Process {
   }
 }
 
-/** What is piped in is bytes, and all of it is there; text from elsewhere is taken as UTF-8. */
+/** Piped input is a complete byte string. Text that is not a byte string is encoded as UTF-8. */
 function piped(stdin: string | null, keyboard: Keyboard): Stdin {
   if (stdin === null) return Stdin.terminal(keyboard);
   return Stdin.pipe(areBytes(stdin) ? stdin : fromText(stdin));

@@ -33,11 +33,11 @@ export const EXIT = {
   badFeature: 4,
   interrupted: 5,
   badArgs: 128,
-  /** Of a shell: ended by Ctrl-C. */
+  /** The shell's exit code for a command ended by Ctrl-C. */
   signalled: 130,
 } as const;
 
-/** Thrown to leave. */
+/** Thrown to end the command with an exit code. */
 export class Exit {
   readonly code: number;
   constructor(code: number) {
@@ -48,10 +48,10 @@ export class Exit {
 export type CtlOutcome =
   | ClientOutcome
   | ConcurrencyOutcome
-  /** More has come on standard input, or its end. */
+  /** Standard input has more data, or has reached EOF. */
   | { readonly type: "input" };
 
-/** A command's program over its own plain state `S`. */
+/** A command's implementation: a state machine over the plain data `S`. */
 export interface CtlCommand<S = unknown> {
   /** Validates the arguments before a client is created. Returns false if more input is needed. */
   readonly check?: (ctl: Ctl) => boolean | void;
@@ -65,7 +65,7 @@ export interface CtlCommand<S = unknown> {
   readonly isPerEndpoint?: (ctl: Ctl) => boolean;
   /** Overrides the handling of a failed authentication. */
   readonly refused?: (ctl: Ctl, error: EtcdError) => S;
-  /** Whether lines that were meant for it are still to be read. Null: it has not started. */
+  /** Whether the command still expects lines of input. `state` is null before it starts. */
   readonly isReading?: (state: S | null) => boolean;
   /** Overrides the handling of Ctrl-C. Returning null exits at once. */
   readonly interrupt?: (ctl: Ctl, state: S) => S | null;
@@ -81,7 +81,7 @@ export interface CtlEnvironment {
   readonly say: ((said: ConsoleMessage) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
-  /** The words as they were typed, flags and all. */
+  /** The unparsed arguments, including flags. */
   readonly raw: readonly string[];
   readonly flags: FlagValues;
   readonly env: Readonly<Record<string, string>>;
@@ -107,9 +107,9 @@ const GRPCS_OWN: ReadonlySet<number> = new Set([CODES.ResourceExhausted, CODES.U
 export const statusText = (error: EtcdError): string => `rpc error: code = ${codeName(error)} desc = ${error.message}`;
 
 export interface CallLimits {
-  /** The instant at which the caller's context ends; null: never. */
+  /** The deadline of the caller's context; null for none. */
   readonly deadline: Micros | null;
-  /** Only there. */
+  /** Sends the call only to this endpoint. */
   readonly endpoint?: string;
 }
 
@@ -142,7 +142,7 @@ export class Ctl {
     this.files = around.files;
   }
 
-  /** The same run with another line: a request inside `txn`. */
+  /** A copy of this context with other flags and arguments, for a request inside `txn`. */
   withFlags(flags: FlagValues): Ctl {
     return new Ctl({ ...this.#around, flags });
   }
@@ -171,7 +171,7 @@ export class Ctl {
     return this.#around.isAsleep();
   }
 
-  // ── the line ──
+  // ── command line ──
 
   bool(name: string): boolean {
     return this.#around.flags.values[name] === true;
@@ -193,19 +193,19 @@ export class Ctl {
     return this.#around.flags.changed.includes(name);
   }
 
-  /** A word as bytes. */
+  /** A positional argument as a byte string. */
   bytes(index: number): Bytes {
     return fromText(this.words[index] ?? "");
   }
 
   resolve(given: string): ProcessId {
     const endpoint = given.trim();
-    // An address without a scheme is spoken to as the flag says.
+    // For an address without a scheme, `--insecure-transport` decides whether TLS is used.
     const isSecure = !endpoint.includes("://") && !this.bool("insecure-transport");
     return this.#around.resolve(isSecure ? `https://${endpoint}` : endpoint);
   }
 
-  /** The next line of input that is a command of its own. What a person pasted is read as the shell would read it. */
+  /** Reads the next line of input as a command. Normalizes pasted spaces and warns of lookalikes, as the shell does. */
   commandLine(): Bytes | null {
     const line = this.stdin.line();
     if (line === null || this.#around.say === null) return line;
@@ -217,7 +217,7 @@ export class Ctl {
 
   // ── calls ──
 
-  /** The end of a context that starts now and lasts as long as `--command-timeout` says. */
+  /** The deadline for a call that starts now, according to `--command-timeout`. */
   deadline(): Micros {
     return this.client.now + Math.max(0, this.number("command-timeout"));
   }
@@ -242,13 +242,13 @@ export class Ctl {
     this.#around.say?.(said);
   }
 
-  /** Asks for a password: the echo is switched off, and on again, with `stty`, which wants a terminal. */
+  /** Prompts for a password. The real tool turns echo off and on with `stty`, which fails without a terminal. */
   promptPassword(prompt: string): void {
     this.print(fromText(prompt));
     if (!this.stdin.isTerminal) this.printError("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   }
 
-  /** In the format that was asked for; ends the run when this answer has none. */
+  /** Prints a response in the selected format, or exits if the format does not support it. */
   show(shown: Printable): void {
     const style = { format: this.format, hex: this.bool("hex"), valueOnly: this.valueOnly, rules: this.rules };
     const rendered = render(shown, style);
@@ -261,7 +261,7 @@ export class Ctl {
     return this.fail(EXIT.badFeature, rendered.why ?? `${this.format} not supported as output format`);
   }
 
-  // ── ends ──
+  // ── exiting ──
 
   exit(code: number = EXIT.success): never {
     throw new Exit(code);

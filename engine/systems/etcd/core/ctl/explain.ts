@@ -14,9 +14,9 @@ export interface Explained {
 
 interface Manner {
   readonly help: (path: Path) => string;
-  /** What goes with a mistake. */
+  /** The usage text printed after an error. */
   readonly usage: (path: Path, withHelp: boolean) => Omit<Explained, "code">;
-  /** The tool says once more what cobra has said. */
+  /** Whether the tool prints the error again after cobra has printed it. */
   readonly repeatsError: boolean;
 }
 

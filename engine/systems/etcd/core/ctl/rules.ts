@@ -8,11 +8,11 @@ const INTRODUCED_IN = {
   // ── commands and flags ──
   /** `get --count-only`. */
   countOnly: ["3.5.0"],
-  /** `get --min-mod-rev` and its like. */
+  /** `get --min-mod-rev` and the other revision filters. */
   revisionBounds: ["3.6.0"],
   /** `get --stream`. */
   getStreams: ["3.7.0"],
-  /** `del` of a range warns and waits, unless `--range` says that it is meant. */
+  /** `del` of a range warns and waits, unless `--range` confirms it. */
   rangeDeleteWarns: ["3.6.0"],
   /** `watch --progress-notify`. */
   progressNotify: ["3.5.0"],
@@ -20,7 +20,7 @@ const INTRODUCED_IN = {
   authStatus: ["3.5.0"],
   /** `downgrade`. */
   downgrade: ["3.6.0"],
-  /** The list of members is read through the quorum. */
+  /** `member list` is a linearizable read. */
   membersByQuorum: ["3.5.0"],
   /** `member list --consistency`. */
   memberConsistency: ["3.6.0"],
@@ -32,29 +32,29 @@ const INTRODUCED_IN = {
   mirrorLogsIn: ["3.5.0"],
   /** `make-mirror --rev` and `--max-txn-ops`. */
   mirrorFromRevision: ["3.6.0"],
-  /** `completion` is one command of the tool's own, instead of cobra's family. */
+  /** The tool has its own `completion` command, instead of cobra's command group. */
   ownCompletion: ["3.6.0"],
-  /** `migrate` from API 2 is gone. */
+  /** The `migrate` command for v2 data is removed. */
   noMigrate: ["3.5.0"],
 
   // ── files ──
-  /** There is etcdutl. */
+  /** etcdutl exists. */
   etcdutl: ["3.5.0"],
   /** Only etcdutl works on files: `snapshot status`, `snapshot restore` and `defrag --data-dir` have left etcdctl. */
   filesLeftToEtcdutl: ["3.6.0"],
-  /** `snapshot save` and `snapshot status` tell the version of the storage. */
+  /** `snapshot save` and `snapshot status` print the storage version. */
   snapshotVersion: ["3.6.0"],
-  /** `snapshot status` counts the keys that are there, instead of all that is stored. */
+  /** `snapshot status` counts live keys, instead of all stored records. */
   liveKeysCounted: ["3.6.0"],
-  /** A snapshot may be restored into a folder that is there, if that is empty. */
+  /** A snapshot can be restored into an existing empty directory. */
   restoresIntoEmpty: ["3.5.0"],
 
   // ── behaviour ──
-  /** A word in single quotes is taken whole in `txn` and `watch -i`. */
+  /** `txn` and `watch -i` do not truncate single-quoted words. */
   singleQuotesWhole: ["3.6.9"],
   /** A member is not healthy while an alarm is raised. */
   alarmIsUnhealthy: ["3.5.0"],
-  /** Each endpoint is asked by a client of its own, and the list of members under the user's name. */
+  /** Each endpoint gets its own client, and the member list is fetched with the user's credentials. */
   clientPerEndpoint: ["3.6.0"],
   /** No connection is opened before the first call. */
   connectsLazily: ["3.7.0"],
@@ -64,37 +64,37 @@ const INTRODUCED_IN = {
   // ── output ──
   /** Healthy endpoints are printed on standard output. */
   healthyOnStdout: ["3.5.0"],
-  /** `defrag` tells how long it took. */
+  /** `defrag` prints its duration. */
   defragTimed: ["3.6.0"],
-  /** `member add` says "as learner". */
+  /** `member add` prints "as learner". */
   learnerNamed: ["3.6.0"],
-  /** `member promote` has other formats than simple; before, the tool broke down over them. */
+  /** `member promote` supports formats other than simple. Earlier releases panic on them. */
   promoteInAllFormats: ["3.6.0"],
   /** `endpoint status` has columns for storage, quota and downgrade, `endpoint hashkv` for its revision. */
   moreColumns: ["3.6.0"],
-  /** `-w fields` writes ids as `--hex` says. */
+  /** `-w fields` honours `--hex` for IDs. */
   hexInFields: ["3.6.0"],
-  /** `-w fields` leaves out a revision that is none. */
+  /** `-w fields` omits a revision of 0. */
   noZeroRevision: ["3.6.0"],
-  /** `endpoint status -w fields` tells the term once. */
+  /** `endpoint status -w fields` prints the term only once. */
   termPrintedOnce: ["3.7.0"],
-  /** `member … -w json` writes ids as `--hex` says. */
+  /** `member … -w json` honours `--hex` for IDs. */
   hexInJson: ["3.7.0"],
-  /** The parts of a transaction have their names of the protocol in JSON. */
+  /** JSON output uses the .proto (snake_case) names for a transaction's responses. */
   txnPartsAsInProto: ["3.5.0"],
-  /** A list of no endpoints is `null` in JSON. */
+  /** An empty endpoint list is `null` in JSON. */
   noEndpointsAreNull: ["3.6.0"],
-  /** A watch's answer has its `CancelReason` in JSON. */
+  /** JSON watch responses include `CancelReason`. */
   cancelReasonShown: ["3.7.0"],
-  /** Messages are those of Google's protobuf: their text form is another, and a header may be missing. */
+  /** Messages use Google's protobuf library: the text format differs, and a header may be missing. */
   googleProtobuf: ["3.7.0"],
   /** Tables are drawn with lines, and no cell is wrapped. */
   linedTables: ["3.7.0"],
 
-  // ── words ──
-  /** Errors are reworded and logged as JSON, since the tool is a module of its own. */
+  // ── messages and help ──
+  /** The tool is a separate Go module; its errors are reworded and logged as JSON. */
   ownModule: ["3.5.0"],
-  /** Help has examples, and says more of some flags. */
+  /** Help includes examples, and longer descriptions of some flags. */
   fullerHelp: ["3.6.0"],
   /** Help has cobra's layout, with commands in groups; `options` shows the global flags. */
   groupedHelp: ["3.7.0"],
@@ -104,5 +104,5 @@ export type ToolRules = Readonly<Record<keyof typeof INTRODUCED_IN, boolean>>;
 
 export const toolRulesOf: (release: string) => ToolRules = rulesFrom(INTRODUCED_IN);
 
-/** Items of a list that only some releases have. */
+/** Returns `items` if the release has the rule, and otherwise an empty list. */
 export const when = <T>(rule: boolean, ...items: readonly T[]): readonly T[] => (rule ? items : []);

@@ -1,7 +1,7 @@
 /**
  * One invocation of etcdctl or etcdutl, from its arguments to its exit code. It can be checkpointed in every phase:
  *
- * |check      validate the arguments; `put` and similar commands wait for standard input
+ *     check      validate the arguments; `put` and similar commands wait for standard input
  *     checked    sleep, to give the user time to interrupt
  *     password   prompt, because `--user` had no password
  *     token      authenticate, as clientv3.New does
@@ -41,20 +41,20 @@ import { explain } from "./explain.ts";
 import { toolRulesOf } from "./rules.ts";
 import { type Tool, treeOf } from "./tree/index.ts";
 
-/** What a run needs of the process that it runs in. */
+/** The services that an invocation needs from its process. */
 export interface CtlHost extends Pick<Env, "engine"> {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
   readonly files: Files;
   readonly env: Readonly<Record<string, string>>;
-  /** Instead of the tool's own default of `--endpoints`; null: that. */
+  /** The default for `--endpoints`; null keeps the tool's own default. */
   readonly endpoints: string | null;
   readonly release: EtcdRelease;
   readonly resolve: (endpoint: string) => ProcessId;
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
   readonly say: CtlEnvironment["say"];
-  /** Numbers the clients that were made in this process: their connections must not have the same names. */
+  /** Returns a unique number for each client in this process, to keep connection names distinct. */
   readonly number: () => number;
 }
 
@@ -67,7 +67,7 @@ type Phase =
   | { readonly at: "check" }
   | { readonly at: "checked" }
   | { readonly at: "password"; readonly name: string }
-  /** `turn`: see `tokenCall`. */
+  /** `turn` is the attempt number; see `tokenCall`. */
   | ({
       readonly at: "token";
       readonly ticket: EtcdTicket;
@@ -107,10 +107,10 @@ export class CtlInvocation {
   #link: Link | null = null;
   #client: EtcdClient | null = null;
   #concurrency: Concurrency | null = null;
-  /** Awake time, of the input at hand. */
+  /** The awake time of the current input. */
   #now: Micros = 0;
   #sleepsUntil: Micros | null = null;
-  /** How it ended; null while it goes on. */
+  /** The exit code; null while running. */
   #code: number | null = null;
 
   constructor(tool: Tool, args: readonly string[], stdin: Stdin, host: CtlHost) {
@@ -133,12 +133,12 @@ export class CtlInvocation {
     this.#ctl = new Ctl({ ...host, tool, raw: args, flags, stdin, sleep, isAsleep: () => this.#sleepsUntil !== null });
   }
 
-  /** The exit code; null while it goes on. */
+  /** The exit code; null while running. */
   get code(): number | null {
     return this.#code;
   }
 
-  /** Whether it exited because of invalid arguments or input, before sending any request. */
+  /** Whether the command exited because of invalid arguments or input, before sending any request. */
   get wasWrong(): boolean {
     if (this.#ctl === null) return this.#code === EXIT.error;
     const state = this.#phase.at === "program" ? this.#phase.state : null;
@@ -146,7 +146,7 @@ export class CtlInvocation {
     return this.#code === EXIT.invalidInput || this.#code === EXIT.badFeature || this.#code === EXIT.badArgs;
   }
 
-  /** When it wants another input. */
+  /** The times at which the invocation must be woken. */
   timers(): readonly Micros[] {
     if (this.#code !== null) return [];
     return running([...(this.#client?.timers() ?? []), this.#concurrency?.wakeAt() ?? null, this.#sleepsUntil]);
@@ -159,7 +159,7 @@ export class CtlInvocation {
     });
   }
 
-  /** An input of the process: it may be for the client. */
+  /** Passes a process input to the client, if there is one. */
   on(input: ProcessInput, stamp: Stamp): void {
     this.#guard(stamp, () => {
       if (this.#client !== null) this.#deliver(this.#client.on(input, stamp), stamp);
@@ -170,13 +170,13 @@ export class CtlInvocation {
     });
   }
 
-  /** More has come on standard input, or its end. */
+  /** Called when standard input has more data or reaches EOF. */
   typed(stamp: Stamp): void {
     this.#guard(stamp, () => {
       if (this.#phase.at === "check") this.#check(stamp);
       else if (this.#phase.at === "password") this.#password(this.#phase.name, stamp);
       else if (this.#phase.at === "program") {
-        // the client's clock is that of its last input
+        // The client's clock advances only with its inputs, so wake it first.
         if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
         this.#program({ type: "input" });
         this.#settle(stamp);
@@ -279,7 +279,7 @@ export class CtlInvocation {
     this.#connect({ name, password: toText(line) }, stamp);
   }
 
-  /** Without a name, or without a password, the client library asks for no token. */
+  /** Creates the client. clientv3 requests a token only if it has both a user name and a password. */
   #connect({ name, password }: CtlCredentials, stamp: Stamp): void {
     const user = name === "" || password === null || password === "" ? null : { name, password };
     const [ctl, command] = [this.#ctl, this.#command];

@@ -8,7 +8,7 @@ import { type Bytes, toArray } from "../api/bytes.ts";
 import type { EtcdRelease } from "../releases.ts";
 import { EtcdState } from "../state.ts";
 
-/** What is in it, or what is wrong with it, in the words of the tool. */
+/** Loads the store from a snapshot file, or returns the real tool's error message. */
 export function stateOf(file: Bytes, release: EtcdRelease): EtcdState | string {
   if (file.length < 8) return "file size too small";
   const state = new EtcdState({ release, minLeaseTtl: 1, quotaBytes: Number.MAX_SAFE_INTEGER, members: [] });
@@ -21,7 +21,7 @@ export function stateOf(file: Bytes, release: EtcdRelease): EtcdState | string {
   return state;
 }
 
-/** What is wrong with the hash at its end, in the words of `snapshot restore`; null when it fits. */
+/** Verifies the trailing hash. Returns the error message of `snapshot restore`, or null if the hash matches. */
 export function hashProblem(file: Bytes): string | null {
   if (file.length % 512 !== sha256.outputLen) return "snapshot missing hash but --skip-hash-check=false";
   const bytes = toArray(file);
@@ -30,12 +30,12 @@ export function hashProblem(file: Bytes): string | null {
   return shown(stored) === shown(found) ? null : `expected sha256 ${shown(stored)}, got ${shown(found)}`;
 }
 
-/** By its looks: whole pages, and a hash. */
+/** Whether the file's length fits a snapshot: whole pages plus a hash. */
 export function isBackup(file: Bytes): boolean {
   return file.length > 512 && file.length % 512 === sha256.outputLen;
 }
 
-/** Without the hash. */
+/** Strips the trailing hash, if there is one. */
 export function databaseOf(file: Bytes): Bytes {
   return file.length % 512 === sha256.outputLen ? file.slice(0, -sha256.outputLen) : file;
 }

@@ -4,7 +4,7 @@
  */
 const HEADINGS = [/^#?\s*compares:/, /^#?\s*success requests\b.*:/, /^#?\s*failure requests\b.*:/];
 
-/** @returns what was typed, and how many letters of `text` showed that; null when it is no such transcript */
+/** @returns the user's input and the number of characters consumed; null if `text` is not such a transcript */
 export function typedIntoTxn(
   args: readonly string[],
   text: string,
@@ -22,7 +22,7 @@ export function typedIntoTxn(
       if (part > 0) typed += "\n";
       part += 1;
     } else if (line !== "") typed += `${line}\n`;
-    // the last part ends with an empty line, or has nothing in it
+    // The last section either ends with an empty line or is empty.
     else if (part === HEADINGS.length) break;
     at = next;
   }

@@ -1,8 +1,8 @@
-/** The peer URLs that etcd's tools take (pkg/types, NewURLs), with Go's errors. */
+/** Validates peer URLs as etcd's tools do (pkg/types, NewURLs), with Go's error messages. */
 import { quote } from "../go/quote.ts";
 import type { ToolRules } from "./rules.ts";
 
-/** What is wrong with the first bad one; null when all are good. */
+/** The error for the first invalid URL; null if all are valid. */
 export function urlsProblem(urls: readonly string[], rules: ToolRules): string | null {
   for (const url of urls) {
     const problem = urlProblem(url.trim(), rules);

@@ -1,4 +1,4 @@
-/** A span as Go's time.Duration writes it: "1.5s", "2m0.25s", "350µs", "0s". */
+/** Formats a duration like Go's time.Duration: "1.5s", "2m0.25s", "350µs", "0s". */
 import { MS, type Micros, SECOND } from "../../../../base/units.ts";
 
 export function durationText(span: Micros): string {
@@ -12,7 +12,7 @@ export function durationText(span: Micros): string {
   return hours === 0 ? `${minutes}m${seconds}` : `${hours}h${minutes % 60}m${seconds}`;
 }
 
-/** `span` in `unit`s, without zeros at the end. */
+/** Formats `span` as a decimal number of `unit`s, without trailing zeros. */
 function decimal(span: Micros, unit: Micros): string {
   const fraction = String(span % unit)
     .padStart(String(unit).length - 1, "0")

@@ -4,8 +4,8 @@ import { quote } from "./quote.ts";
 const ADVERTISED = "--initial-advertise-peer-urls";
 
 /**
- * @param members `name=url` each, as `--initial-cluster` has them
- * @returns null when all is well
+ * @param members the entries of `--initial-cluster`, each as `name=url`
+ * @returns an error message, or null if the configuration is valid
  */
 export function clusterProblem(name: string, members: readonly string[], advertised: readonly string[]): string | null {
   const own = members.filter((member) => member.startsWith(`${name}=`)).map((member) => member.slice(name.length + 1));

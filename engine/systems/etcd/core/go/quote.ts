@@ -1,10 +1,10 @@
 /**
- * Go's quoted strings: `%q` writes them, `strconv.Unquote` reads them. On byte strings, as Go does: what is not UTF-8
- * is written byte by byte. (pkg.go.dev/strconv)
+ * Go's quoted strings, as written by `%q` and read by `strconv.Unquote`. As in Go, they operate on byte strings, and
+ * invalid UTF-8 is escaped byte by byte. (pkg.go.dev/strconv)
  */
 import { type Bytes, fromText, runeLength, toText } from "../api/bytes.ts";
 
-/** `%q` of a text. */
+/** Quotes text like Go's `%q`. */
 export function quote(text: string): string {
   return quoteBytes(fromText(text));
 }
@@ -21,7 +21,7 @@ const NAMED: Readonly<Record<string, string>> = {
   "\\": "\\\\",
 };
 
-/** `%q` of bytes, as text. */
+/** Quotes a byte string like Go's `%q`, and returns text. */
 export function quoteBytes(bytes: Bytes): string {
   let out = '"';
   for (let at = 0; at < bytes.length; ) {
@@ -44,9 +44,9 @@ function quoteRune(rune: string): string {
 const hex = (n: number, digits: number) => n.toString(16).padStart(digits, "0");
 
 /**
- * A quoted string at the start of `input`, in double quotes with escapes or in back quotes without.
+ * Scans a quoted string at the start of `input`: double-quoted with escapes, or back-quoted without.
  *
- * @returns the value and what follows it; null when there is none, it does not end, or has an escape that Go lacks
+ * @returns the value and the remaining input; null if the string is missing, unterminated or has an invalid escape
  */
 export function scanQuoted(input: Bytes): { readonly value: Bytes; readonly rest: Bytes } | null {
   const found = /^(?:`([^`]*)`|"((?:[^"\\]|\\[^])*)")/.exec(input);

@@ -1,10 +1,10 @@
 /**
- * Go's strconv and time.ParseDuration, as far as flags and arguments of etcdctl go through them: what is accepted, and
- * the text of the error when it is not. A value that does not fit 64 bits is out of range. (pkg.go.dev/strconv)
+ * The parts of Go's strconv and time.ParseDuration that etcdctl's flags and arguments use, with the same accepted
+ * syntax and error messages. A value that does not fit in 64 bits is out of range. (pkg.go.dev/strconv)
  */
 import { quote } from "./quote.ts";
 
-/** A value, or Go's text of what is wrong with it. */
+/** A parsed value, or Go's error message. */
 export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
 const good = <T>(value: T): Parsed<T> => ({ ok: true, value });
@@ -16,7 +16,7 @@ function bad(func: string, text: string, why: "invalid syntax" | "value out of r
 const DIGITS: Readonly<Record<number, RegExp>> = { 2: /^[01]+$/, 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-fA-F]+$/ };
 const PREFIXES: Readonly<Record<number, string>> = { 2: "0b", 8: "0o", 10: "", 16: "0x" };
 
-/** The magnitude, null when the digits are none of the base. Base 0 reads a prefix (0x, 0o, 0b, 0) and underscores. */
+/** Parses unsigned digits; null if invalid for the base. Base 0 accepts a prefix (0x, 0o, 0b, 0) and underscores. */
 function magnitude(digits: string, base: 0 | 10 | 16): bigint | null {
   let radix: number = base;
   let rest = digits;
@@ -37,7 +37,7 @@ function magnitude(digits: string, base: 0 | 10 | 16): bigint | null {
   return BigInt(`${PREFIXES[radix] as string}${rest}`);
 }
 
-/** A signed integer of 64 bits, as a decimal string. */
+/** Parses an int64 and returns it as a decimal string. */
 export function parseInt64(text: string, base: 0 | 10 | 16): Parsed<string> {
   const parts = /^([+-]?)(.*)$/s.exec(text) as RegExpExecArray;
   const size = magnitude(parts[2] as string, base);
@@ -54,7 +54,7 @@ export function toSafeNumber(decimal: string): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, Number(decimal)));
 }
 
-/** An unsigned integer of 64 bits, as a decimal string. */
+/** Parses a uint64 and returns it as a decimal string. */
 export function parseUint64(text: string, base: 0 | 10 | 16): Parsed<string> {
   const value = magnitude(text, base);
   if (value === null) return bad("ParseUint", text, "invalid syntax");
@@ -82,7 +82,7 @@ const UNITS: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
 };
 
-/** A duration in microseconds; one that is not zero is at least one. */
+/** Parses a duration into microseconds. A non-zero duration is at least 1 µs. */
 export function parseDuration(text: string): Parsed<number> {
   const invalid: Parsed<never> = { ok: false, error: `time: invalid duration ${quote(text)}` };
   const negative = text.startsWith("-");

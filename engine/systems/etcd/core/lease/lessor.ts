@@ -12,11 +12,11 @@ import { type EtcdError, etcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import type { LeaseBindings } from "../mvcc/mvcc.ts";
 
-/** Seconds: etcd's MaxLeaseTTL. */
+/** etcd's MaxLeaseTTL, in seconds. */
 export const MAX_LEASE_TTL = 9_000_000_000;
 /** How often the leader checks for expired leases. */
 export const EXPIRY_CHECK_INTERVAL: Micros = SECOND / 2;
-/** Revocations that may be on their way at once. */
+/** The maximum number of revocations in flight. */
 const PENDING_REVOKES_MAX = 16;
 /** etcd's maximum revocations per second. Each check takes half of them. */
 const REVOKES_A_SECOND = 1_000;
@@ -24,14 +24,14 @@ const REVOKES_A_SECOND = 1_000;
 const SPREAD_ABOVE = (3 * REVOKES_A_SECOND) / 4;
 /** The lease checkpoint interval. Only leases with more time left are checkpointed. */
 const CHECKPOINT_EVERY: Micros = 300 * SECOND;
-/** In one entry of the log. */
+/** The maximum number of lease checkpoints in one log entry. */
 const CHECKPOINTS_AT_ONCE = 1_000;
 
 interface Lease {
   readonly id: LeaseId;
-  /** Seconds. */
+  /** The granted TTL, in seconds. */
   readonly ttl: number;
-  /** By the last checkpoint; 0 without one. */
+  /** The remaining TTL at the last checkpoint, in seconds; 0 if there is none. */
   remaining: number;
   readonly keys: Set<Bytes>;
 }
@@ -48,7 +48,7 @@ export interface LessorCheckpoint {
 
 /** Expiry state, kept only by the leader. */
 interface Counting {
-  /** When each lease's time is over. */
+  /** Each lease's expiry time. */
   readonly expiresAt: readonly (readonly [LeaseId, Micros])[];
   /** Expired leases that wait for a free revocation slot. */
   readonly over: readonly LeaseId[];
@@ -72,7 +72,7 @@ export class Lessor implements LeaseBindings {
   readonly #revoking = new Map<LeaseId, Micros>();
   readonly #checkpointAt = new Map<LeaseId, Micros>();
 
-  /** @param minTtl seconds; shorter wishes are raised to it: ceil(3 / 2 election timeouts) */
+  /** @param minTtl the minimum TTL, in seconds: 1.5 election timeouts, rounded up */
   constructor(minTtl: number) {
     this.#minTtl = minTtl;
   }
@@ -80,10 +80,10 @@ export class Lessor implements LeaseBindings {
   // ── replicated ──
 
   /**
-   * Grants a lease that lasts at least `ttl` seconds on the leader's clock; a shorter time than the minimum is raised to
-   * it, also zero and less.
+   * Grants a lease that lasts at least `ttl` seconds on the leader's clock. A TTL below the minimum, including zero or
+   * a negative one, is raised to the minimum.
    *
-   * @param now the leader's own clock; others take no notice of it
+   * @param now this member's clock; used only on the leader
    */
   grant(id: LeaseId, ttl: number, now: Micros): Granted | EtcdError {
     if (id === NO_LEASE) return etcdError("LeaseNotFound");
@@ -119,7 +119,7 @@ export class Lessor implements LeaseBindings {
     this.#leases.get(id)?.keys.delete(key);
   }
 
-  /** A checkpoint from the log: what is left of a lease, in seconds, for whoever leads next; 0: all of it. */
+  /** Applies a lease checkpoint: the remaining TTL, in seconds, for the next leader to use. 0 means the full TTL. */
   setRemaining(id: LeaseId, remaining: number, now: Micros): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
@@ -129,7 +129,7 @@ export class Lessor implements LeaseBindings {
 
   // ── queries ──
 
-  /** Ids in order of their end as far as it is known, else as they were granted. */
+  /** Lease IDs in order of expiry if that is known, and otherwise in grant order. */
   ids(): readonly LeaseId[] {
     const ends = this.#expiresAt;
     const ids = [...this.#leases.keys()];
@@ -140,17 +140,17 @@ export class Lessor implements LeaseBindings {
     return [...(this.#leases.get(id)?.keys ?? [])];
   }
 
-  /** Seconds; null when there is no such lease. */
+  /** The granted TTL, in seconds; null for an unknown lease. */
   grantedTtl(id: LeaseId): number | null {
     return this.#leases.get(id)?.ttl ?? null;
   }
 
-  /** Null on a member that does not lead, or when there is no such lease. */
+  /** The lease's expiry time; null for an unknown lease, or if this member is not the leader. */
   expiresAt(id: LeaseId): Micros | null {
     return this.#expiresAt?.get(id) ?? null;
   }
 
-  /** Whole seconds left, on the leader, cut towards 0; -1 and less when it is over by that much. Null as `expiresAt`. */
+  /** The remaining TTL in whole seconds, truncated towards 0; negative after expiry. Null when `expiresAt` is null. */
   remainingTtl(id: LeaseId, now: Micros): number | null {
     const end = this.expiresAt(id);
     return end === null ? null : Math.trunc((end - now) / SECOND) || 0;
@@ -181,9 +181,9 @@ export class Lessor implements LeaseBindings {
   }
 
   /**
-   * Begins a lease's time anew.
+   * Restarts a lease's TTL.
    *
-   * @returns the ttl that it was renewed for; null when there is no such lease, or its time is over and it is being ended
+   * @returns the renewed TTL; null if the lease is unknown, or has expired and is being revoked
    */
   renew(id: LeaseId, now: Micros): number | null {
     const lease = this.#leases.get(id);
@@ -205,7 +205,7 @@ export class Lessor implements LeaseBindings {
     return this.takeMore(now, retryAfter);
   }
 
-  /** Once a revocation has come through there is room for another. */
+  /** Returns more expired leases to revoke, as applied revocations free their slots. */
   takeMore(now: Micros, retryAfter: Micros): readonly LeaseId[] {
     if (this.#over.length === 0) return [];
     let room = PENDING_REVOKES_MAX;
@@ -244,7 +244,7 @@ export class Lessor implements LeaseBindings {
 
   // ── state ──
 
-  /** The replicated part. */
+  /** Serializes the replicated state. */
   snapshot(out: ByteWriter): void {
     out.varint(this.#leases.size);
     for (const { id, ttl, remaining } of this.#leases.values()) {
@@ -312,7 +312,7 @@ function spread(ends: ReadonlyMap<LeaseId, Micros>): Map<LeaseId, Micros> {
       inWindow = 0;
     }
     inWindow += 1;
-    // Those behind the base of the window are late already by as much as they lie behind it.
+    // A lease that expires after the window's base is already that much later, so subtract the offset.
     const delay = inWindow <= SPREAD_ABOVE ? 0 : Math.floor((SECOND * inWindow) / SPREAD_ABOVE) - (end - base);
     if (delay > 0) window = base + delay;
     spreadOut.set(id, end + Math.max(0, delay));

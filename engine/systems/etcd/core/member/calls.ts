@@ -1,6 +1,6 @@
 /**
- * Routes unary calls. After validation, a write is proposed to Raft, a linearizable read waits for a ReadIndex round,
- * and a serializable read is answered from local state.
+ * Routes unary calls. After validation, a write is proposed to Raft, a serializable read is answered from local state,
+ * and a linearizable read waits for a ReadIndex round, in which the leader confirms its commit index with a quorum.
  */
 import { predates, type Stamp } from "../../../../sim/process.ts";
 import * as check from "../api/check.ts";
@@ -111,11 +111,11 @@ export class CallRouter {
     this.#readNow(reader, stamp);
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #refusedAtOnce(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
     const { isLearner, leader, state } = this.#core;
-    // Health probes do not pass gRPC's interceptors.
+    // Health probes bypass gRPC's interceptors.
     if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
       const local = method === "KV/Range" && (body as m.RangeRequest).serializable;
       if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
@@ -130,7 +130,7 @@ export class CallRouter {
     this.#services.reads.add(reader, stamp);
   }
 
-  /** From what this member has applied. */
+  /** Answers a read from this member's applied state. */
   #readNow({ caller, method, metadata, body }: LinearizableRead, stamp: Stamp): void {
     const core = this.#core;
     const { state } = core;
@@ -155,7 +155,7 @@ export class CallRouter {
     core.answer(caller, state.auth.checkRange(info, range) ?? state.range(range), stamp);
   }
 
-  /** The password is looked at here; the token goes through the log, since all members must know it. */
+  /** Checks the password locally, then proposes the token, because every member must know it. */
   #authenticate(caller: Caller, { name, password }: RequestOf<"Auth/Authenticate">, stamp: Stamp): void {
     const { state, host } = this.#core;
     const problem = state.auth.checkPassword(name, password);

@@ -10,10 +10,10 @@ import { type ClusterMember, encodeChange, type MemberChange } from "../cluster/
 import type { MemberCore } from "./core.ts";
 import type { Reachability } from "./peer-check.ts";
 
-/** A learner is ready when it has that much of what the leader has. */
+/** A learner can be promoted once it has replicated this percentage of the leader's log. */
 const READY_PERCENT = 90;
 
-/** etcd answers it in its clients' form, which gRPC takes for an error of no known kind. */
+/** etcd returns the client-side form of this error, so gRPC gives it the code Unknown. */
 const NOT_ENOUGH_STARTED: EtcdError = { code: CODES.Unknown, message: etcdError("MemberNotEnoughStarted").message };
 
 type MemberTest = (member: ClusterMember) => boolean;
@@ -33,7 +33,7 @@ export function confChangeOf(change: MemberChange): ConfChange {
   return { transition: "auto", steps: [step], context: encodeChange(change) };
 }
 
-/** `isSettled`: whether a member has been connected for a while. */
+/** Returns an error if adding a member is unsafe. `isSettled` tests whether a peer has been connected long enough. */
 export function mayAdd(core: MemberCore, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
   const voters = core.state.membership.voters();
   const running = voters.filter(started).length;
@@ -64,7 +64,7 @@ export function mayRemove(
   return active - 1 < 1 + Math.floor((voters.length - 1) / 2) ? etcdError("Unhealthy") : null;
 }
 
-/** On the leader. */
+/** Returns an error if the learner cannot be promoted. Runs on the leader. */
 export function mayPromote(core: MemberCore, id: MemberId): EtcdError | null {
   const { host, state } = core;
   const member = state.membership.get(id);
@@ -72,16 +72,16 @@ export function mayPromote(core: MemberCore, id: MemberId): EtcdError | null {
   const matchOf = (node: string): number | null => progress.find((each) => each.id === node)?.progress.match ?? null;
   const match = member === null ? null : matchOf(member.node);
   if (match !== null && match * 100 < (matchOf(host.id) ?? 0) * READY_PERCENT) return etcdError("LearnerNotReady");
-  // The learner counts as a voter that runs.
+  // The learner counts as a started voter.
   const voters = state.membership.voters();
   if (voters.filter(started).length + 1 < quorumOf(voters.length + 1)) return NOT_ENOUGH_STARTED;
   return null;
 }
 
 /**
- * Whether a peer counts as connected. If dialing did not decide that, Raft's traffic does. Only the leader hears from
- * every member: a follower assumes that all are up, and a member without a leader for an election timeout assumes that
- * all are down.
+ * Whether a peer counts as connected. If dialing was inconclusive, Raft traffic decides. Only the leader receives
+ * messages from every member: a follower assumes that all are up, and a member without a leader for an election timeout
+ * assumes that all are down.
  */
 export function isActive(core: MemberCore, member: ClusterMember, found: Reachability, { awake }: Stamp): boolean {
   const { host, leader, leaderlessSince, config } = core;
@@ -93,6 +93,6 @@ export function isActive(core: MemberCore, member: ClusterMember, found: Reachab
   if (leader === null) return leaderlessSince === null || awake - leaderlessSince <= config.electionTimeout;
   if (leader !== host.id) return true;
   const known = host.progress().find(({ id }) => id === node);
-  // One that never started was never heard from.
+  // A member that never started cannot be active.
   return known === undefined || (known.progress.active && started(member));
 }

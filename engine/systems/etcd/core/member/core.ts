@@ -15,14 +15,14 @@ import type { EtcdMemberConfig } from "./config.ts";
 export type Caller =
   | { readonly type: "client"; readonly connection: ConnectionId; readonly call: number }
   | { readonly type: "routine"; readonly id: number }
-  /** Another member, forwarding for one of its clients. */
+  /** Another member that forwarded a client's request. */
   | { readonly type: "peer"; readonly node: NodeId; readonly serial: number }
   | { readonly type: "nobody" };
 
 export const NOBODY: Caller = { type: "nobody" };
 export const NO_METADATA: GrpcMetadata = { token: null, hasLeader: false };
 
-/** One timer per component. Timers are in awake time. */
+/** One timer per component. Timers use awake time, which stops while the process is paused. */
 export type TimerName =
   | "requests"
   | "reads"
@@ -64,11 +64,11 @@ export interface MemberCore extends Pick<Env, "engine"> {
   nextSerial(): number;
   /** Opens a connection to another member's peer port. */
   dial(to: NodeId): ConnectionId;
-  /** Filled as etcd fills it: a revision that is 0 becomes the present one. */
+  /** Completes a response header as etcd does: revision 0 is replaced by the current revision. */
   header(given: ResponseHeader | null): ResponseHeader;
-  /** Without a revision, as the cluster's calls have it. */
+  /** A header without a revision, as the Cluster service returns. */
   memberHeader(): ResponseHeader;
-  /** Carries out a call as if a client had made it; `answer` follows, at once or later. */
+  /** Executes an RPC as if a client had sent it. The response goes to `answer`, synchronously or later. */
   call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void;
   answer(caller: Caller, response: object | EtcdError, stamp: Stamp): void;
   /** Null when tracing is off. */
@@ -79,7 +79,7 @@ export function callId(connection: ConnectionId, call: number): CallId {
   return `${connection}#${call}`;
 }
 
-/** How a call is named in the record; null for those of no client. */
+/** The call's ID in the trace; null unless the caller is a client. */
 export function nameOf(caller: Caller): CallId | null {
   return caller.type === "client" ? callId(caller.connection, caller.call) : null;
 }
@@ -88,7 +88,7 @@ export function isFailure(value: object): value is EtcdError {
   return "code" in value && "message" in value;
 }
 
-/** The sooner of two instants. */
+/** The earlier of two times, ignoring null. */
 export function sooner(a: Micros | null, b: Micros | null): Micros | null {
   return a === null || (b !== null && b < a) ? b : a;
 }

@@ -13,27 +13,27 @@ import type { EtcdState } from "../state.ts";
 import { invalid, precondition } from "./responses.ts";
 
 export const NO_DOWNGRADES: EtcdError = { code: CODES.Unimplemented, message: "unknown method Downgrade" };
-/** As semver has them; etcd reads 3.4 as 3.4.0. */
+/** A semantic version. The patch number is optional: etcd reads 3.4 as 3.4.0. */
 const VERSION = /^(\d+)\.(\d+)(?:\.\d+(?:-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?)?$/u;
 
-/** How often a leader looks whether the cluster's version has to change (monitorVersionInterval). */
+/** The interval at which the leader checks whether the cluster version must change (monitorVersionInterval). */
 const MONITOR_EVERY: Micros = 4 * SECOND;
 
 type Asked = RequestOf<"Maintenance/Downgrade">;
 
-/** Validation before the linearizable read. */
+/** Validates the target version. Runs before the linearizable read. */
 export function badTarget({ action, version }: Asked): EtcdError | null {
   const isBad = action !== "CANCEL" && !VERSION.test(version);
   return isBad ? invalid("etcdserver: wrong downgrade target version format") : null;
 }
 
-/** After the linearizable read: either the response, or the request to propose. */
+/** Returns either the response or the request to propose. Runs after the linearizable read. */
 export function downgradeOf(
   { action, version }: Asked,
   { clusterVersion, downgrade }: EtcdState,
 ): { readonly answer: object | EtcdError } | { readonly set: Of<typeof DowngradeInfoSetRequest> } {
   const answer = create(DowngradeResponse, { version: lineOf(clusterVersion) });
-  // That there was nothing to cancel, etcd only logs.
+  // If there is no downgrade to cancel, etcd logs that and returns success.
   if (action === "CANCEL") return downgrade === null ? { answer } : { set: create(DowngradeInfoSetRequest) };
   const [target, own] = [minorOf(version), minorOf(clusterVersion)];
   if (target.major !== own.major || target.minor !== own.minor - 1)
@@ -43,7 +43,7 @@ export function downgradeOf(
   return { set: create(DowngradeInfoSetRequest, { enabled: true, ver: `${target.major}.${target.minor}.0` }) };
 }
 
-/** When to look next; null while the cluster has the version that it should have. */
+/** The time of the next version check; null while the cluster version is up to date. */
 export function nextVersionCheck({ clusterVersion, versionDue }: EtcdState, awake: Micros): Micros | null {
   return clusterVersion === versionDue ? null : (Math.floor(awake / MONITOR_EVERY) + 1) * MONITOR_EVERY;
 }

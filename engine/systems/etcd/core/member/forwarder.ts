@@ -1,9 +1,9 @@
 /**
- * Requests that only the leader can answer: lease renewals, time-to-live and promotions. They bypass Raft. A follower posts
- * them to the leader's peer port (etcd v3_server.go, leasehttp), and the connection decides how they fail:
+ * Requests that only the leader can answer: lease renewals, time-to-live and promotions. They bypass Raft. A follower
+ * posts them to the leader's peer port (etcd v3_server.go, leasehttp), and the connection decides how they fail:
  *
  * - A crashed leader resets the connection, so the request is retried and reaches the next leader.
- * - A paused or partitioned leader says nothing. The request waits there until it times out, even after another member has
+ * - A paused or partitioned leader is silent. The request waits there until it times out, even after another member has
  *   been elected, and the lease may expire meanwhile.
  */
 import type { Micros } from "../../../../base/units.ts";
@@ -23,9 +23,9 @@ interface Outgoing {
   /** Returned in place of sending the request, once a leader is known. */
   readonly refusal: EtcdError | null;
   readonly state: "no-leader" | "backing-off" | "dialing" | "sent";
-  /** Null unless it is dialing, or was sent to another member. */
+  /** Null unless the request is dialing or has been sent to another member. */
   readonly connection: ConnectionId | null;
-  /** When the next attempt begins. Null while it waits for a reply. */
+  /** The time of the next attempt. Null while waiting for a reply. */
   readonly retryAt: Micros | null;
 }
 
@@ -34,11 +34,11 @@ export type ForwarderCheckpoint = ReturnType<Forwarder["checkpoint"]>;
 export class Forwarder {
   readonly #core: MemberCore;
   readonly #deliver: (from: NodeId, message: EtcdPeerMessage, stamp: Stamp) => void;
-  /** By the request's serial. */
+  /** Requests in progress, keyed by serial. */
   #outgoing = new Map<number, Outgoing>();
   /** Connections that this member opened. Each carries one request at a time, and is kept for the next. */
   #pool = new Map<ConnectionId, { readonly to: NodeId; readonly serial: number | null }>();
-  /** On the leader: where to send the reply, by `requestKey`. */
+  /** On the leader: the connection for each reply, keyed by `requestKey`. */
   #incoming = new Map<string, ConnectionId>();
 
   /** @param deliver receives the requests of other members, and the replies to this member's own */
@@ -47,7 +47,7 @@ export class Forwarder {
     this.#deliver = deliver;
   }
 
-  /** Exactly one reply is delivered. The serial comes from `Core.nextSerial`. */
+  /** Sends a request to the leader and delivers exactly one reply. The serial comes from `MemberCore.nextSerial`. */
   forward(request: PeerRequest, stamp: Stamp, refusal: EtcdError | null = null): void {
     const deadline = stamp.awake + requestTimeout(this.#core.config);
     this.#attempt({ request, deadline, refusal, state: "backing-off", connection: null, retryAt: null }, stamp);
@@ -69,7 +69,7 @@ export class Forwarder {
     if (connection !== undefined) host.transmit(connection, reply);
   }
 
-  /** @param from the member that opened the connection, if it was another one */
+  /** @param from the peer that opened the connection; meaningful only for incoming connections */
   received(connection: ConnectionId, from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
     if (message.type === "lease-ask" || message.type === "promote-ask") {
       this.#incoming.set(requestKey(from, message.serial), connection);

@@ -30,11 +30,11 @@ export interface LeaseCallsCheckpoint {
 export class LeaseCalls {
   readonly #core: MemberCore;
   readonly #leases: LeaseService;
-  /** One more response of a stream. */
+  /** Sends one response on a stream. */
   readonly #message: (caller: Caller, response: object) => void;
-  /** By the number that `Leases` gave: streams of keep-alives, and callers of TimeToLive. */
+  /** Callers waiting for the leader (keep-alive streams and TimeToLive calls), keyed by `LeaseService`'s serial. */
   readonly #questions = new Map<number, Caller>();
-  /** By stream, while it waits for the leader. etcd reads the next renewal only after it has answered the last. */
+  /** Renewals queued per stream while it waits for the leader. etcd handles a stream's renewals one at a time. */
   readonly #queues = new Map<CallId | null, Queued[]>();
 
   constructor(core: MemberCore, leases: LeaseService, message: (caller: Caller, response: object) => void) {
@@ -54,7 +54,7 @@ export class LeaseCalls {
     return id64(mark * 0x10000 + (incarnation & 0xffff), serial >>> 0) as LeaseId;
   }
 
-  /** For a stream of keep-alives, or a caller of TimeToLive. */
+  /** Handles a renewal from a keep-alive stream, or a TimeToLive call. */
   ask(caller: Caller, metadata: GrpcMetadata, question: LeaseQuestion, stamp: Stamp): void {
     const queue = this.#queues.get(nameOf(caller));
     if (queue === undefined) this.#askInOrder([{ caller, metadata, question }], stamp);
@@ -97,14 +97,14 @@ export class LeaseCalls {
     for (const [id, queue] of queues) this.#queues.set(id, [...queue]);
   }
 
-  /** Answers one caller's questions up to the first that fails or has to wait. */
+  /** Answers one caller's requests in order, stopping at the first that fails or must wait. */
   #askInOrder(queue: Queued[], stamp: Stamp): void {
     const core = this.#core;
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const { caller, metadata, question } = next;
       const isStream = question.type === "renew" && !predates(9, core);
       const refused = this.#refused(metadata, question);
-      // etcd checks the rights for a renewal only once it knows a leader.
+      // etcd checks a renewal's permissions only once it knows a leader.
       if (refused !== null && !(isStream && core.leader === null)) return core.answer(caller, refused, stamp);
       const reply = this.#leases.ask(question, stamp, refused);
       if (typeof reply === "number") {

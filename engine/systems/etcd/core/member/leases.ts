@@ -19,7 +19,7 @@ import { type MemberCore, NO_METADATA, NOBODY, sooner } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { LeaseMessage, LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
-/** A question that is on its way to the leader, under a number that its asker knows. */
+/** A request that has been forwarded to the leader and awaits its reply. */
 interface Forward {
   readonly question: LeaseQuestion;
   readonly deadline: Micros;
@@ -33,7 +33,7 @@ export interface LeasesCheckpoint {
   readonly paused: Micros;
 }
 
-/** Another member's renewal of a lease that is over and not ended yet. */
+/** A forwarded renewal of a lease that has expired but has not been revoked yet. */
 interface Waiting {
   readonly node: NodeId;
   readonly serial: number;
@@ -48,7 +48,7 @@ export class LeaseService {
   readonly #verify: (stamp: Stamp) => void;
   readonly #replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
   #leads = false;
-  /** Engine 8 only: it sent questions as datagrams, again and again, to whichever member led by then. */
+  /** Engine version 8 only: requests sent as datagrams and resent to the current leader until answered. */
   readonly #forwards = new Map<number, Forward>();
   #waiting: Waiting[] = [];
   #serials = 0;
@@ -92,7 +92,7 @@ export class LeaseService {
     timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
   }
 
-  /** Looks for leases whose time is over, every half second while it leads. */
+  /** Checks for expired leases. Runs every 500 ms on the leader. */
   due(stamp: Stamp): void {
     if (!this.#leads) return;
     this.#core.timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
@@ -100,7 +100,7 @@ export class LeaseService {
     this.#expireLeases(stamp);
   }
 
-  /** Whether it was paused for more than three ticks since leadership was last confirmed. */
+  /** Whether this member was paused for more than three ticks since leadership was last confirmed. */
   #wasPaused({ mono, awake }: Stamp): boolean {
     return mono - awake - this.#paused > (3 * this.#core.config.electionTimeout) / 10;
   }
@@ -167,15 +167,15 @@ export class LeaseService {
       if (!isKnown) this.#waiting.push({ node: from, serial, lease: question.lease });
       return;
     }
-    // One that does not lead says so: it is tried again in a while.
+    // A null reply means that the peer is not the leader, so the request is retried later.
     if (message.reply === null || (predates(9, this.#core) && !this.#forwards.delete(serial))) return;
     this.#replied(serial, message.reply, stamp);
   }
 
-  /** Engine 8 only. */
+  /** Resends unanswered requests. Engine version 8 only. */
   retry(stamp: Stamp): void {
     for (const [serial, { question, deadline }] of Array.from(this.#forwards)) {
-      // It may lead by now.
+      // This member may have become leader in the meantime.
       const own = this.#leads ? this.#answer(question, stamp) : null;
       if (own === null && stamp.awake < deadline) {
         this.#forward(serial, question);

@@ -1,4 +1,4 @@
-/** The Maintenance service (etcd v3rpc/maintenance.go), but for alarms, which go through the log. */
+/** The Maintenance service (etcd v3rpc/maintenance.go), except for alarms, which go through the log. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { crc32c } from "../../../../base/bytes.ts";
 import type { Micros } from "../../../../base/units.ts";
@@ -26,7 +26,7 @@ const TRANSFER_TIMEOUT: EtcdError = {
 interface Move {
   readonly caller: Caller;
   readonly to: NodeId;
-  /** Null: etcd sets no limit, so it lasts until the caller gives up. */
+  /** Null: as in etcd, there is no timeout, so the call lasts until the caller cancels. */
   readonly deadline: Micros | null;
 }
 
@@ -54,7 +54,7 @@ export class Maintenance {
     switch (method) {
       case "Maintenance/Defragment":
         mvcc.defragment();
-        // Else a restart would apply the old log again, and the file would be as large as before.
+        // Without a snapshot, a restart would replay the old log and grow the database to its former size.
         core.host.takeSnapshot();
         return core.answer(caller, withoutHeader(create(m.DefragmentResponse)), stamp);
       case "Maintenance/Hash":
@@ -97,7 +97,7 @@ export class Maintenance {
     });
   }
 
-  /** The parts of a backup, in order: whole pages, as a database has them, then their SHA-256. Or why there is none. */
+  /** Returns a backup's chunks in order (the database in whole pages, then its SHA-256), or an error. */
   snapshot(metadata: GrpcMetadata): readonly m.SnapshotResponse[] | EtcdError {
     const { state } = this.#core;
     const refused = guarded(this.#core, "Maintenance/Snapshot", metadata, {});
@@ -148,7 +148,7 @@ export class Maintenance {
     this.#moves = [...moves];
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #moveLeader(caller: Caller, target: MemberId, stamp: Stamp): void {
     const core = this.#core;
@@ -168,7 +168,7 @@ function hashOf(bytes: Uint8Array): number {
   return crc32c(bytes, 0, bytes.length) >>> 0;
 }
 
-/** Filled up to whole pages, as the file of a database is. */
+/** Pads the store to a whole number of pages, like a database file. */
 export function inPages(store: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(Math.ceil(store.length / PAGE_BYTES) * PAGE_BYTES);
   bytes.set(store);

@@ -2,7 +2,7 @@
  * An etcd member: etcd's services on top of the replicated state (etcd server/etcdserver, api/v3rpc). This class passes
  * the Raft replica's callbacks to its components and checkpoints their state.
  *
- * |streams       client connections and gRPC streams
+ *     streams       client connections and gRPC streams
  *     calls         routes unary calls to proposals (the log) or reads (ReadIndex)
  *     watches, leases, lease-calls, members, maintenance, routines   the services
  *     forwarder, peer-check   connections to other members, outside Raft
@@ -141,7 +141,7 @@ export class EtcdMember implements Service, MemberCore {
     });
   }
 
-  // ── Core ──
+  // ── MemberCore ──
 
   get host(): ServiceHost {
     return present(this.#host, "a service is started before it is asked");
@@ -222,7 +222,7 @@ export class EtcdMember implements Service, MemberCore {
     }
   }
 
-  // ── the service ──
+  // ── replica callbacks ──
 
   start(host: ServiceHost): void {
     this.#host = host;
@@ -236,7 +236,7 @@ export class EtcdMember implements Service, MemberCore {
 
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
     const frame = data as ClientFrame | EtcdPeerMessage | Extract<ServerFrame, { readonly type: "settings" }>;
-    // A member has one port here, so it greets its peers as it greets clients.
+    // A simulated member has a single port, so it sends SETTINGS to peers as well as to clients.
     if (frame.type === "settings") return;
     if (isPeerMessage(frame))
       this.#forwarder.received(connection, this.#streams.clientOf(connection) as string as NodeId, frame, stamp);
@@ -282,7 +282,7 @@ export class EtcdMember implements Service, MemberCore {
     if (ticket !== null) this.#proposals.applied(ticket, outcome.response, stamp);
     else this.#proposals.appliedForOthers(outcome.response, stamp);
     if (clusterMemberAttrSet !== null && !predates(9, this)) {
-      // It may have published under the id of an earlier membership.
+      // The member may have published its attributes under the ID of an earlier membership.
       this.#members.publish(stamp);
       this.#serveIfReady(stamp);
     }
@@ -321,7 +321,7 @@ export class EtcdMember implements Service, MemberCore {
       this.#leaderlessSince ??= stamp.awake;
       this.timers.leaderless ??= stamp.awake + 3 * this.config.electionTimeout;
     } else if (status.leader !== before) {
-      // So far it has only replayed its own log. etcd would have lost those compaction hashes in the restart.
+      // So far the member has only replayed its own log. etcd would have lost those compaction hashes in the restart.
       if (this.#leaderSince === null) this.state.mvcc.forgetHashes();
       this.#leaderSince = stamp.awake;
       if (status.leader === this.host.id) this.#electedAt = stamp.awake;
@@ -375,7 +375,7 @@ export class EtcdMember implements Service, MemberCore {
       this.#restored = true;
       return;
     }
-    // Its own name may have come with it, or be missing in it.
+    // The snapshot may or may not contain this member's published name.
     this.timers.sync = 0;
     this.#emitRestored();
     this.#settle();
@@ -433,7 +433,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#tokens.resume(saved.tokens);
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #fromPeer(from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
     if (message.type === "lease-ask" || message.type === "lease-reply") this.#leases.message(from, message, stamp);
@@ -476,8 +476,8 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   /**
-   * The backend looks every 100 ms whether something is pending; here a timer runs only if something is. 10,000 changes
-   * do not wait for it (etcd server/storage/backend, run and batchTx.Unlock).
+   * Schedules the backend commit. etcd checks for pending writes every 100 ms; here the timer runs only when there are
+   * some. A batch of 10,000 changes commits at once (etcd server/storage/backend, run and batchTx.Unlock).
    */
   #written({ awake }: Stamp): void {
     this.timers.commit ??= (Math.floor(awake / BATCH_INTERVAL) + 1) * BATCH_INTERVAL;
@@ -493,14 +493,14 @@ export class EtcdMember implements Service, MemberCore {
     for (const part of parts) this.timers.requests = sooner(this.timers.requests, part.nextDeadline());
   }
 
-  /** A round that proves that this member still leads. */
+  /** Starts a ReadIndex round to confirm that this member is still the leader. */
   #verify(stamp: Stamp): void {
     if (this.#verifying === null) this.#verifying = this.host.readIndex();
     this.timers.expiry = stamp.awake + this.config.electionTimeout;
   }
 
   #nextTimer(): Micros | null {
-    // By name: it is asked after every input, and a loop over names costs four times as much.
+    // The timers are listed explicitly because this runs after every input, and a loop is four times slower.
     const { requests, reads, sync, progress, expiry, forwards, leaderless, commit, version } = this.timers;
     const streams = sooner(sooner(sync, progress), sooner(forwards, sooner(commit, version)));
     return sooner(sooner(sooner(requests, reads), sooner(expiry, leaderless)), streams);

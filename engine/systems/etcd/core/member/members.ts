@@ -22,24 +22,24 @@ import type { MembersMessage } from "./peer-messages.ts";
 import type { Proposals } from "./proposals.ts";
 import { unlessAdmin } from "./responses.ts";
 
-/** A promotion that the leader was asked to judge. */
+/** A learner promotion that awaits the leader's decision. */
 interface Promotion {
   readonly caller: Caller;
-  /** Engine 8 only. Later ones leave the waiting to the forwarder. */
+  /** Engine version 8 only. In later versions the forwarder handles the timeout. */
   readonly deadline: Micros | null;
   readonly id: MemberId;
   readonly metadata: GrpcMetadata;
-  /** False: there is nobody yet to ask. */
+  /** False while there is no leader to ask. */
   readonly isAsked: boolean;
 }
 
-/** An addition or removal that waits for the check of the peers. */
+/** A MemberAdd or MemberRemove call that waits for the peer reachability check. */
 type Unchecked = { readonly caller: Caller } & (
   | { readonly method: "Cluster/MemberAdd"; readonly request: RequestOf<"Cluster/MemberAdd"> }
   | { readonly method: "Cluster/MemberRemove"; readonly request: RequestOf<"Cluster/MemberRemove"> }
 );
 
-/** etcd's HealthInterval: who joins or leaves waits until the others have been connected for so long. */
+/** etcd's HealthInterval: how long peers must have been connected before a member may be added or removed. */
 const SETTLED_AFTER: Micros = 5 * SECOND;
 
 export interface MembersCheckpoint {
@@ -59,12 +59,12 @@ export class ClusterService {
   readonly #forwarder: Forwarder;
   readonly #peerCheck: PeerCheck;
   #unchecked: Unchecked[] = [];
-  /** Whether a publication that it proposed since it started has been applied. */
+  /** Whether the attributes that this member proposed since it started have been applied. */
   #isPublished = false;
   readonly #promotions = new Map<number, Promotion>();
-  /** When it first knew a leader in this life, and so the others. Monotonic. */
+  /** The monotonic time at which this incarnation first knew a leader. Peers count as connected from then on. */
   #connectedAt: Micros | null = null;
-  /** When a member published its attributes, or was last found unreachable. Monotonic. */
+  /** The monotonic time at which each member published its attributes or was last found unreachable. */
   readonly #startedAt = new Map<MemberId, Micros>();
 
   constructor(core: MemberCore, proposals: Proposals, forwarder: Forwarder) {
@@ -77,8 +77,8 @@ export class ClusterService {
   }
 
   /**
-   * etcd serves clients only after its own publication has gone through the log, which takes a quorum. The names of a new
-   * cluster's members are part of its initial state here, so at their first start a leader is enough.
+   * etcd serves clients only after its own publication has gone through the log, which takes a quorum. The names of a
+   * new cluster's members are part of its initial state here, so at their first start a leader is enough.
    */
   get isReady(): boolean {
     const { host, state, leader } = this.#core;
@@ -140,16 +140,16 @@ export class ClusterService {
     this.#peerCheck.closed(connection, stamp);
   }
 
-  /** Whether a committed change is against the rules of the membership that holds by then. */
+  /** Whether a committed change is invalid for the membership at the time it is applied. */
   vetoes(change: ConfChange): boolean {
     return change.context.length > 0 && this.#check(decodeChange(change.context)) !== null;
   }
 
   /**
-   * A change has taken effect in raft.
+   * Applies a membership change that has taken effect in Raft.
    *
-   * @param index of its entry
-   * @returns what its caller is answered; null when it was none of etcd's
+   * @param index the log index of the change
+   * @returns the response for its caller; null if the change did not come from etcd's API
    */
   applied(change: ConfChange, index: number): object | EtcdError | null {
     const { membership } = this.#core.state;
@@ -178,7 +178,7 @@ export class ClusterService {
     return null;
   }
 
-  /** A leader is known: promotions have waited for that. */
+  /** Resumes the promotions that were waiting for a leader. */
   leaderKnown(stamp: Stamp): void {
     this.#connectedAt ??= stamp.mono;
     const { leader, host } = this.#core;
@@ -209,7 +209,7 @@ export class ClusterService {
     const isOld = predates(9, this.#core);
     if ((own.name !== "" && (isOld || this.isReady)) || this.#proposals.isUnderWay("publish")) return;
     if (host.applied.index === 0 && !isOld) {
-      // With an empty disk it knows only the initial cluster, in which it may have had another id. `expire` tries again.
+      // With an empty disk the member knows only the initial cluster, where its ID may differ. `expire` retries.
       timers.requests = sooner(timers.requests, stamp.awake + forwardRetryInterval(config));
       return;
     }
@@ -262,7 +262,7 @@ export class ClusterService {
     for (const [id, at] of startedAt) this.#startedAt.set(id, at);
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #checkPeers(change: Unchecked, stamp: Stamp): void {
     if (predates(9, this.#core)) return this.#addOrRemove(change, new Map(), stamp);
@@ -290,7 +290,10 @@ export class ClusterService {
     this.#propose(caller, method, { kind: "remove", member }, stamp);
   }
 
-  /** etcd proposes a change to an unknown member too, and rejects it when it is applied. Engine 8 got null for one. */
+  /**
+   * The member that a change refers to. etcd proposes a change even for an unknown member, and rejects it on apply. In
+   * engine version 8 an unknown member yields null.
+   */
   #subjectOf(id: MemberId): ClusterMember | null {
     const core = this.#core;
     const known = core.state.membership.get(id);
@@ -373,7 +376,7 @@ function changedBy({ kind, member }: MemberChange): MemberChanged {
   }
 }
 
-/** Where its process is, is no part of a member's message. */
+/** Drops the simulator's node ID, which is not part of etcd's Member message. */
 function withoutNode({ id, name, peerUrls, clientUrls, isLearner }: m.Member): m.Member {
   return { id, name, peerUrls, clientUrls, isLearner };
 }

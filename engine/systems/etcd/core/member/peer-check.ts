@@ -1,15 +1,15 @@
 /**
  * Finds out which peers are unreachable before a member is added or removed.
  *
- * etcd knows this at all times, from the streams that rafthttp keeps open between every two members. Their keep-alives would
- * fill the picture, so a member here dials its peers only when it needs to know.
+ * etcd knows this at all times, from the streams that rafthttp keeps open between every two members. Their keep-alives
+ * would clutter the view, so a member here dials its peers only when it needs to know.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { type MemberCore, sooner } from "./core.ts";
 
-/** `accepted`: the process runs or is paused. `refused`: it is down. A peer that is partitioned or far away has no entry. */
+/** `accepted`: the process is running or paused. `refused`: it is down. A partitioned or slow peer has no entry. */
 type DialResult = "accepted" | "refused";
 export type Reachability = ReadonlyMap<NodeId, DialResult>;
 
@@ -36,7 +36,7 @@ export class PeerCheck {
   begin(stamp: Stamp): void {
     if (this.#deadline !== null) return;
     const { state, config, host, timers } = this.#core;
-    // Several round trips on any network on which Raft works, and still well before an election.
+    // This allows several round trips on any network where Raft works, and still ends well before an election.
     this.#deadline = stamp.awake + Math.ceil(0.4 * config.electionTimeout);
     timers.requests = sooner(timers.requests, this.#deadline);
     this.#found = new Map();

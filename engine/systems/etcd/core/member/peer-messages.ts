@@ -8,23 +8,23 @@ import type { Of } from "../api/proto.ts";
 type TimeToLive = Of<typeof LeaseTimeToLiveRequest>;
 type TimeToLiveAnswer = Of<typeof LeaseTimeToLiveResponse>;
 
-/** What a member asks of the leader for a client. */
+/** A client's lease request that only the leader can answer. */
 export type LeaseQuestion =
   | { readonly type: "renew"; readonly lease: LeaseId }
   | { readonly type: "time-to-live"; readonly request: TimeToLive };
 
-/** The new time to live, 0 for a lease that is none; or what `LeaseTimeToLive` answers; or an error. */
+/** The renewed TTL (0 for an unknown lease), a LeaseTimeToLive response, or an error. */
 export type LeaseReply =
   | { readonly type: "renewed"; readonly lease: LeaseId; readonly ttl: number }
   | { readonly type: "time-to-live"; readonly response: TimeToLiveAnswer }
   | { readonly type: "failed"; readonly error: EtcdError };
 
-/** Between the leases of two members. */
+/** A forwarded lease request, or its reply. */
 export type LeaseMessage =
   | { readonly type: "lease-ask"; readonly serial: number; readonly question: LeaseQuestion }
   | { readonly type: "lease-reply"; readonly serial: number; readonly reply: LeaseReply | null };
 
-/** Between two members: only the leader knows how far a learner is. */
+/** A forwarded promotion, or its reply. Only the leader knows a learner's replication progress. */
 export type MembersMessage =
   | { readonly type: "promote-ask"; readonly serial: number; readonly id: MemberId; readonly metadata: GrpcMetadata }
   | { readonly type: "promote-reply"; readonly serial: number; readonly response: object };

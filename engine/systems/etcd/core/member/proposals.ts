@@ -18,7 +18,10 @@ import { type Caller, isFailure, type IsGone, type MemberCore, nameOf, NOBODY, s
 import { PROPOSED, withHeader } from "./requests.ts";
 import { withoutHeader } from "./responses.ts";
 
-/** Commands that may be committed and not applied before new ones are refused (etcd's maxGapBetweenApplyAndCommitIndex). */
+/**
+ * New proposals are refused while more than this many entries are committed but not applied (etcd's
+ * maxGapBetweenApplyAndCommitIndex).
+ */
 const APPLY_GAP_MAX = 5_000;
 const LOST_PROPOSAL: EtcdError = { code: CODES.Unknown, message: "raft proposal dropped" };
 const NO_SPACE = etcdError("NoSpace").message;
@@ -32,14 +35,14 @@ type ProposedMethod = UnaryMethod | "publish" | "checkpoint" | "version";
 interface Pending {
   readonly caller: Caller;
   readonly startedAt: Micros;
-  /** Null: as long as its caller waits. */
+  /** Null: no timeout; the proposal waits until its caller cancels. */
   readonly deadline: Micros | null;
   /** Returned instead of the result, when this proposal raises an alarm for a rejected request. */
   readonly instead: EtcdError | null;
   readonly method: ProposedMethod;
 }
 
-/** A proposal that waits until somebody leads. */
+/** A proposal held until a leader is known. */
 interface Held {
   readonly proposal: Uint8Array | ConfChange;
   readonly pending: Pending;
@@ -59,7 +62,7 @@ export class Proposals {
     this.#core = core;
   }
 
-  /** A call whose request goes into the log just as it is. */
+  /** Proposes an RPC's request unchanged. */
   call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const field = PROPOSED[method];
     if (field === undefined) {
@@ -81,7 +84,7 @@ export class Proposals {
   ): void {
     const core = this.#core;
     const { commit, applied } = core.host;
-    // etcd repeats a refused publication at once, so the member must not lose it here.
+    // etcd retries a refused publication at once, so the member must not drop it here.
     const mayRefuse = method !== "publish" || predates(9, core);
     if (mayRefuse && commit - applied.index > APPLY_GAP_MAX)
       return core.answer(caller, etcdError("TooManyRequests"), stamp);
@@ -107,7 +110,7 @@ export class Proposals {
     return false;
   }
 
-  /** An entry that this member proposed has been applied. */
+  /** Answers the caller once an entry that this member proposed has been applied. */
   applied(ticket: ServiceTicket, response: object | EtcdError, stamp: Stamp): void {
     const core = this.#core;
     const pending = this.#pending.get(ticket);
@@ -182,7 +185,7 @@ export class Proposals {
     this.#held = [...held];
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #pendingFor(caller: Caller, method: ProposedMethod, { awake }: Stamp, instead: EtcdError | null): Pending {
     const { timers, config } = this.#core;

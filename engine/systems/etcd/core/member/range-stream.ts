@@ -1,14 +1,14 @@
-/** RangeStream: a range that is answered in parts (etcd server/etcdserver/v3_server.go, rangeStream). */
+/** The RangeStream RPC, which returns a range in chunks (etcd server/etcdserver/v3_server.go, rangeStream). */
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type RangeRequest, RangeResponse } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";
 import type { EtcdRules } from "../releases.ts";
 
 const FIRST_PART_KEYS = 10;
-/** What a part should come to: as much as a request may be. */
+/** The target chunk size, equal to the maximum request size. */
 const PART_BYTES = 1.5 * 1024 * 1024;
 
-/** What a stream cannot do, since it would have to see all keys first. */
+/** Returns an error if the request cannot be streamed, such as a sort, which needs all keys first. */
 export function unstreamable(request: RangeRequest, rules: EtcdRules): EtcdError | null {
   const { sortOrder, sortTarget, minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
   if (!rules.rangeStreamCall) return unimplemented("unknown method RangeStream for service etcdserverpb.KV");
@@ -22,7 +22,10 @@ function unimplemented(message: string): EtcdError {
   return { code: CODES.Unimplemented, message };
 }
 
-/** Only the last has a header and a count. Parts double while they are small, and halve while they are large. */
+/**
+ * Splits a response into chunks; only the last has a header and a count. The keys per chunk double while chunks are
+ * small, and halve while they are large.
+ */
 export function partsOf(whole: RangeResponse): readonly RangeResponse[] {
   const parts: RangeResponse[] = [];
   let [at, keys] = [0, FIRST_PART_KEYS];

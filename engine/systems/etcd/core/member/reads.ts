@@ -10,7 +10,7 @@ import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { requestTimeout } from "./config.ts";
 import type { Caller, MemberCore } from "./core.ts";
 
-/** A call that is carried out once the member is known to be up to date. */
+/** A call that executes once the member has caught up with the read index. */
 export interface LinearizableRead {
   readonly caller: Caller;
   readonly method: UnaryMethod;
@@ -32,7 +32,7 @@ export interface ReadsCheckpoint {
 
 export class Reads {
   readonly #core: MemberCore;
-  /** Carries out what waited, or answers why not. */
+  /** Executes a waiting read, or fails it with `problem`. */
   readonly #done: (reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp) => void;
   #round: Round | null = null;
   #next: LinearizableRead[] = [];
@@ -47,7 +47,7 @@ export class Reads {
     if (this.#round === null) this.#begin(stamp);
   }
 
-  /** @returns whether the ticket was a round's */
+  /** @returns whether the ticket belonged to the current round */
   readable(ticket: ServiceTicket, stamp: Stamp): boolean {
     if (this.#round?.ticket !== ticket) return false;
     this.#end(null, stamp);
@@ -58,7 +58,7 @@ export class Reads {
   leaderChanged(stamp: Stamp): void {
     const { host, config } = this.#core;
     if (this.#round === null) return;
-    // etcd also fails a round that began without a leader. Engine 8 let it go on.
+    // etcd also fails a round that began without a leader. Engine version 8 lets it continue.
     if (this.#round.ticket === null && predates(9, this.#core)) {
       this.#round = { ...this.#round, ticket: host.readIndex() };
       this.#core.timers.reads = this.#retryAt(stamp, config);

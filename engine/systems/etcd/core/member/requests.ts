@@ -12,7 +12,7 @@ import { spanText } from "../mvcc/span.ts";
 type RequestHeader = Of<typeof Header>;
 type Field = Exclude<keyof InternalRaftRequest, "id" | "header">;
 
-/** The calls that are proposed just as they are. */
+/** The RPCs whose requests are proposed unchanged, each with its InternalRaftRequest field. */
 export const PROPOSED: Partial<Readonly<Record<UnaryMethod, Field>>> = {
   "KV/Put": "put",
   "KV/DeleteRange": "deleteRange",
@@ -39,7 +39,7 @@ export const PROPOSED: Partial<Readonly<Record<UnaryMethod, Field>>> = {
   "Auth/RoleRevokePermission": "authRoleRevokePermission",
 };
 
-/** A request of the log with its header. `serial` makes its id unique in one life of a member. */
+/** Adds the header to an InternalRaftRequest. `serial` makes the ID unique within a member's incarnation. */
 export function withHeader(
   given: Partial<InternalRaftRequest>,
   { id, incarnation }: Pick<ServiceHost, "id" | "incarnation">,
@@ -51,7 +51,7 @@ export function withHeader(
     username: info?.username ?? "",
     authRevision: info?.revision ?? 0,
   };
-  // Not `{ ...given, header }`: a copy that then grows costs a microsecond.
+  // `{ ...given, header }` would cost a microsecond, because it extends the copy after making it.
   return Object.assign({ header }, given);
 }
 
@@ -60,7 +60,7 @@ function incarnationPrefix(id: string, incarnation: number): number {
   return 1_000 + ((mixWord(mixString(3, id), incarnation) >>> 0) % 9_000);
 }
 
-/** What an entry of the log asks for. */
+/** Decodes the request in a log entry. */
 export function readRequest(command: Uint8Array): InternalRaftRequest {
   return decode(InternalRaftRequest, command);
 }
@@ -69,7 +69,7 @@ export function requestFor(field: Field, body: object): InternalRaftRequest {
   return create(InternalRaftRequest, { [field]: body });
 }
 
-/** The one request that an entry holds, and what it is. */
+/** The field that is set in an InternalRaftRequest, and its value. */
 export function kindOf(request: InternalRaftRequest): { readonly field: Field; readonly body: object } | null {
   for (const [field, body] of Object.entries(request))
     if (field !== "id" && field !== "header" && body !== null) return { field: field as Field, body: body as object };
@@ -79,12 +79,12 @@ export function kindOf(request: InternalRaftRequest): { readonly field: Field; r
 const SHOWN = 24;
 
 const shown = (bytes: string): string => {
-  // a character has at most four bytes: no more of a long value need be read
+  // A UTF-8 character has at most four bytes, so the rest of a long value need not be decoded.
   const text = toText(bytes.slice(0, 4 * SHOWN));
   return text.length > SHOWN ? `${text.slice(0, SHOWN - 1)}…` : text;
 };
 
-/** For a picture of the log: put k=v, del a*, txn 2, grant 15 s. */
+/** A short label for a log entry, such as "put k=v", "del a*", "txn 2" or "grant 15 s". */
 export function labelOf(request: InternalRaftRequest): string {
   const { put, deleteRange, range, txn, compaction, leaseGrant, leaseRevoke } = request;
   if (put !== null) return `put ${shown(put.key)}=${shown(put.value)}`;
@@ -117,7 +117,7 @@ function txnLabel({ success }: TxnRequest): string {
   return `txn ${words.slice(0, 2).join(", ")}${words.length > 2 ? " …" : ""}`;
 }
 
-/** For a request that is on its way. */
+/** A short label for an RPC in flight. */
 export function callLabel(method: UnaryMethod, body: object): string {
   const field = method === "KV/Range" ? "range" : PROPOSED[method];
   if (field !== undefined) return labelOf(requestFor(field, body));

@@ -6,7 +6,7 @@ import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { isFailure, type MemberCore } from "./core.ts";
 
-/** Marks an answer whose header etcd leaves out. */
+/** A sentinel for responses whose header etcd omits. */
 const NO_HEADER = create(ResponseHeader);
 
 export function withoutHeader(response: object): object {

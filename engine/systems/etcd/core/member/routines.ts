@@ -1,7 +1,8 @@
 /**
- * The Lock and Election services (etcd server/etcdserver/api/v3lock, v3election): recipes of the concurrency package that
- * the member runs for a client, over its own calls and watches. What goes wrong in them comes back with the code
- * Unknown, except for an exceeded deadline, which gRPC recognises itself.
+ * The Lock and Election services (etcd server/etcdserver/api/v3lock, v3election). A routine is one recipe of the
+ * concurrency package that the member runs on a client's behalf, using internal RPCs and watches.
+ *
+ * A routine's errors have the code Unknown, except for DeadlineExceeded, which gRPC recognises itself.
  */
 import { unreachable } from "../../../../base/assert.ts";
 import { type ConnectionId, predates, type Stamp } from "../../../../sim/process.ts";
@@ -48,7 +49,7 @@ import { type Caller, isFailure, type MemberCore, NOBODY } from "./core.ts";
 import type { LeaseService } from "./leases.ts";
 import type { WatchService } from "./watches.ts";
 
-/** Seconds: the concurrency package's, for a session that brings no lease. */
+/** Default session TTL of the concurrency package, in seconds. Used when a request has no lease. */
 const SESSION_TTL = 60;
 const MISSING_LEADER = ownError('"leader" field must be provided');
 const CANCELLED: EtcdError = { code: CODES.Canceled, message: "context canceled" };
@@ -62,19 +63,19 @@ export type ServiceMethod =
   | "Election/Resign";
 
 type Work =
-  /** A lease of its own is being granted to it. */
+  /** Waiting for the session's lease to be granted. */
   | { readonly at: "session"; readonly then: "lock" | "campaign"; readonly name: Bytes; readonly value: Bytes }
   | { readonly at: "lock"; readonly state: LockState }
   | { readonly at: "campaign"; readonly name: Bytes; readonly state: CampaignState }
   | { readonly at: "observe"; readonly state: ObserveState }
-  /** One call, whose answer is the service's. */
+  /** A single internal RPC, whose response becomes the service's response. */
   | { readonly at: "call"; readonly method: ServiceMethod };
 
 interface Running {
   readonly caller: Caller;
   readonly metadata: GrpcMetadata;
   readonly work: Work;
-  /** Counts its watches: each has a stream of its own. */
+  /** The number of watches opened so far. Each has its own stream. */
   readonly watches: number;
   readonly watching: boolean;
 }
@@ -88,7 +89,7 @@ export class Routines {
   readonly #core: MemberCore;
   readonly #watches: WatchService;
   readonly #leases: LeaseService;
-  /** One more leader for a client that observes. */
+  /** Sends an Observe response. */
   readonly #sendMessage: (caller: Caller, message: object, stamp: Stamp) => void;
   readonly #endStream: (caller: Caller) => void;
   readonly #running = new Map<number, Running>();
@@ -148,7 +149,7 @@ export class Routines {
     this.#step(this.#add(caller, metadata, { at: "observe", state }), step, stamp);
   }
 
-  /** What a routine's call came to. */
+  /** Handles an internal RPC's response. */
   answered(id: number, response: object | EtcdError, stamp: Stamp): void {
     const running = this.#running.get(id);
     if (running === undefined) return;
@@ -200,7 +201,7 @@ export class Routines {
     this.#ids = ids;
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #add(caller: Caller, metadata: GrpcMetadata, work: Work): number {
     this.#ids += 1;
@@ -225,7 +226,7 @@ export class Routines {
     this.#core.call({ type: "routine", id }, inner, metadata, body, stamp);
   }
 
-  /** A lease that is given is renewed once and then left to its client; without one it gets one of its own. */
+  /** Starts a session. A given lease is renewed once and then left to the client; otherwise a new one is granted. */
   #session(
     caller: Caller,
     metadata: GrpcMetadata,

@@ -1,8 +1,8 @@
 /**
- * Connections of clients, and the streams on them: watches, keep-alives, observers of an election, backups.
+ * Client connections and their gRPC streams: watches, keep-alives, election observers and backups.
  *
- * What comes in is gRPC's frames as plain data (`api/methods.ts`). A stream that demands a leader ends when there is none
- * for three election timeouts (etcd v3rpc/interceptor.go).
+ * gRPC frames arrive as plain objects (`api/methods.ts`). A stream that requires a leader ends after three election
+ * timeouts without one (etcd v3rpc/interceptor.go).
  *
  * A member that has just started listens, but reads nothing until `serve` is called (etcd embed/serve.go).
  */
@@ -37,14 +37,14 @@ export interface StreamsCheckpoint {
   readonly streams: readonly (readonly [string, Stream])[];
 }
 
-/** Whom the requests of a stream are for. */
+/** The services that handle stream requests. */
 export interface StreamServices {
   readonly watches: WatchService;
   readonly leases: LeaseCalls;
   readonly routines: Routines;
   readonly maintenance: Maintenance;
   readonly tokens: TokenExpiry;
-  /** Callers that wait for nothing any more. */
+  /** Forgets the callers that have disconnected or cancelled. */
   readonly drop: (isGone: IsGone, stamp: Stamp) => void;
 }
 
@@ -53,7 +53,7 @@ export class Streams {
   readonly #services: StreamServices;
   readonly #connections = new Map<ConnectionId, ProcessId>();
   readonly #streams = new Map<string, Stream>();
-  /** What clients sent before the member served. Null once it serves. */
+  /** Frames received before the member started serving. Null once it serves. */
   #backlog: Backlog | null;
 
   constructor(core: MemberCore, services: StreamServices) {
@@ -151,7 +151,7 @@ export class Streams {
     this.#transmit(connection, { type: "end", call });
   }
 
-  /** One response of a stream. */
+  /** Sends one response on a stream. */
   message(caller: Caller, response: object): void {
     if (caller.type !== "client" || !this.#streams.has(callId(caller.connection, caller.call))) return;
     this.#transmit(caller.connection, { type: "message", call: caller.call, body: headed(this.#core, response) });
@@ -164,13 +164,13 @@ export class Streams {
     this.#transmit(caller.connection, { type: "end", call: caller.call });
   }
 
-  /** A watch's header says what it was given, also when that is 0. */
+  /** Sends a watch response. Its header keeps the given revision, even if that is 0. */
   deliver({ connection, call }: StreamOwner & { readonly type: "client" }, response: m.WatchResponse): void {
     const header = { ...this.#core.memberHeader(), revision: response.header?.revision ?? 0 };
     this.#transmit(connection, { type: "message", call, body: { ...response, header } });
   }
 
-  /** There was no leader for too long. */
+  /** Ends the streams that require a leader, after too long without one. */
   leaderless(stamp: Stamp): void {
     if (this.#core.leader !== null) return;
     for (const [id, { method, metadata, connection, call }] of Array.from(this.#streams)) {
@@ -195,7 +195,7 @@ export class Streams {
     for (const [id, stream] of streams) this.#streams.set(id, stream);
   }
 
-  // ── inside ──
+  // ── internals ──
 
   #open(connection: ConnectionId, { call, method, ...frame }: ClientFrame & { type: "open" }, stamp: Stamp): void {
     const core = this.#core;
@@ -216,7 +216,7 @@ export class Streams {
       });
   }
 
-  /** Engine 8 served clients before it had known a leader, and let only watches wait for one. */
+  /** Engine version 8 serves clients before it knows a leader, and only watches wait for one. */
   #awaitsStart(method: StreamMethod): boolean {
     return method === "Watch/Watch" && this.#core.leaderSince === null;
   }
@@ -238,7 +238,7 @@ export class Streams {
     }
   }
 
-  /** It is read like any range, and cut into parts when it is answered. */
+  /** Starts a RangeStream. The range is read like any other, and the response is split into chunks. */
   #range(caller: Caller, metadata: GrpcMetadata, request: m.RangeRequest, stamp: Stamp): void {
     const core = this.#core;
     const refused = checkRange(request, core.state.rules) ?? unstreamable(request, core.state.rules);
@@ -262,7 +262,7 @@ export class Streams {
     if (this.#connections.has(connection)) this.#core.host.transmit(connection, frame);
   }
 
-  /** A client gave a call up, or is gone with all of them. */
+  /** Cleans up after a cancelled call, or after all calls of a closed connection if `call` is null. */
   #gone(connection: ConnectionId, call: number | null, stamp: Stamp): void {
     const isGone: IsGone = (caller) =>
       caller.type === "client" && caller.connection === connection && (call === null || caller.call === call);

@@ -1,13 +1,13 @@
 /**
- * Expiry of simple tokens (etcd server/auth/simple_token.go): 300 s after their last use on this member, by its own
- * clock. Tokens are replicated, but their expiry is not.
+ * Expiry of simple tokens, etcd's default auth tokens (etcd server/auth/simple_token.go). A token expires 300 s after
+ * its last use on this member, by this member's clock. Tokens are replicated, but their expiry is not.
  */
 import type { Micros } from "../../../../base/units.ts";
 import { predates } from "../../../../sim/process.ts";
 import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
 import type { MemberCore } from "./core.ts";
 
-/** Never equal to a real token. */
+/** Replaces an expired token. It never equals a real token. */
 const RUN_OUT = "";
 
 export interface TokensCheckpoint {
@@ -16,7 +16,7 @@ export interface TokensCheckpoint {
 
 export class TokenExpiry {
   readonly #core: MemberCore;
-  /** When each was last used here, by the monotonic clock. */
+  /** The monotonic time at which each token was last used on this member. */
   readonly #usedAt = new Map<string, Micros>();
 
   constructor(core: MemberCore) {

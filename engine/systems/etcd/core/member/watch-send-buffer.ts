@@ -16,10 +16,10 @@ export interface OutletCheckpoint {
 
 export class WatchSendBuffer {
   readonly #send: (response: WatchResponse) => void;
-  /** Bytes that were sent and not taken up. */
+  /** Bytes sent that the client has not acknowledged with a window update. */
   #inFlight = 0;
   #waiting: WatchResponse[] = [];
-  /** Buffer space reserved for responses that have not been put yet. */
+  /** Buffer space reserved for responses that have not been passed to `put` yet. */
   #promised = 0;
   #promisedBytes = 0;
 
@@ -34,7 +34,7 @@ export class WatchSendBuffer {
     return this.#waiting.length;
   }
 
-  /** Reserves space for a response, which must then be put. Returns false if the buffer is full. */
+  /** Reserves space for a response, which must then be passed to `put`. Returns false if the buffer is full. */
   reserve(response: WatchResponse): boolean {
     const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#promisedBytes < WINDOW_BYTES;
     if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;
@@ -43,7 +43,7 @@ export class WatchSendBuffer {
     return true;
   }
 
-  /** One for which room was promised, or an answer to a request, which is never turned away. */
+  /** Queues a response that has reserved space, or a reply to a request, which is never refused. */
   put(response: WatchResponse): void {
     this.#promised = Math.max(0, this.#promised - 1);
     this.#promisedBytes = Math.max(0, this.#promisedBytes - watchBytes(response));

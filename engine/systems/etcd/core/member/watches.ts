@@ -1,4 +1,8 @@
-/** The Watch service: streams of clients (and of the member's own routines) over the watches of the store. */
+/**
+ * The Watch service. It connects the streams of clients, and of the member's own routines, to the store's watchers.
+ *
+ * An unsynced watcher is still catching up on history. A victim is a watcher whose stream's send buffer was full.
+ */
 import { type Micros, MS } from "../../../../base/units.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { FROM_KEY } from "../api/bytes.ts";
@@ -21,10 +25,10 @@ import { isFailure, type MemberCore, NO_TIME, sooner } from "./core.ts";
 import { type OutletCheckpoint, WatchSendBuffer } from "./watch-send-buffer.ts";
 
 const SYNC_EVERY: Micros = SYNC_EVERY_MS * MS;
-/** gRPC's receive limit lies that much above the limit of a request; larger answers are split for those that ask for it. */
+/** gRPC's receive limit: the request limit plus 512 KiB. Larger responses are fragmented if the watch allows it. */
 const FRAGMENT_BYTES = MAX_REQUEST_BYTES + 512 * 1024;
 
-/** Whose stream it is. */
+/** The client or internal routine that owns a stream. */
 export type StreamOwner =
   | {
       readonly type: "client";
@@ -108,10 +112,10 @@ export class WatchService {
     this.#sendAll(this.#watchable.notify(changes), stamp);
   }
 
-  /** The store was replaced by a leader's snapshot. */
+  /** Called when a snapshot from the leader has replaced the store. */
   restored(): void {
     this.#watchable.restored();
-    // A restore has no instant of its own: they catch up when the member is next called.
+    // A restore has no timestamp, so watchers catch up at the member's next input.
     if (this.#watchable.lags) this.#core.timers.sync = 0;
   }
 
@@ -130,7 +134,7 @@ export class WatchService {
     return this.#streams.get(id) ?? null;
   }
 
-  /** Streams of clients, with what came in front of each. */
+  /** The watch streams that belong to clients, with their owners. */
   *clients(): Iterable<readonly [StreamId, StreamOwner & { readonly type: "client" }]> {
     for (const [id, owner] of this.#streams) if (owner.type === "client") yield [id, owner];
   }
@@ -186,7 +190,7 @@ export class WatchService {
     this.#send(id, answer, stamp);
   }
 
-  /** Watching needs the right to read. */
+  /** A watch requires read permission on its range. */
   #unpermitted(owner: StreamOwner, { key, rangeEnd }: WatchCreateRequest): EtcdError | null {
     const { auth, rules } = this.#core.state;
     if (owner.type === "routine") return null;
@@ -203,7 +207,7 @@ export class WatchService {
     else timers.sync = sooner(timers.sync, awake + SYNC_EVERY);
   }
 
-  /** etcd adds up to a tenth, so that streams do not come all at once. */
+  /** Schedules progress notifications. etcd adds up to 10% jitter, so that streams are not all notified at once. */
   #armProgress({ awake }: Stamp): void {
     const { timers, config, host } = this.#core;
     const wanted = [...this.#watchable.all()].some(({ progressNotify }) => progressNotify);

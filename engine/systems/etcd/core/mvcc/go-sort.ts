@@ -8,21 +8,21 @@
  * reproduced swap for swap.
  */
 
-/** Whether the one must come before the other. */
+/** Whether `a` must sort before `b`. */
 type Less<T> = (a: T, b: T) => boolean;
 
-/** The two shifts behind the first of Go's generator: 17 and 5 up to Go 1.20, then 7 and 17. */
+/** The second and third shifts of Go's xorshift generator: 17 and 5 up to Go 1.20, then 7 and 17. */
 export type GoShifts = readonly [right: bigint, left: bigint];
 export const SHIFTS_GO_1_19: GoShifts = [17n, 5n];
 export const SHIFTS_GO_1_21: GoShifts = [7n, 17n];
 
 const INSERTION_MAX = 12;
-/** From this length on the pivot is a median of medians. */
+/** The minimum length at which the pivot is a median of medians. */
 const NINTHER_MIN = 50;
 /** The minimum length at which partial insertion sort shifts elements. */
 const SHIFT_MIN = 50;
 const SHIFTS_MAX = 5;
-/** All comparisons of a median of medians went the other way: the range runs downwards. */
+/** This many swaps means that every comparison in choosing the pivot was reversed, so the range looks descending. */
 const SWAPS_MAX = 12;
 
 /** Sorts in place, as Go does. */
@@ -39,7 +39,7 @@ class Sorter<T> {
   readonly #items: T[];
   readonly #before: Less<T>;
   readonly #shifts: GoShifts;
-  /** Of the pivot that is being chosen. */
+  /** Swaps counted while choosing the current pivot. */
   #swaps = 0;
 
   constructor(items: T[], before: Less<T>, shifts: GoShifts) {
@@ -48,7 +48,7 @@ class Sorter<T> {
     this.#shifts = shifts;
   }
 
-  /** Sorts from `from` up to before `to`; `limit`: how many bad pivots are borne. */
+  /** Sorts [from, to). `limit` is the number of bad pivots allowed before switching to heapsort. */
   quick(from: number, to: number, limit: number): void {
     let [a, b, left] = [from, to, limit];
     let wasBalanced = true;
@@ -69,7 +69,7 @@ class Sorter<T> {
       }
       if (wasBalanced && wasPartitioned && hint === "rising" && this.#partialInsertionSort(a, b)) return;
       if (a > 0 && !this.#less(a - 1, pivot)) {
-        // Nothing here is less than the pivot: those that equal it are done.
+        // No element is less than the pivot, so those equal to it are already in their final place.
         a = this.#partitionEqual(a, b, pivot);
         continue;
       }
@@ -103,7 +103,7 @@ class Sorter<T> {
     for (let i = a + 1; i < b; i += 1) this.#sink(i, a + 1);
   }
 
-  /** Moves one down to its place; not below `least` - 1. */
+  /** Moves an element left to its sorted position, but not below index `least` - 1. */
   #sink(from: number, least: number): void {
     for (let j = from; j >= least && this.#less(j, j - 1); j -= 1) this.#swap(j, j - 1);
   }
@@ -184,7 +184,7 @@ class Sorter<T> {
       if (i === b) return true;
       if (b - a < SHIFT_MIN) return false;
       this.#swap(i, i - 1);
-      // Go looks further down than where the range begins; what stands there is no greater.
+      // Go scans past the start of the range. That is harmless, because the elements there are no greater.
       if (i - a >= 2) this.#sink(i - 1, 1);
       if (b - i >= 2) for (let j = i + 1; j < b && this.#less(j, j - 1); j += 1) this.#swap(j, j - 1);
     }
@@ -207,7 +207,7 @@ class Sorter<T> {
     }
   }
 
-  /** @returns where those begin that are greater than the pivot */
+  /** @returns the index of the first element greater than the pivot */
   #partitionEqual(a: number, b: number, pivot: number): number {
     this.#swap(a, pivot);
     let [i, j] = [a + 1, b - 1];

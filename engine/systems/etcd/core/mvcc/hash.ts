@@ -14,12 +14,12 @@ export function hashOf(changes: readonly MvccChange[], upTo: number, compacted: 
   let crc = out.crc(0);
   const newest = new Map<string, MvccChange>();
   for (const change of changes) if (change.main <= upTo) newest.set(change.kv.key, change);
-  // etcd looks only if there is some key left; it then finds all that compaction has not taken.
+  // etcd filters out superseded changes only if at least one key is live. Otherwise it hashes them too.
   const someLive = [...newest.values()].some(({ tombstone }) => !tombstone);
   for (const change of changes) {
     const { main, sub, tombstone, kv } = change;
     if (main > upTo) break;
-    // Of what is compacted only what is each key's newest at the asked revision counts, and a tombstone does not.
+    // At or below the compacted revision, only a key's newest change as of `upTo` counts, and tombstones never do.
     if (main <= compacted && (tombstone || (someLive && newest.get(kv.key) !== change))) continue;
     // Every compaction hashes the whole store, so the changes are encoded one at a time.
     out.clear();
@@ -33,7 +33,7 @@ export function hashOf(changes: readonly MvccChange[], upTo: number, compacted: 
   return crc;
 }
 
-/** Eight bytes. */
+/** Writes an eight-byte big-endian integer. */
 function bigEndian(out: ByteWriter, value: number): void {
   for (let shift = 2 ** 56; shift >= 1; shift /= 256) out.u8(Math.floor(value / shift) % 256);
 }

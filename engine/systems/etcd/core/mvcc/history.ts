@@ -12,7 +12,7 @@ export interface Revision {
   readonly sub: number;
 }
 
-/** One change: a put, with the key-value pair that it made; or a tombstone, which has only the key. */
+/** One change: a put with its resulting key-value pair, or a tombstone (a deletion), which has only the key. */
 export interface MvccChange extends Revision {
   readonly tombstone: boolean;
   readonly kv: KeyValue;
@@ -33,7 +33,7 @@ export class RevisionHistory {
     this.#changes.push(change);
   }
 
-  /** The place of the first change with a main revision of at least `main`. */
+  /** The index of the first change with a main revision of at least `main`. */
   firstAt(main: number): number {
     let low = 0;
     let high = this.#changes.length;
@@ -45,12 +45,12 @@ export class RevisionHistory {
     return low;
   }
 
-  /** Puts others in place of all that there are. */
+  /** Replaces the entire history. */
   replace(changes: MvccChange[]): void {
     this.#changes = changes;
   }
 
-  /** Appends behind what is shared do no harm to those who share it: they look no further than their own length. */
+  /** Shares the array. Later appends are safe, because a checkpoint reads only up to its recorded length. */
   checkpoint(): AppendOnly<MvccChange> {
     return appendOnly(this.#changes);
   }

@@ -15,17 +15,17 @@ export interface KeyEntry {
   changes: MvccChange[];
 }
 
-/** The package is CommonJS: Node gives its exports as a whole where bundlers give the default one. */
+/** The package is CommonJS: Node imports the whole exports object, whereas bundlers import the default export. */
 const BTree = (SortedBTree as typeof SortedBTree & { readonly default?: typeof SortedBTree }).default ?? SortedBTree;
 
-/** Bytes in order: one character each. */
+/** Compares byte strings in byte order. */
 const inOrder = (a: Bytes, b: Bytes): number => (a < b ? -1 : a > b ? 1 : 0);
 
 export class KeyIndex {
   readonly #byKey = new Map<Bytes, KeyEntry>();
   readonly #ordered = new BTree<Bytes, KeyEntry>(undefined, inOrder);
 
-  /** How many keys it knows, deleted ones that are not compacted too. */
+  /** The number of indexed keys, including deleted keys that have not been compacted. */
   get size(): number {
     return this.#byKey.size;
   }
@@ -48,7 +48,7 @@ export class KeyIndex {
     return entry === undefined ? null : liveAt(entry, at);
   }
 
-  /** Calls back for each live key of a span as of a main revision, in order of the keys. */
+  /** Calls `found` for each key in the range that is live at a main revision, in key order. */
   each(span: MvccKeyRange, at: number, found: (change: MvccChange) => void): void {
     const { key, rangeEnd } = span;
     if (rangeEnd === "") {
@@ -69,10 +69,10 @@ export class KeyIndex {
   }
 
   /**
-   * Forgets what no read at `at` or later needs.
+   * Drops the changes that no read at revision `at` or later needs.
    *
-   * @param keepTombstoneAt whether a tombstone at `at` itself stays, since 3.5.16
-   * @returns what stays of the changes up to `at`
+   * @param keepTombstoneAt whether to keep a tombstone at exactly `at`, as etcd does since 3.5.16
+   * @returns the retained changes up to `at`
    */
   compact(at: number, keepTombstoneAt: boolean): ReadonlySet<MvccChange> {
     const kept = new Set<MvccChange>();
@@ -104,7 +104,7 @@ function liveAt({ changes }: KeyEntry, at: number): MvccChange | null {
   return change === undefined || change.tombstone ? null : change;
 }
 
-/** How many of the changes have a main revision of at most `at`. Mostly all: that is looked at first. */
+/** Counts the changes with a main revision of at most `at`. Usually that is all of them, so this is checked first. */
 function countUpTo(changes: readonly MvccChange[], at: number): number {
   let high = changes.length;
   if (high === 0 || (changes[high - 1] as MvccChange).main <= at) return high;
@@ -117,13 +117,16 @@ function countUpTo(changes: readonly MvccChange[], at: number): number {
   return low;
 }
 
-/** The newest change up to `at` stays, unless it ended its generation: a tombstone only if it is at `at` itself and wanted. */
+/**
+ * The index of the first change that survives compaction. The newest change up to `at` is kept, unless it is a
+ * tombstone; a tombstone is kept only if it is at exactly `at` and `keepTombstoneAt` is set.
+ */
 function firstKept(changes: readonly MvccChange[], at: number, keepTombstoneAt: boolean): number {
   const upTo = countUpTo(changes, at);
   const newest = changes[upTo - 1];
   if (newest === undefined) return 0;
   if (keepTombstoneAt && newest.main === at) {
-    // Of a transaction that deletes a key and puts it again, all from the tombstone on.
+    // If one transaction deleted and recreated the key, keep everything from the tombstone on.
     for (let i = countUpTo(changes, at - 1); i < upTo; i += 1) if ((changes[i] as MvccChange).tombstone) return i;
   }
   return newest.tombstone ? upTo : upTo - 1;

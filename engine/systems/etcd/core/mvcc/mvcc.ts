@@ -39,7 +39,7 @@ export interface MvccCheckpoint {
   readonly revision: number;
   readonly compactRevision: number;
   readonly size: StoreSize;
-  /** Of the file, with what is not committed. */
+  /** The file's size in pages, including uncommitted changes. */
   readonly pages: number;
   readonly pending: number;
   readonly history: AppendOnly<MvccChange>;
@@ -47,9 +47,9 @@ export interface MvccCheckpoint {
 }
 
 /**
- * Bytes of the backend's file, in pages as bbolt has them: `inUse` holds changes, and the rest of `total` is free pages,
- * which only a defragmentation gives back. As of the last commit: the backend reads them when it begins the transaction
- * after it (etcd server/storage/backend/backend.go, begin).
+ * The backend file's size in bytes, in whole bbolt pages. `inUse` holds data; the rest of `total` is free pages, which
+ * only defragmentation releases. Both are as of the last commit, because the backend reads them when it begins its next
+ * transaction (etcd server/storage/backend/backend.go, begin).
  */
 export interface StoreSize {
   readonly total: number;
@@ -57,17 +57,17 @@ export interface StoreSize {
 }
 
 const PAGE = 4_096;
-/** A fresh etcd's file: meta pages, buckets, the consistent index. */
+/** Pages in an empty etcd database: meta pages, buckets and the consistent index. */
 const EMPTY_PAGES = 5;
-/** Changes after which the backend commits without waiting for its interval. */
+/** After this many pending changes, the backend commits without waiting for its interval. */
 export const BATCH_LIMIT = 10_000;
-/** What bbolt adds to a key and its value: the backend key of 17 bytes and the item's header. */
+/** bbolt's overhead per change, in bytes: the 17-byte backend key and the item header. */
 const ITEM_BYTES = 17 + 16;
 
-/** Of compactions. */
+/** The number of compaction hashes retained. */
 const HASHES_KEPT = 10;
 
-/** A transaction that is being carried out. */
+/** An open write transaction. */
 export interface Writing {
   /** The changes so far, in order. */
   readonly changes: readonly MvccChange[];
@@ -75,7 +75,7 @@ export interface Writing {
 
 export class Mvcc {
   readonly rules: EtcdRules;
-  /** Of the Go that etcd is built with. */
+  /** The sort parameters of the Go version that this etcd release was built with. */
   readonly #shifts: GoShifts;
   readonly #leases: LeaseBindings;
   readonly #index = new KeyIndex();
@@ -85,11 +85,11 @@ export class Mvcc {
   #bytes = 0;
   #pages = EMPTY_PAGES;
   #committed: StoreSize = { total: EMPTY_PAGES * PAGE, inUse: EMPTY_PAGES * PAGE };
-  /** How long the history was at the last commit. */
+  /** The length of the history at the last commit. */
   #committedLength = 0;
-  /** What HashKV was at each of the last compactions. */
+  /** The HashKV results recorded at the most recent compactions. */
   #hashes: readonly KeyValueHash[] = [];
-  /** The transaction that is open. */
+  /** The changes of the open transaction; null outside one. */
   #writing: MvccChange[] | null = null;
 
   constructor(rules: EtcdRules, leases: LeaseBindings) {
@@ -112,11 +112,11 @@ export class Mvcc {
   get changeCount(): number {
     return this.#history.length;
   }
-  /** As of the last commit. */
+  /** The backend's size as of the last commit. */
   get size(): StoreSize {
     return this.#committed;
   }
-  /** Changes that the backend has not committed: reads see them, the size does not. */
+  /** The number of changes not yet committed to the backend. Reads see them, but `size` does not include them. */
   get pending(): number {
     return this.#history.length - this.#committedLength;
   }
@@ -128,7 +128,10 @@ export class Mvcc {
 
   // ── reading ──
 
-  /** A range without its header's names; its revision is the present one, or within a transaction the one so far. */
+  /**
+   * Executes a range request, leaving the header to the caller. `revision` is the current one, or the open
+   * transaction's.
+   */
   range(request: RangeRequest): { readonly revision: number; readonly response: RangeResponse } | EtcdError {
     const now = this.#seen;
     const at = request.revision <= 0 ? now : request.revision;
@@ -136,7 +139,7 @@ export class Mvcc {
     if (at < this.#compactRevision) return etcdError("Compacted");
     const each = (found: (change: MvccChange) => void): void => this.#index.each(request, at, found);
     const response = select(request, each, this.#shifts);
-    // The order of values needs the values, and so the keys as they are stored.
+    // Sorting by value needs the stored key-value pairs, so the index alone is not enough.
     if (!request.keysOnly || !this.rules.keysOnlyFromIndex || request.sortTarget === "VALUE")
       return { revision: now, response };
     return { revision: now, response: { ...response, kvs: response.kvs.map((kv) => ({ ...kv, lease: NO_LEASE })) } };
@@ -146,12 +149,12 @@ export class Mvcc {
     return this.#index.get(key, this.#seen)?.kv ?? null;
   }
 
-  /** As of a revision; null when there is none, or it is compacted. */
+  /** Reads a key at a revision; null if the key did not exist or the revision is compacted. */
   getAt(key: Bytes, revision: number): KeyValue | null {
     return revision < this.#compactRevision ? null : (this.#index.get(key, revision)?.kv ?? null);
   }
 
-  /** The live keys of a span, in order. */
+  /** The live keys in a range, in key order. */
   live(span: MvccKeyRange): readonly KeyValue[] {
     const found: KeyValue[] = [];
     this.#index.each(span, this.#seen, ({ kv }) => found.push(kv));
@@ -163,7 +166,7 @@ export class Mvcc {
     return this.#history.all.slice(this.#history.firstAt(from));
   }
 
-  /** HashKV: of all changes up to a revision; 0: up to now. Below 0 there are none. */
+  /** HashKV: hashes all changes up to a revision. 0 means the current revision; a negative one covers no changes. */
   hash(asked: number): KeyValueHash | EtcdError {
     const kept = this.#hashes.find(({ revision }) => revision === asked);
     if (kept !== undefined) return kept;
@@ -177,7 +180,7 @@ export class Mvcc {
 
   // ── changing ──
 
-  /** Carries out a transaction; its changes have taken effect when it returns. */
+  /** Runs a write transaction. Its changes have taken effect when this returns. */
   write<T>(transaction: (writing: Writing) => T): { readonly result: T; readonly changes: readonly MvccChange[] } {
     assert(this.#writing === null, "one transaction at a time");
     const changes: MvccChange[] = [];
@@ -188,7 +191,7 @@ export class Mvcc {
     return { result, changes };
   }
 
-  /** The revision of an answer within the transaction that is open. */
+  /** The revision to report in responses inside the open transaction. */
   get writingRevision(): number {
     return this.#seen;
   }
@@ -209,7 +212,7 @@ export class Mvcc {
     this.#add({ main, sub: this.#open().length, tombstone: false, kv });
   }
 
-  /** Deletes the live keys of a span, in order; gives what they were. */
+  /** Deletes the live keys in a range, in key order, and returns their previous values. */
   deleteRange(span: MvccKeyRange): readonly KeyValue[] {
     const gone = this.live(span);
     const main = this.#revision + 1;
@@ -220,7 +223,7 @@ export class Mvcc {
     return gone;
   }
 
-  /** From now on revisions below `at` cannot be read, and what only they would show is gone. */
+  /** Makes revisions below `at` unreadable, and drops the changes that only they could see. */
   compact(at: number): EtcdError | null {
     if (at <= this.#compactRevision) return etcdError("Compacted");
     if (at > this.#revision) return etcdError("FutureRev");
@@ -237,18 +240,18 @@ export class Mvcc {
     return null;
   }
 
-  /** So many revisions are passed over, and all before is compacted: a restore's `--bump-revision --mark-compacted`. */
+  /** Advances the revision and compacts up to it, for a restore with `--bump-revision --mark-compacted`. */
   skip(revisions: number): void {
     this.#revision += revisions;
     this.compact(this.#revision);
   }
 
-  /** etcd has them in memory only. */
+  /** Drops the compaction hashes, which etcd keeps only in memory. */
   forgetHashes(): void {
     this.#hashes = [];
   }
 
-  /** The file shrinks to what is in use. */
+  /** Shrinks the file to the pages in use. */
   defragment(): void {
     this.#pages = this.#usedPages();
     this.commit();
@@ -262,7 +265,7 @@ export class Mvcc {
 
   // ── state ──
 
-  /** Equal on all members that have applied as much. */
+  /** Serializes the store. The result is identical on all members that have applied the same entries. */
   snapshot(out: NestedWriter): void {
     out.varint(this.#revision);
     out.varint(this.#compactRevision + 1);
@@ -322,7 +325,7 @@ export class Mvcc {
     }
   }
 
-  /** As it is before the compaction that is about to be. */
+  /** Records the hash just before a compaction at `at`. */
   #keepHash(at: number): void {
     const compactRevision = this.#compactRevision;
     const hash = hashOf(this.#history.all, at, compactRevision);

@@ -9,7 +9,7 @@ import { create } from "../api/proto.ts";
 import { type GoShifts, goSort } from "./go-sort.ts";
 import type { MvccChange } from "./history.ts";
 
-/** @param shifts of the Go that etcd was built with: they show in the order of ties */
+/** @param shifts the sort parameters of the Go version that etcd was built with; they affect the order of ties */
 export function select(
   request: RangeRequest,
   each: (found: (change: MvccChange) => void) => void,
@@ -17,7 +17,7 @@ export function select(
 ): RangeResponse {
   const { limit, keysOnly, countOnly } = request;
   const whole = request.sortOrder !== "NONE" || isFiltered(request);
-  // One more than asked for tells whether there are more.
+  // Reading one key beyond the limit shows whether there are more.
   const room = whole || limit <= 0 || countOnly ? Number.POSITIVE_INFINITY : limit + 1;
   let kvs: KeyValue[] = [];
   let count = 0;
@@ -46,9 +46,9 @@ function passes({ modRevision, createRevision }: KeyValue, request: RangeRequest
   );
 }
 
-/** Ties stay as Go's sort leaves them: in the order of keys among up to twelve. */
+/** Ties are ordered as by Go's sort, which keeps key order for up to twelve results. */
 function sort(kvs: KeyValue[], { sortOrder, sortTarget }: RangeRequest, shifts: GoShifts): void {
-  // They are in the order of keys already; another target without an order sorts upwards.
+  // The results are already in key order. Any other target sorts ascending if no order is given.
   if (sortOrder === "UNRECOGNIZED" || (sortTarget === "KEY" && sortOrder !== "DESCEND")) return;
   const isLess = (a: KeyValue, b: KeyValue): boolean => targetOf(a, sortTarget) < targetOf(b, sortTarget);
   goSort(kvs, sortOrder === "DESCEND" ? (a, b) => isLess(b, a) : isLess, shifts);

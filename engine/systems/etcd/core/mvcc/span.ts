@@ -3,7 +3,7 @@ import { type Bytes, FROM_KEY } from "../api/bytes.ts";
 
 export interface MvccKeyRange {
   readonly key: Bytes;
-  /** Empty: the one key. `\0`: all from the key on. Else [key, rangeEnd), which may be empty. */
+  /** Empty: the single key. `\0`: all keys from `key` on. Otherwise [key, rangeEnd), which may be empty. */
   readonly rangeEnd: Bytes;
 }
 
@@ -12,7 +12,7 @@ export function contains({ key, rangeEnd }: MvccKeyRange, other: Bytes): boolean
   return other >= key && (rangeEnd === FROM_KEY || other < rangeEnd);
 }
 
-/** For people: one key, `prefix*`, `from key…`, `[a, b)`. */
+/** Formats a range for display: `key`, `prefix*`, `[a, …)` or `[a, b)`. */
 export function spanText({ key, rangeEnd }: MvccKeyRange, text: (bytes: Bytes) => string): string {
   if (rangeEnd === "") return text(key);
   if (rangeEnd === FROM_KEY) return key === "" || key === "\0" ? "*" : `[${text(key)}, …)`;

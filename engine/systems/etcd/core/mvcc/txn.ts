@@ -29,7 +29,7 @@ export function revisionHeader(revision: number): ResponseHeader {
   return { clusterId: "0", memberId: NO_MEMBER, revision, raftTerm: 0 };
 }
 
-/** Which branch each transaction takes, nested ones in the order in which they stand on that path. */
+/** The branch that a transaction takes, and those of the nested transactions on that branch, in order. */
 interface Path {
   readonly succeeded: boolean;
   readonly nested: readonly Path[];
@@ -133,7 +133,7 @@ function holdsFor(compare: Compare, kv: KeyValue): boolean {
   }
 }
 
-/** What is compared with is zero when the request names something else than its target; an unknown target is always equal. */
+/** The operand is zero if the request sets a field other than its target. An unknown target always compares equal. */
 function orderOf(compare: Compare, kv: KeyValue): number {
   switch (compare.target) {
     case "VERSION":
@@ -155,9 +155,9 @@ function orderOf(compare: Compare, kv: KeyValue): number {
   }
 }
 
-// ── carrying out ──
+// ── execution ──
 
-/** Within a transaction that is open. The request has been checked. */
+/** Applies a validated put inside an open write transaction. */
 export function put(store: Mvcc, { key, value, lease, prevKv, ignoreValue, ignoreLease }: PutRequest): PutResponse {
   const before = prevKv || ignoreValue || ignoreLease ? store.get(key) : null;
   store.put(key, ignoreValue ? (before as KeyValue).value : value, ignoreLease ? (before as KeyValue).lease : lease);
@@ -173,7 +173,7 @@ export function deleteRange(store: Mvcc, { key, rangeEnd, prevKv }: DeleteRangeR
   });
 }
 
-/** Within a transaction that is open, or for one that only reads. The revision is that of its end. */
+/** Applies a txn inside an open write transaction, unless it is read-only. The header has the final revision. */
 export function txn(store: Mvcc, leases: LeaseBindings, request: TxnRequest): TxnResponse | EtcdError {
   const path = pathOf(store, request);
   const problem = checkPath(store, leases, request, path);
@@ -193,13 +193,13 @@ function run(store: Mvcc, { success, failure }: TxnRequest, path: Path): TxnResp
       return create(ResponseOp, { responseTxn: run(store, op.requestTxn, path.nested[nested++] as Path) });
     return create(ResponseOp);
   });
-  // A nested one has a header without a revision.
+  // A nested transaction's header has no revision.
   return { header: create(ResponseHeader), succeeded: path.succeeded, responses };
 }
 
 function rangeIn(store: Mvcc, request: RangeRequest): ResponseOp["responseRange"] {
   const found = store.range(request);
-  // The path was checked; a negative revision that is not refused there means now.
+  // The path has been checked. A negative revision that passed the check means the current revision.
   if (isError(found)) return null;
   return { ...found.response, header: revisionHeader(found.revision) };
 }

@@ -13,7 +13,7 @@ export class Unset {
 
 type ValueOf = (name: string) => string | null;
 
-/** As one text. */
+/** Expands a word to a single string, without word splitting. */
 export function textOf(word: Word, valueOf: ValueOf): string {
   return word.map((part) => (part.type === "text" ? part.text : valued(part.name, part.otherwise, valueOf))).join("");
 }
@@ -46,7 +46,7 @@ export function wordsOf({ words }: SimpleCommand, valueOf: ValueOf): readonly st
   });
 }
 
-/** Programs that run another one: on this machine as somebody else, or in a container. */
+/** Programs that run another program, for example as another user or in a container. */
 export const WRAPPERS: ReadonlySet<string> = new Set(
   "sudo doas env command exec time nohup ssh timeout docker docker-compose podman nerdctl crictl ctr kubectl oc".split(
     " ",
@@ -55,7 +55,7 @@ export const WRAPPERS: ReadonlySet<string> = new Set(
 
 const lastName = (path: string) => path.replace(/^.*[\\/]/, "").replace(/\.exe$/, "");
 
-/** The program that is meant, its words, and variables that were set on the way to it. */
+/** Strips wrappers. Returns the wrapped program, its arguments, and the variables that the wrappers set. */
 export function unwrapped(words: readonly string[], isTool: (name: string) => boolean) {
   const env: Record<string, string> = {};
   const [first = ""] = words;

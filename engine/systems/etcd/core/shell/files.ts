@@ -11,7 +11,7 @@ export class Files {
     this.#files = new Map(files);
   }
 
-  /** Go's text of why a file cannot be made; null when it can. */
+  /** Go's error message if the file cannot be created; otherwise null. */
   cannotCreate(path: string): string | null {
     if (path === "" || (path.includes("/") && !this.hasFolder(path.slice(0, path.lastIndexOf("/")))))
       return `open ${path}: no such file or directory`;
@@ -51,7 +51,7 @@ export class Files {
   }
 }
 
-/** Without what makes no difference. The console's own folder is its home. */
+/** Normalizes a path. The console's working directory is also its home directory. */
 function clean(path: string): string {
   return path
     .replace(/^~(?=\/|$)/, ".")

@@ -4,10 +4,10 @@
  */
 import { isInvisible, isSpace } from "./pasted-characters.ts";
 
-/** A stretch of a word. `quoted`: spaces in it do not end the word. */
+/** A segment of a word. Spaces in a `quoted` segment do not split the word. */
 export type WordPart =
   | { readonly type: "text"; readonly text: string; readonly quoted: boolean }
-  /** `otherwise`: of `${NAME:-otherwise}`. */
+  /** `otherwise` is the default in `${NAME:-otherwise}`. */
   | { readonly type: "variable"; readonly name: string; readonly otherwise: string | null; readonly quoted: boolean };
 export type Word = readonly WordPart[];
 
@@ -19,28 +19,28 @@ export type Redirection =
   /** `2>&1` */
   | { readonly to: "stderr-as-stdout" };
 
-/** One program with its words; `assigned`: the variables in front of it. */
+/** One program with its arguments. `assigned` holds the variable assignments that precede it. */
 export interface SimpleCommand {
   readonly assigned: readonly (readonly [name: string, value: Word])[];
   readonly words: readonly Word[];
   readonly redirections: readonly Redirection[];
 }
 
-/** Programs that are joined by pipes. */
+/** Commands joined by pipes. */
 export interface ShellPipeline {
   /** The operator that links this pipeline to the previous one. */
   readonly after: ";" | "&&" | "||";
   readonly pipe: readonly SimpleCommand[];
 }
 
-/** Between words: a line that goes on as Windows has it, or a backslash whose line break was lost in copying. */
+/** A line continuation between words: Windows' `^` or backtick, or a backslash whose newline was lost in copying. */
 const JOINT = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
 
 export type UnsupportedSyntax = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
 
 export type Read =
   | { readonly type: "steps"; readonly steps: readonly ShellPipeline[]; readonly length: number }
-  /** It goes on in the next line: `open` has to be closed first. */
+  /** The command continues on the next line, because `open` has not been closed. */
   | { readonly type: "open"; readonly open: string }
   | { readonly type: "refused"; readonly why: UnsupportedSyntax; readonly sign: string };
 
@@ -65,7 +65,7 @@ export const COMPOUND: ReadonlySet<string> = new Set(
   "for while until if case select function do done then else elif fi esac { } [[ !".split(" "),
 );
 
-/** One command with all its lines; `text` ends with the end of a line. */
+/** Parses one command, which may span several lines. `text` must end with a newline. */
 export function readCommand(text: string): Read {
   const reader = new Reader(text);
   try {
@@ -78,7 +78,7 @@ export function readCommand(text: string): Read {
   }
 }
 
-/** The text of a word that has no variable; null when it has one. */
+/** The text of a word, or null if it contains a variable. */
 export function literal(word: Word): string | null {
   let text = "";
   for (const part of word) {
@@ -98,7 +98,7 @@ interface HereDocument {
 class Reader {
   readonly #text: string;
   at = 0;
-  /** Here-documents whose text begins after the line. */
+  /** Here-documents whose bodies begin after the current line. */
   #awaited: HereDocument[] = [];
 
   constructor(text: string) {
@@ -138,13 +138,13 @@ class Reader {
     }
   }
 
-  /** After `|`, `&&` and `||` a line may end, and the command goes on. */
+  /** A command may continue on the next line after `|`, `&&` or `||`. */
   #goOn(joint: string): void {
     while (this.at < this.#text.length && /\s/.test(this.#text[this.at] as string)) this.at += 1;
     if (this.at >= this.#text.length) throw new Open(joint);
   }
 
-  /** Null where there is none. */
+  /** Parses a simple command; null if there is none. */
   #simple(): SimpleCommand | null {
     const assigned: (readonly [string, Word])[] = [];
     const words: Word[] = [];
@@ -168,7 +168,7 @@ class Reader {
     return assigned.length + words.length + redirections.length === 0 ? null : { assigned, words, redirections };
   }
 
-  /** Spaces, what cannot be seen, a comment, and a line that goes on. */
+  /** Skips spaces, invisible characters, comments and line continuations. */
   #blank(): void {
     for (; this.at < this.#text.length; this.at += 1) {
       const letter = this.#text[this.at] as string;
@@ -184,7 +184,7 @@ class Reader {
     }
   }
 
-  /** After the backslash at the end of a line, where pasted text often has a space more. */
+  /** Skips a backslash line continuation. Pasted text often has spaces after the backslash, so they are allowed. */
   #continued(): boolean {
     let end = this.at + 1;
     while (end < this.#text.length && isSpace(this.#text[end] as string)) end += 1;
@@ -230,7 +230,7 @@ class Reader {
     for (let start = from; start < this.#text.length; ) {
       const newline = this.#text.indexOf("\n", start);
       const end = newline < 0 ? this.#text.length : newline;
-      // pasted text is often indented, its last line too
+      // Pasted text is often indented, including the closing delimiter.
       if (this.#text.slice(start, end).trim() === tag) {
         const body = this.#text.slice(from, start);
         this.at = Math.min(this.#text.length, end + 1);
@@ -261,7 +261,7 @@ class Reader {
       } else if (letter === '"') {
         flush();
         this.at += 1;
-        // an empty one is a word too
+        // An empty quoted string is still a word.
         parts.push({ type: "text", text: "", quoted: true }, ...this.#expandable('"'));
       } else if (letter === "\\") {
         if (this.#continued()) {
@@ -282,7 +282,10 @@ class Reader {
     return parts.length === 0 ? null : parts;
   }
 
-  /** Up to `end`, or all of it: a backslash stands before `"`, `\`, `$`, a back quote and the end of a line only. */
+  /**
+   * Reads expandable text up to `end`, or to the end of input. A backslash escapes only `"`, `\`, `$`, a backtick and a
+   * newline.
+   */
   #expandable(end: '"' | null): readonly WordPart[] {
     const parts: WordPart[] = [];
     let text = "";
@@ -303,7 +306,7 @@ class Reader {
     return [...parts, { type: "text", text, quoted: true }];
   }
 
-  /** A variable, or a dollar. Ends at its last letter. */
+  /** Parses a variable reference or a literal `$`, and stops on its last character. */
   #dollar(quoted: boolean): WordPart {
     const rest = this.#text.slice(this.at, this.at + 200);
     const braced = /^\$\{(\w+)(?::?-([^}"'$`]*))?\}/.exec(rest);
@@ -319,7 +322,7 @@ class Reader {
   }
 }
 
-/** `NAME=value`, where the name stood outside quotes. */
+/** Parses `NAME=value`. The name must be unquoted. */
 function assignmentOf([first, ...others]: Word): readonly [string, Word] | null {
   if (first?.type !== "text" || first.quoted) return null;
   const found = /^([A-Za-z_]\w*)=(.*)$/s.exec(first.text);

@@ -6,10 +6,10 @@ import { plainLines } from "./pasted-characters.ts";
 
 export const END = "\u0004";
 
-/** Typed, or pasted, at once. */
+/** Text that was typed or pasted in one piece. */
 export interface InputChunk {
   readonly text: string;
-  /** What it looks like, for the shell; null: not looked at yet. */
+  /** The detected paste format; null until the shell has classified the text. */
   readonly look: PasteFormat | null;
   /** The user has been notified that some of its lines were skipped. */
   readonly isSkipReported?: true;
@@ -38,18 +38,18 @@ export class InputBuffer {
     else this.#entries = [...this.#entries.slice(0, -1), { ...last, text: last.text + plain }];
   }
 
-  /** The entry that is being read, which may have come to its end. */
+  /** The chunk being read, which may be exhausted. */
   get first(): InputChunk | null {
     return this.#entries[0] ?? null;
   }
 
-  /** What is left of the first entry, or is known of it now. */
+  /** Updates the first chunk's remaining text or metadata. */
   keep(left: Partial<InputChunk>): void {
     const [first, ...others] = this.#entries;
     if (first !== undefined) this.#entries = [{ ...first, ...left }, ...others];
   }
 
-  /** The first entry is done with. @returns what was left of it */
+  /** Removes the first chunk and returns its unread text. */
   drop(): string {
     const left = this.first?.text ?? "";
     this.#entries = this.#entries.slice(1);
@@ -60,7 +60,7 @@ export class InputBuffer {
     this.#entries = [];
   }
 
-  /** The next line, or what stands before a Ctrl-D; null when there is none. For a command that reads. */
+  /** Takes the next line, or the text before a Ctrl-D, for a running command. Null if neither is available. */
   take(): { readonly text: string; readonly ended: boolean } | null {
     while (this.first?.text === "" && this.#entries.length > 1) this.drop();
     const text = this.first?.text ?? "";
@@ -72,7 +72,7 @@ export class InputBuffer {
     return { text: text.slice(0, ended ? at : at + 1), ended };
   }
 
-  /** Whole lines that wait. */
+  /** The number of complete unread lines. */
   get lines(): number {
     if (this.#counted.entries === this.#entries) return this.#counted.lines;
     let lines = 0;

@@ -1,6 +1,7 @@
 /**
- * A tutorial's lease ids are not those that this cluster grants. If a pasted transcript shows the id of a lease that was
- * just granted here, later commands use the new id and say so. Otherwise a failure names the latest id.
+ * A tutorial's lease IDs differ from those that this cluster grants. If a pasted transcript shows the ID of a lease
+ * that was just granted here, later commands use the new ID and print a notice. Otherwise, a failed command gets a hint
+ * with the latest ID.
  */
 import type { ConsoleMessage } from "./messages.ts";
 
@@ -22,7 +23,7 @@ export interface LeaseIdsState {
 export class LeaseIds {
   state: LeaseIdsState = { granted: [], aliases: [], foreign: null, hasFailed: false, isFresh: false };
 
-  /** A command is about to run. Returns the arguments to use, and what to say about them. */
+  /** Called before a command runs. Returns the arguments to use, and a notice if an ID was replaced. */
   start(args: readonly string[]): { readonly args: readonly string[]; readonly said: ConsoleMessage | null } {
     const at = positionOfId(args);
     const id = args[at]?.replace("--lease=", "");
@@ -42,7 +43,7 @@ export class LeaseIds {
     else if (NOT_FOUND.test(text)) this.state = { ...this.state, hasFailed: true };
   }
 
-  /** What to say now that the command has ended. */
+  /** Called when the command ends. Returns a hint to print, if any. */
   end(): ConsoleMessage | null {
     const { foreign, hasFailed, granted } = this.state;
     const latest = granted.at(-1);
@@ -51,7 +52,7 @@ export class LeaseIds {
     return { rule: "lease-unknown", figures: { pasted: foreign, granted: latest } };
   }
 
-  /** A pasted line was taken for a command's output. */
+  /** Called for a pasted line that was skipped as command output. */
   skipped(line: string): void {
     const [, id] = GRANTED.exec(line) ?? [];
     const { granted, aliases, isFresh } = this.state;
@@ -61,7 +62,7 @@ export class LeaseIds {
   }
 }
 
-/** -1 if the command names no lease. */
+/** The index of the lease ID among the arguments; -1 if there is none. */
 function positionOfId(args: readonly string[]): number {
   const verb = args.findIndex((arg, i) => args[i - 1] === "lease" && /^(revoke|timetolive|keep-alive)$/.test(arg));
   const isFlags = (i: number): boolean => !args.slice(0, i).includes("--");

@@ -4,28 +4,28 @@
  */
 
 const [ESCAPE, BELL] = ["\u001b", "\u0007"];
-/** Colours, and titles of windows. */
+/** Terminal escape sequences, such as colours and window titles. */
 const ESCAPES = new RegExp(`${ESCAPE}(?:\\[[0-?]*[ -/]*[@-~]|\\][^${BELL}${ESCAPE}]*(?:${BELL}|${ESCAPE}\\\\))`, "g");
 
-/** Lines end with one sign, and colours of a terminal are gone. */
+/** Normalizes line endings to `\n` and strips terminal escape sequences. */
 export function plainLines(text: string): string {
   return text.replace(ESCAPES, "").replace(/\r\n?|[\u0085\u2028\u2029]/g, "\n");
 }
 
-/** What stands between words: also the spaces of web pages, and the full-width one of Chinese and Japanese keyboards. */
+/** Word separators, including the Unicode spaces of web pages and the full-width space of CJK keyboards. */
 export const isSpace = (letter: string): boolean => /[\t\v\f \u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/.test(letter);
 
-/** Byte order marks, zero-width spaces, soft hyphens, marks of direction: outside quotes nobody means them. */
+/** Byte order marks, zero-width spaces, soft hyphens and direction marks. Outside quotes they are never intended. */
 export const isInvisible = (letter: string): boolean =>
   /[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]/.test(letter);
 
 export interface Lookalike {
   readonly sign: string;
-  /** The plain one that it looks like. */
+  /** The ASCII character that it resembles. */
   readonly meant: string;
 }
 
-/** ASCII signs and letters have full-width twins, 65,248 further on. */
+/** The full-width forms of ASCII characters, offset by 65,248 (0xFEE0). */
 const FULL_WIDTH = /[！-～]/;
 const narrow = (letter: string): string => String.fromCharCode(letter.charCodeAt(0) - 0xfee0);
 
@@ -49,7 +49,7 @@ export function findLookalike(bare: string, isFirst: boolean): Lookalike | null 
 
 const QUOTED = /("(?:[^"\\]|\\.)*"|'[^']*')/;
 
-/** Outside quotes every space is the plain one, and what cannot be seen is gone. */
+/** Outside quotes, replaces Unicode spaces with ASCII spaces and removes invisible characters. */
 export function plainSpaces(line: string): string {
   const plain = (letter: string) => (isSpace(letter) ? " " : isInvisible(letter) ? "" : letter);
   return line
@@ -58,7 +58,7 @@ export function plainSpaces(line: string): string {
     .join("");
 }
 
-/** The first such sign of a line that no shell has read. */
+/** Finds the first lookalike in a line that the shell has not parsed. */
 export function findLookalikeInLine(line: string): Lookalike | null {
   const words = line.split(QUOTED).flatMap((part, at) => (at % 2 === 1 ? [] : part.split(/[ ()]/)));
   return words.map((word, at) => findLookalike(word, at === 0)).find((found) => found !== null) ?? null;

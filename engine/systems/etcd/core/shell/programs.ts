@@ -6,7 +6,7 @@ import { HOUR, type Micros, SECOND } from "../../../../base/units.ts";
 
 export interface Ran {
   readonly stdout: Bytes;
-  /** Go's error of running it; null when it did well. */
+  /** The error that Go's exec would report; null on success. */
   readonly error: string | null;
 }
 
@@ -15,13 +15,13 @@ const plainName = (name: string) => name.replace(/^(\/usr)?\/bin\//, "");
 
 export const isProgram = (name: string): boolean => PROGRAMS.includes(plainName(name));
 
-/** What `cat` reads. */
+/** The inputs available to `cat`. */
 export interface Readable {
   readonly stdin: Bytes;
   readonly files: Files;
 }
 
-/** @param args its name first */
+/** @param args the program name, followed by its arguments */
 export function runProgram(args: readonly string[], env: Readonly<Record<string, string>>, from?: Readable): Ran {
   const [name = "", ...rest] = args;
   switch (plainName(name)) {
@@ -30,7 +30,7 @@ export function runProgram(args: readonly string[], env: Readonly<Record<string,
     case "cat":
       return cat(rest, from);
     case "mkdir":
-      // always as with -p: the folders of a real machine are not here
+      // Always behaves like `mkdir -p`, because the directories of a real machine do not exist here.
       for (const path of rest) if (!path.startsWith("-")) from?.files.makeFolder(path);
       return { stdout: "", error: null };
     case "echo":
@@ -52,7 +52,7 @@ function notFound(name: string): string {
   return `exec: ${quote(name)}: executable file not found in $PATH`;
 }
 
-/** With the options of the one in coreutils: `-n`, `-e`, `-E`. */
+/** Supports the coreutils options `-n`, `-e` and `-E`. */
 function echo(words: readonly string[]): string {
   let newline = true;
   let escapes = false;
@@ -71,7 +71,7 @@ function echo(words: readonly string[]): string {
 const unescaped = (text: string): string =>
   text.replace(/\\([nt\\])/g, (_, c: string) => ({ n: "\n", t: "\t", "\\": "\\" })[c] ?? "");
 
-/** With `%s`, `%d` and `%%`; the format is used again while words are left. */
+/** Supports `%s`, `%d` and `%%`. The format is reused while arguments remain. */
 function printf([format = "", ...words]: readonly string[]): string {
   let text = "";
   let left = words;
@@ -107,7 +107,7 @@ function printenv(names: readonly string[], env: Readonly<Record<string, string>
 
 const UNITS: Readonly<Record<string, Micros>> = { "": SECOND, s: SECOND, m: 60 * SECOND, h: HOUR, d: 24 * HOUR };
 
-/** How long `sleep` takes, a day at most; null: its words say no such time. */
+/** The duration of `sleep`, at most one day; null if the arguments are invalid. */
 export function sleepSpan(words: readonly string[]): Micros | null {
   let span = 0;
   for (const word of words) {

@@ -35,7 +35,7 @@ export interface Tools {
   readonly has: (name: string) => boolean;
   /** The tool that has `word` as a subcommand, since the tool's name may be omitted. `loosely` accepts near misses. */
   readonly toolFor: (word: string, loosely: boolean) => string | null;
-  /** What to say of a line that was written for another release. */
+  /** A hint for a command written for another release. */
   readonly releaseHint: (name: string, args: readonly string[]) => ConsoleMessage | null;
   /** Starts a tool. The console calls `ended` when it exits. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
@@ -53,16 +53,16 @@ export interface Tools {
 export interface ShellOutput {
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
   readonly say: (said: ConsoleMessage) => void;
-  /** A line was read at the prompt, in full; or by a command, or as part of what is still open. */
+  /** Echoes input: a complete command at the prompt, or a line read by a running or incomplete command. */
   readonly echo: (to: "prompt" | "command", text: string) => void;
 }
 
 interface Job {
-  /** The first one is under way. */
+  /** The remaining pipelines; the first is running. */
   readonly steps: readonly ShellPipeline[];
-  /** Which program of its pipe. */
+  /** The index of the running command in its pipeline. */
   readonly stage: number;
-  /** What the one before it in the pipe has printed. */
+  /** The output of the previous command in the pipeline. */
   readonly piped: Bytes | null;
   readonly nested: number;
 }
@@ -92,11 +92,11 @@ export class Shell {
   readonly #reader: CommandRecognizer;
   readonly #leases = new LeaseIds();
   #typed = new InputBuffer();
-  /** Lines of a command that is not whole yet. */
+  /** The lines of an incomplete command. */
   #open = "";
   #variables: Variables = {};
   #job: Job | null = null;
-  /** What the program that runs has printed, where that goes into a pipe or a file. */
+  /** The running program's output, buffered for a pipe or a file. */
   #printed: Bytes = "";
   #isRunning = false;
   #code = 0;
@@ -112,7 +112,7 @@ export class Shell {
     return this.#variables;
   }
 
-  /** Whole lines that nobody has read yet, and whether a command waits for its end. */
+  /** The number of complete unread lines, and whether a command is incomplete. */
   get waiting(): { readonly lines: number; readonly isOpen: boolean } {
     return { lines: this.#typed.lines, isOpen: this.#open !== "" };
   }
@@ -156,7 +156,7 @@ export class Shell {
     this.#typed.add(END);
   }
 
-  /** Ctrl-C: what was typed ahead goes as well. */
+  /** Ctrl-C: also discards the type-ahead buffer. */
   interrupt(): void {
     this.#typed.clear();
     this.#open = "";
@@ -169,9 +169,9 @@ export class Shell {
     return taken;
   };
 
-  // ── what runs ──
+  // ── the running program ──
 
-  /** Runs what there is, until a tool takes its time or nothing is left. */
+  /** Runs queued commands until one blocks or none is left. */
   goOn(): void {
     while (!this.#isRunning) {
       try {
@@ -189,10 +189,10 @@ export class Shell {
     }
   }
 
-  /** What a tool prints may go into a pipe or a file. */
+  /** Routes a tool's output to the screen, a pipe or a file. */
   print(stream: "stdout" | "stderr", text: Bytes): void {
     const { pipe, stage, redirections } = this.#under();
-    // Without the granted ids, a run of engine 8 has no lease to replace or to name.
+    // Engine version 8 does not track granted lease IDs, so it never replaces or suggests one.
     if (!this.#reader.isEngine8) this.#leases.printed(text);
     const own = redirections.findLast(
       (of) => of.to === stream || of.to === "both" || (of.to === "stderr-as-stdout" && stream === "stderr"),
@@ -259,7 +259,7 @@ export class Shell {
     [BUILTINS, WRAPPERS, COMPOUND].some((words) => words.has(word)) ||
     SHELLS.test(word);
 
-  /** The next command that is whole; null: there is none. */
+  /** Reads the next complete command; null if there is none. */
   #read(): readonly ShellPipeline[] | null {
     for (;;) {
       const entry = this.#looked();
@@ -288,7 +288,7 @@ export class Shell {
     this.#screen.say({ rule: "output", figures: {} });
   }
 
-  /** The entry that has the next line. What it looks like is settled once. */
+  /** The input chunk that holds the next line. Its paste format is detected once. */
   #looked(): (InputChunk & { readonly look: PasteFormat }) | null {
     for (;;) {
       const entry = this.#typed.first;
@@ -308,7 +308,7 @@ export class Shell {
     }
   }
 
-  /** One command from the beginning of `text`, which goes on what is open. */
+  /** Parses one command from the start of `text`, continuing any incomplete command. */
   #command(text: string, look: PasteFormat): readonly ShellPipeline[] | null {
     const all = this.#open + text;
     const read: Read = readCommand(all);
@@ -417,7 +417,7 @@ export class Shell {
     if (hint !== null) this.#screen.say(hint);
   }
 
-  /** Nothing of a pipe runs when one of its programs is not there. */
+  /** If any program of a pipeline is unknown, none of them runs. */
   #checkPipe({ pipe }: ShellPipeline): void {
     for (const { words } of pipe.slice(1)) {
       const name = literal(words[0] ?? []);
@@ -435,7 +435,7 @@ export class Shell {
     return content;
   }
 
-  /** `sh -c`: its commands stand in its place. */
+  /** Replaces `sh -c` with the commands in its argument. */
   #inner(job: Job, text: string): void {
     const steps: ShellPipeline[] = [];
     for (let left = `${text}\n`; left !== ""; ) {
@@ -462,7 +462,7 @@ const SHELLS = /^(?:\/(?:usr\/)?bin\/)?(?:ba|z|da)?sh$/;
 const BUILTINS = new Set(["export", "set", "unset", ":"]);
 const QUOTES = new Set(["'", '"']);
 
-/** A command that goes on behind `> `, as a shell shows it. */
+/** Strips the `> ` continuation prompts from a pasted multi-line command. */
 function unprompted(text: string): string {
   const end = text.indexOf("\n") + 1;
   if (text[end] !== ">" || readCommand(text.slice(0, end)).type !== "open") return text;

@@ -1,4 +1,4 @@
-/** Standard input of a run: what was piped into it, or what is typed while it reads. */
+/** A command's standard input, from a pipe or from the keyboard. */
 import { type Bytes, fromText } from "../api/bytes.ts";
 
 export interface StdinState {
@@ -13,7 +13,7 @@ export type Keyboard = () => { readonly text: string; readonly ended: boolean } 
 export class Stdin {
   #buffer: Bytes;
   #ended: boolean;
-  /** Null: all of it is there. */
+  /** Null for piped input, which is complete from the start. */
   readonly #keyboard: Keyboard | null;
 
   constructor({ buffer, ended }: Omit<StdinState, "isTerminal">, keyboard: Keyboard | null) {
@@ -26,7 +26,7 @@ export class Stdin {
     return new Stdin({ buffer: "", ended: false }, keyboard);
   }
 
-  /** All of it is there. */
+  /** Creates piped input, which is complete from the start. */
   static pipe(buffer: Bytes): Stdin {
     return new Stdin({ buffer, ended: true }, null);
   }
@@ -42,7 +42,7 @@ export class Stdin {
     return this.#ended;
   }
 
-  /** The next line without its end; null when there is no whole one. */
+  /** The next line without its newline; null if no complete line is available. */
   line(): Bytes | null {
     let end = this.#buffer.indexOf("\n");
     while (end < 0 && this.#readOn()) end = this.#buffer.indexOf("\n");
@@ -52,18 +52,18 @@ export class Stdin {
     return line;
   }
 
-  /** The next line, also one that ends with the input; null while it is not known. */
+  /** Like `line`, but also accepts a final line without a newline. Null while more input may come. */
   lastLine(): Bytes | null {
     const line = this.line();
     return line ?? (this.#ended ? this.all() : null);
   }
 
-  /** Everything that was read, and stays. */
+  /** Returns the buffered input without consuming it. */
   peek(): Bytes {
     return this.#buffer;
   }
 
-  /** Everything that is left. */
+  /** Consumes and returns the buffered input. */
   all(): Bytes {
     const all = this.#buffer;
     this.#buffer = "";
@@ -74,7 +74,7 @@ export class Stdin {
     return { buffer: this.#buffer, ended: this.#ended, isTerminal: this.isTerminal };
   }
 
-  /** @returns whether there was more */
+  /** Reads from the keyboard, and returns whether it had any input. */
   #readOn(): boolean {
     const typed = this.#ended ? null : (this.#keyboard?.() ?? null);
     if (typed === null) return false;

@@ -6,18 +6,18 @@ import { WRAPPERS } from "./expand.ts";
 import type { PasteFormat } from "./input-buffer.ts";
 
 export interface CommandRecognizer {
-  /** Whether a word at the beginning of a line names something that can run here. */
+  /** Whether a line's first word names a program that can run here. */
   readonly knows: (word: string) => boolean;
-  /** Whether it is a command of a tool, whose own name may be left out. */
+  /** Whether a word is a tool's subcommand, since the tool's name may be omitted. */
   readonly isSubcommand: (word: string) => boolean;
-  /** Engine 8 recognizes fewer prompts and less output. */
+  /** Engine version 8 recognizes fewer prompts and less output. */
   readonly isEngine8: boolean;
 }
 
 const PROMPTS = [
   // ➜  dir git:(main) ✗
   /^➜ {2}(?!\S*etcd[cu]tl\s)\S+(?: git:\([^)]*\))?(?: ✗)? /,
-  // $ % ❯ and the prompt of Windows
+  // $ % ❯ and Windows prompts
   /^(?:[$＄%❯➜»›]\s|PS [^>]*>|[A-Za-z]:\\[^>]*>)\s*/,
   // root@host:~$   user@host dir %
   /^(?:\([\w.-]+\) )?(?:[\w.-]+|I have no name!)@[\w.-]+(?:[: ][^\s$#%>]*)?\s?[$#%>]\s+/,
@@ -26,7 +26,7 @@ const PROMPTS = [
   /^(?:ba|z|da|k)?sh-[\d.]+[$#]\s*/,
   /^(?:[\w.-]+:)?[~/][\w./~-]*\s?[$#%>❯]\s+/,
 ];
-/** After these a command has to follow: otherwise they are something else. With whether it is a prompt. */
+/** Ambiguous prefixes, which count only if a command follows. The boolean marks those that are prompts. */
 const WEAK: readonly (readonly [RegExp, boolean])[] = [
   [/^[>$!]\s*/, true],
   [/^[\w.-]+[$#%>]\s+/, true],
@@ -35,24 +35,24 @@ const WEAK: readonly (readonly [RegExp, boolean])[] = [
 ];
 /** A customized prompt can be anything that ends in one of these signs. */
 const CUSTOM: typeof WEAK = [[/^[^#'"|;&][^'"|;&\n]{0,120}?[$#%>❯»λ]\s+/, true]];
-/** Of the root user: a comment begins like it. */
+/** The root prompt `#`, which also starts a comment. */
 const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl|export)\s)/, true]];
 
 const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? "";
 
-/** Whether a line begins with a command that can run here, variables and `sudo` in front of it included. */
+/** Whether a line starts with a command that can run here, after any variable assignments and `sudo`. */
 function isCommand(text: string, reader: CommandRecognizer): boolean {
   const bare = text.replace(/^(?:(?:sudo|env|export|set)\s+(?:-\w+\s+)*)?(?:[A-Za-z_]\w*=\S*\s*)*/, "");
   return bare === "" ? text !== "" : reader.knows(firstWord(bare)) || reader.knows(firstWord(text));
 }
 
 interface Lead {
-  /** Letters before the command. */
+  /** The number of characters before the command. */
   readonly length: number;
   readonly isPrompt: boolean;
 }
 
-/** What stands before the command of a line. `root`: whether `#` is a prompt here. */
+/** Finds the prefix before a line's command. `root`: whether `#` counts as a prompt. */
 function lead(line: string, reader: CommandRecognizer, root: boolean): Lead {
   const start = /^[\s\u200b\ufeff]*/.exec(line)?.[0].length ?? 0;
   const rest = line.slice(start);
@@ -72,7 +72,7 @@ function lead(line: string, reader: CommandRecognizer, root: boolean): Lead {
   return { length: start, isPrompt: false };
 }
 
-/** Fences and back quotes around commands go; variables and paths of PowerShell are written as elsewhere. */
+/** Strips code fences and backticks around commands, and converts PowerShell variables and paths to POSIX form. */
 export function unfenced(text: string): string {
   return text
     .replace(/^\s*(?:```|~~~)[\w ]*$/gm, "")
@@ -84,18 +84,18 @@ export function unfenced(text: string): string {
 const NAMED = /^\s*(?:sudo\s+)?(?:\w+=\S*\s+)*\S*etcd[cu]tl\s/;
 const LEASE_OUTPUT = /^lease [\da-f]{1,16} (granted|revoked|keepalived|already expired|expired or)/;
 
-/** As in `docker exec box etcdctl get a`. */
+/** Whether a wrapper runs the tool, as in `docker exec box etcdctl get a`. */
 function isCarried(line: string): boolean {
   return WRAPPERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
 }
 
-/** Output can begin like a command whose tool is left out: a lease's own line, or a key such as `lock`. */
+/** Detects output that resembles a command without its tool name, such as a lease message or a key named `lock`. */
 function isOutput(command: string, look: PasteFormat, { isSubcommand, isEngine8 }: CommandRecognizer): boolean {
   if (isEngine8 || look === "line") return false;
   return LEASE_OUTPUT.test(command) || (look === "names" && isSubcommand(command.trim()));
 }
 
-/** What a pasted text looks like, of one line or of many. */
+/** Detects the format of pasted text. */
 export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFormat {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   if (lines.length < 2) return "line";
@@ -104,17 +104,17 @@ export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFor
   return lines.some((line) => lead(line, reader, true).isPrompt) ? "root-prompts" : "plain";
 }
 
-/** What follows such a line is a command's input. Were it left out, the lines of both branches would run as commands. */
+/** Lines after these are a command's input. If such a line were skipped, both txn branches would run as commands. */
 const LEADS_INPUT = /<<-?\s*['"\w]|\stxn(?:\s+-\S+)*\s*$|^\w+\(".*"\) |^success requests/;
 
-/** Whether a line of a pasted text is what a command printed, or told about it. `command`: what stands after its lead. */
+/** Whether a pasted line is output or commentary. `command` is the line without its prefix. */
 function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader: CommandRecognizer): boolean {
   if (look === "prompts" || look === "root-prompts") return !isPrompt;
   if (isOutput(command, look, reader)) return true;
   return look === "names" && !command.startsWith("#") && !LEADS_INPUT.test(command) && !isCommand(command, reader);
 }
 
-/** Letters before the command of a line; null: it has none. */
+/** The offset of the command in a line; null if the line has none. */
 export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer): number | null {
   const { length, isPrompt } = lead(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);

@@ -16,14 +16,14 @@ import type { MvccKeyRange } from "../mvcc/span.ts";
 import type { EtcdRules } from "../releases.ts";
 import { WatcherGroup } from "./watcher-group.ts";
 
-/** Names a stream: its connection and call. */
+/** Identifies a stream by its connection and call. */
 export type StreamId = string;
 
 /** The interval of the sync loop. The two constants below limit one pass. */
 export const SYNC_EVERY_MS = 100;
 const WATCHERS_PER_SYNC = 512;
 const REVISIONS_PER_SYNC = 1_000;
-/** The id of an answer that is for no watch, or for one that was refused. */
+/** The watch ID in a response that concerns no single watch, or a rejected one. */
 const NO_WATCH = -1;
 
 interface Watcher extends MvccKeyRange {
@@ -35,9 +35,9 @@ interface Watcher extends MvccKeyRange {
   readonly progressNotify: boolean;
   readonly filters: WatchCreateRequest["filters"];
   readonly fragment: boolean;
-  /** The one that its client asked for; 0: from now on. */
+  /** The start revision that the client requested; 0 means from now on. */
   readonly startRevision: number;
-  /** The next revision that it wants. */
+  /** The next revision that the watcher needs. */
   minRevision: number;
   /** `compacted`: cancelled by the server, but its ID stays in use until the client cancels too. */
   state: "synced" | "unsynced" | "victim" | "compacted";
@@ -49,11 +49,11 @@ interface Watcher extends MvccKeyRange {
 
 interface Stream {
   readonly watchers: Map<number, Watcher>;
-  /** Automatic ids are never used again. */
+  /** The next automatic watch ID. These IDs are never reused. */
   nextId: number;
 }
 
-/** A response on its way to a stream. */
+/** A response to be sent on a stream. */
 export interface WatchDelivery {
   readonly stream: StreamId;
   readonly response: WatchResponse;
@@ -62,7 +62,7 @@ export interface WatchDelivery {
 /** Reserves room for a response on a stream. If it returns true, the response must be sent. */
 type Takes = (stream: StreamId, response: WatchResponse) => boolean;
 
-/** A watch that has become a victim, or is none any more. */
+/** A watcher that became, or stopped being, a victim. */
 export interface SlowWatcherChange {
   readonly stream: StreamId;
   readonly id: number;
@@ -71,7 +71,7 @@ export interface SlowWatcherChange {
 
 export interface WatchableCheckpoint {
   readonly serials: number;
-  /** The serials of those that lag, in the order in which they are looked after. */
+  /** The serials of the unsynced watchers, in queue order. */
   readonly unsynced: readonly number[];
   readonly streams: readonly {
     readonly id: StreamId;
@@ -105,12 +105,12 @@ export class Watchable {
     return count;
   }
 
-  /** Whether some lag behind: then `sync` is to be called again soon. */
+  /** Whether any watcher is unsynced, in which case `sync` must be called again soon. */
   get lags(): boolean {
     return this.#unsynced.size > 0;
   }
 
-  /** Which watches became slow, or are no longer, since the last time. */
+  /** Returns the watchers that became, or stopped being, victims since the last call. */
   takeSlowed(): readonly SlowWatcherChange[] {
     if (this.#slowed.length === 0) return this.#slowed;
     const taken = this.#slowed;
@@ -127,7 +127,7 @@ export class Watchable {
     this.#streams.delete(id);
   }
 
-  /** A new watch on a stream, or the refusal of one. */
+  /** Creates a watch on a stream. The response confirms or rejects it. */
   create(id: StreamId, request: WatchCreateRequest): WatchResponse {
     const stream = this.#streams.get(id);
     assert(stream !== undefined, "a watch is created on an open stream");
@@ -163,7 +163,7 @@ export class Watchable {
     return create(WatchResponse, { header: this.#header(now), watchId, created: true });
   }
 
-  /** Null when there is no such watch: then nothing is answered. */
+  /** Cancels a watch. Returns null for an unknown watch, which gets no response. */
   cancel(id: StreamId, watchId: number): WatchResponse | null {
     const stream = this.#streams.get(id);
     const watcher = stream?.watchers.get(watchId);
@@ -184,7 +184,7 @@ export class Watchable {
     return create(WatchResponse, { header: this.#header(this.#store.revision), watchId: NO_WATCH });
   }
 
-  /** Progress notifications are due: for those that asked for them, are synced and were sent nothing since the last. */
+  /** Periodic progress notifications, for synced watchers that requested them and were idle for the last interval. */
   notifyProgress(): readonly WatchDelivery[] {
     const deliveries: WatchDelivery[] = [];
     for (const [stream, { watchers }] of this.#streams) {
@@ -279,7 +279,7 @@ export class Watchable {
     this.#slowed.push({ stream: watcher.stream, id: watcher.id, slow: true });
   }
 
-  /** One walk through the past for all of them. */
+  /** Builds the batches for all these watchers in one pass over the history. */
   #batchesFor(watchers: readonly Watcher[]): ReadonlyMap<Watcher, Batch> {
     const group = new WatcherGroup<Watcher>();
     const batches = new Map<Watcher, Batch>();
@@ -331,7 +331,7 @@ export class Watchable {
     };
   }
 
-  /** Into one that is new. */
+  /** Restores a checkpoint into a new instance. */
   resume({ serials, unsynced, streams }: WatchableCheckpoint): void {
     this.#serials = serials;
     const lagging = new Map<number, Watcher>();
@@ -348,9 +348,9 @@ export class Watchable {
     for (const serial of unsynced) this.#keep(lagging.get(serial) as Watcher);
   }
 
-  // ── inside ──
+  // ── internals ──
 
-  /** @returns false when its stream takes no more */
+  /** @returns false if the watcher's stream is full */
   #send(watcher: Watcher, changes: readonly MvccChange[], revision: number, deliveries: WatchDelivery[]): boolean {
     const events: Event[] = [];
     for (const change of changes) {
@@ -366,7 +366,7 @@ export class Watchable {
     return true;
   }
 
-  /** The value before is looked up as it is sent, and is missing once it is compacted. */
+  /** The previous value is looked up at send time, so it is missing once it has been compacted. */
   #eventFor({ filters, prevKv }: Watcher, { main, tombstone, kv }: MvccChange): Event | null {
     if (filters.includes(tombstone ? "NODELETE" : "NOPUT")) return null;
     const isCreate = !tombstone && kv.createRevision === kv.modRevision;
@@ -405,9 +405,9 @@ export class Watchable {
 /** The next events for an unsynced watcher. */
 interface Batch {
   readonly changes: MvccChange[];
-  /** How many there are; their changes always come together. */
+  /** The number of revisions in the batch. A revision's changes are never split. */
   revisions: number;
-  /** The first revision for which there was no room; null when all are there. */
+  /** The first revision that did not fit; null if the batch is complete. */
   more: number | null;
 }
 

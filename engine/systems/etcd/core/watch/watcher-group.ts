@@ -8,7 +8,7 @@ import type { MvccKeyRange } from "../mvcc/span.ts";
 export class WatcherGroup<T extends MvccKeyRange> {
   readonly #byKey = new Map<Bytes, Set<T>>();
   readonly #spans = new Set<T>();
-  /** Of the spans; null after they have changed. */
+  /** The interval tree over `#spans`; null when it must be rebuilt. */
   #tree: IntervalTree<T> | null = null;
 
   add(watcher: T): void {
@@ -32,7 +32,7 @@ export class WatcherGroup<T extends MvccKeyRange> {
     if (same?.size === 0) this.#byKey.delete(watcher.key);
   }
 
-  /** Calls back for each that watches a key, in no order that means anything. */
+  /** Calls `found` for each watcher of a key, in no particular order. */
   each(key: Bytes, found: (watcher: T) => void): void {
     for (const watcher of this.#byKey.get(key) ?? []) found(watcher);
     if (this.#spans.size === 0) return;
@@ -47,7 +47,7 @@ export class WatcherGroup<T extends MvccKeyRange> {
  */
 class IntervalTree<T extends MvccKeyRange> {
   readonly #items: readonly T[];
-  /** Null: without an end. */
+  /** The largest range end in each subtree; null means unbounded. */
   readonly #furthest: (Bytes | null)[];
 
   constructor(items: readonly T[]) {
@@ -56,7 +56,7 @@ class IntervalTree<T extends MvccKeyRange> {
     this.#measure(0, items.length);
   }
 
-  /** Calls back for each that holds the key. */
+  /** Calls `found` for each range that contains the key. */
   stab(key: Bytes, found: (item: T) => void): void {
     this.#stab(0, this.#items.length, key, found);
   }
@@ -78,7 +78,7 @@ class IntervalTree<T extends MvccKeyRange> {
     if (furthest !== null && furthest <= key) return;
     this.#stab(from, root, key, found);
     const item = this.#items[root] as T;
-    // Those behind it begin later still.
+    // The right subtree's ranges start even later.
     if (item.key > key) return;
     if (item.rangeEnd === FROM_KEY || key < item.rangeEnd) found(item);
     this.#stab(root + 1, to, key, found);

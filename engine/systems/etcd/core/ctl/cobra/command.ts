@@ -6,13 +6,13 @@ import { type Flag, flag, type FlagValues, parseFlags } from "./flags.ts";
 import { quote } from "../../go/quote.ts";
 
 export interface CobraCommand {
-  /** The name, and what its arguments look like. */
+  /** The command name, followed by its argument syntax. */
   readonly use: string;
   readonly short: string;
-  /** A longer description; empty without one. */
+  /** A longer description; may be empty. */
   readonly long: string;
   readonly flags: readonly Flag[];
-  /** Flags of this command that those below it take as well. */
+  /** Flags that subcommands inherit. */
   readonly persistent: readonly Flag[];
   /** In the order used for suggestions. Usage sorts them by name. */
   readonly commands: readonly CobraCommand[];
@@ -20,17 +20,17 @@ export interface CobraCommand {
   readonly runnable: boolean;
   /** The exact number of arguments, if cobra enforces one. */
   readonly wordCount: number | null;
-  /** The words that it takes; empty: any. */
+  /** The valid arguments; empty allows any. */
   readonly choices: readonly string[];
-  /** Empty without one. */
+  /** Example text; may be empty. */
   readonly example: string;
-  /** Under which titles its usage lists the commands, by their names; empty: under one. */
+  /** Subcommand names by usage heading. If empty, the usage lists them under a single heading. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
   /** Whether the usage line ends with `[flags]`. */
   readonly flagsInUseLine: boolean;
 }
 
-/** A command and those above it, the root first. */
+/** The commands from the root down to a subcommand. */
 export type Path = readonly CobraCommand[];
 
 export const command = (
@@ -63,18 +63,18 @@ export const family = (
 
 export const nameOf = (of: CobraCommand): string => of.use.split(" ")[0] as string;
 
-/** The names from the root down. */
+/** The full command name, such as "etcdctl member add". */
 export const pathText = (path: Path): string => path.map(nameOf).join(" ");
 
 const last = (path: Path): CobraCommand => path.at(-1) as CobraCommand;
 
-/** `--help` belongs to every command. */
+/** Every command has `--help`. */
 function helpFlag(path: Path): Flag {
   const name = nameOf(last(path));
   return flag("bool", "help", `help for ${name === "" ? "this command" : name}`, "", "h");
 }
 
-/** The command's own flags, its persistent ones among them. */
+/** The command's own flags, including its persistent flags. */
 export function localFlags(path: Path): readonly Flag[] {
   const own = [...last(path).flags, ...last(path).persistent];
   return byName(own.some(({ name }) => name === "help") ? own : [...own, helpFlag(path)]);
@@ -84,7 +84,7 @@ export function inheritedFlags(path: Path): readonly Flag[] {
   return byName(path.slice(0, -1).flatMap((of) => of.persistent));
 }
 
-/** The commands right below one, as usages list them. */
+/** Sorts subcommands by name, as the usage lists them. */
 export const sorted = (commands: readonly CobraCommand[]) =>
   commands.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 
@@ -93,12 +93,12 @@ const byName = (flags: readonly Flag[]) => [...flags].sort((a, b) => (a.name < b
 export type Found =
   | { readonly type: "run"; readonly path: Path; readonly flags: FlagValues }
   | { readonly type: "help"; readonly path: Path }
-  /** No such command: no usage is shown. */
+  /** Unknown command. No usage is printed. */
   | { readonly type: "unknown"; readonly error: string }
-  /** A mistake on the command's line: its usage is shown. */
+  /** Invalid flags or arguments. The command's usage is printed. */
   | { readonly type: "mistake"; readonly path: Path; readonly error: string };
 
-/** What `args` mean. */
+/** Resolves `args` to a command with its parsed flags, a request for help, or an error. */
 export function resolve(root: CobraCommand, args: readonly string[]): Found {
   const { path, rest } = descend([root], args);
   const spec = last(path);
@@ -138,7 +138,7 @@ function descend(path: Path, args: readonly string[]): { readonly path: Path; re
   return next === null ? { path, rest: args } : descend([...path, next], without(path, args, word as string));
 }
 
-/** By its name, or by a beginning that only one has. */
+/** Finds a subcommand by its name or by an unambiguous prefix. */
 function child({ commands }: CobraCommand, word: string): CobraCommand | null {
   const exact = commands.find((of) => nameOf(of) === word);
   if (exact !== undefined) return exact;
@@ -174,7 +174,7 @@ function withoutFlags(path: Path, args: readonly string[]): readonly string[] {
   return words;
 }
 
-/** `args` without the first word that names the command; not one that is a flag's value. */
+/** Removes the first occurrence of the command name from `args`, skipping flag values. */
 function without(path: Path, args: readonly string[], name: string): readonly string[] {
   for (let i = 0; i < args.length; i += 1) {
     const word = args[i] as string;
@@ -198,7 +198,7 @@ function resembles(name: string, word: string): boolean {
   return name.toLowerCase().startsWith(typed) || distance(name.toLowerCase(), typed) <= 2;
 }
 
-/** Levenshtein's, over UTF-16 units. */
+/** Levenshtein distance over UTF-16 code units. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i += 1) {

@@ -12,23 +12,23 @@ export type FlagType = "bool" | "string" | "int" | "int64" | "uint" | "duration"
 
 export interface Flag {
   readonly name: string;
-  /** One letter; empty without one. */
+  /** The one-letter form; empty if there is none. */
   readonly shorthand: string;
   readonly type: FlagType;
-  /** As the usage shows it. */
+  /** The default value, as printed in the usage. */
   readonly default: string;
   readonly usage: string;
-  /** No usage shows it. */
+  /** Omitted from the usage. */
   readonly isHidden?: true;
   readonly isRequired?: true;
 }
 
-/** Integers are safe ones (larger are cut down to that); durations are in microseconds. */
+/** Integers are clamped to the safe integer range. Durations are in microseconds. */
 export type FlagValue = boolean | string | number | readonly string[];
 
 export interface FlagValues {
   readonly values: Readonly<Record<string, FlagValue>>;
-  /** Names of those that were given. */
+  /** The names of the flags that were set explicitly. */
   readonly changed: readonly string[];
   /** Positional arguments. */
   readonly words: readonly string[];
@@ -72,7 +72,7 @@ export function defaultOf(of: Flag): FlagValue {
   return preset.ok ? preset.value : of.default;
 }
 
-/** `text` as the flag's type reads it. */
+/** Parses `text` according to the flag's type. */
 function read({ type }: Flag, text: string): Parsed<FlagValue> {
   switch (type) {
     case "bool":
@@ -94,7 +94,7 @@ function read({ type }: Flag, text: string): Parsed<FlagValue> {
   }
 }
 
-/** One line of comma-separated values, in which a value may be quoted (Go's encoding/csv). */
+/** Parses one line of comma-separated values, which may be quoted (Go's encoding/csv). */
 function readList(text: string): Parsed<readonly string[]> {
   const items: string[] = [];
   let at = 0;
@@ -124,7 +124,7 @@ function readList(text: string): Parsed<readonly string[]> {
   }
 }
 
-/** The error of a flag that was given a value that it does not take. */
+/** The error message for an invalid flag value. */
 function invalidArgument(of: Flag, text: string, why: string): string {
   const name = of.shorthand === "" ? `--${of.name}` : `-${of.shorthand}, --${of.name}`;
   return `invalid argument ${quote(text)} for ${quote(name)} flag: ${why}`;
@@ -132,10 +132,10 @@ function invalidArgument(of: Flag, text: string, why: string): string {
 
 export type FlagParseResult =
   | ({ readonly ok: true } & FlagValues)
-  /** `values`: those set before the mistake. */
+  /** `error` is pflag's message for the first invalid flag. */
   | { readonly ok: false; readonly error: string };
 
-/** Takes the flags out of `args`. Flags may stand anywhere before a bare `--`. */
+/** Separates flags from positional arguments. Flags may appear anywhere before a bare `--`. */
 export function parseFlags(flags: readonly Flag[], args: readonly string[]): FlagParseResult {
   const values: Record<string, FlagValue> = Object.fromEntries(flags.map((of) => [of.name, defaultOf(of)]));
   const changed = new Set<string>();
@@ -143,7 +143,7 @@ export function parseFlags(flags: readonly Flag[], args: readonly string[]): Fla
   const set = (of: Flag, text: string): string | null => {
     const parsed = read(of, text);
     if (!parsed.ok) return invalidArgument(of, text, parsed.error);
-    // a list that is given again grows; the first time it replaces the default
+    // A list flag replaces the default on first use, and appends when repeated.
     const before = values[of.name];
     const grows = of.type === "stringSlice" && changed.has(of.name);
     values[of.name] = grows ? [...(before as readonly string[]), ...(parsed.value as readonly string[])] : parsed.value;
@@ -182,7 +182,7 @@ function long(flags: readonly Flag[], word: string, rest: string[], set: Set_): 
   return next === undefined ? `flag needs an argument: ${word}` : set(of, next);
 }
 
-/** `-abc`: booleans by their letters; the first that takes a value takes the rest of the word, or else the next one. */
+/** Parses shorthands such as `-abc`. The first non-boolean flag takes the rest of the word, or else the next word. */
 function short(flags: readonly Flag[], word: string, rest: string[], set: Set_): string | null {
   let letters = word.slice(1);
   while (letters !== "") {

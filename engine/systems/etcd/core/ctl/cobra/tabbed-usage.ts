@@ -1,8 +1,8 @@
 /**
- * The usage text in etcdctl's own layout, which it had before it took to cobra's (`usage.ts`).
+ * The usage layout of etcdctl releases that predate its switch to cobra's layout (`usage.ts`).
  *
- * It goes through Go's tabwriter with tabs for padding: cells of neighbouring lines share a column as long as
- * they end with a tab, and a column is as wide as its widest cell and one more, up to the next stop of eight.
+ * The text is aligned by Go's tabwriter, padded with tabs. Tab-terminated cells of adjacent lines form a column, whose
+ * width is its widest cell plus one, rounded up to a multiple of eight.
  */
 import { lineOf } from "../../../../../base/releases.ts";
 import type { Flag } from "./flags.ts";
@@ -11,9 +11,9 @@ import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, sorte
 import { useLine } from "./usage.ts";
 
 /**
- * etcdctl's usage of a command, as it goes to standard output.
+ * A command's usage text, as etcdctl prints it to standard output.
  *
- * @param withHelp false: without the flag `--help`, which cobra adds only to the command that runs
+ * @param withHelp false omits `--help`, which cobra adds only to the command being run
  */
 export function tabbedUsage(path: Path, release: string, withHelp = true): string {
   const spec = path.at(-1) as CobraCommand;
@@ -43,7 +43,7 @@ export function tabbedUsage(path: Path, release: string, withHelp = true): strin
   return align(`${sections.join("\n")}\n`);
 }
 
-/** All that can be run, down to the last, by name. */
+/** Lists all runnable subcommands recursively, sorted by name. */
 function list(commands: readonly CobraCommand[], above: string): string {
   return sorted(commands)
     .map(
@@ -59,14 +59,14 @@ function flagLine(of: Flag): string {
   return `${name}${of.type === "bool" ? `[=${preset}]` : `=${preset}`}\t${of.usage}\n`;
 }
 
-/** Go's text/tabwriter with stops of eight, one column of padding, filled with tabs. */
+/** Go's text/tabwriter with a tab width of 8, a padding of 1 and tabs as the fill character. */
 export function align(text: string): string {
   const lines = text.split("\n").map((line) => line.split("\t"));
   pad(lines, 0, 0, lines.length);
   return lines.map((cells) => cells.join("")).join("\n");
 }
 
-/** Sets the tabs after the cells of `column` in lines `from` to `to`, and then those of the columns to its right. */
+/** Pads the cells of `column` in lines `from` to `to` with tabs, then the columns to its right. */
 function pad(lines: string[][], column: number, from: number, to: number): void {
   const ends = (line: number) => (lines[line] as string[]).length - 1 > column;
   for (let first = from; first < to; first += 1) {

@@ -1,19 +1,19 @@
-/** Usage and help as cobra lays them out. */
+/** Usage and help text in cobra's layout. */
 import { quote } from "../../go/quote.ts";
 import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, pathText, sorted } from "./command.ts";
 import type { Flag, FlagType } from "./flags.ts";
 
-/** At least as wide is the column of names. */
+/** Minimum width of the name column. */
 const NAME_PADDING = 11;
 
-/** The description, then the usage. */
+/** The command's description, followed by its usage. */
 export function help(path: Path): string {
   const { long, short } = path.at(-1) as CobraCommand;
   const description = long || short;
   return `${description === "" ? "" : `${description}\n\n`}${usage(path)}`;
 }
 
-/** @param withHelp false: without the flag `--help`, which cobra adds only to the command that runs */
+/** @param withHelp false omits `--help`, which cobra adds only to the command being run */
 export function usage(path: Path, withHelp = true): string {
   const spec = path.at(-1) as CobraCommand;
   const below = `${pathText(path)} [command]`;
@@ -60,7 +60,7 @@ const TYPE_NAMES: Readonly<Record<FlagType, string>> = {
   stringSlice: " strings",
 };
 
-/** A line a flag. */
+/** Formats one line per flag. */
 export function flagUsages(flags: readonly Flag[]): string {
   const head = ({ shorthand, name, type }: Flag) =>
     `${shorthand === "" ? "      " : `  -${shorthand}, `}--${name}${TYPE_NAMES[type]}`;

@@ -5,7 +5,7 @@ import type { EtcdTicket } from "../../client/channel.ts";
 import { command, EXIT } from "../ctl.ts";
 import { unary } from "./unary.ts";
 
-/** When root lacks the role root, it is made and granted on the way, and enabling is tried again. */
+/** If the root user lacks the root role, the command creates and grants the role, then retries. */
 interface Enabling {
   readonly pc: "enable" | "make-role" | "grant-role";
   readonly ticket: EtcdTicket;
@@ -35,7 +35,7 @@ export const enable = command<Enabling>({
         if (name !== "RootRoleNotExist") return ctl.fail(EXIT.error, error);
         return { pc: "make-role", ticket: ctl.call("Auth/RoleAdd", { name: "root" }, { deadline }), deadline };
       case "make-role": {
-        // also when the role is there and only not granted
+        // This also fails when the role exists but has not been granted.
         if (error !== null) return ctl.fail(EXIT.error, error);
         const granting = ctl.call("Auth/UserGrantRole", { user: "root", role: "root" }, { deadline });
         return { pc: "grant-role", ticket: granting, deadline };

@@ -6,12 +6,14 @@ import type { Leadership } from "../../concurrency/election.ts";
 import { command, EXIT } from "../ctl.ts";
 
 /**
- *     session    a lease is granted
- *     observe    leaders are shown as they come
- *     campaign   waits until it leads
- *     look       reads its own key
- *     lead       until Ctrl-C, or the session ends
- *     resign     deletes the key
+ * The phases of `elect`:
+ *
+ *     session    wait for the lease grant
+ *     observe    print each new leader
+ *     campaign   wait to become leader
+ *     look       read the candidate's key
+ *     lead       lead until Ctrl-C or the end of the session
+ *     resign     delete the key
  */
 interface State {
   readonly pc: "session" | "observe" | "campaign" | "look" | "lead" | "resign";

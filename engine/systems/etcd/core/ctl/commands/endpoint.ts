@@ -1,4 +1,6 @@
-/** `endpoint status`, `endpoint hashkv` and `defrag`: one call to each endpoint, or to each member of the member list. */
+/**
+ * `endpoint status`, `endpoint hashkv` and `defrag`: one call to each endpoint, or to each member of the member list.
+ */
 import { unreachable } from "../../../../../base/assert.ts";
 import type { Micros } from "../../../../../base/units.ts";
 import { fromText } from "../../api/bytes.ts";
@@ -11,16 +13,16 @@ import { askList, clientUrls, logIn, noList, refusalOf } from "./endpoints.ts";
 import * as files from "./files.ts";
 
 interface Asking {
-  /** Of the member list; null once it is known whom to ask. */
+  /** The pending MemberList call; null once the endpoints are known. */
   readonly listing: EtcdTicket | null;
   readonly endpoints: readonly string[];
-  /** The call to the endpoint at hand, the first of those not yet asked. */
+  /** The pending call to the current endpoint. */
   readonly ticket: EtcdTicket | null;
-  /** When it was made. */
+  /** When that call was sent. */
   readonly since: Micros;
   readonly asked: number;
   readonly answers: readonly { readonly endpoint: string; readonly body: object }[];
-  /** Of the last one that failed. */
+  /** The most recent error. */
   readonly error: EtcdError | null;
 }
 

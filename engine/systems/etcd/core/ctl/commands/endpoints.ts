@@ -26,6 +26,6 @@ export function logIn(ctl: Ctl, endpoint: string): EtcdTicket | null {
   return ctl.call("Auth/Authenticate", ctl.user, { deadline: ctl.client.now + ctl.number("dial-timeout"), endpoint });
 }
 
-/** Of `logIn`; null: it may go on. */
+/** The error in a `logIn` result; null if the command may continue. */
 export const refusalOf = (ending: CallResult): EtcdError | null =>
   ending.type === "failed" && errorName(ending.error) !== "AuthNotEnabled" ? ending.error : null;

@@ -8,7 +8,7 @@ import { databaseOf, stateOf } from "../snapshot-file.ts";
 
 const missing = (path: string) => `stat ${path}: no such file or directory`;
 
-/** The one that the first word names. */
+/** Reads the file named by the first argument. */
 function fileOf(ctl: Ctl): Bytes {
   const path = ctl.words[0] as string;
   return ctl.files.read(path) ?? ctl.fail(EXIT.error, missing(path));
@@ -27,7 +27,7 @@ export const status = command<never>({
     settleFormat(ctl);
     const { mvcc, clusterVersion: version } = opened(ctl);
     const database = databaseOf(fileOf(ctl));
-    // the tool takes the revision from the last version that is stored: of none it says 0
+    // The real tool takes the revision from the last stored key version, so it reports 0 for an empty store.
     const revision = mvcc.changeCount === 0 ? 0 : mvcc.revision;
     const totalKeys = ctl.rules.liveKeysCounted
       ? mvcc.live({ key: "\0", rangeEnd: FROM_KEY }).length
@@ -51,7 +51,7 @@ export const hashkv = command<never>({
   },
 });
 
-/** A folder that `snapshot restore` wrote has nothing to be defragmented. */
+/** A directory written by `snapshot restore` has nothing to defragment. */
 export const defrag = command<never>({
   needs: "none",
   start: (ctl) => {

@@ -14,14 +14,14 @@ import { askList, type CallResult, clientUrls, logIn, noList, refusalOf } from "
 interface Probe {
   readonly endpoint: string;
   readonly ticket: EtcdTicket;
-  /** When the read began, and how long it took; empty before. */
+  /** When the read began. `took` is its duration, and is empty until the read ends. */
   readonly since: Micros;
   readonly took: string;
 }
 
 interface Checking {
   readonly pending: readonly Probe[];
-  /** In the order in which the answers came. */
+  /** Results in order of arrival. */
   readonly list: readonly EndpointHealth[];
 }
 

@@ -19,7 +19,7 @@ import { restore } from "./restore.ts";
 import type { Tool } from "../tree/index.ts";
 import { health } from "./health.ts";
 
-/** By the names from below the root, of all releases. */
+/** The commands of all releases, keyed by their path below the root. */
 const ETCDCTL: Readonly<Record<string, CtlCommand>> = {
   put: kv.put,
   get: kv.get,

@@ -1,4 +1,4 @@
-/** `put`, `get`, `del` and `compaction`. The requests of the first three are those of `txn` as well. */
+/** `etcdctl put`, `get`, `del` and `compaction`. `txn` reuses the request builders of the first three. */
 import { type Bytes, FROM_KEY, fromText, prefixEnd } from "../../api/bytes.ts";
 import type { LeaseId } from "../../api/ids.ts";
 import { DeleteRangeRequest, PutRequest, RangeRequest, type RangeResponse } from "../../api/messages.ts";
@@ -17,7 +17,7 @@ const EITHER = "`--prefix` and `--from-key` cannot be set at the same time, choo
 /** Whether `put` takes its value from standard input. */
 const wantsInput = (ctl: Ctl) => ctl.words.length === 1 && !ctl.bool("ignore-value");
 
-/** @param input what standard input held, for a value that is not among the words */
+/** @param input the contents of standard input, used if the value is not an argument */
 export function putRequest(ctl: Ctl, input: Bytes): PutRequest {
   if (ctl.words.length === 0) return ctl.fail(EXIT.badArgs, PUT_WORDS);
   const ignoreValue = ctl.bool("ignore-value");
@@ -36,7 +36,7 @@ export function putRequest(ctl: Ctl, input: Bytes): PutRequest {
   });
 }
 
-/** The span that words and flags mean. An empty key with `--prefix` or `--from-key` is the first key there can be. */
+/** The key range given by the arguments and flags. With `--prefix` or `--from-key`, an empty key means all keys. */
 function span(ctl: Ctl): { readonly key: Bytes; readonly rangeEnd: Bytes } {
   const key = ctl.bytes(0);
   const [prefix, fromKey] = [ctl.bool("prefix"), ctl.bool("from-key")];
@@ -86,7 +86,7 @@ export function getRequest(ctl: Ctl): RangeRequest {
   });
 }
 
-/** The least and the greatest revision; 0: any. */
+/** The minimum and maximum revision filters; 0 means no limit. */
 function bounds(ctl: Ctl, of: "Create" | "Mod"): readonly [number, number] {
   const bound = (end: string) => Math.max(0, ctl.number(`${end}-${of.toLowerCase()}-rev`));
   const [min, max] = [bound("min"), bound("max")];
@@ -122,7 +122,7 @@ export const put = unary({
   show: (ctl, response) => ctl.show({ type: "put", response }),
 });
 
-/** Its state: the parts that have come of a stream. The last has the header and the count. */
+/** The state is the RangeStream chunks received so far. The last chunk has the header and the count. */
 export const get = command<readonly RangeResponse[]>({
   needs: "client",
   check: (ctl) => void getRequest(ctl),

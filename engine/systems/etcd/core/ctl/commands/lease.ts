@@ -11,7 +11,7 @@ import { parseInt64, toSafeNumber } from "../../go/strconv.ts";
 import { lease16 } from "../format/ids.ts";
 import { unary } from "./unary.ts";
 
-/** The one word, as a lease. */
+/** Parses the only argument as a lease ID. */
 function leaseOf(ctl: Ctl, missing: string): LeaseId {
   if (ctl.words.length !== 1) return ctl.fail(EXIT.badArgs, missing);
   const id = parseInt64(ctl.words[0] as string, 16);
@@ -67,7 +67,7 @@ const KEPT = "lease keep-alive command needs lease ID as argument";
 
 interface Keeping {
   readonly id: LeaseId;
-  /** Of the stream of `--once`; else the client's keeper does it. */
+  /** The stream for `--once`. Otherwise null, and the client's lease keeper sends the renewals. */
   readonly ticket: EtcdTicket | null;
 }
 

@@ -1,4 +1,4 @@
-/** `lock`: holds a lock until Ctrl-C, or while a program runs. */
+/** `etcdctl lock`: holds a lock until Ctrl-C, or while a program runs. */
 import type { RangeResponse } from "../../api/messages.ts";
 import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT, type CtlOutcome } from "../ctl.ts";
@@ -6,21 +6,23 @@ import { SESSION_TTL } from "../../concurrency/client.ts";
 import { runProgram } from "../../shell/programs.ts";
 
 /**
- *     session   a lease is granted
- *     lock      waits for its turn
- *     look      reads its own key
- *     hold      until Ctrl-C, or the session ends
- *     release   deletes the key; `code` is how the run then ends
+ * The phases of `lock`:
+ *
+ *     session   wait for the lease grant
+ *     lock      wait to acquire the lock
+ *     look      read the session's key
+ *     hold      hold the lock until Ctrl-C or the end of the session
+ *     release   delete the key, then exit with `code`
  */
 interface State {
   readonly pc: "session" | "lock" | "look" | "hold" | "release";
   readonly session: number;
-  /** The task of `lock` or `release`. */
+  /** The concurrency task of the `lock` or `release` step. */
   readonly task: number;
   readonly ticket: EtcdTicket | null;
-  /** Of the program that was run: why it failed. */
+  /** The error of the program that ran under the lock, if it failed. */
   readonly error: string | null;
-  /** The session ended before the lock was shown. */
+  /** The session ended before the lock key was printed. */
   readonly expired: boolean;
 }
 

@@ -20,12 +20,12 @@ export const alarmList = unary({
 interface Disarming {
   readonly ticket: EtcdTicket;
   readonly deadline: Micros;
-  /** Those still to be disarmed; null until they are known. */
+  /** The alarms still to be disarmed; null until they have been listed. */
   readonly left: readonly AlarmMember[] | null;
   readonly disarmed: readonly AlarmMember[];
 }
 
-/** Asks which alarms there are, and disarms one after the other. */
+/** Lists the active alarms, then disarms them one at a time. */
 export const alarmDisarm = command<Disarming>({
   needs: "client",
   check: (ctl) => {
@@ -78,7 +78,7 @@ interface Moving {
   readonly pc: "look" | "move";
   readonly ticket: EtcdTicket;
   readonly deadline: Micros;
-  /** The endpoint that is asked whether it leads. */
+  /** The index of the endpoint being checked for leadership. */
   readonly at: number;
   readonly leader: MemberId | null;
 }

@@ -10,7 +10,7 @@ import { parseUint64 } from "../../go/strconv.ts";
 import { urlsProblem } from "../urls.ts";
 import { unary } from "./unary.ts";
 
-/** The one word, as a member. */
+/** Parses the only argument as a member ID. */
 function memberOf(ctl: Ctl): MemberId {
   if (ctl.words.length !== 1) return ctl.fail(EXIT.badArgs, "member ID is not provided");
   const id = parseUint64(ctl.words[0] as string, 16);
@@ -107,7 +107,10 @@ export const add = command<EtcdTicket>({
   },
 });
 
-/** How to start the new member. The answer's own list is new; any other's may be old (etcd 11186, pull request 11638). */
+/**
+ * Prints the settings for starting the new member. It uses the member list in the MemberAdd response, because a
+ * separate query may return a stale one (etcd 11186, pull request 11638).
+ */
 function printStart(ctl: Ctl, { member: added, members }: Of<typeof MemberAddResponse>): void {
   const { name, urls } = newMember(ctl);
   const cluster = members.flatMap(({ id, name: known, peerUrls: at }) =>

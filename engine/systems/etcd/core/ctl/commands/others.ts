@@ -1,4 +1,4 @@
-/** `version`, `options`, and the commands of which only the usage is imitated. */
+/** `version`, `options`, and stubs for the commands whose usage text is all that is simulated. */
 import { fromText } from "../../api/bytes.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
 import { lineOf } from "../../../../../base/releases.ts";

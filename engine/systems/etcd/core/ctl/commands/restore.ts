@@ -1,4 +1,4 @@
-/** `snapshot restore`: from a snapshot, the folder of one member of a new cluster. */
+/** `snapshot restore`: creates the data directory for one member of a new cluster from a snapshot. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import type { Bytes } from "../../api/bytes.ts";
 import { command, type Ctl, EXIT } from "../ctl.ts";
@@ -29,7 +29,7 @@ export const restore = command<never>({
   },
 });
 
-/** `name=url` each. */
+/** The entries of `--initial-cluster`, each as `name=url`. */
 function membersOf(ctl: Ctl): readonly string[] {
   const members = ctl
     .text("initial-cluster")

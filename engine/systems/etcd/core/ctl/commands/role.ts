@@ -41,7 +41,10 @@ export const list = unary({
   show: (ctl, response) => ctl.show({ type: "role-list", response }),
 });
 
-/** The span of a permission: the words from `first` on, and the flags. An empty key is the first key there can be. */
+/**
+ * A permission's key range, from the flags and the arguments starting at `first`. An empty key means the lowest
+ * possible key.
+ */
 function span(ctl: Ctl, first: number): { readonly key: Bytes; readonly rangeEnd: Bytes } {
   const key = ctl.bytes(first);
   const [prefix, fromKey] = [ctl.bool("prefix"), ctl.bool("from-key")];
@@ -93,7 +96,7 @@ export const revokePermission = unary({
   body: revoked,
   show: (ctl, { header }) => {
     const { role, rangeEnd: end } = revoked(ctl);
-    // the key as it was typed
+    // The output shows the key as it was typed.
     ctl.show({ type: "deed", deed: "role-revoke-permission", role, key: ctl.bytes(1), end, header });
   },
 });

@@ -1,4 +1,4 @@
-/** `snapshot save`: a member's store as a file of the console. */
+/** `snapshot save`: saves a member's store to a file in the console. */
 import { fromText } from "../../api/bytes.ts";
 import type { SnapshotResponse } from "../../api/messages.ts";
 import type { EtcdTicket } from "../../client/channel.ts";
@@ -42,7 +42,7 @@ export const save = command<Saving>({
       return { ...state, parts: [...state.parts, outcome.body as SnapshotResponse] };
     if (outcome.type !== "ended" || outcome.ticket !== state.ticket) return state;
     const { error } = outcome;
-    // Where the first part is read ahead for its version, a refusal is passed on as gRPC has it.
+    // Releases that read the first chunk early, to get the version, report the raw gRPC error.
     if (error !== null)
       ctl.fail(
         EXIT.interrupted,

@@ -47,7 +47,7 @@ const NUMBERS: Readonly<
   mod: ["MOD", "modRevision"],
 };
 
-/** `target("key") operator "value"`. */
+/** Parses a compare of the form `target("key") operator "value"`. */
 export function parseCompare(ctl: Ctl, line: Bytes): Compare {
   const wrong = (why: Bytes): never => ctl.fail(EXIT.invalidInput, toText(why));
   const paren = line.indexOf("(");
@@ -77,7 +77,7 @@ function operatorOf(ctl: Ctl, operator: Bytes): Compare["result"] {
   return OPERATORS[operator as keyof typeof OPERATORS];
 }
 
-/** Go's Sscanf with `%q) %s %q`: as far as it comes. A space there is one or more here. */
+/** Go's Sscanf with `%q) %s %q`; returns the fields parsed before any error. A space matches one or more spaces. */
 function scanCompare(input: Bytes): { readonly key: Bytes; readonly operator: Bytes; readonly value: Bytes | null } {
   const key = scanQuoted(input.trimStart());
   if (key === null) return { key: "", operator: "", value: null };
@@ -88,7 +88,7 @@ function scanCompare(input: Bytes): { readonly key: Bytes; readonly operator: By
   return { key: key.value, operator: operator[1] as Bytes, value: value?.value ?? null };
 }
 
-/** Null: help was asked for, and shown; nothing comes of the request any more. */
+/** Parses one request. Returns null if the line asked for help, which is printed instead. */
 export function parseRequest(ctl: Ctl, line: Bytes): RequestOp | null {
   const words = argify(ctl, line).map(toText);
   if (words.length < 2) return ctl.fail(EXIT.invalidInput, `invalid txn compare request: ${toText(line)}`);

@@ -1,4 +1,6 @@
-/** `txn`: compares, requests if they hold, requests if not, each part ended by an empty line. */
+/**
+ * `etcdctl txn`: reads the compares, the success requests and the failure requests. An empty line ends each section.
+ */
 import type { Bytes } from "../../api/bytes.ts";
 import type { Compare, RequestOp, TxnResponse } from "../../api/messages.ts";
 import { type EtcdTicket } from "../../client/channel.ts";
@@ -8,7 +10,7 @@ import { parseCompare, parseRequest } from "./txn-input.ts";
 const PROMPTS = ["compares:", "success requests (get, put, del):", "failure requests (get, put, del):"] as const;
 
 interface State {
-  /** Which part is read; 3: it is sent. */
+  /** The index of the section being read; 3 once the transaction has been sent. */
   readonly part: number;
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];

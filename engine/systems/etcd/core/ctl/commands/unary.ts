@@ -1,17 +1,17 @@
-/** A command that makes one call and shows its answer. */
+/** A command that makes one RPC and prints its response. */
 import type { EtcdError } from "../../api/errors.ts";
 import type { RequestOf, ResponseOf, UnaryMethod } from "../../api/methods.ts";
 import { command, type CtlCommand, type Ctl, EXIT } from "../ctl.ts";
 
 interface Unary<M extends UnaryMethod> {
   readonly method: M;
-  /** Reads the line, and ends the run when it is wrong. Read again once there is a client. */
+  /** Builds the request, and exits if the arguments are invalid. Called again once the client exists. */
   readonly body: (ctl: Ctl) => Partial<RequestOf<M>>;
-  /** What is looked at before there is a client, where that is other than `body`. */
+  /** Validation to run before the client is created, if it differs from `body`. */
   readonly early?: (ctl: Ctl) => void;
-  /** Whether more input is needed first. */
+  /** Returns false while more input is needed. */
   readonly ready?: (ctl: Ctl) => boolean;
-  /** Whether `--command-timeout` limits it. */
+  /** Whether `--command-timeout` applies. */
   readonly limited: boolean;
   readonly show: (ctl: Ctl, response: ResponseOf<M>) => void;
   readonly refused?: (ctl: Ctl, error: EtcdError) => never;

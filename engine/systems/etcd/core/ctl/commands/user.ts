@@ -15,7 +15,7 @@ function wordsOf(ctl: Ctl, count: number, missing: string): readonly string[] {
   return ctl.words.length === count ? ctl.words : ctl.fail(EXIT.badArgs, missing);
 }
 
-/** Asking for a password twice, and the call that follows. */
+/** The state of a command that prompts for a password twice and then makes a call. */
 interface Passworded {
   readonly pc: "first" | "second" | "line" | "call";
   readonly user: string;
@@ -25,7 +25,7 @@ interface Passworded {
 
 interface Setting {
   readonly missing: string;
-  /** Whether the password is known from the line; null: it must be asked for. */
+  /** The credentials from the command line; null if the password must be prompted for. */
   readonly known: (ctl: Ctl) => { readonly user: string; readonly password: string } | null;
   readonly call: (ctl: Ctl, user: string, password: string) => EtcdTicket;
   readonly deed: "user-add" | "user-passwd";
@@ -43,7 +43,7 @@ function setting(of: Setting): CtlCommand {
     const line = ctl.stdin.lastLine();
     if (line === null) return state;
     const typed = toText(line);
-    // a word of standard input, as Go's Scanf takes it
+    // Reads one word from standard input, as Go's Scanf does.
     if (state.pc === "line") return call(ctl, state.user, /^\S*/.exec(typed)?.[0] ?? "");
     ctl.print("\n");
     if (state.pc === "first") {
@@ -158,7 +158,7 @@ const GET = "user get command requires user name as its argument";
 
 interface Looking {
   readonly ticket: EtcdTicket;
-  /** With `--detail`: the roles to be shown, the one that is asked for first; null before. */
+  /** With `--detail`: the roles left to print, starting with the one being fetched. Null until they are known. */
   readonly roles: readonly string[] | null;
 }
 

@@ -1,4 +1,7 @@
-/** `watch`: events as they come, of one watch, or with `-i` of as many as are typed; and programs run at each. */
+/**
+ * `etcdctl watch`: prints events as they arrive, and can run a program for each. With `-i` it reads any number of watch
+ * requests from standard input.
+ */
 import { type Bytes, FROM_KEY, fromText, prefixEnd, toText } from "../../api/bytes.ts";
 import type { EtcdError } from "../../api/errors.ts";
 import type { Event, ResponseHeader } from "../../api/messages.ts";
@@ -22,11 +25,11 @@ interface Asked {
   readonly revision: number;
   readonly prevKv: boolean;
   readonly progressNotify: boolean;
-  /** Empty: none is run. */
+  /** The program to run for each event; empty for none. */
   readonly program: readonly string[];
 }
 
-/** One of ours: its number at the client, and what is run at its events. */
+/** An active watch: its client-side ID, and the program to run for its events. */
 interface Watching {
   readonly watch: number;
   readonly program: readonly string[];
@@ -65,7 +68,7 @@ export const watch = command<State>({
   },
 });
 
-/** Of the command line. Words after `--` are a program; key and end may come from the environment. */
+/** Parses the command line. Words after `--` are a program; the key and range end may come from the environment. */
 function fromLine(ctl: Ctl): Asked {
   const { raw } = ctl;
   const at = raw.indexOf("watch");
@@ -90,7 +93,7 @@ function fromLine(ctl: Ctl): Asked {
   };
 }
 
-/** A watch, or why there cannot be one. */
+/** Starts a watch, or returns an error message. */
 function begin(ctl: Ctl, { words, prefix, revision, prevKv, progressNotify, program }: Asked): Watching | string {
   if (words.length < 1) return BAD_NUMBER;
   if (words.length === 2 && prefix) return "`range_end` and `--prefix` are mutually exclusive";
@@ -134,7 +137,7 @@ function typed(ctl: Ctl, state: State, line: Bytes): State {
   return { watches: [...state.watches, watching] };
 }
 
-/** Of a typed line: it has flags of its own, those of the command line count for nothing. */
+/** Parses an interactive line. It has its own flags, and those of the command line are ignored. */
 function fromTyped(ctl: Ctl, line: readonly string[]): Asked {
   const separator = line.indexOf("--");
   if (separator >= 0 && separator === line.length - 1) return ctl.fail(EXIT.badArgs, NO_PROGRAM);

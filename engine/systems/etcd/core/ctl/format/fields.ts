@@ -1,4 +1,4 @@
-/** `-w fields`: a line a field, strings quoted as Go's `%q` does. */
+/** The `-w fields` printer: one line per field, with strings quoted like Go's `%q`. */
 import { unreachable } from "../../../../../base/assert.ts";
 import { fromText } from "../../api/bytes.ts";
 import type { LeaseId } from "../../api/ids.ts";

@@ -1,6 +1,6 @@
 /**
- * A message as Go's encoding/json writes the struct that gogo/protobuf makes of it: fields by their number, those that
- * are zero left out, bytes in base64, enums and 64-bit integers as numbers. (pkg.go.dev/encoding/json)
+ * Formats a message as Go's encoding/json formats its gogo/protobuf struct: fields in number order, zero values
+ * omitted, bytes in base64, and enums and 64-bit integers as numbers. (pkg.go.dev/encoding/json)
  */
 import type { Bytes } from "../../api/bytes.ts";
 import { type Descriptor, type ProtoField, protoName, zeroOf } from "../../api/proto.ts";
@@ -9,10 +9,10 @@ export function goJson<T>(of: Descriptor<T>, value: T): string {
   return `{${members(of, value).join(",")}}`;
 }
 
-/** The parts between the braces: what Go does with an embedded struct. */
+/** The object's members without the braces, for inlining as Go does with an embedded struct. */
 export function members<T>(of: Descriptor<T>, value: T): readonly string[] {
   const from = value as Readonly<Record<string, unknown>>;
-  // a oneof is a field of its own, which holds its name in capitals
+  // A oneof is a separate field, which wraps the chosen member under its capitalized name.
   if (of.name === "ResponseOp") return oneOf(of, from);
   return Object.entries(of.fields)
     .sort(([, a], [, b]) => a.number - b.number)
@@ -52,7 +52,7 @@ function oneOf(of: Descriptor, from: Readonly<Record<string, unknown>>): readonl
   return ['"Response":null'];
 }
 
-/** With `<`, `>` and `&` escaped, as Go does for the sake of HTML. */
+/** Quotes a string, escaping `<`, `>` and `&` as Go does for HTML safety. */
 export function jsonString(text: string): string {
   const escaped = JSON.stringify(text).replace(
     /[<>&\u2028\u2029]|\\[bf]/g,

@@ -91,7 +91,7 @@ function jsonLine(shown: Printable, style: Style): string {
   }
 }
 
-/** Ids of members and of the cluster as `--hex` says. No string can look like such a field: its quotes are escaped. */
+/** Rewrites member and cluster IDs for `--hex`. The pattern cannot match inside a string, whose quotes are escaped. */
 function withIds(line: string, { hex, rules }: Style): string {
   if (!hex || !rules.hexInJson) return line;
   return line.replace(

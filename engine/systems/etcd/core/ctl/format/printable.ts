@@ -5,7 +5,7 @@ import type * as m from "../../api/messages.ts";
 import type { Of } from "../../api/proto.ts";
 import type { ToolRules } from "../rules.ts";
 
-/** Answers of the role and user calls, which have a header only. */
+/** The result of a role or user change, whose response has only a header. */
 export type AuthChange =
   | { readonly deed: "role-add" | "role-delete" | "role-grant-permission"; readonly role: string }
   | { readonly deed: "role-revoke-permission"; readonly role: string; readonly key: Bytes; readonly end: Bytes }
@@ -16,9 +16,9 @@ export type AuthChange =
 export interface EndpointHealth {
   readonly endpoint: string;
   readonly healthy: boolean;
-  /** As Go writes a duration; empty when it was not asked. */
+  /** The duration in Go's format; empty if the endpoint was not probed. */
   readonly took: string;
-  /** Empty without one. */
+  /** Empty if there was no error. */
   readonly error: string;
 }
 
@@ -27,7 +27,7 @@ export interface SnapshotStatus {
   readonly revision: number;
   readonly totalKeys: number;
   readonly totalSize: number;
-  /** Of the storage. */
+  /** The storage version. */
   readonly version: string;
 }
 
@@ -68,7 +68,7 @@ export type Printable =
   | { readonly type: "user-get"; readonly response: Of<typeof m.AuthUserGetResponse>; readonly user: string }
   | { readonly type: "user-list"; readonly response: Of<typeof m.AuthUserListResponse> };
 
-/** How it is to be shown. */
+/** Output options. */
 export interface Style {
   readonly format: Format;
   readonly hex: boolean;
@@ -81,7 +81,7 @@ export type Format = (typeof FORMATS)[number];
 
 export type Text = { readonly type: "text"; readonly stdout: Bytes; readonly stderr: Bytes };
 
-/** Text; or the format is not there for this answer, or the tool itself breaks down over it. */
+/** A printer's result: text, `unsupported` for this response type, or a panic of the real tool. */
 export type Rendered = Text | { readonly type: "unsupported"; readonly why?: string } | { readonly type: "panic" };
 
 export const UNSUPPORTED: Rendered = { type: "unsupported" };

@@ -22,7 +22,7 @@ export function protobuf(shown: Printable, { rules }: Style): Rendered {
     case "watch":
       return bytes(m.WatchResponse, { ...shown.response, watchId: 0, cancelReason: "", fragment: false });
     case "revoke":
-      // the real tool goes on with the struct, addresses and all
+      // The real tool also prints the struct, including its pointer addresses.
       if (rules.googleProtobuf)
         return { type: "unsupported", why: "marshal unsupported for type *clientv3.LeaseRevokeResponse" };
       return bytes(m.LeaseRevokeResponse, shown.response);

@@ -1,4 +1,4 @@
-/** An answer in the format that was asked for. */
+/** Formats a response in the selected output format. */
 import { unreachable } from "../../../../../base/assert.ts";
 import { fields } from "./fields.ts";
 import { json } from "./json.ts";

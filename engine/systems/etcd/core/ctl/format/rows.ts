@@ -13,7 +13,7 @@ export interface TableRows {
 type Column<T> = readonly [title: string, cell: (of: T) => string | number | boolean];
 type At<T> = T & { readonly endpoint: string };
 
-/** Null: this answer has none. */
+/** Returns null if the response has no tabular form. */
 export function rowsOf(shown: Printable, rules: ToolRules): TableRows | null {
   if (shown.type === "member-list") return laidOut(MEMBER, shown.response.members);
   if (shown.type === "health") return laidOut(HEALTH, shown.list);

@@ -1,4 +1,4 @@
-/** `-w simple`: what people read. Keys and values are raw bytes, or with `--hex` all escaped. */
+/** The `-w simple` printer, etcdctl's default. Keys and values are raw bytes, or fully escaped with `--hex`. */
 import { unreachable } from "../../../../../base/assert.ts";
 import { type Bytes, fromText, prefixEnd } from "../../api/bytes.ts";
 import type { MemberId } from "../../api/ids.ts";
@@ -20,7 +20,7 @@ export function simple(shown: Printable, style: Style): Rendered {
   );
 }
 
-/** Go's `%16x` of a member or cluster. */
+/** Formats a member or cluster ID like Go's `%16x`. */
 const padded16 = (id: string | undefined) => hexId(id).padStart(16, " ");
 
 function escaped(bytes: Bytes): Bytes {
@@ -127,7 +127,10 @@ function timeToLive({ id, ttl, grantedTtl, keys }: m.LeaseTimeToLiveResponse, wa
   return wanted ? `${line}, attached keys([${keys.join(" ")}])` : line;
 }
 
-/** In protocol buffers' text form. Google's puts one blank between fields or two, by a hash of the binary: the recorded one has two. */
+/**
+ * Formats an alarm in protobuf text format. Google's library separates fields with one or two spaces, depending on a
+ * hash of the binary. The recorded binary uses two.
+ */
 function alarmText({ memberId, alarm }: m.AlarmMember, { rules }: Style): string {
   const parts = [
     ...(memberId === "0" ? [] : [`memberID:${memberId}`]),

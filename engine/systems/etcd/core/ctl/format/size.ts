@@ -1,4 +1,4 @@
-/** Sizes as the library dustin/go-humanize writes them: thousands, and one digit after the point below ten. */
+/** Formats sizes like dustin/go-humanize: powers of 1000, with one decimal place for values below 10. */
 const UNITS = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 
 export function humanBytes(bytes: number): string {

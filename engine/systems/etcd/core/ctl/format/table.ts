@@ -1,12 +1,12 @@
 /**
- * `-w table`, as the library olekukonko/tablewriter draws it for etcdctl: headings in capitals and centred, cells to the
- * right. With lines; or with `+`, `-` and `|`, and a cell of more than thirty columns wrapped at its spaces.
+ * The `-w table` printer, modelled on olekukonko/tablewriter: centred upper-case headings and right-aligned cells.
+ * Newer releases draw box lines. Older ones use `+`, `-` and `|`, and wrap cells wider than 30 columns at spaces.
  */
 import { fromText } from "../../api/bytes.ts";
 import { type Printable, type Rendered, type Style, text, UNSUPPORTED } from "./printable.ts";
 import { rowsOf, type TableRows } from "./rows.ts";
 
-/** Beyond so many columns a cell is wrapped. */
+/** Cells wider than this many columns are wrapped. */
 const WRAP = 30;
 
 export function table(shown: Printable, { rules }: Style): Rendered {
@@ -55,7 +55,7 @@ function centre(title: string, width: number): string {
   return " ".repeat(Math.floor(gap / 2)) + title + " ".repeat(gap - Math.floor(gap / 2));
 }
 
-/** Into lines of at most `WRAP` columns, or as long as the longest word, with as little left over as can be. */
+/** Wraps a cell to `WRAP` columns, or to its longest word if that is wider, minimizing unused space. */
 function wrap(cell: string): readonly string[] {
   if (widthOf(cell) <= WRAP) return [cell];
   const words = cell.split(/[ \n]/);

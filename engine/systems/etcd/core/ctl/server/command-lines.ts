@@ -2,9 +2,9 @@
 import type { EtcdRelease } from "../../releases.ts";
 import { toolRulesOf } from "../rules.ts";
 
-/** etcd's guide suggests as much: more than a busy cluster writes in a week. */
+/** The revision bump that etcd's guide suggests: more than a busy cluster writes in a week. */
 const BUMP = 1_000_000_000;
-/** More would take the page too long to fill. */
+/** The largest quota that can be filled; more would take too long in the browser. */
 export const FILLED_BYTES_MAX = 2_100_000;
 
 export function saveLine(machine: string): string {
@@ -22,7 +22,7 @@ interface Restoring {
   readonly bump: boolean;
 }
 
-/** For a cluster of one. */
+/** The command line that restores a single-member cluster. */
 export function restoreLine(release: EtcdRelease, { file, folder, machine, bump }: Restoring): string {
   const url = `http://${machine}:2380`;
   return [
@@ -37,7 +37,7 @@ export function joinLine(machine: string): string {
   return `${add} && etcd --name=${machine} --initial-cluster-state=existing`;
 }
 
-/** One key, written until that fails: it is history that fills the database, so compacting helps. */
+/** The command line that overwrites one key until a put fails. History fills the database, so compaction helps. */
 export function fillLine(quotaBytes: number): string {
   const start = "0123456789abcdef";
   // The value ends up between a sixteenth and an eighth of the quota.

@@ -21,18 +21,18 @@ const LOG = "/member/wal/0000000000000000-0000000000000000.wal";
 /** Exists once a machine has started from the directory. From then on that machine's disk is used. */
 const HANDED_OVER = "/member/wal/0.tmp";
 
-/** Revisions are safe integers, with room to go on counting. */
+/** Keeps revisions within the safe integer range, with room for later writes. */
 const BUMP_MAX = 1e13;
 
 export interface Restore {
-  /** The backup. */
+  /** The contents of the snapshot file. */
   readonly file: Bytes;
   readonly release: EtcdRelease;
   readonly name: string;
-  /** `name=url` each. */
+  /** Entries of the form `name=url`. */
   readonly initialCluster: readonly string[];
   readonly token: string;
-  /** The revision moves on by so much, and all before it is compacted. */
+  /** The amount added to the revision. All earlier revisions are marked as compacted. */
   readonly bumpRevision: number;
 }
 
@@ -42,7 +42,7 @@ export interface DataDir {
   readonly isHandedOver: boolean;
 }
 
-/** @returns what is wrong with the backup; null when the folder was written */
+/** @returns an error message if the snapshot is invalid; null once the directory has been written */
 export function writeRestored(files: Files, folder: string, restore: Restore): string | null {
   const state = stateOf(restore.file, restore.release);
   if (typeof state === "string") return state;
@@ -54,7 +54,7 @@ export function writeRestored(files: Files, folder: string, restore: Restore): s
   return null;
 }
 
-/** Null when the console has no such folder; a text when it is damaged. */
+/** Reads a restored directory. Returns null if it does not exist, or an error message if it is corrupt. */
 export function readRestored(files: Files, folder: string, release: EtcdRelease): DataDir | string | null {
   const [database, log] = [files.read(within(folder, DATABASE)), files.read(within(folder, LOG))];
   if (database === null || log === null) return null;
@@ -69,7 +69,7 @@ export function handOver(files: Files, folder: string): void {
   files.write(within(folder, HANDED_OVER), "");
 }
 
-/** Those that no machine has started from yet. */
+/** The restored directories that no machine has started from yet. */
 export function waitingFolders(files: Files): readonly string[] {
   return files
     .names()
@@ -78,7 +78,7 @@ export function waitingFolders(files: Files): readonly string[] {
     .filter((folder) => files.read(within(folder, HANDED_OVER)) === null);
 }
 
-/** As in etcd, the new cluster begins behind a snapshot of term 1, with one entry counted for each member. */
+/** As in etcd, the new cluster starts from a snapshot at term 1, whose index is the number of members. */
 export function imageOf({ state, own }: DataDir): NonNullable<Launch["image"]> {
   const voters = state.membership.list().map(({ node }) => node);
   const last = { term: 1, index: voters.length };
@@ -94,7 +94,7 @@ export function imageOf({ state, own }: DataDir): NonNullable<Launch["image"]> {
   return { cluster: `${state.membership.clusterId}/${crc32c(data)}`, files };
 }
 
-/** The machine at a peer's URL, by its name, which for one that is not here is the URL. This computer is n1. */
+/** The machine name in a peer URL; localhost means n1. A URL of another form is returned unchanged. */
 export function machineAt(url: string): string {
   const host = /^http:\/\/([^/:]+):2380$/u.exec(url)?.[1] ?? url;
   return host === "localhost" || host === "127.0.0.1" ? "n1" : host;

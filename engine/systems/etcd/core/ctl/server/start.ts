@@ -18,7 +18,7 @@ export interface StartContext {
 }
 
 export type Start =
-  /** `folder`: of the console, which goes to the machine. */
+  /** `folder` is the console directory that is handed over to the machine. */
   | { readonly launch: Launch; readonly folder: string | null }
   | { readonly said: ConsoleMessage; readonly code: number }
   | { readonly printed: string };
@@ -60,7 +60,10 @@ function fromFolder(restored: DataDir, folder: string, machines: readonly string
   return { launch: { machine, image: restored.isHandedOver ? null : imageOf(restored) }, folder };
 }
 
-/** As Go's own flags are written: one dash or two, the value behind `=` or as the next word. Null when a word is none. */
+/**
+ * Parses flags like Go's flag package: one or two dashes, with the value after `=` or in the next word. Returns null if
+ * a word is not a flag.
+ */
 function flagsOf(args: readonly string[]): ReadonlyMap<string, string> | null {
   const flags = new Map<string, string>();
   const left = [...args];

@@ -27,7 +27,7 @@ export interface StarterState {
 interface Terminal {
   readonly say: (said: ConsoleMessage) => void;
   readonly print: (text: string, byShell: boolean) => void;
-  /** The command that the shell waits for has ended. */
+  /** Ends the command that the shell is waiting for. */
   readonly exit: (code: number) => void;
 }
 

@@ -1,4 +1,4 @@
-/** Commands about the cluster and its members. */
+/** Definitions of the commands for the cluster and its members. */
 import { command, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";

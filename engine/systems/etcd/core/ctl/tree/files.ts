@@ -1,4 +1,4 @@
-/** Commands about snapshots and data folders, of etcdctl and of etcdutl. */
+/** Definitions of the etcdctl and etcdutl commands for snapshots and data directories. */
 import { command, family } from "../cobra/command.ts";
 import { type Flag, flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";

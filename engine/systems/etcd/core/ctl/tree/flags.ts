@@ -1,4 +1,4 @@
-/** Flags that several commands take. */
+/** Flags shared by several commands. */
 import { flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";
 

@@ -1,8 +1,8 @@
 /**
- * The commands and flags of etcdctl and etcdutl. Their texts are the tools' interface, in the words of the etcd authors and of
- * cobra's (Apache License 2.0).
+ * The commands and flags of etcdctl and etcdutl. The help texts are the tools' interface, and are quoted from the etcd
+ * and cobra authors (Apache License 2.0).
  *
- * The order of a root's commands is that in which they are guessed.
+ * The order of a root's commands is the order in which they are suggested.
  */
 import { type CobraCommand, family, nameOf } from "../cobra/command.ts";
 import { type Flag, flag } from "../cobra/flags.ts";
@@ -72,7 +72,7 @@ const GROUPS = {
 
 const hidden = (of: Flag): Flag => ({ ...of, isHidden: true });
 
-/** Its help names neither flags nor the commands of a family, but says where they are. */
+/** The grouped help layout, which omits flags and subcommands and explains how to list them. */
 function grouped(root: CobraCommand): CobraCommand {
   const pointing = (of: CobraCommand): CobraCommand =>
     of.commands.length < 2
@@ -102,6 +102,6 @@ const ETCDUTL = family(
   { persistent: [files.LOCK_TIMEOUT, WRITE_OUT] },
 );
 
-/** The requests of a transaction: a tree of its own, whose root has no name. */
+/** The requests allowed inside `txn`: a separate command tree with an unnamed root. */
 export const txnRequests = (rules: ToolRules): CobraCommand =>
   family("", "", [keys.PUT, keys.get(rules), keys.del(rules), own.helpOf(""), own.COMPLETION]);

@@ -1,10 +1,10 @@
-/** Commands about keys, leases and locks. */
+/** Definitions of the key, lease and lock commands. */
 import { command, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";
 import { CONSISTENCY } from "./flags.ts";
 
-/** It begins with an empty line, which the tool's own usage does not show. */
+/** The text begins with an empty line, which etcdctl's own usage layout omits. */
 const PUT_LONG = `
 Puts the given key into the store.
 
@@ -127,7 +127,7 @@ export const lease = (rules: ToolRules) =>
     ]),
     command("list", "List all active leases"),
     command("keep-alive [options] <leaseID>", "Keeps leases alive (renew)", [
-      // etcd's own slip, of a search and replace
+      // The mistake in this text is etcd's own, left by a search and replace.
       flag(
         "bool",
         "once",

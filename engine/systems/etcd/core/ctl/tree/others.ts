@@ -1,4 +1,4 @@
-/** Commands of which only the usage is imitated. */
+/** Definitions of the commands whose usage text is all that is simulated. */
 import { command, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";

@@ -1,8 +1,8 @@
-/** Commands about the tool itself. */
+/** Definitions of the commands about the tool itself, such as help and completion. */
 import { command, type CobraCommand, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 
-/** Where a shell's script is loaded from for one session, and where it is kept. */
+/** Help text per shell: how to load the completion script for one session, and how to install it. */
 const COMPLETION_HELP = {
   bash: `Generate the autocompletion script for the bash shell.
 

@@ -1,4 +1,4 @@
-/** Commands about users and roles. */
+/** Definitions of the auth, user and role commands. */
 import { command, family } from "../cobra/command.ts";
 import { flag } from "../cobra/flags.ts";
 import { type ToolRules, when } from "../rules.ts";
