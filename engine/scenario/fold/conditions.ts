@@ -16,7 +16,7 @@ export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
   readonly slow: SlowView;
-  readonly upkeep: RecoveryView;
+  readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
 }
 
@@ -25,7 +25,7 @@ export function startConditions(config: RunConfig): ConditionsView {
     cuts: [],
     network: config.network,
     slow: { disks: [], links: [] },
-    upkeep: NO_RECOVERY,
+    recovery: NO_RECOVERY,
     settings: startSettings(config),
   };
 }
@@ -48,8 +48,8 @@ export class Conditions {
 
   /** Call before the event updates the member's view. */
   addRecovery(member: MemberView, event: AnyEvent): void {
-    const recovery = recoveryAfter(this.view.upkeep, member, event);
-    if (recovery !== this.view.upkeep) this.view = { ...this.view, upkeep: recovery };
+    const recovery = recoveryAfter(this.view.recovery, member, event);
+    if (recovery !== this.view.recovery) this.view = { ...this.view, recovery: recovery };
   }
 
   add(traced: TraceEvent, event: AnyEvent): void {
@@ -66,7 +66,7 @@ export class Conditions {
         return this.#noteLinks(traced, "mended", event.links, [...mended]);
       }
       case "founded":
-        this.view = { ...this.view, upkeep: { lost: [], foundings: this.view.upkeep.foundings + 1 } };
+        this.view = { ...this.view, recovery: { lost: [], foundings: this.view.recovery.foundings + 1 } };
         return this.#notes.add(traced, "founded", { machine: event.machine });
       case "network":
         this.view = { ...this.view, network: event.quality };

@@ -38,7 +38,8 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
 
 function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {
   const own = changes.filter((change) => change.key === key);
-  const level = (at: Micros): number => clampedRatio(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
+  const levelAt = (at: Micros): number => clampedRatio(leaseLeft(replay, at) ?? 0, (leases[0]?.ttl ?? 0) * SECOND);
+  const fill = { levelAt, breaks: leases.flatMap(({ at, left }) => [at, at + (left ?? 0)]) };
   return own.flatMap(({ type, at, value, lease }, i): StoryBand[] =>
     type === "delete"
       ? []
@@ -47,7 +48,7 @@ function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay)
             from: at,
             to: own[i + 1]?.at ?? replay.endsAt,
             label: value,
-            ...(lease === null ? { kind: "value" } : { kind: "holds", level }),
+            ...(lease === null ? { kind: "value" } : { kind: "holds", fill }),
           },
         ],
   );
