@@ -67,7 +67,7 @@ test("off the path it says so, and leads back", async ({ page }) => {
   await expect(file(page)).toContainText("B’s update lost");
 });
 
-test("a click on a bend takes it out", async ({ page }) => {
+test("a click on a slowed or fast-forwarded segment sets it to normal speed", async ({ page }) => {
   await openStill(page);
   await button(page, /^fast-forward/).click();
   await expect(button(page, /^fast-forward/)).toBeHidden();

@@ -105,17 +105,17 @@ export function define(): void {
 
     async #mount(): Promise<Stage> {
       const slot = make("slot", { name: "frame" });
-      const tell = (detail: { type: string; why?: string }): unknown =>
+      const emit = (detail: { type: string; why?: string }): unknown =>
         this.dispatchEvent(new CustomEvent(`lockstep-${detail.type}`, { detail, bubbles: true }));
       this.#shadow.replaceChildren(slot);
       try {
         const stage = await mount(this, this.#options);
-        stage.on("*", tell);
-        tell(stage.ready);
+        stage.on("*", emit);
+        emit(stage.ready);
         return stage;
       } catch (error) {
         const why = (error as Error).message;
-        if (slot.isConnected) tell({ type: "failed", why });
+        if (slot.isConnected) emit({ type: "failed", why });
         slot.replaceWith(make("slot", {}), make("p", { role: "alert", textContent: why }));
         throw error;
       }

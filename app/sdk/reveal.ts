@@ -36,8 +36,8 @@ async function fill(deck: Deck, slide: HTMLElement, site: string): Promise<void>
     stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
     follow(deck, slide, stage);
   } catch (error) {
-    const said = Object.assign(document.createElement("p"), { role: "alert", textContent: (error as Error).message });
-    slide.querySelector("iframe[slot=frame]")?.replaceWith(said);
+    const alert = Object.assign(document.createElement("p"), { role: "alert", textContent: (error as Error).message });
+    slide.querySelector("iframe[slot=frame]")?.replaceWith(alert);
   }
 }
 

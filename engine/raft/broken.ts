@@ -64,7 +64,7 @@ export type RaftRule = keyof typeof RAFT_RULES;
 /** The rules that are disabled on a peer. */
 export type BrokenRules = ReadonlySet<RaftRule>;
 
-export const ALL_KEPT: BrokenRules = new Set();
+export const NO_BROKEN_RULES: BrokenRules = new Set();
 
 export function isRaftRule(name: string): name is RaftRule {
   return Object.hasOwn(RAFT_RULES, name);

@@ -5,7 +5,7 @@
  * `step`, then takes the resulting writes and messages from `ready()`. Calling it once per batch gives group commit.
  */
 import { assert } from "../base/assert.ts";
-import { ALL_KEPT, type BrokenRules } from "./broken.ts";
+import { type BrokenRules, NO_BROKEN_RULES } from "./broken.ts";
 import type { ConfChange } from "./conf-change.ts";
 import { allVoters, isCoherent, NO_CONF } from "./configuration.ts";
 import { type ProgressView, RaftPanic } from "./events.ts";
@@ -108,7 +108,7 @@ export function createPeer(config: PeerStart): Peer {
   if (restored.applied > peer.log.applied) appliedTo(peer, restored.applied, 0);
   const why = { rule: "started" } as const;
   becomeFollower(peer, peer.term, null, why);
-  peer.givenHardState = { term: peer.term, vote: peer.vote, commit: peer.log.commit };
+  peer.prevHardState = { term: peer.term, vote: peer.vote, commit: peer.log.commit };
   if (peer.emit !== null)
     peer.emit({
       type: "started",
@@ -175,7 +175,7 @@ function newState(config: PeerConfig, constants: Constants, log: RaftLog): PeerS
     preVote: config.preVote ?? false,
     checkQuorum: config.checkQuorum ?? false,
     readOnly: config.readOnly ?? "safe",
-    broken: config.broken ?? ALL_KEPT,
+    broken: config.broken ?? NO_BROKEN_RULES,
     role: "follower",
     term: 0,
     vote: null,
@@ -198,9 +198,9 @@ function newState(config: PeerConfig, constants: Constants, log: RaftLog): PeerS
     readStates: [],
     send: [],
     acks: [],
-    givenRole: "follower",
-    givenLeader: null,
-    givenHardState: { term: 0, vote: null, commit: 0 },
+    prevRole: "follower",
+    prevLeader: null,
+    prevHardState: { term: 0, vote: null, commit: 0 },
   };
   log.emit = config.emit;
   checkLease(peer.readOnly, peer.checkQuorum);
@@ -378,9 +378,9 @@ function save(peer: PeerState) {
     readStates: peer.readStates.slice(),
     send: peer.send.slice(),
     acks: peer.acks.slice(),
-    givenRole: peer.givenRole,
-    givenLeader: peer.givenLeader,
-    givenHardState: peer.givenHardState,
+    prevRole: peer.prevRole,
+    prevLeader: peer.prevLeader,
+    prevHardState: peer.prevHardState,
   };
 }
 

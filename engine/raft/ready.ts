@@ -15,8 +15,8 @@ const NO_MESSAGES: Sendable[] = [];
 const NO_ACKS: Ack[] = [];
 const NO_READS: readonly ReadState[] = [];
 
-function hardStateChanged({ givenHardState: given, term, vote, log }: PeerState): boolean {
-  return given.commit !== log.commit || given.term !== term || given.vote !== vote;
+function hardStateChanged({ prevHardState: prev, term, vote, log }: PeerState): boolean {
+  return prev.commit !== log.commit || prev.term !== term || prev.vote !== vote;
 }
 
 export function hasReady(peer: PeerState): boolean {
@@ -26,8 +26,8 @@ export function hasReady(peer: PeerState): boolean {
     peer.acks.length > 0 ||
     log.hasNextUnstable ||
     hardStateChanged(peer) ||
-    peer.givenRole !== peer.role ||
-    peer.givenLeader !== peer.leader ||
+    peer.prevRole !== peer.role ||
+    peer.prevLeader !== peer.leader ||
     log.hasNextToApply(!peer.constants.asyncStorage) ||
     log.hasNextSnapshot ||
     peer.readStates.length > 0
@@ -37,10 +37,10 @@ export function hasReady(peer: PeerState): boolean {
 /** Collects all pending work and marks it as in progress, so that it is returned only once. */
 export function takeReady(peer: PeerState): Ready | null {
   const soft =
-    peer.givenRole === peer.role && peer.givenLeader === peer.leader ? null : { leader: peer.leader, role: peer.role };
+    peer.prevRole === peer.role && peer.prevLeader === peer.leader ? null : { leader: peer.leader, role: peer.role };
   if (soft !== null) {
-    peer.givenRole = soft.role;
-    peer.givenLeader = soft.leader;
+    peer.prevRole = soft.role;
+    peer.prevLeader = soft.leader;
   }
   const persist = takePersist(peer);
   const apply = takeApply(peer);
@@ -58,10 +58,10 @@ function takePersist(peer: PeerState): Persist | null {
   let hardState: HardState | null = null;
   let mustSync = log.hasNextUnstable;
   if (hardStateChanged(peer)) {
-    const given = peer.givenHardState;
+    const prev = peer.prevHardState;
     hardState = { term: peer.term, vote: peer.vote, commit: log.commit };
-    mustSync ||= given.term !== hardState.term || given.vote !== hardState.vote;
-    peer.givenHardState = hardState;
+    mustSync ||= prev.term !== hardState.term || prev.vote !== hardState.vote;
+    peer.prevHardState = hardState;
   }
   const snapshot = log.takeSnapshot();
   const nothing = hardState === null && snapshot === null && acks.length === 0 && !log.hasNextUnstable;

@@ -88,9 +88,9 @@ export interface PeerState {
   send: Sendable[];
   acks: Ack[];
   /** The values in the last Ready, used to report only changes. */
-  givenRole: RaftRole;
-  givenLeader: NodeId | null;
-  givenHardState: HardState;
+  prevRole: RaftRole;
+  prevLeader: NodeId | null;
+  prevHardState: HardState;
 }
 
 export function emit(peer: PeerState, event: RaftEvent): void {

@@ -19,7 +19,7 @@ import { isUp, type Pending, type PendingState, savePending, type SimProcess } f
 export interface SegmentTransport {
   readonly now: Micros;
   link(from: SimProcess, to: SimProcess): NetworkLink;
-  cell(id: ProcessId): SimProcess;
+  processOf(id: ProcessId): SimProcess;
   /** Sends a segment, or stalls it if `arrivesAt` is null. `copyOf` marks a retransmission. */
   segment(
     from: SimProcess,
@@ -34,7 +34,7 @@ export interface SegmentTransport {
   stop(part: Pending): void;
   /** Puts a stalled segment back in flight. */
   release(part: Pending, arrivesAt: Micros): void;
-  deliver(cell: SimProcess, input: ProcessInput, event: Pending): void;
+  deliver(proc: SimProcess, input: ProcessInput, event: Pending): void;
   /** Records the arrival of a segment that the process never sees. */
   takenByKernel(event: Pending): void;
   /** Records the arrival of a segment that has no receiver. */
@@ -119,9 +119,9 @@ export class TcpConnections {
   }
 
   /** Resets all connections of a process that died. */
-  resetAllOf(cell: SimProcess): void {
+  resetAllOf(proc: SimProcess): void {
     for (const { id, toServer, toClient } of this.#connections.values()) {
-      if (toServer.from === cell || toClient.from === cell) this.#end(id, cell, "reset");
+      if (toServer.from === proc || toClient.from === proc) this.#end(id, proc, "reset");
     }
   }
 
@@ -131,7 +131,7 @@ export class TcpConnections {
     const half =
       connection === undefined
         ? null
-        : event.cell === connection.toServer.to
+        : event.target === connection.toServer.to
           ? connection.toServer
           : connection.toClient;
     if (connection === undefined || half === null || !half.open) return this.#transport.ignore(event, "closed");
@@ -265,8 +265,8 @@ export class TcpConnections {
   restore(state: ConnectionsState, load: (event: PendingState) => Pending): void {
     const half = (saved: HalfState): HalfConnection => ({
       ...saved,
-      from: this.#transport.cell(saved.from),
-      to: this.#transport.cell(saved.to),
+      from: this.#transport.processOf(saved.from),
+      to: this.#transport.processOf(saved.to),
       stalled: saved.stalled.map(load),
     });
     for (const { id, toServer, toClient } of state.connections) {
@@ -275,10 +275,10 @@ export class TcpConnections {
   }
 
   /** Closes this end in both directions and notifies the peer. */
-  #end(id: ConnectionId, cell: SimProcess, part: "close" | "refuse" | "reset"): void {
+  #end(id: ConnectionId, proc: SimProcess, part: "close" | "refuse" | "reset"): void {
     const connection = present(this.#connections.get(id), "the connection that ends");
     const [outward, inward] =
-      connection.toServer.from === cell
+      connection.toServer.from === proc
         ? [connection.toServer, connection.toClient]
         : [connection.toClient, connection.toServer];
     inward.open = false;

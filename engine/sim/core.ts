@@ -10,7 +10,7 @@ import { earlier, NEVER, type Pending, type PendingKind, type SimProcess } from 
 export type TraceListener = (traced: TraceEvent) => void;
 
 export class SimCore {
-  readonly cells = new Map<ProcessId, SimProcess>();
+  readonly processes = new Map<ProcessId, SimProcess>();
   readonly queue = new TinyQueue<Pending>([], earlier);
   /** Whether there is a trace listener. Without one, events need not be built. */
   readonly isTracing: boolean;
@@ -43,27 +43,32 @@ export class SimCore {
     this.#listener = listener;
   }
 
+  processOf(id: ProcessId): SimProcess {
+    return present(this.processes.get(id), `process ${id}`);
+  }
+
+  /** Alias of `processOf`, which docs/guides/extending.md uses. */
   cell(id: ProcessId): SimProcess {
-    return present(this.cells.get(id), `process ${id}`);
+    return this.processOf(id);
   }
 
   push(
     kind: PendingKind,
-    cell: SimProcess,
+    proc: SimProcess,
     from: SimProcess | null,
     id: number,
     body: unknown,
     cause: number,
     at: Micros = this.now,
   ): Pending {
-    const event = this.pending(kind, cell, from, id, body, cause, at);
+    const event = this.pending(kind, proc, from, id, body, cause, at);
     this.queue.push(event);
     return event;
   }
 
   pending(
     kind: PendingKind,
-    cell: SimProcess,
+    proc: SimProcess,
     from: SimProcess | null,
     id: number,
     body: unknown,
@@ -71,30 +76,30 @@ export class SimCore {
     at: Micros,
   ): Pending {
     this.seq += 1;
-    const { incarnation } = cell;
-    return { at, seq: this.seq, kind, cell, incarnation, from, id, body, cause, input: null, live: true };
+    const { incarnation } = proc;
+    return { at, seq: this.seq, kind, target: proc, incarnation, from, id, body, cause, input: null, live: true };
   }
 
   /** Adds an event to the trace, caused by the event being handled. */
-  emit(cell: SimProcess | null, event: AnyEvent): number {
-    return this.emitWithCause(cell, this.cause, event);
+  emit(proc: SimProcess | null, event: AnyEvent): number {
+    return this.emitWithCause(proc, this.cause, event);
   }
 
   /** Alias of `emit`, for command handlers that users have written. */
-  tell(cell: SimProcess | null, event: AnyEvent): number {
-    return this.emit(cell, event);
+  tell(proc: SimProcess | null, event: AnyEvent): number {
+    return this.emit(proc, event);
   }
 
   /** @returns the event's id, or 0 if there is no listener */
-  emitWithCause(cell: SimProcess | null, cause: number, event: AnyEvent): number {
+  emitWithCause(proc: SimProcess | null, cause: number, event: AnyEvent): number {
     if (this.#listener === null) return 0;
     this.traced += 1;
     const envelope = this.#envelope;
     envelope.id = this.traced;
     envelope.cause = cause;
     envelope.at = this.now;
-    envelope.process = cell === null ? null : cell.id;
-    envelope.incarnation = cell === null ? 0 : cell.incarnation;
+    envelope.process = proc === null ? null : proc.id;
+    envelope.incarnation = proc === null ? 0 : proc.incarnation;
     envelope.event = event;
     this.#listener(envelope);
     return this.traced;

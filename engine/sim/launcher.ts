@@ -30,27 +30,27 @@ export class Launcher {
   #launch(launch: Launch): LaunchResult {
     const { machine, image } = launch;
     const { core, machines } = this.#world;
-    const cell = core.cell(machine);
+    const proc = core.processOf(machine);
     const isFirst = startsNewCluster(launch, this.founding);
     if (isFirst) this.#endCluster(machine);
-    else if (isUp(cell) || cell.state === "booting") return "already-running";
+    else if (isUp(proc) || proc.state === "booting") return "already-running";
     if (image !== null) {
-      if (cell.state !== "absent") machines.retire(cell);
-      for (const { name, bytes } of image.files) cell.disk.append(name, bytes);
-      cell.disk.syncBegins();
-      cell.disk.syncEnds();
+      if (proc.state !== "absent") machines.retire(proc);
+      for (const { name, bytes } of image.files) proc.disk.append(name, bytes);
+      proc.disk.syncBegins();
+      proc.disk.syncEnds();
       this.founding = { cluster: image.cluster, machines: [...(this.founding?.machines ?? []), machine] };
     }
-    if (cell.state === "absent") machines.spawn(cell);
-    else machines.restart(cell);
+    if (proc.state === "absent") machines.spawn(proc);
+    else machines.restart(proc);
     return isFirst ? "founded" : "started";
   }
 
   #endCluster(machine: ProcessId): void {
     const { core, traffic, machines } = this.#world;
     traffic.dropDatagrams();
-    for (const cell of core.cells.values())
-      if (cell.spec.kind === "member" && cell.state !== "absent") machines.retire(cell);
+    for (const proc of core.processes.values())
+      if (proc.spec.kind === "member" && proc.state !== "absent") machines.retire(proc);
     this.founding = null;
     core.cause = core.emit(null, { type: "founded", machine });
   }

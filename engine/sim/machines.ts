@@ -24,53 +24,53 @@ export class Machines {
     this.#connections = connections;
   }
 
-  spawn(cell: SimProcess): void {
+  spawn(proc: SimProcess): void {
     const { now } = this.#core;
-    cell.clock = ProcessClock.started(now, WALL_AT_START + now);
-    this.#core.emit(cell, { type: "spawned" });
-    this.boot(cell);
+    proc.clock = ProcessClock.started(now, WALL_AT_START + now);
+    this.#core.emit(proc, { type: "spawned" });
+    this.boot(proc);
   }
 
-  restart(cell: SimProcess): void {
-    cell.incarnation += 1;
-    this.boot(cell);
+  restart(proc: SimProcess): void {
+    proc.incarnation += 1;
+    this.boot(proc);
   }
 
-  boot(cell: SimProcess): void {
-    cell.state = "booting";
-    this.#core.push("boot", cell, null, 0, null, this.#core.cause);
+  boot(proc: SimProcess): void {
+    proc.state = "booting";
+    this.#core.push("boot", proc, null, 0, null, this.#core.cause);
   }
 
-  retire(cell: SimProcess): void {
-    if (isUp(cell)) this.goDown(cell, "crashed");
-    cell.state = "absent";
-    cell.incarnation += 1;
-    cell.disk.wipe();
-    this.#core.emit(cell, { type: "retired" });
+  retire(proc: SimProcess): void {
+    if (isUp(proc)) this.goDown(proc, "crashed");
+    proc.state = "absent";
+    proc.incarnation += 1;
+    proc.disk.wipe();
+    this.#core.emit(proc, { type: "retired" });
   }
 
   /** @returns the number of unsynced bytes lost */
-  goDown(cell: SimProcess, state: "crashed" | "panicked"): number {
-    const before = cell.disk.bytes;
-    cell.disk.crash(cell.diskQuality.tornWrites, cell.diskRng);
-    cell.state = state;
-    cell.waiting = [];
-    cell.syncEndsAt = this.#core.now;
-    cell.wakeAwake = null;
-    cell.wakeAt = NEVER;
-    cell.wakeQueuedAt = NEVER;
-    cell.timers = new TimerCauses();
+  goDown(proc: SimProcess, state: "crashed" | "panicked"): number {
+    const before = proc.disk.bytes;
+    proc.disk.crash(proc.diskQuality.tornWrites, proc.diskRng);
+    proc.state = state;
+    proc.waiting = [];
+    proc.syncEndsAt = this.#core.now;
+    proc.wakeAwake = null;
+    proc.wakeAt = NEVER;
+    proc.wakeQueuedAt = NEVER;
+    proc.timers = new TimerCauses();
     // These would run as a round without an event, and a replay could not place a command that follows such a round.
     for (const event of this.#core.queue.data)
-      if (event.cell === cell && (event.kind === "synced" || event.kind === "thawed")) event.live = false;
-    this.#ended.push(cell.id);
-    this.#connections.resetAllOf(cell);
-    return before - cell.disk.bytes;
+      if (event.target === proc && (event.kind === "synced" || event.kind === "thawed")) event.live = false;
+    this.#ended.push(proc.id);
+    this.#connections.resetAllOf(proc);
+    return before - proc.disk.bytes;
   }
 
-  panic(cell: SimProcess, { message, stack }: { readonly message: string; readonly stack: string }): void {
-    const lostBytes = this.goDown(cell, "panicked");
-    this.#core.emit(cell, { type: "panicked", lostBytes, message, stack });
+  panic(proc: SimProcess, { message, stack }: { readonly message: string; readonly stack: string }): void {
+    const lostBytes = this.goDown(proc, "panicked");
+    this.#core.emit(proc, { type: "panicked", lostBytes, message, stack });
   }
 
   stopEnded(host: Stopper): void {
@@ -79,71 +79,73 @@ export class Machines {
     this.#ended = [];
   }
 
-  resume(cell: SimProcess): void {
-    cell.clock.resume(this.#core.now);
-    cell.state = "running";
-    this.#core.emit(cell, { type: "resumed" });
-    const waiting = cell.waiting;
-    cell.waiting = [];
+  resume(proc: SimProcess): void {
+    proc.clock.resume(this.#core.now);
+    proc.state = "running";
+    this.#core.emit(proc, { type: "resumed" });
+    const waiting = proc.waiting;
+    proc.waiting = [];
     for (const { from, id, body, cause, input } of waiting) {
-      this.#core.push("thawed", cell, from, id, body, cause).input = input;
+      this.#core.push("thawed", proc, from, id, body, cause).input = input;
     }
     // The monotonic clock kept running. Wake the process now, since only it knows which timers have expired.
-    if (cell.wakeAwake !== null) this.setWake(cell, cell.clock.stamp(this.#core.now).awake);
+    if (proc.wakeAwake !== null) this.setWake(proc, proc.clock.stamp(this.#core.now).awake);
   }
 
   ask(process: ProcessId, ask: ForwardedCommand): void {
-    this.#core.push("asked", this.#core.cell(process), null, 0, ask, this.#core.cause);
+    this.#core.push("asked", this.#core.processOf(process), null, 0, ask, this.#core.cause);
   }
 
   // ── wakes ──
 
-  setWake(cell: SimProcess, awake: Micros | null): void {
-    cell.wakeAwake = awake;
+  setWake(proc: SimProcess, awake: Micros | null): void {
+    proc.wakeAwake = awake;
     if (awake === null) {
-      cell.wakeAt = NEVER;
+      proc.wakeAt = NEVER;
       return;
     }
-    cell.wakeAt = Math.max(this.#core.now, cell.clock.instantOf(awake));
-    if (cell.wakeAt < cell.wakeQueuedAt) this.#queueWake(cell);
+    proc.wakeAt = Math.max(this.#core.now, proc.clock.instantOf(awake));
+    if (proc.wakeAt < proc.wakeQueuedAt) this.#queueWake(proc);
   }
 
-  #queueWake(cell: SimProcess): void {
-    cell.wakeQueuedAt = cell.wakeAt;
-    this.#core.push("wake", cell, null, 0, null, 0, cell.wakeAt);
+  #queueWake(proc: SimProcess): void {
+    proc.wakeQueuedAt = proc.wakeAt;
+    this.#core.push("wake", proc, null, 0, null, 0, proc.wakeAt);
   }
 
   /** Drops a queued wake that is not due, and queues a new one if the process asked for a later time. */
-  postponeWake({ cell, at, incarnation }: Pending): void {
-    if (at !== cell.wakeQueuedAt || incarnation !== cell.incarnation) return;
-    cell.wakeQueuedAt = NEVER;
-    if (cell.state === "running" && cell.wakeAt !== NEVER) this.#queueWake(cell);
+  postponeWake({ target: proc, at, incarnation }: Pending): void {
+    if (at !== proc.wakeQueuedAt || incarnation !== proc.incarnation) return;
+    proc.wakeQueuedAt = NEVER;
+    if (proc.state === "running" && proc.wakeAt !== NEVER) this.#queueWake(proc);
   }
 
   // ── the disk ──
 
-  sync(cell: SimProcess, token: number): void {
-    cell.disk.syncBegins();
-    const { fsyncMin, fsyncMax } = cell.diskQuality;
-    cell.syncEndsAt = Math.max(this.#core.now, cell.syncEndsAt) + cell.diskRng.between(fsyncMin, fsyncMax);
-    const cause = this.#core.emit(cell, { type: "sync-began", token, endsAt: cell.syncEndsAt });
-    this.#core.push("synced", cell, null, token, null, cause, cell.syncEndsAt);
+  sync(proc: SimProcess, token: number): void {
+    proc.disk.syncBegins();
+    const { fsyncMin, fsyncMax } = proc.diskQuality;
+    proc.syncEndsAt = Math.max(this.#core.now, proc.syncEndsAt) + proc.diskRng.between(fsyncMin, fsyncMax);
+    const cause = this.#core.emit(proc, { type: "sync-began", token, endsAt: proc.syncEndsAt });
+    this.#core.push("synced", proc, null, token, null, cause, proc.syncEndsAt);
   }
 
   /** Shortens pending fsyncs after the disk was made faster. */
-  shortenSyncs(cell: SimProcess): void {
-    const latest = this.#core.now + cell.diskQuality.fsyncMax;
-    if (cell.syncEndsAt <= latest) return;
-    cell.syncEndsAt = latest;
-    const own = this.#core.queue.data.filter((event) => event.cell === cell && event.incarnation === cell.incarnation);
+  shortenSyncs(proc: SimProcess): void {
+    const latest = this.#core.now + proc.diskQuality.fsyncMax;
+    if (proc.syncEndsAt <= latest) return;
+    proc.syncEndsAt = latest;
+    const own = this.#core.queue.data.filter(
+      (event) => event.target === proc && event.incarnation === proc.incarnation,
+    );
     for (const event of own.filter(({ live, kind, at }) => live && kind === "synced" && at > latest).sort(earlier)) {
       event.live = false;
-      this.#core.push("synced", cell, null, event.id, null, event.cause, latest);
+      this.#core.push("synced", proc, null, event.id, null, event.cause, latest);
     }
   }
 }
 
 /** Wake events are not cancelled when a process changes its timer, so each is checked when it fires. */
-export function wakeIsDue({ at, cell, incarnation }: Pending): boolean {
-  return incarnation === cell.incarnation && at === cell.wakeQueuedAt && cell.wakeAt <= at && cell.state === "running";
+export function wakeIsDue({ at, target: proc, incarnation }: Pending): boolean {
+  return incarnation === proc.incarnation && at === proc.wakeQueuedAt && proc.wakeAt <= at && proc.state === "running";
 }

@@ -8,9 +8,9 @@ export function outOf(self: () => SimProcess, { core, traffic, machines }: SimCo
   return {
     send: (to, message) => traffic.send(self(), to, message),
     wake: (awake, timers) => {
-      const cell = self();
-      if (core.isTracing) cell.timers.run(awake, timers, cell.clock.state().paused, core.cause);
-      machines.setWake(cell, awake);
+      const proc = self();
+      if (core.isTracing) proc.timers.run(awake, timers, proc.clock.state().paused, core.cause);
+      machines.setWake(proc, awake);
     },
     append: (file, bytes) => {
       self().disk.append(file, bytes);
@@ -27,7 +27,7 @@ export function outOf(self: () => SimProcess, { core, traffic, machines }: SimCo
       core.emit(self(), { type: "removed-file", file, bytes });
     },
     sync: (token) => machines.sync(self(), token),
-    open: (connection, to) => traffic.connections.open(connection, self(), core.cell(to)),
+    open: (connection, to) => traffic.connections.open(connection, self(), core.processOf(to)),
     transmit: (connection, data) => traffic.connections.transmit(connection, self(), data),
     close: (connection) => traffic.connections.close(connection, self()),
     probe: (connection) => traffic.connections.probe(connection, self()),

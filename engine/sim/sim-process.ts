@@ -57,7 +57,7 @@ export interface Pending {
   readonly seq: number;
   readonly kind: PendingKind;
   /** The target process: the receiver of a message or the owner of a timer. */
-  readonly cell: SimProcess;
+  readonly target: SimProcess;
   /** The incarnation of the target when the event was queued. Ignored for messages. */
   readonly incarnation: number;
   /** The sender of a message; null for other events. */
@@ -73,13 +73,13 @@ export interface Pending {
   live: boolean;
 }
 
-export interface PendingState extends Omit<Pending, "cell" | "from"> {
-  readonly cell: ProcessId;
+export interface PendingState extends Omit<Pending, "target" | "from"> {
+  readonly target: ProcessId;
   readonly from: ProcessId | null;
 }
 
 export function savePending(event: Pending): PendingState {
-  return { ...event, cell: event.cell.id, from: event.from?.id ?? null };
+  return { ...event, target: event.target.id, from: event.from?.id ?? null };
 }
 
 /** Whether the machine exists but its process has died. */
@@ -87,8 +87,8 @@ export function isDown(state: LifecycleState | null | undefined): state is "cras
   return state === "crashed" || state === "panicked";
 }
 
-export function isUp(cell: SimProcess): boolean {
-  return cell.state === "running" || cell.state === "paused";
+export function isUp(proc: SimProcess): boolean {
+  return proc.state === "running" || proc.state === "paused";
 }
 
 export function earlier(a: Pending, b: Pending): number {
@@ -111,21 +111,21 @@ export interface SavedProcess {
   readonly waiting: readonly PendingState[];
 }
 
-export function saveProcess(cell: SimProcess): SavedProcess {
-  assert(cell.batch.length === 0, "the simulator can be saved only between rounds");
+export function saveProcess(proc: SimProcess): SavedProcess {
+  assert(proc.batch.length === 0, "the simulator can be saved only between rounds");
   return {
-    id: cell.id,
-    state: cell.state,
-    incarnation: cell.incarnation,
-    clock: cell.clock.state(),
-    disk: cell.disk.state(),
-    diskQuality: cell.diskQuality,
-    diskRng: cell.diskRng.state(),
-    syncEndsAt: cell.syncEndsAt,
-    wakeAwake: cell.wakeAwake,
-    wakeAt: cell.wakeAt,
-    wakeQueuedAt: cell.wakeQueuedAt,
-    timers: cell.timers.state(),
-    waiting: cell.waiting.map(savePending),
+    id: proc.id,
+    state: proc.state,
+    incarnation: proc.incarnation,
+    clock: proc.clock.state(),
+    disk: proc.disk.state(),
+    diskQuality: proc.diskQuality,
+    diskRng: proc.diskRng.state(),
+    syncEndsAt: proc.syncEndsAt,
+    wakeAwake: proc.wakeAwake,
+    wakeAt: proc.wakeAt,
+    wakeQueuedAt: proc.wakeQueuedAt,
+    timers: proc.timers.state(),
+    waiting: proc.waiting.map(savePending),
   };
 }

@@ -92,7 +92,7 @@ export class Traffic implements SegmentTransport {
   }
 
   #findRoute(from: SimProcess, id: ProcessId): PeerRoute | undefined {
-    const to = this.#core.cells.get(id);
+    const to = this.#core.processes.get(id);
     if (to === undefined) return undefined;
     const route = { to, link: this.network.link(from.id, id) };
     from.routes.set(id, route);
@@ -108,7 +108,7 @@ export class Traffic implements SegmentTransport {
     const keys = new Set(cut.map(linkKey));
     for (const { from, to } of cut) this.network.link(from, to).cut = true;
     const caught = this.#core.queue.data
-      .filter((event) => isInFlight(event) && event.from !== null && keys.has(`${event.from.id}>${event.cell.id}`))
+      .filter((event) => isInFlight(event) && event.from !== null && keys.has(`${event.from.id}>${event.target.id}`))
       .sort(earlier);
     for (const event of caught) {
       event.live = false;
@@ -166,8 +166,8 @@ export class Traffic implements SegmentTransport {
     return this.#core.now;
   }
 
-  cell(id: ProcessId): SimProcess {
-    return this.#core.cell(id);
+  processOf(id: ProcessId): SimProcess {
+    return this.#core.processOf(id);
   }
 
   link(from: SimProcess, to: SimProcess): NetworkLink {
@@ -200,7 +200,7 @@ export class Traffic implements SegmentTransport {
 
   inFlight(from: SimProcess, to: SimProcess, connection: ConnectionId): readonly Pending[] {
     return this.#core.queue.data
-      .filter((event) => event.live && event.kind === "segment" && event.from === from && event.cell === to)
+      .filter((event) => event.live && event.kind === "segment" && event.from === from && event.target === to)
       .filter(({ body }) => (body as TcpSegment).connection === connection)
       .sort(earlier);
   }
@@ -212,11 +212,11 @@ export class Traffic implements SegmentTransport {
 
   release(part: Pending, arrivesAt: Micros): void {
     this.#core.emit(part.from, { type: "released", message: part.id, arrivesAt });
-    this.#core.push(part.kind, part.cell, part.from, part.id, part.body, part.cause, arrivesAt);
+    this.#core.push(part.kind, part.target, part.from, part.id, part.body, part.cause, arrivesAt);
   }
 
-  takenByKernel({ cell, cause, id, from }: Pending): void {
-    this.#core.cause = this.#core.emitWithCause(cell, cause, {
+  takenByKernel({ target: proc, cause, id, from }: Pending): void {
+    this.#core.cause = this.#core.emitWithCause(proc, cause, {
       type: "delivered",
       message: id,
       from: (from as SimProcess).id,
@@ -224,7 +224,7 @@ export class Traffic implements SegmentTransport {
   }
 
   ignore(event: Pending, why: LossReason): void {
-    this.#core.emitWithCause(event.cell, event.cause, { type: "lost", message: event.id, why });
+    this.#core.emitWithCause(event.target, event.cause, { type: "lost", message: event.id, why });
   }
 }
 

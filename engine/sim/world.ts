@@ -63,7 +63,7 @@ export interface WorldSnapshot extends TrafficState {
   readonly seq: number;
   readonly traced: number;
   readonly queue: readonly PendingState[];
-  readonly cells: readonly SavedProcess[];
+  readonly processes: readonly SavedProcess[];
   readonly settings: RaftSettings;
   readonly founding: Founding | null;
 }
@@ -88,14 +88,15 @@ export class World {
     const core = new SimCore(config.settings, listener);
     this.config = config;
     this.#core = core;
-    this.#traffic = new Traffic(core, network, (cell, input, event) => this.#arrive(cell, input, event));
+    this.#traffic = new Traffic(core, network, (proc, input, event) => this.#arrive(proc, input, event));
     this.#machines = new Machines(core, this.#traffic.connections);
     this.#context = { core, traffic: this.#traffic, machines: this.#machines };
     this.#launcher = new Launcher(this.#context);
-    const saved = new Map(state?.cells.map((cell) => [cell.id, cell]));
-    for (const spec of config.processes) core.cells.set(spec.id, this.#makeProcess(spec, saved.get(spec.id) ?? null));
+    const saved = new Map(state?.processes.map((proc) => [proc.id, proc]));
+    for (const spec of config.processes)
+      core.processes.set(spec.id, this.#makeProcess(spec, saved.get(spec.id) ?? null));
     if (state !== null) this.#restore(state);
-    else for (const cell of core.cells.values()) if (cell.spec.present) this.#machines.boot(cell);
+    else for (const proc of core.processes.values()) if (proc.spec.present) this.#machines.boot(proc);
   }
 
   /** Virtual time. */
@@ -134,14 +135,14 @@ export class World {
 
   /** The processes that are running or paused. */
   living(): ProcessSpec[] {
-    return [...this.#core.cells.values()].filter(isUp).map((cell) => cell.spec);
+    return [...this.#core.processes.values()].filter(isUp).map((proc) => proc.spec);
   }
   outOf(id: ProcessId): Out {
-    return this.#core.cell(id).out;
+    return this.#core.processOf(id).out;
   }
 
   stateOf(id: ProcessId): LifecycleState | null {
-    return this.#core.cells.get(id)?.state ?? null;
+    return this.#core.processes.get(id)?.state ?? null;
   }
 
   messageState(id: MessageId): MessageState {
@@ -150,7 +151,7 @@ export class World {
 
   /** The state of every disk, for display. */
   disks(): readonly { readonly id: ProcessId; readonly disk: DiskState }[] {
-    return Array.from(this.#core.cells.values(), ({ id, disk }) => ({ id, disk: disk.state() }));
+    return Array.from(this.#core.processes.values(), ({ id, disk }) => ({ id, disk: disk.state() }));
   }
 
   /** Executes a command, or returns why it was rejected and changes nothing. */
@@ -170,7 +171,7 @@ export class World {
   }
 
   state(): WorldSnapshot {
-    const { now, seq, traced, settings, queue, cells } = this.#core;
+    const { now, seq, traced, settings, queue, processes } = this.#core;
     return {
       now,
       n: this.#n,
@@ -178,7 +179,7 @@ export class World {
       traced,
       settings,
       queue: queue.data.filter((event) => event.live).map(savePending),
-      cells: [...cells.values()].map(saveProcess),
+      processes: [...processes.values()].map(saveProcess),
       founding: this.#launcher.founding,
       ...this.#traffic.state(),
     };
@@ -188,10 +189,10 @@ export class World {
     const core = this.#core;
     const load = (event: PendingState): Pending => ({
       ...event,
-      cell: core.cell(event.cell),
-      from: event.from === null ? null : core.cell(event.from),
+      target: core.processOf(event.target),
+      from: event.from === null ? null : core.processOf(event.from),
     });
-    for (const { id, waiting } of state.cells) core.cell(id).waiting = waiting.map(load);
+    for (const { id, waiting } of state.processes) core.processOf(id).waiting = waiting.map(load);
     for (const event of state.queue) core.queue.push(load(event));
     this.#traffic.restore(state, load);
     this.#launcher.founding = state.founding;
@@ -204,10 +205,10 @@ export class World {
 
   #makeProcess(spec: ProcessSpec, saved: SavedProcess | null): SimProcess {
     const { id } = spec;
-    const cell: SimProcess = {
+    const proc: SimProcess = {
       id,
       spec,
-      out: outOf(() => cell, this.#context, this.#launcher),
+      out: outOf(() => proc, this.#context, this.#launcher),
       routes: new Map(),
       state: saved?.state ?? (spec.present ? "booting" : "absent"),
       incarnation: saved?.incarnation ?? 1,
@@ -223,7 +224,7 @@ export class World {
       waiting: [],
       batch: [],
     };
-    return cell;
+    return proc;
   }
 
   // ── rounds ──
@@ -231,19 +232,19 @@ export class World {
   /** Runs one round with the processes in this thread. */
   runRoundHere(host: SyncHost): void {
     this.#collectRound();
-    for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell), cell.out);
-    for (const cell of this.#round) {
-      const { batch } = cell;
-      const stamp = cell.clock.stamp(this.#core.now);
+    for (const proc of this.#started) host.start(proc.spec, this.#rngOf(proc), proc.out);
+    for (const proc of this.#round) {
+      const { batch } = proc;
+      const stamp = proc.clock.stamp(this.#core.now);
       try {
-        const process = host.get(cell.id);
+        const process = host.get(proc.id);
         for (const event of batch) {
-          this.#begin(cell, event);
+          this.#begin(proc, event);
           process.step(event.input as ProcessInput, stamp);
         }
         process.flush(stamp);
       } catch (error) {
-        this.#machines.panic(cell, describeError(error));
+        this.#machines.panic(proc, describeError(error));
       }
       removeAll(batch);
     }
@@ -259,22 +260,22 @@ export class World {
   /** Runs one round on an asynchronous host. */
   async runRound(host: AsyncHost): Promise<void> {
     this.#collectRound();
-    for (const cell of this.#started) host.start(cell.spec, this.#rngOf(cell).state());
-    const round = this.#round.map((cell) => {
-      const batch = cell.batch;
-      cell.batch = [];
+    for (const proc of this.#started) host.start(proc.spec, this.#rngOf(proc).state());
+    const round = this.#round.map((proc) => {
+      const batch = proc.batch;
+      proc.batch = [];
       const inputs = batch.map(({ input }) => input as ProcessInput);
-      return { cell, batch, result: host.step(cell.id, inputs, { ...cell.clock.stamp(this.#core.now) }) };
+      return { proc, batch, result: host.step(proc.id, inputs, { ...proc.clock.stamp(this.#core.now) }) };
     });
-    for (const { cell, batch, result } of round) {
+    for (const { proc, batch, result } of round) {
       // The processes run concurrently, but effects apply in round order, whichever finishes first.
       // oxlint-disable-next-line no-await-in-loop
       const { effects, error } = result instanceof Promise ? await result : result;
       for (const [i, list] of effects.entries()) {
-        this.#begin(cell, batch[i] as Pending);
-        for (const effect of list) applyEffect(effect, cell.out);
+        this.#begin(proc, batch[i] as Pending);
+        for (const effect of list) applyEffect(effect, proc.out);
       }
-      if (error !== null) this.#machines.panic(cell, error);
+      if (error !== null) this.#machines.panic(proc, error);
     }
     this.#endRound(host);
   }
@@ -302,13 +303,13 @@ export class World {
 
   /** Turns a due event into an input for its process. */
   #admit(event: Pending): void {
-    const { cell } = event;
+    const { target: proc } = event;
     switch (event.kind) {
       case "datagram":
         this.#n += 1;
-        if (isUp(cell))
-          this.#arrive(cell, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
-        else this.#core.emitWithCause(cell, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
+        if (isUp(proc))
+          this.#arrive(proc, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
+        else this.#core.emitWithCause(proc, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
         return;
       case "segment":
         this.#n += 1;
@@ -317,30 +318,30 @@ export class World {
       case "wake":
         if (!wakeIsDue(event)) return this.#machines.postponeWake(event);
         this.#n += 1;
-        cell.wakeQueuedAt = NEVER;
-        cell.wakeAt = NEVER;
-        cell.wakeAwake = null;
-        event.cause = cell.timers.cause;
-        return this.#arrive(cell, WAKE, event);
+        proc.wakeQueuedAt = NEVER;
+        proc.wakeAt = NEVER;
+        proc.wakeAwake = null;
+        event.cause = proc.timers.cause;
+        return this.#arrive(proc, WAKE, event);
       case "synced":
-        if (event.incarnation !== cell.incarnation || !isUp(cell)) return;
+        if (event.incarnation !== proc.incarnation || !isUp(proc)) return;
         this.#n += 1;
-        cell.disk.syncEnds();
-        return this.#arrive(cell, { type: "synced", token: event.id }, event);
+        proc.disk.syncEnds();
+        return this.#arrive(proc, { type: "synced", token: event.id }, event);
       case "boot":
-        if (event.incarnation !== cell.incarnation || cell.state !== "booting") return;
+        if (event.incarnation !== proc.incarnation || proc.state !== "booting") return;
         this.#n += 1;
-        cell.state = "running";
-        this.#started.push(cell);
-        return this.#arrive(cell, this.#bootInput(cell), event);
+        proc.state = "running";
+        this.#started.push(proc);
+        return this.#arrive(proc, this.#bootInput(proc), event);
       case "asked":
         this.#n += 1;
-        if (isUp(cell)) this.#arrive(cell, { type: "asked", ask: event.body as ForwardedCommand }, event);
+        if (isUp(proc)) this.#arrive(proc, { type: "asked", ask: event.body as ForwardedCommand }, event);
         return;
       case "thawed":
-        if (event.incarnation !== cell.incarnation || !isUp(cell)) return;
+        if (event.incarnation !== proc.incarnation || !isUp(proc)) return;
         this.#n += 1;
-        return this.#enqueueInput(cell, event);
+        return this.#enqueueInput(proc, event);
       default:
         unreachable(event.kind);
     }
@@ -351,38 +352,38 @@ export class World {
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 
-  #arrive(cell: SimProcess, input: ProcessInput, event: Pending): void {
+  #arrive(proc: SimProcess, input: ProcessInput, event: Pending): void {
     event.input = input;
-    this.#enqueueInput(cell, event);
+    this.#enqueueInput(proc, event);
   }
 
-  #enqueueInput(cell: SimProcess, event: Pending): void {
-    if (cell.state === "paused") {
+  #enqueueInput(proc: SimProcess, event: Pending): void {
+    if (proc.state === "paused") {
       const { id, cause, from } = event;
-      if (from !== null) this.#core.emitWithCause(cell, cause, { type: "buffered", message: id, from: from.id });
-      cell.waiting.push(event);
+      if (from !== null) this.#core.emitWithCause(proc, cause, { type: "buffered", message: id, from: from.id });
+      proc.waiting.push(event);
       return;
     }
-    if (cell.batch.length === 0) this.#round.push(cell);
-    cell.batch.push(event);
+    if (proc.batch.length === 0) this.#round.push(proc);
+    proc.batch.push(event);
   }
 
   /** Traces the input and makes it the cause of the effects that follow. */
-  #begin(cell: SimProcess, event: Pending): void {
+  #begin(proc: SimProcess, event: Pending): void {
     if (!this.#core.isTracing) return;
-    this.#core.cause = this.#core.emitWithCause(cell, event.cause, inputEvent(event));
+    this.#core.cause = this.#core.emitWithCause(proc, event.cause, inputEvent(event));
   }
 
-  #rngOf(cell: SimProcess): Rng {
-    return rngFor(this.config.seed, `process/${cell.id}/${cell.incarnation}`);
+  #rngOf(proc: SimProcess): Rng {
+    return rngFor(this.config.seed, `process/${proc.id}/${proc.incarnation}`);
   }
 }
 
-function inputEvent({ input, id, from, cell }: Pending): WorldEvent {
+function inputEvent({ input, id, from, target: proc }: Pending): WorldEvent {
   if (from !== null) return { type: "delivered", message: id, from: from.id };
   switch (input?.type) {
     case "boot":
-      return { type: "booted", bytes: cell.disk.bytes };
+      return { type: "booted", bytes: proc.disk.bytes };
     case "wake":
       return { type: "woke" };
     case "synced":

@@ -16,7 +16,7 @@ export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
 }
 
 export function ofRule(story: RuleStory): Story {
-  const steps = (telling: StoryVariant): StoryStep[] => stepsOf(commandsOf(story, telling));
+  const steps = (variant: StoryVariant): StoryStep[] => stepsOf(commandsOf(story, variant));
   const { id, spec, endsAt } = story;
   return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, futures: { kept: steps("kept") } };
 }

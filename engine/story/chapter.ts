@@ -79,7 +79,7 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
   const outcomes = own.flatMap((scene) => [scene.trueAt ?? 0, scene.turn?.doneAt ?? 0]);
   const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (narrated.at(-1)?.at ?? 0) + tail, ...outcomes)));
   const all = [
-    ...opening(script, sceneIndexes[0] ?? 0, replay, narrated[0]?.at ?? to),
+    ...leadInScenes(script, sceneIndexes[0] ?? 0, replay, narrated[0]?.at ?? to),
     ...narrated.flatMap((scene, i) => whileTrue(scene, narrated[i + 1]?.at ?? to + 1, replay)),
   ];
   return {
@@ -192,7 +192,7 @@ function isAtFollower({ at, command }: RecordedAction, replay: Replay): boolean 
 }
 
 /** The chapter begins at its usual time even if its first scene cannot be shown. */
-function opening({ scenes }: StoryScript, first: number, replay: Replay, before: Micros): Placed[] {
+function leadInScenes({ scenes }: StoryScript, first: number, replay: Replay, before: Micros): Placed[] {
   const { when, show } = scenes[first] as StoryScene;
   const at = instantOf(when, replay, 0);
   return at === null || at >= before ? [] : whileTrue({ ...statusAt(replay, at, show), index: null }, before, replay);

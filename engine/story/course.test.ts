@@ -10,7 +10,7 @@ import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, never, type SceneClaim, temporalOf } from "./claims.ts";
 import { firstAt, holdsAt, programsAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
-import { momentOf, recordReplay } from "./record-replay.ts";
+import { recordingAt, recordReplay } from "./record-replay.ts";
 import { unrecordedIn } from "./recorded.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
@@ -207,7 +207,7 @@ describe("a user who acts", () => {
   });
 
   it("can link to the moment, and the link replays to the same hash", () => {
-    const { spec, commands, n, at, hash } = momentOf(ALL_SYSTEMS, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
+    const { spec, commands, n, at, hash } = recordingAt(ALL_SYSTEMS, TWO_OWNERS, [crashes(17.3, N1)], 19 * SECOND);
     const run = new Run(spec, commands, undefined, ALL_SYSTEMS);
     run.replay(n, at);
     expect({ at, hash }).toEqual({ at: 24 * SECOND, hash: run.hash });

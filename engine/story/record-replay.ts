@@ -49,7 +49,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
 }
 
 /** The data for a link to one moment of the replay. */
-export function momentOf(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
+export function recordingAt(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
   const { commands } = perform(registry, plot, shifted(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new RunExecution(plot.spec, null, registry);

@@ -20,5 +20,5 @@ export interface StoreReplay {
   /** The stages that the run's first request passed through. */
   readonly way: Timed<Pick<RequestStep, "stage" | "process">>;
   /** The events delivered to watchers. */
-  readonly told: Timed<Pick<Delivered, "key" | "revision">>;
+  readonly delivered: Timed<Pick<Delivered, "key" | "revision">>;
 }

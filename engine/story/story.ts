@@ -96,7 +96,7 @@ export interface ChapterOffer {
   readonly label: Localized;
   readonly term: Localized;
   readonly heading: Localized;
-  /** The outcome that the heading states. See `Script.titleSays`. */
+  /** The outcome that the heading states. See `StoryScript.titleSays`. */
   readonly headingSays: readonly SceneClaim[];
 }
 

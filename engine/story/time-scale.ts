@@ -68,22 +68,21 @@ function segmentsOf(
     const to = edges[i + 1] ?? scene.to;
     const baseSeconds = (to - from) / baseRate;
     const slow = slowed.find((one) => one.from <= from && from < one.to);
-    if (atBaseSpeed.includes(from)) return { from, to, unbent: baseSeconds, lasts: baseSeconds, kind: "straight" };
-    if (slow === undefined)
-      return { from, to, unbent: baseSeconds, lasts: Math.min(baseSeconds, WAIT_SECONDS), kind: "wait" };
-    return { from, to, unbent: baseSeconds, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
+    if (atBaseSpeed.includes(from)) return { from, to, baseSeconds, lasts: baseSeconds, kind: "base" };
+    if (slow === undefined) return { from, to, baseSeconds, lasts: Math.min(baseSeconds, WAIT_SECONDS), kind: "wait" };
+    return { from, to, baseSeconds, lasts: (slow.seconds * (to - from)) / (slow.to - slow.from), kind: "slow" };
   });
   const needs = scene.turn?.doneBy === null && !scene.turn.isWrong ? TURN_SECONDS : readingSeconds(scene);
   const shortfall = Math.max(0, needs - pieces.reduce((sum, { lasts }) => sum + lasts, 0));
-  const padded = pieces.findLast(({ kind }) => kind !== "straight");
+  const padded = pieces.findLast(({ kind }) => kind !== "base");
   return pieces.map((piece) => {
     const lasts = piece.lasts + (piece === padded ? shortfall : 0);
-    const isSlow = piece.kind === "slow" && lasts > piece.unbent;
+    const isSlow = piece.kind === "slow" && lasts > piece.baseSeconds;
     return {
       from: piece.from,
       to: piece.to,
       lasts,
-      speedChange: isSlow ? "slow" : piece.unbent > FAST * lasts ? "fast" : null,
+      speedChange: isSlow ? "slow" : piece.baseSeconds > FAST * lasts ? "fast" : null,
     };
   });
 }

@@ -281,7 +281,7 @@ export interface RecoveryView {
   /** Machines whose disks were wiped, corrupted or removed, until they catch up or are added again. */
   readonly lost: readonly ProcessId[];
   /** How many times the cluster was restored from a backup. */
-  readonly foundings: number;
+  readonly restoreCount: number;
 }
 
 /** The view of a member before its first event. */

@@ -31,7 +31,7 @@ export interface LockClaim {
   readonly heldAt: Micros | null;
 }
 
-/** The lock clients of a run: a lab's programs, or external programs. */
+/** The lock clients of a run: a lab's programs, or external clients. */
 export interface LockClients {
   readonly ids: readonly ProcessId[];
   named(name: string): readonly ProcessId[];

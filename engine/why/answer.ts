@@ -38,7 +38,7 @@ export interface Sentences {
   whyWaiterExpired: Who;
   whyLeaseExpired: None;
   whyPrimary: Who;
-  whyBreach: None;
+  whyViolation: None;
 
   wonFirst: None;
   wonFirstNewer: None;

@@ -82,7 +82,7 @@ function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count
     case "whyWriteRefused":
       return ({ chart }, until) =>
         chart.writes.filter((write) => !write.taken && write.client === title.who && write.at <= until).length;
-    case "whyBreach":
+    case "whyViolation":
       return ({ chart }, until) => Number(chart.violation !== null && chart.violation.at <= until);
     default: {
       const note = reader.note(event);

@@ -39,12 +39,12 @@ function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reaso
     return question.about === "leader" ? { ...whyNoLeader(reader, at), about: { event: 0, at } } : undefined;
   if (!reader.has(subject.event)) return undefined;
   const known = whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event);
-  const reasons = question.about === "breach" ? whyBreach(reader, known) : known;
+  const reasons = question.about === "breach" ? whyViolation(reader, known) : known;
   return reasons && { ...reasons, about: { event: subject.event, at } };
 }
 
 /** @param reasons the explanation of the event at which the invariant was violated */
-function whyBreach(reader: ChartReader, reasons: Reasons): Reasons | undefined {
+function whyViolation(reader: ChartReader, reasons: Reasons): Reasons | undefined {
   const { violation } = reader.chart;
   if (violation === null) return undefined;
   const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
@@ -57,7 +57,7 @@ function whyBreach(reader: ChartReader, reasons: Reasons): Reasons | undefined {
   const [{ event, at }, gist] = [violation, { says: "breach", violation } as const];
   const before = reasons.steps.filter((step) => step?.at !== at);
   const steps = [off, ...deposition(reader, reader.lane(event), at), ...before, stepAt(reader, event, gist)];
-  return { title: { says: "whyBreach" }, gist, steps, ends: reasons.ends };
+  return { title: { says: "whyViolation" }, gist, steps, ends: reasons.ends };
 }
 
 interface Subject {

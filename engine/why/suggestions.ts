@@ -46,7 +46,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
   const offers: (SuggestedQuestion | false | undefined)[] = [
     violation !== null && {
-      title: forgotten ? { says: "whyLeaderLacks", entry: forgotten.label } : { says: "whyBreach" },
+      title: forgotten ? { says: "whyLeaderLacks", entry: forgotten.label } : { says: "whyViolation" },
       question: { about: "breach" },
     },
     late &&

@@ -30,7 +30,7 @@ it("moving a run cancels its replay to a link's position", async () => {
   const { coordinator, opened, goal } = await onItsWay();
   expect(await coordinator.recording("w")).toMatchObject({ n: opened.delta.n });
   expect(await coordinator.replay("w", 0)).toMatchObject({ goal });
-  const { moment } = await coordinator.step("w", "event");
-  expect(moment.goal).toBeNull();
-  expect(await coordinator.replay("w", Number.POSITIVE_INFINITY)).toMatchObject({ delta: { n: moment.delta.n } });
+  const { update } = await coordinator.step("w", "event");
+  expect(update.goal).toBeNull();
+  expect(await coordinator.replay("w", Number.POSITIVE_INFINITY)).toMatchObject({ delta: { n: update.delta.n } });
 });

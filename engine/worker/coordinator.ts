@@ -161,19 +161,19 @@ export function createCoordinator(
       enqueueMove(world, async (opened) => {
         const { run } = opened;
         const refused = run.command(command);
-        if (refused !== null) return { refused, moment: updateOf(opened) };
+        if (refused !== null) return { refused, update: updateOf(opened) };
         const { commands = [], leftOut = [] } = plot === undefined ? {} : resume(registry, plot, run.commands);
         run.plan(commands);
         // Process the events of this instant, so that the effect is visible even while paused.
         await run.advance(run.position.at);
-        return { refused, leftOut, moment: updateOf(opened) };
+        return { refused, leftOut, update: updateOf(opened) };
       }),
 
     step: (world, kind: StepKind): Promise<Stepped> =>
       enqueueMove(world, async (opened) => {
         await applyPlacement(opened);
         const found = await opened.run.step(kind);
-        return { found, moment: updateOf(opened) };
+        return { found, update: updateOf(opened) };
       }),
 
     nextHighlight: (world, until, last) =>
@@ -208,7 +208,7 @@ export function createCoordinator(
         return { ...updateOf(opened), furthest: opened.run.furthest() };
       }),
 
-    perform: async (plot) => perform(registry, plot, []).commands,
+    commandsOf: async (plot) => perform(registry, plot, []).commands,
 
     recording: (world): Promise<RunRecording> =>
       enqueue(world, ({ run }) => {

@@ -38,8 +38,8 @@ export function createGatewayCoordinator(
       sockets.set(world, new GatewaySocket(url, session, () => enqueue(world, () => session.turn()), onStatus));
     },
     async pace(world, speed) {
-      const door = sockets.get(world);
-      if (door !== undefined) await enqueue(world, () => (door.session.speed = speed));
+      const socket = sockets.get(world);
+      if (socket !== undefined) await enqueue(world, () => (socket.session.speed = speed));
     },
     async dispatch(world, command, plot) {
       const dispatched = await base.dispatch(world, command, plot);

@@ -42,10 +42,10 @@ describe("a full record", () => {
     expect((await page.advance(WORLD, 0, 1)).recordEndsAt).toBeUndefined();
     for (let i = 0; i < 30; i += 1)
       expect(await test.ask(1, "KV/Put", { key: "k", value: '\0\xff"'.repeat(200) })).not.toBe("");
-    const { refused, moment } = await page.dispatch(WORLD, { type: "crash", process: "n3" as ProcessId });
+    const { refused, update } = await page.dispatch(WORLD, { type: "crash", process: "n3" as ProcessId });
     const record = await page.recording(WORLD);
-    expect([refused, moment.recordEndsAt, test.session.status.connections]).toEqual([null, record.at, 2]);
-    expect(record.at).toBeLessThan(moment.headAt);
+    expect([refused, update.recordEndsAt, test.session.status.connections]).toEqual([null, record.at, 2]);
+    expect(record.at).toBeLessThan(update.headAt);
     expect(run.commands.length).toBeLessThan(30);
     expect(runFileOf(record)).not.toContain('"crash"');
     expect(replayed(record).hash).toBe(record.hash);

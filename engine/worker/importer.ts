@@ -7,17 +7,17 @@ import type { SystemRegistry } from "../scenario/registry.ts";
 import { retell } from "../scenario/retell.ts";
 import { compareBranches } from "../story/compare-branches.ts";
 import { replayOf } from "../story/excerpt.ts";
-import { momentOf, recordReplay } from "../story/record-replay.ts";
-import type { Importer } from "./protocol.ts";
+import { recordingAt, recordReplay } from "../story/record-replay.ts";
+import type { ExtendedApi } from "./protocol.ts";
 
-export function createImporter(registry: SystemRegistry): Importer {
+export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
     mask: async (run) => maskedRun(registry, run),
-    retell: async (request) => retell(registry, request),
-    replayOf: async (run, excerpt) => replayOf(registry, run, excerpt),
-    forkOf: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
-    recordReplay: async (plot, own) => recordReplay(registry, plot, own),
-    momentOf: async (plot, own, at) => momentOf(registry, plot, own, at),
+    rerunCommands: async (request) => retell(registry, request),
+    recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
+    compare: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
+    recordReplay: async (plot, userActions) => recordReplay(registry, plot, userActions),
+    recordingAt: async (plot, userActions, at) => recordingAt(registry, plot, userActions, at),
   };
 }

@@ -1,10 +1,10 @@
-/** The coordinator of `program-systems.ts`, running on the page's main thread. */
+/** The coordinator of the worker entry point `program-systems.ts`, running on the page's main thread. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
-import { createImporter } from "./importer.ts";
+import { createExtendedApi } from "./importer.ts";
 
 export function inPageCoordinator(create = createCoordinator): Coordinator {
-  return { ...create(ALL_SYSTEMS, null), ...createImporter(ALL_SYSTEMS), ...createCharting() };
+  return { ...create(ALL_SYSTEMS, null), ...createExtendedApi(ALL_SYSTEMS), ...createCharting() };
 }

@@ -1,4 +1,4 @@
-/** The coordinator of `program.ts`, running on the page's main thread. */
+/** The coordinator of the worker entry point `program.ts`, running on the page's main thread. */
 import { REGISTER_ONLY } from "../scenario/registry.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";

@@ -1,8 +1,8 @@
-/** The worker program of the gateway's page. It can open a socket, so the published site never includes it. */
+/** The worker entry point of the gateway's page. It can open a socket, so the published site never includes it. */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createGatewayCoordinator } from "./gateway-coordinator.ts";
-import { createImporter } from "./importer.ts";
+import { createExtendedApi } from "./importer.ts";
 import { runProgram } from "./run-program.ts";
 
-runProgram(ALL_SYSTEMS, { ...createImporter(ALL_SYSTEMS), ...createCharting() }, createGatewayCoordinator);
+runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting() }, createGatewayCoordinator);

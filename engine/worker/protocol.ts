@@ -1,6 +1,9 @@
 /**
  * The coordinator worker's API, which the page calls through Comlink. The page calls `advance` once per frame and gets
- * a `Delta`. Several simulations can be open at once, and each call names one.
+ * a `Delta`. Several simulations can be open at once, and each call names one by its `WorldId`.
+ *
+ * A position in a run is a pair: `n`, the number of events processed so far, and `at`, the virtual time. The time alone
+ * is not enough, because several events can happen at the same instant. The head is the furthest position reached.
  */
 import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
@@ -35,6 +38,7 @@ export interface RunRecording extends Branches {
   readonly commands: readonly Recorded[];
   /** The current virtual time. */
   readonly at: Micros;
+  /** The number of events processed up to this position. */
   readonly n: number;
   /** The trace hash at this position, as 16 hex digits. */
   readonly hash: string;
@@ -52,6 +56,7 @@ export interface RunUpdate {
   readonly hash: string;
   /** The furthest time reached, which the timeline shows as "now". */
   readonly headAt: Micros;
+  /** The number of events processed up to the head. */
   readonly headN: number;
   /** Set while the run continues beyond the end of a full record. */
   readonly recordEndsAt?: Micros | undefined;
@@ -73,33 +78,34 @@ export interface Dispatched {
   readonly refused: CommandRefusal | null;
   /** The story's remaining faults that this command made invalid. */
   readonly leftOut?: readonly SkippedFault[];
-  readonly moment: RunUpdate;
+  readonly update: RunUpdate;
 }
 
 export interface Stepped {
   /** False if the step's target does not occur within a virtual minute. The run has then not moved. */
   readonly found: boolean;
-  readonly moment: RunUpdate;
+  readonly update: RunUpdate;
 }
 
-/** Only the worker bundle with all systems provides these calls. */
-export interface Importer {
+/** Calls for links, stories and branches. The small Raft-only worker bundle omits them. */
+export interface ExtendedApi {
   /** Adds marks that identify the commands' messages in another engine version. */
   markMessages(spec: RunSpec, commands: readonly Recorded[]): Promise<readonly Marked[]>;
   /** Returns the current branch with the values and passwords of external clients masked. */
   mask(run: RunRecording): Promise<RunRecording>;
   /** Reruns commands by time and returns an exact command log, or null if that takes too many events. */
-  retell(request: RerunRequest): Promise<RerunResult | null>;
+  rerunCommands(request: RerunRequest): Promise<RerunResult | null>;
   /** Records a replay of a whole story, including the user's actions. */
-  recordReplay(plot: Plot, own: readonly RecordedAction[]): Promise<Replay>;
-  /** Returns that story as a shareable run, positioned at story time `at`. */
-  momentOf(plot: Plot, own: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
-  replayOf(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
+  recordReplay(plot: Plot, userActions: readonly RecordedAction[]): Promise<Replay>;
+  /** Returns a story with the user's actions as a shareable run, positioned at story time `at`. */
+  recordingAt(plot: Plot, userActions: readonly RecordedAction[], at: Micros): Promise<RunRecording>;
+  /** Records a replay of one time span of a run. */
+  recordExcerpt(run: RecordedStory, excerpt: Excerpt): Promise<Replay>;
   /** Compares two branches up to `until`, with times relative to `origin`. */
-  forkOf(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<ForkComparison>;
+  compare(runs: Both<RecordedStory>, origin: Micros, until: Micros): Promise<ForkComparison>;
 }
 
-export interface Coordinator extends Partial<Importer> {
+export interface Coordinator extends Partial<ExtendedApi> {
   /** Opens a simulation and returns a keyframe. With a `goal`, replays towards it for about `budgetMs` of real time. */
   open(
     world: WorldId,
@@ -132,14 +138,14 @@ export interface Coordinator extends Partial<Importer> {
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
   place(world: WorldId, placement: Placement): Promise<RunUpdate>;
   /** Renames, adds or deletes branches. Does not move the run. */
-  setBranches(world: WorldId, futures: Branches): Promise<RunUpdate>;
+  setBranches(world: WorldId, branches: Branches): Promise<RunUpdate>;
   /** Swaps the current branch with this one and moves to the point where they diverge. */
   switchBranch(world: WorldId, branch: number): Promise<RunUpdate>;
   /** If the run has continued past a full record, the position returned is the record's end. */
   recording(world: WorldId): Promise<RunRecording>;
   /** Parses the members' disks on each call, so call it at most a few times a second. */
   disks(world: WorldId): Promise<readonly DiskView[]>;
-  /** Converts a story's plot into a command log. */
-  perform(plot: Plot): Promise<readonly Recorded[]>;
+  /** Simulates a story's plot, and returns the commands that its steps produced. */
+  commandsOf(plot: Plot): Promise<readonly Recorded[]>;
   close(world: WorldId): Promise<void>;
 }

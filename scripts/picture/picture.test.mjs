@@ -10,7 +10,7 @@ import { present, SECOND } from "../../engine/index.ts";
 import { N1 } from "../../engine/scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
-import { momentOf } from "../../engine/story/record-replay.ts";
+import { recordingAt } from "../../engine/story/record-replay.ts";
 import { siteUrl } from "../build/hosting.mjs";
 import { find, framesOf, imageAt } from "./source.ts";
 import { ROOT } from "../lib/files.mjs";
@@ -22,8 +22,8 @@ const story = (/** @type {string} */ id) => present(storyNamed(id), id);
 describe("the command", () => {
   it("names a link after its story only if the run is unchanged", async () => {
     const split = story("split-vote");
-    const titleOf = async (/** @type {Parameters<typeof momentOf>[2]} */ own) => {
-      const link = await encodeLink({ ...momentOf(ALL_SYSTEMS, split, own, SECOND / 5), view: { story: split.id } });
+    const titleOf = async (/** @type {Parameters<typeof recordingAt>[2]} */ own) => {
+      const link = await encodeLink({ ...recordingAt(ALL_SYSTEMS, split, own, SECOND / 5), view: { story: split.id } });
       return (await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true })).clip.title;
     };
     expect(await titleOf([])).toEqual(split.script?.title);
@@ -35,7 +35,7 @@ describe("the command", () => {
   });
 
   it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
-    const link = await encodeLink(momentOf(ALL_SYSTEMS, story("crash-the-leader"), [], SECOND));
+    const link = await encodeLink(recordingAt(ALL_SYSTEMS, story("crash-the-leader"), [], SECOND));
     const { clip, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
     const svg = imageAt({ ...clip, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
     expect(svg).toContain("n5 leads term 1");

@@ -37,7 +37,7 @@ interface StoryPosition {
 }
 
 const localized = (pick: (strings: typeof EN) => string | undefined): Localized => [pick(EN) ?? "", pick(ZH) ?? ""];
-const without = (kind: ActionKind): Localized => localized(({ deeds }) => deeds[kind][1]);
+const without = (kind: ActionKind): Localized => localized(({ actions }) => actions[kind][1]);
 
 export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): Alternative[] {
   const currentBranch = story.script.scenes[position.chapter.first]?.future;

@@ -21,7 +21,7 @@ import { answerOf } from "../../views/story/stage/cluster/call-text.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { BranchStrings } from "./messages.ts";
 
-export interface Aspect {
+export interface BranchFact {
   /** Identifies the same fact in both branches. */
   readonly id: string;
   readonly kind: Exclude<keyof BranchStrings["comesTo"], "lost">;
@@ -31,12 +31,12 @@ export interface Aspect {
   readonly isAnomaly?: boolean;
 }
 
-export function aspectsOf(
+export function factsOf(
   { replays, broken }: ForkComparison,
   side: 0 | 1,
   at: Micros,
   strings: BranchStrings,
-): Aspect[] {
+): BranchFact[] {
   const [replay, violation] = [replays[side], broken[side]];
   const rules = { id: "rules", kind: "rules", name: strings.rules, is: strings.hold } as const;
   return [
@@ -55,7 +55,7 @@ export function aspectsOf(
   ];
 }
 
-function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): Aspect[] {
+function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {
   if (!hasFile(replay)) return [];
   const { last, refused } = fileAt(replay, at);
   const loss = replay.writes.find((write) => write.lostUpdate && write.at <= at);
@@ -65,7 +65,7 @@ function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings
   return [{ id: "file", kind: "file", name: stage.file, is, remark, isAnomaly: loss !== undefined }];
 }
 
-function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): Aspect[] {
+function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): BranchFact[] {
   const stage = stringsFor(strings.stage, replay);
   const holders = holderNames(stage, replay, at);
   const isForOne = replay.lab?.goal === "lock" || replay.lab?.goal === "lead";
@@ -82,7 +82,7 @@ function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): Aspect[
     ...(isForOne ? [overlap] : []),
     { id: "prize", kind: "prize", name: stage.theLock, is },
     ...programsAt(replay, at).map(
-      (program): Aspect => ({
+      (program): BranchFact => ({
         id: program.id,
         kind: "prize",
         name: stage.program(clientName(program.id)),
@@ -101,7 +101,7 @@ function overlapIn(replay: Replay): Micros {
   return at;
 }
 
-function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): Aspect[] {
+function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFact[] {
   const { cluster } = stage;
   const counts = new Map<string, number>();
   const values = new Set(serversAt(replay, at).flatMap(({ value }) => value ?? []));
@@ -110,7 +110,7 @@ function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): Aspect[] 
   );
   const printed = storeAt(replay, "lines", at).findLast(({ stream, text }) => stream !== "typed" && text !== "");
   return [
-    ...callsAt(replay, at).map((call): Aspect => {
+    ...callsAt(replay, at).map((call): BranchFact => {
       const name = call.does === "write" ? cluster.write(call.value ?? "") : cluster.read;
       counts.set(name, (counts.get(name) ?? 0) + 1);
       return {
@@ -124,18 +124,18 @@ function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): Aspect[] 
     ...(replay.calls
       ? [{ id: "value", kind: "value", name: stage.applied, is: [...values].toSorted().join(", ") || "–" } as const]
       : []),
-    ...Array.from(keys, ([name, is]): Aspect => ({ id: `key ${name}`, kind: "value", name, is })),
+    ...Array.from(keys, ([name, is]): BranchFact => ({ id: `key ${name}`, kind: "value", name, is })),
     ...(printed ? [{ id: "console", kind: "answer", name: cluster.console, is: printed.text } as const] : []),
   ];
 }
 
-function ofServers(replay: Replay, at: Micros, { stage, nobody }: BranchStrings): Aspect[] {
+function ofServers(replay: Replay, at: Micros, { stage, nobody }: BranchStrings): BranchFact[] {
   const hosts = hostsAt(replay, at);
   if (hosts.length > 0)
     return [
       { id: "leader", kind: "leader", name: stage.lab.hosts.primary, is: primaryAt(replay, at) ?? nobody },
       ...hosts.map(({ id, role, liveness }) =>
-        serverAspect(id, liveness === "running" ? stage.lab.hosts[role] : stage.roles[liveness]),
+        serverFact(id, liveness === "running" ? stage.lab.hosts[role] : stage.roles[liveness]),
       ),
     ];
   const leader = activeLeader(replay, at);
@@ -147,11 +147,11 @@ function ofServers(replay: Replay, at: Micros, { stage, nobody }: BranchStrings)
       is: leader === null ? nobody : `${leader.id} · ${stage.term(leader.term)}`,
     },
     ...serversAt(replay, at).map(({ id, role, liveness }) => {
-      if (liveness !== "running") return serverAspect(id, stage.roles[liveness]);
-      const one = serverAspect(id, stage.roles[role]);
+      if (liveness !== "running") return serverFact(id, stage.roles[liveness]);
+      const one = serverFact(id, stage.roles[role]);
       return role === "leader" && leader?.id !== id ? { ...one, remark: stage.unheard } : one;
     }),
   ];
 }
 
-const serverAspect = (id: string, is: string): Aspect => ({ id, kind: "stand", name: id, is });
+const serverFact = (id: string, is: string): BranchFact => ({ id, kind: "stand", name: id, is });

@@ -4,11 +4,11 @@ import { activeLeader, cutOff, type RecordedAction } from "../../../engine/repla
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { COURSE } from "../../../engine/story/catalog.ts";
 import { compareBranches } from "../../../engine/story/compare-branches.ts";
-import { momentOf, recordReplay } from "../../../engine/story/record-replay.ts";
+import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";
 import { solved } from "../../../engine/story/solved.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "./alternatives.ts";
-import { aspectsAt } from "./difference.ts";
+import { factsAt } from "./difference.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { comparisonImages, comparisonOf } from "./images.ts";
 import { MESSAGES } from "./messages.ts";
@@ -22,20 +22,20 @@ const storyOf = (id: string) =>
   );
 
 /** As the page has it after a click on this offer at the end of a story's first chapter. */
-function click(id: string, label: string, deeds: readonly RecordedAction[] = []) {
+function click(id: string, label: string, actions: readonly RecordedAction[] = []) {
   const story = storyOf(id);
-  const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, deeds);
+  const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, actions);
   const { plans } = present(
     alternativesOf(story, { replay, chapter, undone: null }, true).find((one) => one.label[0] === label),
     label,
   );
-  const runs = both(plans, ({ plot, own }) => momentOf(ALL_SYSTEMS, plot, own, replay.endsAt));
+  const runs = both(plans, ({ plot, own }) => recordingAt(ALL_SYSTEMS, plot, own, replay.endsAt));
   const fork = compareBranches(ALL_SYSTEMS, runs, story.startsAt, story.startsAt + replay.endsAt);
   const comparison = comparisonOf(fork, MESSAGES.en);
   return {
     ...comparison,
     names: both(runs, (run, i) => nameOf(run, runs[i === 0 ? 1 : 0], story.startsAt, MESSAGES.en)),
-    ends: both(runs, (_, side) => aspectsAt(fork, side, fork.to, comparison.difference.about, MESSAGES.en)[0]),
+    ends: both(runs, (_, side) => factsAt(fork, side, fork.to, comparison.difference.about, MESSAGES.en)[0]),
     forked: comparison.lanes.filter(({ forksAt }) => forksAt !== null).map(({ name }) => name),
   };
 }

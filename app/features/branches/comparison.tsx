@@ -8,7 +8,7 @@ import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { dataUrlOf, imageBlob } from "../export/canvas.ts";
 import css from "./branches.module.css";
-import { aspectsAt } from "./difference.ts";
+import { factsAt } from "./difference.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { type ComparisonData, comparisonImages, comparisonOf } from "./images.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
@@ -60,7 +60,7 @@ function ComparisonImage({ comparison, names, children }: Shown) {
   const at = Math.max(fork.from, fork.to - back);
   const step = Math.max(MS, fork.grain);
   const summary = both(names, (name, side) => {
-    const all = aspectsAt(fork, side, at, difference.about, strings);
+    const all = factsAt(fork, side, at, difference.about, strings);
     return `${name}: ${all.map((one) => [one.name, one.is, one.remark].filter(Boolean).join(", ")).join("; ")}.`;
   }).join(" ");
   const save = async (as: "svg" | "png"): Promise<void> =>
@@ -68,7 +68,7 @@ function ComparisonImage({ comparison, names, children }: Shown) {
   const { left, right } = images.margins;
   return (
     <>
-      <img src={dataUrlOf(images.ends(at))} alt={summary} />
+      <img src={dataUrlOf(images.diagram(at))} alt={summary} />
       <div ref={ref} className={css["lanes"]}>
         <img src={dataUrlOf(images.lanes(at))} alt={strings.lanes} />
         <input

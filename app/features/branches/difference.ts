@@ -1,7 +1,7 @@
 /** Summarises how the outcomes of two branches differ. */
 import { type Both, both, type Micros, type ResourceWrite } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
-import { type Aspect, aspectsOf } from "./aspects.ts";
+import { type BranchFact, factsOf } from "./aspects.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 import { processName } from "./names.ts";
 
@@ -9,7 +9,7 @@ export interface Difference {
   readonly headline: string;
   readonly count: string;
   /** The facts to show for both: those that differ at the end, or else the most important one. */
-  readonly about: readonly Aspect[];
+  readonly about: readonly BranchFact[];
   /** The write that the file accepts in one branch and refuses in the other, if there is exactly one. */
   readonly write: Both<ResourceWrite> | undefined;
 }
@@ -18,14 +18,14 @@ const SHOWN_MAX = 3;
 
 export function differenceOf(fork: ForkComparison, strings: BranchStrings): Difference {
   const { same, messages, divergesAt } = fork;
-  const ends = both(
+  const finalFacts = both(
     fork.replays,
-    (_, side) => new Map(aspectsOf(fork, side, fork.to, strings).map((one) => [one.id, one])),
+    (_, side) => new Map(factsOf(fork, side, fork.to, strings).map((one) => [one.id, one])),
   );
-  const all = [...new Map([...ends[0], ...ends[1]]).values()];
-  const pairOf = ({ id }: Aspect) => both(ends, (end) => end.get(id));
-  const isSerious = (one: Aspect): boolean => pairOf(one).filter((side) => side?.isAnomaly).length === 1;
-  const rank = (one: Aspect): number => (isSerious(one) ? 0 : one.kind === "stand" ? 2 : 1);
+  const all = [...new Map([...finalFacts[0], ...finalFacts[1]]).values()];
+  const pairOf = ({ id }: BranchFact) => both(finalFacts, (end) => end.get(id));
+  const isSerious = (one: BranchFact): boolean => pairOf(one).filter((side) => side?.isAnomaly).length === 1;
+  const rank = (one: BranchFact): number => (isSerious(one) ? 0 : one.kind === "stand" ? 2 : 1);
   const differing = all.filter((one) => differ(...pairOf(one))).toSorted((a, b) => rank(a) - rank(b));
   const first = differing.find((one) => one.kind !== "rules" || isSerious(one));
   const writes = differingWrites(fork);
@@ -40,14 +40,14 @@ export function differenceOf(fork: ForkComparison, strings: BranchStrings): Diff
   };
 }
 
-function differ(a: Aspect | undefined, b: Aspect | undefined): boolean {
+function differ(a: BranchFact | undefined, b: BranchFact | undefined): boolean {
   return a?.is !== b?.is || a?.remark !== b?.remark;
 }
 
 function headlineOf(
   fork: ForkComparison,
   answers: number,
-  mostSerious: readonly (Aspect | undefined)[],
+  mostSerious: readonly (BranchFact | undefined)[],
   isSerious: boolean,
   strings: BranchStrings,
 ): string {
@@ -69,13 +69,13 @@ function differingWrites({ replays }: ForkComparison): Both<ResourceWrite>[] {
 }
 
 /** The values of these facts in one branch at a given time. */
-export function aspectsAt(
+export function factsAt(
   fork: ForkComparison,
   side: 0 | 1,
   at: Micros,
-  about: readonly Aspect[],
+  about: readonly BranchFact[],
   strings: BranchStrings,
-): Aspect[] {
-  const all = aspectsOf(fork, side, at, strings);
+): BranchFact[] {
+  const all = factsOf(fork, side, at, strings);
   return about.map(({ id, kind, name }) => all.find((one) => one.id === id) ?? { id, kind, name, is: "–" });
 }

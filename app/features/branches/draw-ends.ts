@@ -5,11 +5,11 @@ import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../..
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { DrawStyle } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
-import { type Aspect, aspectsOf } from "./aspects.ts";
-import { aspectsAt, type Difference } from "./difference.ts";
+import { type BranchFact, factsOf } from "./aspects.ts";
+import { factsAt, type Difference } from "./difference.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 
-export interface Ends {
+export interface ForkDiagram {
   readonly fork: ForkComparison;
   readonly difference: Difference;
   readonly names: Both<string>;
@@ -18,31 +18,31 @@ export interface Ends {
   readonly sameUntil: Micros;
 }
 
-export const ENDS_HEIGHT = 262;
+export const DIAGRAM_HEIGHT = 262;
 const CARD_HEIGHT = 100;
 /** Below this width, the card for the shared state is left out. */
 export const WIDE_MIN = 620;
 
-export function drawEnds(style: DrawStyle, ends: Ends, at: Micros, width: number): Shapes {
-  const { fork, difference, names, strings } = ends;
+export function drawForkDiagram(style: DrawStyle, diagram: ForkDiagram, at: Micros, width: number): Shapes {
+  const { fork, difference, names, strings } = diagram;
   const isWide = width >= WIDE_MIN;
   const x = isWide ? width * 0.6 : 76;
   const boxes = both([26, 158], (y) => ({ x, y, width: width - x - 2, height: CARD_HEIGHT }));
   const shared = { x: 2, y: 92, width: width * 0.3, height: CARD_HEIGHT };
   const ring = { x: isWide ? width * 0.41 : 10, y: shared.y + CARD_HEIGHT / 2 };
-  const states = both(names, (_, side) => aspectsAt(fork, side, at, difference.about, strings));
+  const states = both(names, (_, side) => factsAt(fork, side, at, difference.about, strings));
   const hasAnomaly = both(states, (all) => all.some(({ isAnomaly }) => isAnomaly));
   return [
-    isWide && drawShared(style, ends, shared, ring.x),
+    isWide && drawShared(style, diagram, shared, ring.x),
     both(boxes, (box, side) => {
-      const color = hasAnomaly[side] ? style.harm : hasAnomaly.includes(true) ? style.keeping : style["ink-2"];
+      const color = hasAnomaly[side] ? style.danger : hasAnomaly.includes(true) ? style.keeping : style["ink-2"];
       const write = difference.write?.[side];
       const isFenced = write?.taken === false;
-      const [y, bend] = [box.y + CARD_HEIGHT / 2, Math.min(36, (x - ring.x) / 3)];
+      const [y, curve] = [box.y + CARD_HEIGHT / 2, Math.min(36, (x - ring.x) / 3)];
       const seen = write && fileAt(fork.replays[side], write.at).last?.token;
       return [
         path(
-          `M${ring.x} ${ring.y}C${ring.x + bend} ${ring.y} ${ring.x + bend / 2} ${y} ${ring.x + 2 * bend} ${y}H${x - (isFenced ? 20 : 0)}`,
+          `M${ring.x} ${ring.y}C${ring.x + curve} ${ring.y} ${ring.x + curve / 2} ${y} ${ring.x + 2 * curve} ${y}H${x - (isFenced ? 20 : 0)}`,
           stroke(isFenced ? style["ink-2"] : color, 2.2),
         ),
         isFenced && path(`M${x - 13} ${box.y}v${CARD_HEIGHT}`, stroke(style.keeping, 4, "12 5.6")),
@@ -62,16 +62,11 @@ export function drawEnds(style: DrawStyle, ends: Ends, at: Micros, width: number
   ];
 }
 
-function drawShared(
-  style: DrawStyle,
-  { fork, difference, strings, sameUntil }: Ends,
-  box: Rect,
-  ringX: number,
-): Shapes {
+function drawShared(style: DrawStyle, diagram: ForkDiagram, box: Rect, ringX: number): Shapes {
+  const { fork, difference, strings, sameUntil } = diagram;
   const [write] = difference.write ?? [];
   const sentAt = fork.replays[0].messages.findLast(({ from, at }) => from === write?.client && at < write.at)?.at;
-  const writer =
-    sentAt === undefined ? [] : aspectsOf(fork, 0, sentAt, strings).filter(({ id }) => id === write?.client);
+  const writer = sentAt === undefined ? [] : factsOf(fork, 0, sentAt, strings).filter(({ id }) => id === write?.client);
   const [right, y] = [box.x + box.width, box.y + box.height / 2];
   const middle = (right + ringX) / 2 - 3;
   return [
@@ -79,7 +74,7 @@ function drawShared(
     card(
       style,
       strings.until(formatTime(strings, sameUntil)),
-      writer.length > 0 ? writer : aspectsAt(fork, 0, sameUntil, difference.about, strings),
+      writer.length > 0 ? writer : factsAt(fork, 0, sameUntil, difference.about, strings),
       box,
       style.mark,
     ),
@@ -103,7 +98,7 @@ function rejectedWrite(style: DrawStyle, x: number, y: number, away: number, ans
   return [
     path(`M${x} ${y}Q${x - 4} ${at.y} ${at.x + 14} ${at.y}`, stroke(style["ink-2"], 1.6, "4 3")),
     rect({ x: at.x - 14, y: at.y - 10, width: 28, height: 20 }, 3, style.raised, stroke(style.accent, 2)),
-    cross(at.x, at.y, 4.5, style.harm),
+    cross(at.x, at.y, 4.5, style.danger),
     text(answer, at.x - 22, at.y, { size: 14, fill: style["ink-2"], anchor: "end" }),
   ];
 }
@@ -112,14 +107,14 @@ function rejectedWrite(style: DrawStyle, x: number, y: number, away: number, ans
 function card(
   style: DrawStyle,
   title: string,
-  [first, ...others]: readonly Aspect[],
+  [first, ...others]: readonly BranchFact[],
   box: Rect,
   color: string,
 ): Shapes {
   const small = { size: 13, fill: style["ink-2"], room: box.width - 28 };
   const lines = [
     ...(first?.remark ? [{ text: first.remark, fill: color, bold: true }] : []),
-    ...others.map(({ name, is, isAnomaly }) => ({ text: `${name}: ${is}`, fill: isAnomaly ? style.harm : small.fill })),
+    ...others.map((fact) => ({ text: `${fact.name}: ${fact.is}`, fill: fact.isAnomaly ? style.danger : small.fill })),
   ].slice(0, 2);
   const [x, y] = [box.x + 16, box.y + 36 - 9.5 * lines.length];
   return [

@@ -65,9 +65,9 @@ export const EN = {
   },
   withoutFirst: "Without the first crash",
   sameActions: "The same actions",
-  deed: (what: string, time: string) => `${what} at ${time}`,
+  actionAt: (what: string, time: string) => `${what} at ${time}`,
   /** For each kind of action, the names of the branches with and without it. */
-  deeds: {
+  actions: {
     crash: ["{} crashes", "Without the crash"],
     pause: ["{} pauses", "Without the pause"],
     back: ["{} comes back", "{} stays down"],

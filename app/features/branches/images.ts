@@ -7,7 +7,7 @@ import { drawPlayhead } from "../export/draw/lanes.ts";
 import { type Appearance, drawStyleOf, svgDocument } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
 import { differenceOf } from "./difference.ts";
-import { drawEnds, ENDS_HEIGHT, WIDE_MIN } from "./draw-ends.ts";
+import { drawForkDiagram, DIAGRAM_HEIGHT, WIDE_MIN } from "./draw-ends.ts";
 import { drawForkedLanes, lanesHeight } from "./draw-lanes.ts";
 import { forkedLanes } from "./forked-lanes.ts";
 import type { BranchStrings } from "./messages.ts";
@@ -41,18 +41,18 @@ export function comparisonImages(
   const axis = linearAxis(fork, margins.left, width - margins.left - margins.right);
   const height = lanesHeight(lanes);
   const bands = joined(drawForkedLanes(style, lanes, names, axis, margins.right));
-  const ends = (at: Micros): Shapes => drawEnds(style, { ...comparison, names }, at, width);
+  const diagram = (at: Micros): Shapes => drawForkDiagram(style, { ...comparison, names }, at, width);
   const timed = (at: Micros): Shapes => [bands, drawPlayhead(style, axis.xOf(at), { y: 4, height: height - 26 })];
   return {
     margins,
-    ends: (at: Micros) => svgDocument(style, width, ENDS_HEIGHT, "", ends(at)),
+    diagram: (at: Micros) => svgDocument(style, width, DIAGRAM_HEIGHT, "", diagram(at)),
     lanes: (at: Micros) => svgDocument(style, width, height, "", timed(at)),
     whole: (at: Micros) =>
-      svgDocument(style, width + 48, ENDS_HEIGHT + height + 116, difference.headline, [
+      svgDocument(style, width + 48, DIAGRAM_HEIGHT + height + 116, difference.headline, [
         text(difference.headline, 24, 34, { size: 26, bold: true, fill: style.ink, room: width }),
         text(difference.count, 24, 64, { size: 14, fill: style["ink-2"], room: width }),
-        moved(24, 84, ends(at)),
-        moved(24, 100 + ENDS_HEIGHT, timed(at)),
+        moved(24, 84, diagram(at)),
+        moved(24, 100 + DIAGRAM_HEIGHT, timed(at)),
       ]),
   };
 }

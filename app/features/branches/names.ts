@@ -9,7 +9,7 @@ import {
 } from "../../../engine/index.ts";
 import { formatTime, type BranchStrings } from "./messages.ts";
 
-export type ActionKind = keyof BranchStrings["deeds"];
+export type ActionKind = keyof BranchStrings["actions"];
 type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
 
 const KINDS: Partial<Record<Command["type"], ActionKind>> = {
@@ -46,7 +46,7 @@ export function nameOf(branch: Named, other: Named, origin: Micros, strings: Bra
   const [own, lacks] = [firstOwn(branch, other), firstOwn(other, branch)];
   const isLab = (branch.spec ?? other.spec)?.config.lab !== undefined;
   const describe = ({ command }: Recorded, form: 0 | 1): string =>
-    strings.deeds[kindOf(command)][form]?.replace(
+    strings.actions[kindOf(command)][form]?.replace(
       "{}",
       "process" in command ? processName(String(command.process), isLab) : "",
     ) ?? "";
@@ -54,7 +54,8 @@ export function nameOf(branch: Named, other: Named, origin: Micros, strings: Bra
   const [ownRule, theirs] = [own, lacks].map((action) => action !== undefined && kindOf(action.command) === "rule");
   if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return describe(own, 0);
   if (lacks !== undefined && (own === undefined || isSetting(lacks))) return describe(lacks, 1);
-  return own === undefined ? strings.sameActions : strings.deed(describe(own, 0), formatTime(strings, own.at - origin));
+  if (own === undefined) return strings.sameActions;
+  return strings.actionAt(describe(own, 0), formatTime(strings, own.at - origin));
 }
 
 function firstOwn({ commands }: Named, other: Named): Recorded | undefined {

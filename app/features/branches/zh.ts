@@ -59,8 +59,8 @@ export const ZH: typeof EN = {
   goBack: { crash: "回去让它宕机", pause: "回去让它停顿", "cut-off": "回去把它隔离", other: "回去按提示做" },
   withoutFirst: "没有第一次宕机",
   sameActions: "相同的操作",
-  deed: (what, time) => `${what}（${time}）`,
-  deeds: {
+  actionAt: (what, time) => `${what}（${time}）`,
+  actions: {
     crash: ["{} 宕机", "没有宕机"],
     pause: ["{} 停顿", "没有停顿"],
     back: ["{} 恢复", "{} 没有恢复"],

@@ -10,7 +10,7 @@ import {
 import type { Recorded } from "../../../engine/index.ts";
 import type { Charts, RunRecord } from "./charts.ts";
 
-/** "outside": a real program took part, and a replay cannot tell what it would have done. */
+/** "outside": an external client took part, and a rerun cannot predict what it would have done. */
 export type FaultCheck = "checking" | "outside" | (Dependencies & { readonly commands: readonly Recorded[] });
 
 /** @returns null if no fault was injected before the claim */

@@ -44,7 +44,7 @@ export function Tools({ model, charted, isList, onList }: Props) {
       </Button>
       {canCompressWaits ? (
         <Button look="quiet" aria-pressed={isCompressed} onClick={() => model.setCompressed(!isCompressed)}>
-          {strings.bend}
+          {strings.shortenWaits}
         </Button>
       ) : null}
       <Button look="quiet" aria-pressed={isList} onClick={onList}>

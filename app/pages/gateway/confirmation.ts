@@ -36,7 +36,7 @@ function ask(disruption: Disruption): Promise<boolean> {
 /** This wraps the player, so that the player's own pause at an invariant violation needs no confirmation. */
 export function withConfirmation(player: GatewayPlayer): LivePlayback {
   const stops = (): Disruption | null => (readWorld(player.world).playing ? "pause" : null);
-  /** An unrecorded part is lost by going back, whether or not a program is connected. */
+  /** An unrecorded part is lost by going back, whether or not an external client is connected. */
   const goesBack = (to = 0): Disruption => {
     const { headAt, recordEndsAt = headAt } = readWorld(player.world);
     return recordEndsAt < headAt && to < headAt ? "discard" : "back";

@@ -1,4 +1,4 @@
-/** The gateway page's entry point: the etcd sandbox, with real client programs connected to it. */
+/** The gateway page's entry point: the etcd sandbox, with external clients connected to it. */
 import program from "virtual:worker-program-gateway";
 import { type Coordinator, present } from "../../../engine/index.ts";
 import "../../shared/styles/base.css";
@@ -21,7 +21,7 @@ function ConfirmDialog() {
   const strings = useExternalStrings();
   const disruption = useConfirmation(({ question }) => question?.disruption);
   if (disruption === undefined) return null;
-  const [title, text, confirmLabel] = strings.harms[disruption];
+  const [title, text, confirmLabel] = strings.confirmations[disruption];
   return (
     <Dialog title={title} close={strings.close} onClose={() => answer(false)}>
       <p>{text}</p>

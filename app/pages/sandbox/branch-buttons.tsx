@@ -32,7 +32,7 @@ export default function SandboxBranches() {
 
 function WhatIfs({ strings }: { readonly strings: BranchStrings }) {
   const player = usePlayer();
-  const futures = useWorld(({ loadedStory }) => loadedStory?.futures) ?? [];
+  const branchNames = useWorld(({ loadedStory }) => loadedStory?.branchNames) ?? [];
   const isLost = useView(
     ({ lab }) => lab?.resource?.fenced === false && lab.resource.writes.some(({ lostUpdate }) => lostUpdate),
   );
@@ -43,9 +43,9 @@ function WhatIfs({ strings }: { readonly strings: BranchStrings }) {
   );
   return (
     <>
-      {isLost && futures.includes("fence") ? offer(strings.addFence, "fence") : null}
-      {hasDisabledRules && futures.includes("kept") ? offer(strings.keepRule, "kept") : null}
-      {fault === undefined ? null : offer(strings.deeds[kindOf(fault.command)][1], fault.at)}
+      {isLost && branchNames.includes("fence") ? offer(strings.addFence, "fence") : null}
+      {hasDisabledRules && branchNames.includes("kept") ? offer(strings.keepRule, "kept") : null}
+      {fault === undefined ? null : offer(strings.actions[kindOf(fault.command)][1], fault.at)}
     </>
   );
 }

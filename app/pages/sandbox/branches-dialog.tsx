@@ -45,17 +45,17 @@ interface Props {
 function Comparison({ run, compared, strings }: Props) {
   const player = usePlayer();
   const origin = useWorld(originOf);
-  const [{ name, futures = [] }, setEdited] = useState<Branches>(run);
-  const other = futures[compared] ?? run;
+  const [{ name, futures: branches = [] }, setEdited] = useState<Branches>(run);
+  const other = branches[compared] ?? run;
   const fork = useFork(run, other);
   const shown = { ...run, name };
   const change = (part: Branches): void => {
-    setEdited({ name, futures, ...part });
-    void player.setBranches({ name, futures, ...part });
+    setEdited({ name, futures: branches, ...part });
+    void player.setBranches({ name, futures: branches, ...part });
   };
   const remove = (i: number): void => {
-    change({ futures: futures.toSpliced(i, 1) });
-    player.compare(futures.length === 1 ? undefined : Math.max(0, compared - (i <= compared ? 1 : 0)));
+    change({ futures: branches.toSpliced(i, 1) });
+    player.compare(branches.length === 1 ? undefined : Math.max(0, compared - (i <= compared ? 1 : 0)));
   };
   const go = (): void => {
     void player.switchBranch(compared);
@@ -77,10 +77,10 @@ function Comparison({ run, compared, strings }: Props) {
           <NameField {...{ name, strings }} defaultName={names[0]} onChange={(given) => change({ name: given })} />
           {strings.shown}
         </li>
-        {futures.map((branch, i) => {
+        {branches.map((branch, i) => {
           const called = nameOf(branch, shown, origin, strings);
           const rename = (given: string | undefined): void =>
-            change({ futures: futures.with(i, { ...branch, name: given }) });
+            change({ futures: branches.with(i, { ...branch, name: given }) });
           return (
             <li key={i}>
               <NameField name={branch.name} defaultName={called} strings={strings} onChange={rename} />
@@ -110,7 +110,7 @@ function useFork(run: RunRecording, { commands, n, at }: Branch) {
     useCallback(() => {
       const world = readWorld(player.world);
       const until = horizonOf(run, { commands, n, at }, world);
-      return player.compute((engine) => engine.forkOf([run, { spec: run.spec, commands }], originOf(world), until));
+      return player.compute((engine) => engine.compare([run, { spec: run.spec, commands }], originOf(world), until));
     }, [player, run, commands, n, at]),
   );
 }

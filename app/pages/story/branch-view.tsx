@@ -64,13 +64,13 @@ async function compare(player: ReplayPlayback, { plans }: Alternative, { lang, o
   const { endsAt } = state.replay;
   const runs = await Promise.all(
     both(plans, async ({ plot, own, name }) => ({
-      ...(await player.compute((engine) => engine.momentOf(plot, own, endsAt))),
+      ...(await player.compute((engine) => engine.recordingAt(plot, own, endsAt))),
       name: name && of(name),
     })),
   );
   const [one, other] = runs;
   const [fork, link] = await Promise.all([
-    player.compute((engine) => engine.forkOf(runs, startsAt, startsAt + endsAt)),
+    player.compute((engine) => engine.compare(runs, startsAt, startsAt + endsAt)),
     encodeLink({ ...one, futures: [other], view: { story: story.id, compared: 0 } }),
     loadLang(lang),
   ]);

@@ -13,7 +13,7 @@ export function SceneList() {
   const player = useReplayPlayback();
   const { first, scenes } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
-  const begun = useReplayState(({ opening }) => opening === null);
+  const begun = useReplayState(({ posterAge }) => posterAge === null);
   const asks = useReplayState(isAsking);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {

@@ -23,7 +23,7 @@ export function StoryPage() {
   const { id, script } = useReplayPlayback().story;
   const system = useReplayState(({ replay }) => replay.lab?.system);
   const { title, heading } = useReplayState(({ chapter }) => chapter);
-  const futures = useBranches();
+  const branches = useBranches();
   useEffect(() => {
     document.title = `${strings.of(title)} · Lockstep`;
   }, [strings, title]);
@@ -32,15 +32,15 @@ export function StoryPage() {
       <Header />
       <main className={css["story"]}>
         <h1>{strings.of(heading)}</h1>
-        {futures.view ?? <Stage />}
+        {branches.view ?? <Stage />}
         <div className={css["words"]}>
           <SceneList />
-          {futures.offers}
+          {branches.offers}
           <RelatedCases />
           <Notices />
         </div>
         <Offers />
-        {futures.view === null ? <Timeline /> : null}
+        {branches.view === null ? <Timeline /> : null}
         <p className={css["real"]}>
           {id === COURSE[0]?.id
             ? strings.realLock
@@ -57,7 +57,7 @@ function RelatedCases() {
   const strings = useStoryStrings();
   const { cases, part } = useReplayPlayback().story.script;
   const isDue = useReplayState(
-    ({ chapter, scene, opening }) => opening === null && !chapter.waits && scene === chapter.scenes.length - 1,
+    ({ chapter, scene, posterAge }) => posterAge === null && !chapter.waits && scene === chapter.scenes.length - 1,
   );
   if (cases === undefined || !isDue) return null;
   return (

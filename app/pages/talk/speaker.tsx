@@ -36,8 +36,8 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
         <p>{strings.of(scene.note ?? scene.words)}</p>
       </main>
       <aside>
-        <h2>{black ? talkStrings.isBlack : talkStrings.hall}</h2>
-        <div className={css["hall"]} inert aria-hidden>
+        <h2>{black ? talkStrings.isBlack : talkStrings.audienceView}</h2>
+        <div className={css["audienceView"]} inert aria-hidden>
           <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
         </div>
         <h2>
@@ -85,7 +85,7 @@ function Strip({ next: { cues, lasts } }: { readonly next: NonNullable<Preview> 
         <li key={after} style={{ flexGrow: (all[i + 1]?.after ?? after) - after }}>
           <small>{strings.seconds(after.toFixed(0))}</small>
           {lines.slice(0, 2).map(({ text, isAnomaly }, line) => (
-            <b key={line} data-harms={isAnomaly ? "" : undefined}>
+            <b key={line} data-danger={isAnomaly ? "" : undefined}>
               {text}
             </b>
           ))}

@@ -11,7 +11,7 @@ export async function startEngine(): Promise<Engine> {
   return await connectProgram("systems", program.default);
 }
 
-/** Keeps one engine per program. An engine that failed to start or was disposed is started again on its next use. */
+/** Keeps one engine per worker entry point. An engine that failed to start or was disposed restarts on its next use. */
 export function cacheEngines(connect: Connect): Connect {
   const cache = new Map<ProgramName, Promise<Engine>>();
   return async (name) => {

@@ -6,7 +6,7 @@ import type { Connect } from "../engine/engine.ts";
 import type { LivePlayback } from "./controls.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
 
-/** The sandbox's engine. The small Raft-only program is bundled here, so that the first election needs no second download. */
+/** The sandbox's engine. It bundles the Raft-only worker entry point, so the first election needs no extra download. */
 const connectEngine: Connect = (name) => (name === "register" ? connectProgram(name, registerProgram) : startEngine());
 
 export const browser: Environment = {

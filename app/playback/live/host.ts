@@ -7,7 +7,7 @@ import type { LivePlayback } from "./controls.ts";
 
 /** The first state of a newly opened run, and the run that it replaced. */
 export interface OpenedRun {
-  readonly moment: RunUpdate;
+  readonly update: RunUpdate;
   readonly before: ActiveRun;
 }
 
@@ -28,5 +28,5 @@ export interface PlayerInternals extends LivePlayback {
   start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata): Promise<boolean>;
   /** Moves the run, and resets the playback clock to its new time. */
   jump(call: EngineCall<RunUpdate>): Promise<void>;
-  show(moment: RunUpdate): void;
+  show(update: RunUpdate): void;
 }

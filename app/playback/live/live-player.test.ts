@@ -46,7 +46,7 @@ class Scripted implements Coordinator {
   /** What a record does not fit with, once the run has come to it. */
   misfitAt = Number.POSITIVE_INFINITY;
 
-  #moment(world: string, at: number): RunUpdate {
+  #update(world: string, at: number): RunUpdate {
     if (this.failing !== null) throw this.failing;
     this.at.set(world, at);
     const broken = { rule: "election-safety", event: 9, at: this.breaksAt, process: null, figures: {} };
@@ -80,7 +80,7 @@ class Scripted implements Coordinator {
     if (at >= this.misfitAt) throw new Error("a command does not fit");
     if (at < goal.at) this.goals.set(world, goal);
     else this.goals.delete(world);
-    return this.#moment(world, at);
+    return this.#update(world, at);
   }
   async nextHighlight() {
     return null;
@@ -93,51 +93,51 @@ class Scripted implements Coordinator {
   }
   async open(world: string, _spec: RunSpec, _commands: unknown, goal: Goal | null) {
     this.asked.push(`open ${world}`);
-    return goal === null ? this.#moment(world, 0) : this.#towards(world, goal);
+    return goal === null ? this.#update(world, 0) : this.#towards(world, goal);
   }
   async replay(world: string) {
     this.asked.push(`replay ${world}`);
     const goal = this.goals.get(world);
-    return goal === undefined ? this.#moment(world, this.#now(world)) : this.#towards(world, goal);
+    return goal === undefined ? this.#update(world, this.#now(world)) : this.#towards(world, goal);
   }
   async advance(world: string, to: number) {
     const from = this.#now(world);
     this.asked.push(`advance ${to - from}`);
-    return this.#moment(world, Math.min(to, from + this.reach));
+    return this.#update(world, Math.min(to, from + this.reach));
   }
   async dispatch(world: string) {
     this.asked.push("dispatch");
     const refused = this.refuse ? ({ rule: "no-leader" } as const) : null;
-    return { refused, moment: this.#moment(world, this.#now(world)) };
+    return { refused, update: this.#update(world, this.#now(world)) };
   }
   async step(world: string, kind: string) {
     this.asked.push(`step ${kind}`);
-    return { found: true, moment: this.#moment(world, this.#now(world) + 1) };
+    return { found: true, update: this.#update(world, this.#now(world) + 1) };
   }
-  async perform() {
-    this.asked.push("perform");
+  async commandsOf() {
+    this.asked.push("commandsOf");
     return [];
   }
   async stepBack(world: string, kind: string) {
     this.asked.push(`back ${kind}`);
-    return this.#moment(world, this.#now(world) - 1);
+    return this.#update(world, this.#now(world) - 1);
   }
   async seek(world: string, at: number) {
     this.asked.push(`seek ${at}`);
     this.goals.delete(world);
-    return this.#moment(world, at);
+    return this.#update(world, at);
   }
   async place(world: string, placement: "workers" | "inline") {
     this.asked.push(`place ${placement}`);
     this.placement = placement;
-    return this.#moment(world, this.#now(world));
+    return this.#update(world, this.#now(world));
   }
   async setBranches(world: string) {
-    return this.#moment(world, this.#now(world));
+    return this.#update(world, this.#now(world));
   }
   async switchBranch(world: string, branch: number) {
     this.asked.push(`branch ${branch}`);
-    return this.#moment(world, this.#now(world));
+    return this.#update(world, this.#now(world));
   }
   async recording(world: string) {
     const at = this.#now(world);
@@ -213,7 +213,7 @@ describe("stories and futures", () => {
     const { player, coordinator } = setup("story");
     await player.restart(SPEC);
     expect(await player.openStory("crash-the-leader")).toBe(true);
-    expect(coordinator.asked).toStrictEqual(["open story.1", "perform", "open story.2", "close story.1"]);
+    expect(coordinator.asked).toStrictEqual(["open story.1", "commandsOf", "open story.2", "close story.1"]);
     expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
   });
 
@@ -652,7 +652,7 @@ describe("from an address", () => {
   it("a story of Raft's is told with its rule broken; who asks for a run meanwhile has that one", async () => {
     const { player, coordinator } = setup("raft-story");
     await startRun(player, { search: "?story=figure-8", hash: "" });
-    expect(coordinator.asked).toStrictEqual(["perform", "open raft-story.1"]);
+    expect(coordinator.asked).toStrictEqual(["commandsOf", "open raft-story.1"]);
     expect(readWorld("raft-story")).toMatchObject({ story: "figure-8", playing: true });
 
     const quicker = setup("quicker-than-story");
@@ -768,7 +768,7 @@ describe("real failures", () => {
   it("closed while a story is being recorded, it does not open it", async () => {
     const { player, coordinator } = setup("closed-early");
     await Promise.all([player.openStory("leader-dies"), player.close()]);
-    expect(coordinator.asked).toStrictEqual(["perform"]);
+    expect(coordinator.asked).toStrictEqual(["commandsOf"]);
   });
 
   it("an engine that falls silent is found out", async () => {

@@ -181,9 +181,9 @@ export class LivePlayer implements PlayerInternals {
   async step(kind: StepKind): Promise<void> {
     this.pause();
     await this.jump(async (coordinator, key) => {
-      const { found, moment } = await coordinator.step(key, kind);
+      const { found, update } = await coordinator.step(key, kind);
       if (!found) this.report({ kind: "nothing-to-step-to", step: kind });
-      return moment;
+      return update;
     });
   }
 
@@ -220,8 +220,8 @@ export class LivePlayer implements PlayerInternals {
     if (answer === null) return null;
     const { acted } = readWorld(this.world);
     if (answer.refused === null)
-      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.moment.delta.at] });
-    this.show(answer.moment);
+      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.update.delta.at] });
+    this.show(answer.update);
     if (answer.refused === null) this.#autoSpeed.forget();
     if (answer.leftOut !== undefined) this.#reportSkipped(answer.leftOut);
     if (answer.refused !== null) {
@@ -263,15 +263,15 @@ export class LivePlayer implements PlayerInternals {
   async replay(span: TimeSpan): Promise<Replay> {
     const { spec, commands } = present(await this.recording(), "a run");
     const { origin } = this.position();
-    return await this.compute((engine) => engine.replayOf({ spec, commands }, { ...span, origin }));
+    return await this.compute((engine) => engine.recordExcerpt({ spec, commands }, { ...span, origin }));
   }
 
   reportError(error: unknown): void {
     this.report({ kind: "engine-start", detail: messageOf(error) });
   }
 
-  async setBranches(futures: Branches): Promise<void> {
-    await this.#move((coordinator, key) => coordinator.setBranches(key, futures));
+  async setBranches(branches: Branches): Promise<void> {
+    await this.#move((coordinator, key) => coordinator.setBranches(key, branches));
   }
 
   compare(branch: number | undefined): void {
@@ -341,7 +341,7 @@ export class LivePlayer implements PlayerInternals {
     this.#opened += 1;
     const key = `${this.world}.${this.#opened}`;
     return await this.connection.ask(programFor(spec), async (engine) => {
-      const moment = await engine.coordinator.open(key, spec, commands, goal, PROGRESS_INTERVAL_MS);
+      const update = await engine.coordinator.open(key, spec, commands, goal, PROGRESS_INTERVAL_MS);
       const { speed, playing, problems } = readWorld(this.world);
       const before = this.connection.swap({
         engine,
@@ -363,11 +363,11 @@ export class LivePlayer implements PlayerInternals {
         },
       });
       this.#reportSkipped([]);
-      this.show(moment);
+      this.show(update);
       this.#autoSpeed.forget();
       this.#frames.setClock();
       if (isFastSpeed(readWorld(this.world).speed)) void this.#placeForSpeed();
-      return { moment, before };
+      return { update, before };
     });
   }
 
@@ -379,8 +379,8 @@ export class LivePlayer implements PlayerInternals {
   }
 
   async #move(call: EngineCall<RunUpdate>): Promise<void> {
-    const moment = await this.connection.call(call);
-    if (moment !== null) this.show(moment);
+    const update = await this.connection.call(call);
+    if (update !== null) this.show(update);
   }
 
   async jump(call: EngineCall<RunUpdate>): Promise<void> {
@@ -389,8 +389,8 @@ export class LivePlayer implements PlayerInternals {
     this.#frames.setClock();
   }
 
-  show(moment: RunUpdate): void {
-    const { delta, furthest: ahead, ...facts } = moment;
+  show(update: RunUpdate): void {
+    const { delta, furthest: ahead, ...facts } = update;
     // This may only become known later, because the first updates do not wait for the members' workers.
     if (!facts.workers && readWorld(this.world).workers) this.#reportNoWorkers();
     const { view, playing, furthest: known } = readWorld(this.world);

@@ -70,9 +70,9 @@ async function withStory(decoded: LinkResult<SharedRun>): Promise<LinkResult<Pla
 async function reinterpret(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
   const { spec, commands, at, currentPlot } = run;
   const retold = await player.connection.ask("systems", async ({ coordinator }) => {
-    const story = currentPlot && { spec: currentPlot.spec, commands: await coordinator.perform(currentPlot) };
+    const story = currentPlot && { spec: currentPlot.spec, commands: await coordinator.commandsOf(currentPlot) };
     return await present(
-      coordinator.retell?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
+      coordinator.rerunCommands?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
       "a program that tells anew",
     );
   });
@@ -97,7 +97,7 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   patchWorld(player.world, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
-  const there = await replay(player, { ...opened.moment, branches: readWorld(player.world).branches });
+  const there = await replay(player, { ...opened.update, branches: readWorld(player.world).branches });
   if (there instanceof Error) {
     // Restore the previous run, which was kept open for this case.
     connection.retire(connection.swap(opened.before));
@@ -119,19 +119,19 @@ async function replay(player: PlayerInternals, opened: RunUpdate): Promise<RunUp
   const { key } = player.connection;
   const advanceReplay = async (coordinator: Coordinator, shown: WorldId): Promise<RunUpdate | Error | null> =>
     shown === key ? await coordinator.replay(key, PROGRESS_INTERVAL_MS).catch((error: Error) => error) : null;
-  let moment = opened;
-  while (moment.goal !== null) {
+  let update = opened;
+  while (update.goal !== null) {
     const asking = player.connection.call(advanceReplay);
     // The engine continues while the page draws its progress. Other calls can run between the steps.
-    player.show(moment);
+    player.show(update);
     // oxlint-disable-next-line no-await-in-loop
     const next = await asking;
     if (next === null) return null;
     if (next instanceof Error) return next;
-    moment = next;
+    update = next;
   }
-  player.show(moment);
-  return moment;
+  player.show(update);
+  return update;
 }
 
 function notReplayable({ connection }: PlayerInternals, error: Error): LinkProblem {

@@ -30,7 +30,7 @@ export async function openStory(
   const { spec, startsAt } = story;
   const loaded = loadStory(story, branch);
   const isEdited = loaded.plot.steps !== story.steps;
-  const commands = await connection.ask(programFor(spec), ({ coordinator }) => coordinator.perform(loaded.plot));
+  const commands = await connection.ask(programFor(spec), ({ coordinator }) => coordinator.commandsOf(loaded.plot));
   if (commands instanceof Error) return connection.notStarted(commands);
   if (requestId !== player.latestRequest) return false;
   if (

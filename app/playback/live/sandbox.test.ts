@@ -235,7 +235,7 @@ describe("what if", () => {
     const { player, world, runTo } = await open("?seed=7&autoplay=0");
     const run = { spec: world().spec, commands: [] };
     const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
-    await expect(player.compute((engine) => engine.forkOf([run, unfit], 0, SECOND))).rejects.toBeInstanceOf(Error);
+    await expect(player.compute((engine) => engine.compare([run, unfit], 0, SECOND))).rejects.toBeInstanceOf(Error);
     await runTo(1);
     expect(world().view.at).toBe(SECOND);
   });

@@ -9,7 +9,7 @@ export function storyNamed(id: string | undefined): Story | undefined {
 }
 
 export function loadStory(story: Story, branch?: string): LoadedStory {
-  return { plot: plotOf(story, branch), futures: Object.keys(story.futures), title: story.script?.title };
+  return { plot: plotOf(story, branch), branchNames: Object.keys(story.futures), title: story.script?.title };
 }
 
 /** The story's current steps with the link's spec, whose seed may be the one that an earlier release used. */
@@ -43,13 +43,13 @@ export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, com
 }
 
 /** Finds the branch whose steps all appear in the recorded commands, at their scheduled times. */
-function branchIn({ steps, futures, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
+function branchIn({ steps, futures: branches, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
   const done = commands.map(({ at, command }) => ({
     when: { at: (at - startsAt) / SECOND },
     deed: { do: "command", command },
   }));
   const known: readonly unknown[] = [...steps, ...done];
-  return Object.keys(futures).find((name) =>
-    futures[name]?.every((step) => known.some((other) => share(other, step) === other)),
+  return Object.keys(branches).find((name) =>
+    branches[name]?.every((step) => known.some((other) => share(other, step) === other)),
   );
 }

@@ -15,15 +15,15 @@ export async function whatIf(player: PlayerInternals, change: Micros | string): 
       const commands = await (typeof change === "string"
         ? ofStory(engine, run, story, change)
         : without(engine, run, change));
-      return await engine.retell({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
+      return await engine.rerunCommands({ spec: run.spec, commands, at, eventsMax: FILE_LIMITS.events });
     })
     .catch((error: unknown) => player.reportError(error));
   if (made === undefined) return;
-  const { name, futures = [] } = (await player.recording()) ?? {};
+  const { name, futures: others = [] } = (await player.recording()) ?? {};
   if (made === null || key !== player.connection.key) return;
-  const known = futures.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);
-  if (known < 0) await player.setBranches({ name, futures: [...futures, { commands: made.commands, n: made.n, at }] });
-  patchWorld(player.world, { compared: known < 0 ? futures.length : known });
+  const known = others.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);
+  if (known < 0) await player.setBranches({ name, futures: [...others, { commands: made.commands, n: made.n, at }] });
+  patchWorld(player.world, { compared: known < 0 ? others.length : known });
 }
 
 async function without(engine: FullCoordinator, { spec, commands }: RunRecording, at: Micros) {
@@ -43,5 +43,5 @@ async function ofStory(
 ) {
   const { storyNamed, loadStory } = await import("./stories.ts");
   const story = storyNamed(id);
-  return story === undefined ? commands : await engine.perform({ ...loadStory(story, branch).plot, spec });
+  return story === undefined ? commands : await engine.commandsOf({ ...loadStory(story, branch).plot, spec });
 }

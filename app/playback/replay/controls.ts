@@ -27,7 +27,7 @@ export interface ReplayPlayback extends Playback {
   hint(): Promise<void>;
   showMe(): Promise<void>;
   /** Plays the segments that start at these times at normal speed. An empty list restores all of them. */
-  straighten(segments: readonly Micros[]): void;
+  setBaseSpeed(segments: readonly Micros[]): void;
 }
 
 export interface StopPosition {

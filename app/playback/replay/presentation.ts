@@ -46,7 +46,7 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
     const stop = present(this.stops[index], "a stop");
     const request = this.replayAt(index);
     [this.latest, this.#isGoing] = [request, true];
-    this.store.setState({ pending: "chapter", opening: null });
+    this.store.setState({ pending: "chapter", posterAge: null });
     this.progress.setState({ stop: index, isOffScript: false });
     const replay = await request.catch(() => null);
     if (this.latest !== request) return;
@@ -65,7 +65,7 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
   async next(): Promise<boolean> {
     const { stop, limit, isOffScript } = this.progress.getState();
     const isAtStart = this.state.playbackTime === 0 && stop === 0 && limit === null && !this.#isGoing;
-    if (this.state.opening !== null || isAtStart) await this.go(0, true);
+    if (this.state.posterAge !== null || isAtStart) await this.go(0, true);
     else if (isOffScript || (!this.#isGoing && limit !== null && !this.isWaiting)) await this.go(stop);
     else if (stop + 1 < this.stops.length) await this.go(stop + 1, true);
     else return false;

@@ -58,13 +58,13 @@ export class ReplayPlayer implements ReplayPlayback {
     this.compute = compute;
     this.options = options;
     this.#shipped = replay;
-    const initial = this.#stateFor(replay, 0);
+    const initial = this.#layOut(replay, 0);
     const playbackTime = this.#posterTime(initial.timeScale);
     this.store = createStore(() => ({
       ...initial,
       ...playhead(initial.timeScale, playbackTime),
       playing: options.autoplay,
-      opening: playbackTime > 0 ? 0 : null,
+      posterAge: playbackTime > 0 ? 0 : null,
     }));
   }
 
@@ -111,7 +111,7 @@ export class ReplayPlayer implements ReplayPlayback {
 
   async recording(): Promise<RunRecording> {
     const { plot, state } = this;
-    return await this.compute((engine) => engine.momentOf(plot, state.replay.userActions, state.at));
+    return await this.compute((engine) => engine.recordingAt(plot, state.replay.userActions, state.at));
   }
 
   async replay(): Promise<Replay> {
@@ -124,21 +124,21 @@ export class ReplayPlayer implements ReplayPlayback {
 
   /** Called by the clock with the wall time that has passed. */
   pass(seconds: number): void {
-    const { playing, pending, opening, timeScale, playbackTime } = this.state;
+    const { playing, pending, posterAge, timeScale, playbackTime } = this.state;
     if (!playing || pending !== null) return;
     const next = playbackTime + seconds * this.rate;
-    if (opening === null)
+    if (posterAge === null)
       return this.store.setState({ ...playhead(timeScale, next), playing: next < lengthOf(timeScale) });
-    const rewound = clampedRatio(opening + seconds - POSTER_SECONDS, REWIND_SECONDS);
+    const rewound = clampedRatio(posterAge + seconds - POSTER_SECONDS, REWIND_SECONDS);
     this.store.setState({
       ...playhead(timeScale, this.#posterTime(timeScale) * (1 - rewound)),
-      opening: rewound < 1 ? opening + seconds : null,
+      posterAge: rewound < 1 ? posterAge + seconds : null,
     });
   }
 
   play(): void {
     if (this.state.playing) return;
-    if (this.state.opening !== null || isOver(this.state)) this.scrub(0);
+    if (this.state.posterAge !== null || isOver(this.state)) this.scrub(0);
     this.store.setState({ playing: true });
   }
 
@@ -156,7 +156,7 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   scrub(playbackTime: number): void {
-    this.store.setState({ ...playhead(this.state.timeScale, playbackTime), opening: null });
+    this.store.setState({ ...playhead(this.state.timeScale, playbackTime), posterAge: null });
   }
 
   async seek(at: Micros): Promise<void> {
@@ -238,11 +238,12 @@ export class ReplayPlayer implements ReplayPlayback {
     if (command !== null) await this.dispatch(command);
   }
 
-  straighten(segments: readonly Micros[]): void {
-    const { chapter, at, straight: before } = this.state;
-    const straight = segments.length === 0 ? [] : [...before, ...segments];
-    const timeScale = timeScaleOf(chapter, this.story.script.speed, straight);
-    this.store.setState({ straight, timeScale, ...playhead(timeScale, playbackTimeAt(timeScale, at)), opening: null });
+  setBaseSpeed(segments: readonly Micros[]): void {
+    const { chapter, at, atBaseSpeed: before } = this.state;
+    const atBaseSpeed = segments.length === 0 ? [] : [...before, ...segments];
+    const timeScale = timeScaleOf(chapter, this.story.script.speed, atBaseSpeed);
+    const position = playhead(timeScale, playbackTimeAt(timeScale, at));
+    this.store.setState({ atBaseSpeed, timeScale, ...position, posterAge: null });
   }
 
   protected record(plot: Plot, actions: readonly RecordedAction[]): Promise<Replay> {
@@ -261,7 +262,7 @@ export class ReplayPlayer implements ReplayPlayback {
 
   /** @returns null if the engine failed, or if a later request has replaced this one */
   async #request(plot: Plot, wanted: readonly RecordedAction[] | "chapter"): Promise<Replay | null> {
-    this.store.setState({ pending: wanted, failed: false, opening: null });
+    this.store.setState({ pending: wanted, failed: false, posterAge: null });
     const request = this.record(plot, wanted === "chapter" ? [] : wanted);
     this.latest = request;
     const replay = await request.catch(() => null);
@@ -279,16 +280,16 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   #switchTo(replay: Replay, index: number, sceneIn: (chapter: Chapter) => number): void {
-    const next = this.#stateFor(replay, index);
+    const next = this.#layOut(replay, index);
     const playing = this.options.autoplay || this.state.playing;
     const playbackTime = sceneEntry(next, sceneIn(next.chapter), playing);
-    this.store.setState({ ...next, ...playhead(next.timeScale, playbackTime), playing, opening: null });
+    this.store.setState({ ...next, ...playhead(next.timeScale, playbackTime), playing, posterAge: null });
   }
 
-  #stateFor(replay: Replay, index: number): Omit<ReplayState, "playbackTime" | "at" | "scene" | "playing" | "opening"> {
+  #layOut(replay: Replay, index: number): Omit<ReplayState, "playbackTime" | "at" | "scene" | "playing" | "posterAge"> {
     const chapter = layOut(this.story.script, index, replay);
     const timeScale = timeScaleOf(chapter, this.story.script.speed);
-    return { replay, chapter, timeScale, straight: [], pending: null, failed: false, undone: null, isHinted: false };
+    return { replay, chapter, timeScale, atBaseSpeed: [], pending: null, failed: false, undone: null, isHinted: false };
   }
 
   #posterTime(timeScale: TimeScale): number {

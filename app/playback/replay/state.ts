@@ -1,4 +1,4 @@
-/** The state of a replay that is being played, and questions about it. */
+/** The playback state of a replay, and its selectors. */
 import type { Micros } from "../../../engine/index.ts";
 import {
   type Chapter,
@@ -19,7 +19,7 @@ export interface ReplayState {
   readonly chapter: Chapter;
   readonly timeScale: TimeScale;
   /** The start times of the slowed or hurried segments that the user has set to normal speed. */
-  readonly straight: readonly Micros[];
+  readonly atBaseSpeed: readonly Micros[];
   /** The playhead, in seconds of playback. */
   readonly playbackTime: number;
   /** The simulated time at the playhead, counted from the story's start. */
@@ -28,13 +28,13 @@ export interface ReplayState {
   readonly scene: number;
   readonly playing: boolean;
   /** For how many seconds the poster frame has been shown. Null once the story has started. */
-  readonly opening: number | null;
+  readonly posterAge: number | null;
   /** The replay that the engine is computing: one with these user actions, or that of another chapter. */
   readonly pending: readonly RecordedAction[] | "chapter" | null;
   readonly failed: boolean;
   /** The user's earlier actions, if the user went back and acted differently. */
   readonly undone: readonly RecordedAction[] | null;
-  /** The user has asked for the hint of the open turn. */
+  /** The user has asked for the hint of the unanswered turn. A turn is a scene that asks the user to act. */
   readonly isHinted: boolean;
 }
 
@@ -57,7 +57,7 @@ export function isAnsweredWrongly({ chapter }: ReplayState): boolean {
   return openTurn(chapter)?.turn.isWrong === true;
 }
 
-/** The index in the script of the scene on screen, or of the last one before an aside. */
+/** The current scene's index in the script. For an aside (a generated scene), that of the last scripted scene. */
 export function sceneIndex({ chapter, scene }: ReplayState): number {
   return chapter.scenes.slice(0, scene + 1).findLast(({ index }) => index !== null)?.index ?? chapter.first;
 }

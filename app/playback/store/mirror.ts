@@ -44,7 +44,7 @@ export const EMPTY_MIRROR: Mirror = {
   flights: new Map(),
   cuts: new Set(),
   network: { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
-  recovery: { lost: [], foundings: 0 },
+  recovery: { lost: [], restoreCount: 0 },
   slow: { disks: [], links: [] },
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   violation: null,

@@ -30,7 +30,7 @@ export interface RefusedCommand {
 export interface LoadedStory {
   readonly plot: Plot;
   /** The names of the story's other branches. */
-  readonly futures?: readonly string[];
+  readonly branchNames?: readonly string[];
   /** Only a story with scenes has one here. The titles of cases are in the dictionaries. */
   readonly title: Localized | undefined;
 }

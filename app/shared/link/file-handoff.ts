@@ -4,15 +4,15 @@ const STORE = "handed";
 
 async function inStore<Result>(work: (store: IDBObjectStore) => IDBRequest<Result>): Promise<Result> {
   return await new Promise((resolve, reject) => {
-    const opening = indexedDB.open("lockstep");
-    opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
-    opening.onerror = () => reject(new Error("no storage"));
-    opening.onsuccess = () => {
-      const transaction = opening.result.transaction(STORE, "readwrite");
+    const openRequest = indexedDB.open("lockstep");
+    openRequest.onupgradeneeded = () => openRequest.result.createObjectStore(STORE);
+    openRequest.onerror = () => reject(new Error("no storage"));
+    openRequest.onsuccess = () => {
+      const transaction = openRequest.result.transaction(STORE, "readwrite");
       const request = work(transaction.objectStore(STORE));
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = () => reject(new Error("no room"));
-      opening.result.close();
+      openRequest.result.close();
     };
   });
 }

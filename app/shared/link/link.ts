@@ -65,12 +65,12 @@ export function runIn(body: unknown, limits: RunLimits): LinkResult<SharedRun> {
   const isOlder = version < ENGINE_VERSION && replaysExactly(version);
   const run = { ...rest, spec: { seed, config, ...(isOlder && { engine: version }) }, version, view };
   if (others === undefined) return { ok: true, value: run };
-  const futures = others.map(({ after, ...future }) => ({
-    ...future,
-    commands: run.commands.slice(0, after).concat(future.commands),
+  const branches = others.map(({ after, ...branch }) => ({
+    ...branch,
+    commands: run.commands.slice(0, after).concat(branch.commands),
   }));
-  if (!futures.every(({ commands }) => inSequence(commands))) return refuse({ why: "not-valid", path: "futures" });
-  return { ok: true, value: { ...run, futures } };
+  if (!branches.every(({ commands }) => inSequence(commands))) return refuse({ why: "not-valid", path: "futures" });
+  return { ok: true, value: { ...run, futures: branches } };
 }
 
 export function tooLarge(limit: number): LinkResult<never> {

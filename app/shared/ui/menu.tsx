@@ -59,7 +59,7 @@ export function MenuAt({ label, title, entries, x, y, byKey, onClose, returnTo }
               ref={i === 0 && byKey ? focusSoon : undefined}
               className={css["menuItem"]}
               disabled={entry.disabled === true}
-              data-harm={entry.danger === true ? "" : undefined}
+              data-danger={entry.danger === true ? "" : undefined}
               onSelect={entry.onSelect}
             >
               <span>

@@ -18,7 +18,7 @@ const TOKENS = [
   "asking-wash",
   "following",
   "keeping",
-  "harm",
+  "danger",
   "accent",
   "on-term",
   "focus",

@@ -31,13 +31,13 @@ export const GLYPHS: Readonly<Record<FlightKind, readonly GlyphStroke[]>> = {
   ],
   "vote-refused": [
     { d: TRIANGLE, paint: "hollow", ink: "asking" },
-    { d: CROSS_LOW, paint: "line", ink: "harm" },
+    { d: CROSS_LOW, paint: "line", ink: "danger" },
   ],
   append: [{ d: BOX, paint: "hollow", ink: "leading-ink" }],
   "append-ok": [{ d: SQUARE, paint: "hollow", ink: "leading-ink" }],
   "append-refused": [
     { d: BOX, paint: "hollow", ink: "leading-ink" },
-    { d: CROSS, paint: "line", ink: "harm" },
+    { d: CROSS, paint: "line", ink: "danger" },
   ],
   heartbeat: [{ d: dot(4), paint: "solid", ink: "leading" }],
   "heartbeat-ok": [{ d: dot(3.6), paint: "hollow", ink: "leading-ink" }],
@@ -75,12 +75,12 @@ export const GLYPHS: Readonly<Record<FlightKind, readonly GlyphStroke[]>> = {
 
 export const RESPONSE_REFUSED: readonly GlyphStroke[] = [
   { d: LETTER, paint: "hollow", ink: "accent" },
-  { d: "M-3-3 3 3M3-3-3 3", paint: "line", ink: "harm" },
+  { d: "M-3-3 3 3M3-3-3 3", paint: "line", ink: "danger" },
 ];
 
 export const LOST: readonly GlyphStroke[] = [
   { d: BOX, paint: "dashed", ink: "ink-3" },
-  { d: CROSS, paint: "line", ink: "harm" },
+  { d: CROSS, paint: "line", ink: "danger" },
 ];
 
 const LINE_WIDTH = 1.7;

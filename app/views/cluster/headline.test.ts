@@ -120,7 +120,7 @@ it("what was committed stays so when the only one that knew comes back without k
       members: cluster(memberView("n1", { commit }), memberView("n2", { commit: 5 })),
       cuts: new Set(),
       lab: null,
-      recovery: { lost: [], foundings: 0 },
+      recovery: { lost: [], restoreCount: 0 },
     }).commit;
   expect([commitAt(10, 6), commitAt(20, 4), commitAt(30, 7)]).toEqual([6, 6, 7]);
   // In the past it was not committed yet.

@@ -137,16 +137,16 @@ const NO_SERVERS: readonly LabServerView[] = [];
 export function headlineSelector(): (view: Pick<Mirror, "at" | "members" | "cuts" | "lab" | "recovery">) => Headline {
   let last: Headline | null = null;
   let seen = 0;
-  let foundings = 0;
+  let restoreCount = 0;
   const make = memoLast((members: Mirror["members"], cuts: Mirror["cuts"], servers: readonly LabServerView[]) =>
     headline({ members, cuts, servers }),
   );
   return ({ at, members, cuts, lab, recovery }) => {
     const next = make(members, cuts, lab?.servers ?? NO_SERVERS);
     // The only member that knew of a commit may restart without that knowledge. The entry is still committed.
-    const known = at < seen || recovery.foundings !== foundings ? 0 : (last?.commit ?? 0);
+    const known = at < seen || recovery.restoreCount !== restoreCount ? 0 : (last?.commit ?? 0);
     seen = at;
-    foundings = recovery.foundings;
+    restoreCount = recovery.restoreCount;
     last = share(last, { ...next, commit: Math.max(next.commit, known) });
     return last;
   };

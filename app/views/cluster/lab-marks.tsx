@@ -239,7 +239,7 @@ function Resource({ layout, writer }: { readonly layout: StageLayout; readonly w
       <g
         className={css["resource"]}
         transform={`translate(${x} ${place.y - height / 2})`}
-        data-harm={resource.lostUpdates > 0 ? "" : undefined}
+        data-danger={resource.lostUpdates > 0 ? "" : undefined}
       >
         <rect width={width} height={height} rx={4 * scale} />
         <text x={12 * scale} y={18 * scale} fontSize={12 * scale} fontWeight={600}>
@@ -276,7 +276,7 @@ function SessionMarks({ layout }: { readonly layout: StageLayout }) {
             key={session.id}
             className={css["resource"]}
             transform={`translate(${-WIDTH / 2} ${i * STEP})`}
-            data-harm={new Set(session.takenBy).size > 1 ? "" : undefined}
+            data-danger={new Set(session.takenBy).size > 1 ? "" : undefined}
           >
             <rect width={WIDTH} height={HEIGHT} rx={6} />
             <text x={10} y={14} fontSize={11}>{`${strings.session(session.id)} · ${whose}`}</text>

@@ -27,7 +27,7 @@ export default function LockHeadline() {
   return (
     <>
       <LockVerdict />
-      {over ? <Next harmed={summary.overlap !== null} fenced={summary.fenced} /> : null}
+      {over ? <Next hadOverlap={summary.overlap !== null} fenced={summary.fenced} /> : null}
     </>
   );
 }
@@ -75,17 +75,17 @@ function detailText({ text, find, seconds }: Language, summary: LockSummary): st
   if (overlap === null) return find(`lock.none.${lab}`) === null ? text("lock.overlap.none") : "";
   const [first, second] = [letterOf(overlap.first), letterOf(overlap.second)];
   const span = seconds((overlap.to ?? overlap.from) - overlap.from, 1);
-  const harm =
+  const damage =
     lost > 0
       ? text("lock.lost-updates", { count: lost })
       : refused > 0
         ? text("lock.refused-writes", { count: refused })
-        : text("lock.no-harm");
-  return text("lock.went-wrong.more", { first, second, span, harm });
+        : text("lock.no-damage");
+  return text("lock.went-wrong.more", { first, second, span, damage });
 }
 
 /** The buttons at the end of a run: play it again, or open the story that follows from it. */
-function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: boolean }) {
+function Next({ hadOverlap, fenced }: { readonly hadOverlap: boolean; readonly fenced: boolean }) {
   const { text } = useLanguage();
   const player = usePlayer();
   const world = useWorldId();
@@ -98,14 +98,14 @@ function Next({ harmed, fenced }: { readonly harmed: boolean; readonly fenced: b
     const savedBy = spec.config.lab && lockNamed(spec.config.lab.system).savedBy;
     return savedBy?.[view.lab?.overlaps.at(-1)?.why ?? ""] ?? FENCE_STORY;
   };
-  const saved = harmed && !fenced;
+  const saved = hadOverlap && !fenced;
   return (
     <div className={css["next"]}>
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>
       <Button onClick={() => void player.openStory(saved ? remedy() : LOST_UPDATE_STORY)}>
-        {text(saved ? "lock.next.fence" : "lock.next.harm")}
+        {text(saved ? "lock.next.fence" : "lock.next.failure")}
       </Button>
     </div>
   );

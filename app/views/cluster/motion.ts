@@ -210,7 +210,7 @@ function drawSpeck(
 ): void {
   const term = flight.entryTerms[0];
   const ink = GLYPHS[flight.kind][0]?.ink ?? "ink-2";
-  context.fillStyle = flight.lost !== null ? palette.harm : term === undefined ? palette[ink] : palette.series(term);
+  context.fillStyle = flight.lost !== null ? palette.danger : term === undefined ? palette[ink] : palette.series(term);
   const side = 5 * size;
   context.fillRect(x - side / 2, y - side / 2, side, side);
 }

@@ -21,9 +21,9 @@ beforeAll(async () => {
   const run = createCoordinator(REGISTER_ONLY, null);
   const moments = [await run.open("run", { seed: 7, config: DEFAULT_CONFIG }, [], null)];
   moments.push(await run.advance("run", 800 * MS, Number.POSITIVE_INFINITY));
-  moments.push((await run.dispatch("run", { type: "partition", groups: [MANY, FEW] })).moment);
+  moments.push((await run.dispatch("run", { type: "partition", groups: [MANY, FEW] })).update);
   moments.push(
-    (await run.dispatch("run", { type: "write", client: "c1", member: "n5", value: "fig" } as Command)).moment,
+    (await run.dispatch("run", { type: "write", client: "c1", member: "n5", value: "fig" } as Command)).update,
   );
   moments.push(await run.advance("run", 1_500 * MS, Number.POSITIVE_INFINITY));
   view = moments.reduce((before, { delta }) => applyDelta(before, delta), view);

@@ -17,11 +17,11 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
   const { text, list } = language;
   const world = useWorldId();
   const ids = useView(memberIds);
-  const [summary, setSaid] = useState("");
+  const [summary, setSummary] = useState("");
   const before = useRef("");
 
   useEffect(() => {
-    const tell = (): void => {
+    const announce = (): void => {
       const { view } = readWorld(world);
       const flights = [...view.flights.values()];
       const items = flights
@@ -54,10 +54,10 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
       const all = [label, ...logs].join("\n");
       if (all === before.current) return;
       before.current = all;
-      setSaid(all);
+      setSummary(all);
     };
-    tell();
-    const timer = window.setInterval(tell, EVERY_MS);
+    announce();
+    const timer = window.setInterval(announce, EVERY_MS);
     return () => window.clearInterval(timer);
   }, [world, language, text, list, ids]);
 

@@ -123,10 +123,10 @@ function Headline() {
   const hasLostLock = externalClients.some(({ claims }) => claims[0]?.state === "lost");
   const nobody = gateway === null ? strings.nobodyYet : strings.waiting;
   return (
-    <div role="status" className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "harm" : undefined}>
+    <div role="status" className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "danger" : undefined}>
       <h2>
         {isClosed
-          ? strings.door[gateway]
+          ? strings.gatewayStatus[gateway]
           : externalClients.length === 0
             ? nobody
             : headlineFor(strings, list, externalClients, leaderId(view) !== null)}

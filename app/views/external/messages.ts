@@ -9,7 +9,7 @@ const EN = {
   clock: { real: "real time", still: "time is paused", other: "not real time" },
   point: "Point your etcd client at:",
   orTry: "Or try:",
-  door: {
+  gatewayStatus: {
     opening: "Connecting to the gateway …",
     past: "Clients cannot connect while the run is rewound. Press Play to accept them from this point.",
     replaced: "A newer tab is serving the clients. Reload to take over again.",
@@ -62,7 +62,7 @@ const EN = {
     `Requests after ${time} are not recorded. Going back, “Why?” and sharing end there.`,
   close: "Close",
   cancel: "Cancel",
-  harms: {
+  confirmations: {
     pause: [
       "Pause the cluster?",
       "Your clients keep running. They get no responses, so their calls time out, and they may give up their leases. No lease expires while the cluster is paused.",
@@ -102,7 +102,7 @@ const ZH: typeof EN = {
   clock: { real: "按真实时间", still: "时间已暂停", other: "未按真实时间" },
   point: "把你的 etcd 客户端指向：",
   orTry: "或者试试：",
-  door: {
+  gatewayStatus: {
     opening: "正在连接网关……",
     past: "停在过去时，客户端连不进来。播放后，它们可以从这里接入。",
     replaced: "客户端已由新的标签页接管。刷新即可收回。",
@@ -149,7 +149,7 @@ const ZH: typeof EN = {
   partlyOnRecord: (time) => `${time} 之后的请求没有记录。回退、“为什么？”和分享都到此为止。`,
   close: "关闭",
   cancel: "取消",
-  harms: {
+  confirmations: {
     pause: [
       "暂停集群？",
       "你的客户端还会继续运行。它们得不到答复，调用会超时，也可能自行放弃租约。集群暂停期间，租约不会过期。",

@@ -77,7 +77,7 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
       );
     const words = describeProblem(language, problem);
     return (
-      <Notice key={words} harm onClose={() => player.dismissProblem(problem)}>
+      <Notice key={words} danger onClose={() => player.dismissProblem(problem)}>
         {words}{" "}
         {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
           <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
@@ -88,15 +88,15 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
 }
 
 interface NoticeProps {
-  readonly harm?: boolean;
+  readonly danger?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-function Notice({ harm = false, onClose, children }: NoticeProps) {
+function Notice({ danger = false, onClose, children }: NoticeProps) {
   const { text } = useLanguage();
   return (
-    <div className={css["notice"]} data-harm={harm ? "" : undefined}>
+    <div className={css["notice"]} data-danger={danger ? "" : undefined}>
       <div>{children}</div>
       <Button look="quiet" square aria-label={text("app.dismiss")} onClick={onClose}>
         <Icon name="close" size={12} />
@@ -195,7 +195,7 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
       {leftOut.length === 0 ? null : (
         <details className={skippedCss["leftOut"]}>
           <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
-          {leftOut.map((told) => skippedLine(language, { ...told, at: told.at - origin })).join("\n")}
+          {leftOut.map((skipped) => skippedLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
         </details>
       )}
     </>

@@ -23,32 +23,32 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
   const { text } = useLanguage();
   const player = usePlayer();
   const title = text(`story.${story.id}`);
-  const told = useWorld((world) => world.story === story.id);
+  const isOpen = useWorld((world) => world.story === story.id);
   const shown = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
-    if (told) shown.current?.scrollIntoView({ block: "nearest" });
-  }, [told]);
-  const tell = (telling: StoryVariant) => {
-    const how = text(story.rule === null ? `stories.${telling}.settings` : `stories.${telling}`);
+    if (isOpen) shown.current?.scrollIntoView({ block: "nearest" });
+  }, [isOpen]);
+  const variantButton = (variant: StoryVariant) => {
+    const how = text(story.rule === null ? `stories.${variant}.settings` : `stories.${variant}`);
     return (
       <Button
-        aria-label={text("stories.tell", { title, how })}
-        onClick={() => void player.openStory(story.id, telling)}
+        aria-label={text("stories.open-variant", { title, how })}
+        onClick={() => void player.openStory(story.id, variant)}
       >
         {how}
       </Button>
     );
   };
   return (
-    <details ref={shown} className={css["story"]} open={told}>
+    <details ref={shown} className={css["story"]} open={isOpen}>
       <summary>
         {title}
         {story.rule === null ? null : <small>{text(`broken.${story.rule}`)}</small>}
       </summary>
       <p>{text(`story.${story.id}.about`)}</p>
       <div className={css["tellings"]}>
-        {tell("broken")}
-        {tell("kept")}
+        {variantButton("broken")}
+        {variantButton("kept")}
       </div>
     </details>
   );

@@ -68,21 +68,21 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
   const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
 
   useEffect(() => {
-    const tell = throttle(ANNOUNCE_MS, (now: number) => {
+    const announce = throttle(ANNOUNCE_MS, (now: number) => {
       const { headAt } = readWorld(world);
       if (slider.current === null) return;
-      const [told, most] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
+      const [position, positionMax] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
       const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
       // The end can change while the position does not, after switching to another branch.
       if (slider.current.getAttribute("aria-valuetext") === value) return;
-      slider.current.setAttribute("aria-valuenow", String(told));
-      slider.current.setAttribute("aria-valuemax", String(most));
+      slider.current.setAttribute("aria-valuenow", String(position));
+      slider.current.setAttribute("aria-valuemax", String(positionMax));
       slider.current.setAttribute("aria-valuetext", value);
     });
     let drawn = Number.NaN;
     const off = player.onFrame((_view, now) => {
       const at = Math.round(Math.min(x(now), width));
-      tell.call(now);
+      announce.call(now);
       const step = readWorld(world).playing ? HEAD_STEP : 1;
       if (head.current === null || Math.abs(at - drawn) < step) return;
       drawn = at;
@@ -90,7 +90,7 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
     });
     return () => {
       off();
-      tell.cancel();
+      announce.cancel();
     };
   }, [player, world, x, width, text, seconds, origin, from]);
 
@@ -288,7 +288,7 @@ const DISC_ROOM = 22;
 /** Scene numbers on the timeline. If they overlap, the current scene wins, then faults, then the latest. */
 function TimelineScenes({ x, scale }: { readonly x: (at: number) => number; readonly scale: number }) {
   const { shown, all } = useScenes();
-  const tell = useSceneText();
+  const textOf = useSceneText();
   const drawn: RunScene[] = [];
   for (const scene of [...shown.slice(-1), ...all.filter(({ means }) => means === "harm"), ...all.toReversed()])
     if (drawn.every(({ at }) => Math.abs(x(at) - x(scene.at)) >= DISC_ROOM * scale)) drawn.push(scene);
@@ -298,7 +298,7 @@ function TimelineScenes({ x, scale }: { readonly x: (at: number) => number; read
       className={css["scene"]}
       data-at={scene.at}
       data-now={scene === shown.at(-1) ? "" : undefined}
-      title={tell(scene).title}
+      title={textOf(scene).title}
       style={{ left: x(scene.at) }}
     >
       {scene.n}

@@ -23,7 +23,7 @@ export function Transport() {
   const playing = useWorld(playingOf);
   const speed = useWorld((world) => world.speed);
   const open = useWorld((world) => world.status === "open");
-  const bend = useWorld((world) => (world.playing ? world.speedChange : null));
+  const speedChange = useWorld((world) => (world.playing ? world.speedChange : null));
   const past = useWorld(inPast);
   const seed = useWorld((world) => world.spec.seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
@@ -80,7 +80,7 @@ export function Transport() {
         ) : (
           <span className={css["seed"]}>
             {text("transport.virtual")} ·{" "}
-            {bend === null ? text("transport.seed", { seed }) : text(`transport.bend.${bend}`)}
+            {speedChange === null ? text("transport.seed", { seed }) : text(`transport.speed-change.${speedChange}`)}
           </span>
         )}
       </div>

@@ -66,7 +66,7 @@ export class Conditions {
         return this.#noteLinks(traced, "mended", event.links, [...mended]);
       }
       case "founded":
-        this.view = { ...this.view, upkeep: { lost: [], foundings: this.view.upkeep.foundings + 1 } };
+        this.view = { ...this.view, upkeep: { lost: [], restoreCount: this.view.upkeep.restoreCount + 1 } };
         return this.#notes.add(traced, "founded", { machine: event.machine });
       case "network":
         this.view = { ...this.view, network: event.quality };

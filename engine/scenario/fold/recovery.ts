@@ -3,7 +3,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 import type { MemberView, RecoveryView } from "../../trace/view.ts";
 
-export const NO_RECOVERY: RecoveryView = { lost: [], foundings: 0 };
+export const NO_RECOVERY: RecoveryView = { lost: [], restoreCount: 0 };
 
 /** @param member the view of the event's member, before the event */
 export function recoveryAfter(recovery: RecoveryView, member: MemberView, event: AnyEvent): RecoveryView {

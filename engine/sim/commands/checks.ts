@@ -24,12 +24,12 @@ export function namedOnce(field: string, ids: readonly ProcessId[]): CommandRefu
 }
 
 export function known(process: ProcessId, { core }: SimContext): CommandRefusal | null {
-  return unless((core.cells.get(process)?.state ?? "absent") !== "absent", { rule: "unknown-process", process });
+  return unless((core.processes.get(process)?.state ?? "absent") !== "absent", { rule: "unknown-process", process });
 }
 
 /** Requires a member's machine, whether or not it has been spawned. */
 export function machine(process: ProcessId, { core }: SimContext): CommandRefusal | null {
-  return unless(core.cells.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
+  return unless(core.processes.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
 }
 
 export function member(process: ProcessId, world: SimContext): CommandRefusal | null {
@@ -37,9 +37,11 @@ export function member(process: ProcessId, world: SimContext): CommandRefusal | 
 }
 
 export function memberIsUp(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return member(process, world) ?? unless(!isDown(world.core.cell(process).state), { rule: "member-down", process });
+  return (
+    member(process, world) ?? unless(!isDown(world.core.processOf(process).state), { rule: "member-down", process })
+  );
 }
 
 export function up(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return known(process, world) ?? unless(isUp(world.core.cell(process)), { rule: "already-down", process });
+  return known(process, world) ?? unless(isUp(world.core.processOf(process)), { rule: "already-down", process });
 }

@@ -59,11 +59,11 @@ export const CLIENTS = {
 
 /** @param at the member that the request must go to, or null for any */
 function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimContext): CommandRefusal | null {
-  const cell = world.core.cells.get(process);
-  if (cell === undefined) return { rule: "unknown-process", process };
-  if (cell.spec.kind !== "client") return { rule: "not-a-client", process };
+  const proc = world.core.processes.get(process);
+  if (proc === undefined) return { rule: "unknown-process", process };
+  if (proc.spec.kind !== "client") return { rule: "not-a-client", process };
   const problem = at === null ? null : memberIsUp(at, world);
-  return problem ?? unless(cell.state === "running", { rule: "already-down", process });
+  return problem ?? unless(proc.state === "running", { rule: "already-down", process });
 }
 
 function withinSizeLimits(input: ConsoleInput): CommandRefusal | null {

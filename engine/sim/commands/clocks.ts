@@ -19,11 +19,11 @@ export const CLOCKS = {
       within("driftPpm", driftPpm, -DRIFT_PPM_MAX, DRIFT_PPM_MAX) ??
       within("jumpUs", jumpUs, -HOUR, HOUR),
     carryOut({ process, driftPpm, jumpUs }, { core, machines }) {
-      const cell = core.cell(process);
-      cell.clock.drift(core.now, driftPpm);
-      cell.clock.jump(jumpUs);
-      if (cell.state === "running") machines.setWake(cell, cell.wakeAwake);
-      core.emit(cell, { type: "clock", driftPpm, jumpUs });
+      const proc = core.processOf(process);
+      proc.clock.drift(core.now, driftPpm);
+      proc.clock.jump(jumpUs);
+      if (proc.state === "running") machines.setWake(proc, proc.wakeAwake);
+      core.emit(proc, { type: "clock", driftPpm, jumpUs });
     },
     combine(active, process) {
       const [largest] = active.toSorted((a, b) => Math.abs(b.driftPpm) - Math.abs(a.driftPpm));

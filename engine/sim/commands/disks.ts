@@ -24,10 +24,10 @@ export const DISKS = {
       within("fsyncMin", fsyncMin, 1, FSYNC_MAX) ??
       within("fsyncMax", fsyncMax, fsyncMin, FSYNC_MAX),
     carryOut({ process, quality }, { core, machines }) {
-      const cell = core.cell(process);
-      cell.diskQuality = quality;
-      core.emit(cell, { type: "disk", quality });
-      machines.shortenSyncs(cell);
+      const proc = core.processOf(process);
+      proc.diskQuality = quality;
+      core.emit(proc, { type: "disk", quality });
+      machines.shortenSyncs(proc);
     },
     combine: (active, process, quality) =>
       active.toSorted((a, b) => b.quality.fsyncMax - a.quality.fsyncMax)[0] ?? { type: "disk", process, quality },
@@ -35,15 +35,15 @@ export const DISKS = {
   wipe: {
     check: ({ process }, world) => memberIsDown(process, world),
     carryOut({ process }, { core }) {
-      const cell = core.cell(process);
-      cell.disk.wipe();
-      core.emit(cell, { type: "wiped" });
+      const proc = core.processOf(process);
+      proc.disk.wipe();
+      core.emit(proc, { type: "wiped" });
     },
     notes: { wiped: "harm" },
   },
   corrupt: {
     check({ process, back }, world) {
-      const bytes = world.core.cells.get(process)?.disk.read().at(-1)?.bytes.length ?? 0;
+      const bytes = world.core.processes.get(process)?.disk.read().at(-1)?.bytes.length ?? 0;
       return (
         memberIsDown(process, world) ??
         within("back", back, 1, Number.MAX_SAFE_INTEGER) ??
@@ -51,17 +51,19 @@ export const DISKS = {
       );
     },
     carryOut({ process, back }, { core }) {
-      const cell = core.cell(process);
-      const file = present(cell.disk.read().at(-1), "checked: the disk has a file");
+      const proc = core.processOf(process);
+      const file = present(proc.disk.read().at(-1), "checked: the disk has a file");
       const offset = file.bytes.length - back;
-      const bit = cell.diskRng.below(8);
-      cell.disk.flip(file.name, offset, bit);
-      core.emit(cell, { type: "corrupted", file: file.name, offset, bit });
+      const bit = proc.diskRng.below(8);
+      proc.disk.flip(file.name, offset, bit);
+      core.emit(proc, { type: "corrupted", file: file.name, offset, bit });
     },
     notes: { corrupted: "harm" },
   },
 } as const satisfies Partial<Handlers>;
 
 function memberIsDown(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return member(process, world) ?? unless(isDown(world.core.cell(process).state), { rule: "must-be-down", process });
+  return (
+    member(process, world) ?? unless(isDown(world.core.processOf(process).state), { rule: "must-be-down", process })
+  );
 }

@@ -24,50 +24,53 @@ export const LIFECYCLE = {
   crash: {
     check: ({ process }, world) => up(process, world),
     carryOut({ process }, { core, machines }) {
-      const cell = core.cell(process);
-      core.emit(cell, { type: "crashed", lostBytes: machines.goDown(cell, "crashed") });
+      const proc = core.processOf(process);
+      core.emit(proc, { type: "crashed", lostBytes: machines.goDown(proc, "crashed") });
     },
     combine: (active, process) => active[0] ?? { type: "restart", process },
     notes: { crashed: "harm" },
   },
   restart: {
     check: ({ process }, world) =>
-      known(process, world) ?? unless(isDown(world.core.cell(process).state), { rule: "already-running", process }),
-    carryOut: ({ process }, { core, machines }) => machines.restart(core.cell(process)),
+      known(process, world) ??
+      unless(isDown(world.core.processOf(process).state), { rule: "already-running", process }),
+    carryOut: ({ process }, { core, machines }) => machines.restart(core.processOf(process)),
   },
   pause: {
     check: ({ process }, world) =>
-      up(process, world) ?? unless(world.core.cell(process).state !== "paused", { rule: "already-paused", process }),
+      up(process, world) ??
+      unless(world.core.processOf(process).state !== "paused", { rule: "already-paused", process }),
     carryOut({ process }, { core }) {
-      const cell = core.cell(process);
-      cell.state = "paused";
-      cell.clock.pause(core.now);
-      core.emit(cell, { type: "paused" });
+      const proc = core.processOf(process);
+      proc.state = "paused";
+      proc.clock.pause(core.now);
+      core.emit(proc, { type: "paused" });
     },
     combine: (active, process) => active[0] ?? { type: "resume", process },
     notes: { paused: "harm" },
   },
   resume: {
     check: ({ process }, world) =>
-      known(process, world) ?? unless(world.core.cell(process).state === "paused", { rule: "not-paused", process }),
-    carryOut: ({ process }, { core, machines }) => machines.resume(core.cell(process)),
+      known(process, world) ??
+      unless(world.core.processOf(process).state === "paused", { rule: "not-paused", process }),
+    carryOut: ({ process }, { core, machines }) => machines.resume(core.processOf(process)),
     notes: { resumed: "fault" },
   },
   spawn: {
     check: ({ process }, world) =>
       machine(process, world) ??
-      unless(world.core.cell(process).state === "absent", { rule: "already-present", process }),
-    carryOut: ({ process }, { core, machines }) => machines.spawn(core.cell(process)),
+      unless(world.core.processOf(process).state === "absent", { rule: "already-present", process }),
+    carryOut: ({ process }, { core, machines }) => machines.spawn(core.processOf(process)),
     notes: { spawned: "fault" },
   },
   retire: {
     check: ({ process }, world) => member(process, world),
-    carryOut: ({ process }, { core, machines }) => machines.retire(core.cell(process)),
+    carryOut: ({ process }, { core, machines }) => machines.retire(core.processOf(process)),
     notes: { retired: "harm" },
   },
   panic: {
     check: ({ process }, world) => up(process, world),
-    carryOut: (command, { core, machines }) => machines.panic(core.cell(command.process), command),
+    carryOut: (command, { core, machines }) => machines.panic(core.processOf(command.process), command),
     notes: { panicked: "harm" },
   },
 } as const satisfies Partial<Handlers>;

@@ -73,11 +73,11 @@ export function linksAcross(groups: readonly (readonly ProcessId[])[]): LinkEnds
   return groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other))));
 }
 
-function exist(links: readonly LinkEnds[], { core: { cells } }: SimContext): CommandRefusal | null {
+function exist(links: readonly LinkEnds[], { core: { processes } }: SimContext): CommandRefusal | null {
   return (
     valid(links.length > 0, "links", "empty") ??
     each(links, ({ from, to }) =>
-      unless(from !== to && cells.has(from) && cells.has(to), { rule: "no-such-link", from, to }),
+      unless(from !== to && processes.has(from) && processes.has(to), { rule: "no-such-link", from, to }),
     )
   );
 }

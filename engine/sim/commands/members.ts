@@ -37,8 +37,8 @@ export const MEMBERS = {
     carryOut(command, { core, machines }) {
       core.settings = command.settings;
       core.emit(null, { type: "settings", settings: command.settings });
-      for (const cell of core.cells.values())
-        if (cell.spec.kind === "member" && isUp(cell)) machines.ask(cell.id, command);
+      for (const proc of core.processes.values())
+        if (proc.spec.kind === "member" && isUp(proc)) machines.ask(proc.id, command);
     },
   },
   membership: {

@@ -52,7 +52,7 @@ export const MESSAGES = {
       unless(world.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
     carryOut({ message }, world) {
       const event = world.traffic.message(message);
-      world.traffic.datagram(event.from as SimProcess, event.cell, event.body, arrival(event, world), null, message);
+      world.traffic.datagram(event.from as SimProcess, event.target, event.body, arrival(event, world), null, message);
     },
   },
 } as const satisfies Partial<Handlers>;
@@ -65,6 +65,6 @@ function interceptable(message: MessageId, { traffic }: SimContext): CommandRefu
 }
 
 /** The arrival time of the message if it were sent now. */
-function arrival({ from, cell }: Pending, { core, traffic }: SimContext): Micros {
-  return core.now + traffic.link(from as SimProcess, cell).latency();
+function arrival({ from, target: proc }: Pending, { core, traffic }: SimContext): Micros {
+  return core.now + traffic.link(from as SimProcess, proc).latency();
 }

@@ -45,7 +45,7 @@ export function outsideInput() {
     v.strictObject({ do: v.literal("open"), connection, to: processId(), name, instance: v.exactOptional(integer(1)) }),
     v.strictObject({ do: v.literal("agent"), connection, agent: name }),
     v.strictObject({ do: v.picklist(["ping", "close"]), connection }),
-    // Closes all of the client's connections, because the external program is not part of this branch.
+    // Closes all of the external client's connections, because that client is not part of this branch.
     v.strictObject({ do: v.literal("hang-up") }),
   ]);
 }

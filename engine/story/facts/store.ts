@@ -43,7 +43,7 @@ export const STORE_EVALUATORS: Evaluators<StoreFact> = {
   },
   compacted: ({ revision }, replay, at) => storeAt(replay, "compactions", at).at(-1)?.revision === revision,
   watched: ({ revisions }, replay, at) =>
-    storeAt(replay, "told", at)
+    storeAt(replay, "delivered", at)
       .map(({ revision }) => revision)
       .join() === revisions.join(),
   reached({ stage, who, count }, replay, at) {

@@ -19,7 +19,7 @@ type Lists = { [Name in keyof StoreReplay]: StoreReplay[Name][number][] };
 const UNLIMITED = { lines: Number.POSITIVE_INFINITY, lineLength: Number.POSITIVE_INFINITY };
 
 export class StoreRecorder {
-  readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], told: [] };
+  readonly #lists: Lists = { lines: [], changes: [], compactions: [], leases: [], way: [], delivered: [] };
   readonly #seen = new Set<string>();
   #screen: ConsoleScreen | null = null;
   #recorded: readonly MvccChange[] = [];
@@ -33,7 +33,7 @@ export class StoreRecorder {
     this.#recorded = latestChanges;
     if (event.type === "etcd-watch-told")
       for (const { key, revision } of event.events)
-        this.#recordOnce("told", [event.watch, key, revision], { at, key: keyText(key), revision });
+        this.#recordOnce("delivered", [event.watch, key, revision], { at, key: keyText(key), revision });
     if (event.type === "command" && event.command.type === "console")
       this.#screen ??= new ConsoleScreen(emptyConsole(event.command.client), UNLIMITED);
     this.#screen?.add(traced);

@@ -149,7 +149,7 @@ describe("a restore", () => {
     }
     expect(await operator.type("put c 3; get a d")).toBe("OK\na\n1\nc\n3\n");
     expect(operator.view.etcd.keys.map((key) => key.id).filter((key) => key.length === 1)).toEqual(["a", "c"]);
-    expect(operator.view.recovery).toEqual({ lost: [], foundings: 1 });
+    expect(operator.view.recovery).toEqual({ lost: [], restoreCount: 1 });
     operator.expectSound();
   });
 
@@ -176,7 +176,7 @@ describe("a restore", () => {
 
   it("leaves an open watch silent about all changes up to the revision that it had reached", async () => {
     const operator = await playbackTimeAcross(false);
-    await operator.until(() => operator.view.recovery?.foundings === 1);
+    await operator.until(() => operator.view.recovery?.restoreCount === 1);
     const restored = operator.view.etcd.revision;
     await operator.until(() => operator.output.includes("mod_revision"));
     expect(Number(/"mod_revision":(\d+)/u.exec(operator.output)?.[1])).toBeGreaterThan(restored + 8);

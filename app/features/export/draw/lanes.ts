@@ -23,18 +23,18 @@ const PLAIN: BandStyle = { edge: "accent", fill: "accent-wash" };
 const BAND_STYLES: Readonly<Record<string, BandStyle>> = {
   holds: { edge: "keeping", fill: "keeping-wash" },
   unaware: { edge: "keeping-wash", fill: "keeping-wash" },
-  wrong: { edge: "harm", fill: "hatching", dashes: "4 3" },
+  wrong: { edge: "danger", fill: "hatching", dashes: "4 3" },
   leads: { edge: "leading", fill: "leading-wash" },
   asks: { edge: "asking", fill: "asking-wash", dashes: "3 2" },
   stored: { edge: "accent", fill: "paper", dashes: "3 2" },
   waits: { edge: "ink-2", dashes: "2 4" },
   down: { edge: "ink-2", dashes: "2 4", sign: "cross" },
   frozen: { edge: "ink-2", dashes: "2 3", above: true },
-  split: { edge: "harm", dashes: "2 3", above: true },
+  split: { edge: "danger", dashes: "2 3", above: true },
   woken: { edge: "asking", fill: "asking" },
   written: { edge: "ink", sign: "dot" },
-  lost: { edge: "harm", sign: "dot" },
-  refused: { edge: "harm", dashes: "0 9999", sign: "cross" },
+  lost: { edge: "danger", sign: "dot" },
+  refused: { edge: "danger", dashes: "0 9999", sign: "cross" },
 };
 
 export function drawLanes(
@@ -105,7 +105,7 @@ function lined(
   return [
     path(`M${x} ${y}h${width}`, stroke(style[edge], Math.min(1.8, height / 4), dashes)),
     begins && sign === "dot" && circle(x, y, r, style[edge]),
-    begins && sign === "cross" && cross(x, y, r, style.harm),
+    begins && sign === "cross" && cross(x, y, r, style.danger),
   ];
 }
 
@@ -117,7 +117,7 @@ function label(
 ): Shapes {
   const type = {
     size: Math.min(14, 4.5 + height * 0.42),
-    fill: edge === "harm" ? style.harm : style.ink,
+    fill: edge === "danger" ? style.danger : style.ink,
     bold: fill !== undefined,
   };
   const needs = widthOf(content, type);

@@ -44,7 +44,7 @@ function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFr
   const isWrong = program.believes && program.place !== 0;
   const height = box.height * levelOf(program, at);
   const round = Math.min(12, box.height / 5);
-  const edge = isWrong ? style.harm : program.believes ? style.keeping : style["line-strong"];
+  const edge = isWrong ? style.danger : program.believes ? style.keeping : style["line-strong"];
   const level = { ...box, y: box.y + box.height - height, height };
   return [
     rect(box, round, isWrong ? HATCHING : style.raised),
@@ -69,7 +69,7 @@ function card(
 ): Shapes {
   const { id, believes, place, liveness } = program;
   const [says, verdict] = cardText(style.strings, program, replay, at);
-  const tone = believes ? (place === 0 ? style.keeping : style.harm) : style["ink-2"];
+  const tone = believes ? (place === 0 ? style.keeping : style.danger) : style["ink-2"];
   const badge = (left: number, middle: number, side: number): Shapes => [
     rect({ x: left, y: middle - side / 2, width: side, height: side }, 8, style.raised, stroke(style["ink-2"])),
     text(clientName(id), left + side / 2, middle, { size: side * 0.55, bold: true, fill: style.ink, anchor: "middle" }),
@@ -136,10 +136,10 @@ function factsOf(style: DrawStyle, { replay, at }: ReplayFrame): Fact[] {
 function fact(style: DrawStyle, { name, is, isAnomaly = false }: Fact, box: Rect): Shapes {
   const room = box.width - 24;
   return [
-    rect(box, 8, isAnomaly ? style["harm-wash"] : style.sunk),
+    rect(box, 8, isAnomaly ? style["danger-wash"] : style.sunk),
     text(name, box.x + 16, box.y + 12, {
       size: 12,
-      fill: isAnomaly ? style.harm : style["ink-2"],
+      fill: isAnomaly ? style.danger : style["ink-2"],
       bold: isAnomaly,
       room,
     }),

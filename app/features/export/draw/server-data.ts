@@ -35,7 +35,7 @@ export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shap
         `${call.does === "write" ? cluster.write(call.value ?? "") : cluster.read} → ${answerOf(call, replay, cluster)}`,
         box.x,
         rows.y + rows.height + 18,
-        { size: 15, bold: true, fill: isStale(call, replay) ? style.harm : style.ink, room: box.width },
+        { size: 15, bold: true, fill: isStale(call, replay) ? style.danger : style.ink, room: box.width },
       ),
   ];
 }

@@ -49,7 +49,7 @@ function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to
 
 function link(style: DrawStyle, a: ServerSnapshot, b: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
   const state = linkBetween(a, b, moment);
-  if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.harm));
+  if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.danger));
   return path(linkPath(ring, a, b), stroke(style["line-strong"], 1.2, state === "down" && "2 6"));
 }
 
@@ -73,7 +73,7 @@ function heartbeats(
 const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: Color, dashes?: string]>> = {
   leader: ["leading", "leading-wash", "leading-ink"],
   asks: ["asking", "asking-wash", "asking"],
-  unheard: ["harm", "harm-wash", "harm", "5 3"],
+  unheard: ["danger", "danger-wash", "danger", "5 3"],
   down: ["mark", "paper", "ink-2", "3 4"],
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
@@ -95,7 +95,7 @@ function disc(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: Repl
     text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: style.ink, bold: true }),
     text(style.strings.roles[displayState], x, y + r * 0.05, { ...type, bold: true }),
     text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
-    look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.harm),
+    look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.danger),
     remark !== null && pill(remark, x, y + r + 3, style[word], style.paper),
   ];
 }
@@ -117,7 +117,7 @@ function message(
   const isClear = replay.servers.every(
     ({ id }) => Math.hypot((ring.placeOf(id).x - x) / 1.5, ring.placeOf(id).y - y + 14) > 1.3 * ring.radius,
   );
-  const fill = sent.kind.endsWith("refused") ? style.harm : /granted|ok/.test(sent.kind) ? style.keeping : style.asking;
+  const fill = style[sent.kind.endsWith("refused") ? "danger" : /granted|ok/.test(sent.kind) ? "keeping" : "asking"];
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
   return [
     isLabelled && isClear && name !== undefined && pill(name, x, y - 14, style.ink, style.paper),

@@ -32,8 +32,8 @@ const COLORS = [
   "asking-wash",
   "keeping",
   "keeping-wash",
-  "harm",
-  "harm-wash",
+  "danger",
+  "danger-wash",
   "accent",
   "accent-wash",
 ] as const;
@@ -92,8 +92,8 @@ export function svgDocument(style: DrawStyle, width: number, height: number, tit
   const hatching = tag(
     "pattern",
     { id: "hatching", ...tile, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
-    rect(tile, 0, style["harm-wash"]),
-    path("M4 0v8", { ...stroke(style.harm, 1), opacity: 0.2 }),
+    rect(tile, 0, style["danger-wash"]),
+    path("M4 0v8", { ...stroke(style.danger, 1), opacity: 0.2 }),
   );
   const size = { width, height, viewBox: `0 0 ${width} ${height}` };
   return tag(

@@ -30,11 +30,11 @@ export function EmbedDialog(props: Props) {
   const { story, scene, onClose } = props;
   const [lang, site] = [useLang(), new URL(".", siteUrl("")).href];
   const strings = EMBED_MESSAGES[lang];
-  const openings = openingsOf(props, strings);
-  const [opening, setOpening] = useState(0);
+  const startPoints = openingsOf(props, strings);
+  const [startIndex, setStartIndex] = useState(0);
   const [place, setPlace] = useState(0);
   const [width, setWidth] = useState(0);
-  const [kind, named] = [KINDS[place] ?? "HTML", openings[opening]?.named ?? null];
+  const [kind, named] = [KINDS[place] ?? "HTML", startPoints[startIndex]?.named ?? null];
   const title = named?.s === undefined ? props.title : props.linkTitle;
   const snippet = named && snippetFor(kind, { site, lang, title, named });
   const shown =
@@ -49,9 +49,9 @@ export function EmbedDialog(props: Props) {
         <div className={css["decisions"]}>
           <Choice
             label={strings.opens}
-            among={openings.map(({ label }) => label)}
-            chosen={opening}
-            choose={setOpening}
+            among={startPoints.map(({ label }) => label)}
+            chosen={startIndex}
+            choose={setStartIndex}
           />
           <Choice label={strings.written} among={KINDS} chosen={place} choose={setPlace} />
           {props.children}

@@ -39,13 +39,13 @@ const BAND_STYLES: Readonly<Record<Ribbon["kind"], readonly [ColorToken, side: n
   asks: ["asking", 0],
   believes: ["ink", 0],
   lease: ["ink", 0],
-  wrong: ["harm", 0],
+  wrong: ["danger", 0],
   down: ["ink-3", -0.5],
   waits: ["ink-2", -0.5],
   paused: ["ink-2", -1],
-  cut: ["harm", 1],
+  cut: ["danger", 1],
   written: ["accent", -0.5],
-  overwritten: ["harm", -0.5],
+  overwritten: ["danger", -0.5],
   refused: ["keeping", 0.6],
 };
 
@@ -64,7 +64,7 @@ export function drawBand(ctx: DrawContext, { ribbon, left, right }: Placed): voi
     case "down":
       rule({ stroke: colors.paper, width: 3 });
       rule({ dash: [2, 5] });
-      return gfx.shape(CROSS, [left, y], 1, { stroke: colors.harm, width: 2.5 });
+      return gfx.shape(CROSS, [left, y], 1, { stroke: colors.danger, width: 2.5 });
     case "paused":
     case "waits":
       return rule({ dash: [2, 4], width: 2 });
@@ -85,7 +85,7 @@ export function drawBar({ gfx, colors }: DrawContext, { kind, term = 1 }: Ribbon
   const leads = kind === "leads" || kind === "primary";
   const colour = leads
     ? colors.series(term)
-    : colors[kind === "asks" ? "asking" : kind === "wrong" ? "harm" : "keeping"];
+    : colors[kind === "asks" ? "asking" : kind === "wrong" ? "danger" : "keeping"];
   // In forced-colours mode a term has no colour, so it needs an outline.
   const stroke = colour === colors.paper ? colors.ink : colour;
   if (box.width < 6) return gfx.boxes([box], { fill: stroke });

@@ -50,7 +50,7 @@ function drawLog(ctx: DrawContext, lane: number, left: number, at: number): bool
     const [middle, goes] = [[x + width / 2, y] as const, to <= shown.to];
     gfx.box(
       around(middle, width, band),
-      { fill: colors.series(term), ...(goes && { stroke: colors.harm, width: 2, dash: [3, 2] }) },
+      { fill: colors.series(term), ...(goes && { stroke: colors.danger, width: 2, dash: [3, 2] }) },
       4,
     );
     gfx.text(text, middle, type);
@@ -83,9 +83,10 @@ export function drawEntries(ctx: DrawContext): void {
       ] as const;
       const box = around(at, width, 16);
       if (!isFree(box, taken)) continue;
-      gfx.box(box, { fill: colors.series(copy.term), ...(isEnd && { stroke: colors.harm, width: 1.5 }) }, 4);
+      gfx.box(box, { fill: colors.series(copy.term), ...(isEnd && { stroke: colors.danger, width: 1.5 }) }, 4);
       gfx.text(text, at, type);
-      if (isEnd) segment(gfx, [box.x, box.y + box.height], [box.x + width, box.y], { stroke: colors.harm, width: 1.5 });
+      if (isEnd)
+        segment(gfx, [box.x, box.y + box.height], [box.x + width, box.y], { stroke: colors.danger, width: 1.5 });
       taken.push(box);
       ctx.targets.push({ from: at, to: at, event, rank: 0 });
     }

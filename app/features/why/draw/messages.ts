@@ -152,6 +152,6 @@ class DensityColumns {
     }
     gfx.boxes(strokes, { fill: colors.mark, alpha });
     gfx.boxes(tones, { fill: colors.mark, alpha: alpha / COLUMN });
-    gfx.boxes([...this.#lost.values()], { fill: colors.harm, alpha: 2.5 * alpha });
+    gfx.boxes([...this.#lost.values()], { fill: colors.danger, alpha: 2.5 * alpha });
   }
 }

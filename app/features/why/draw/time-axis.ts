@@ -97,7 +97,8 @@ export function drawOverview(ctx: DrawContext): void {
   for (const note of reader.faults.toReversed()) {
     const at = x(note.at);
     if (next - at < 6) continue;
-    gfx.shape(DIAMOND, [at, y + 27], 0.9, note.means === "harm" ? { fill: colors.harm } : { stroke: colors["ink-2"] });
+    const paint = note.means === "harm" ? { fill: colors.danger } : { stroke: colors["ink-2"] };
+    gfx.shape(DIAMOND, [at, y + 27], 0.9, paint);
     if (next - at > 40)
       label(ctx, [narrator.fault(note)], [at + 8, y + 27], next - at - 14, { fill: colors["ink-2"], size: 11 });
     next = at;

@@ -26,7 +26,7 @@ const says: PhraseStrings = {
   whyWaiterExpired: ({ who }) => `Why did ${who}’s lease expire?`,
   whyLeaseExpired: () => "Why did the lease expire?",
   whyPrimary: ({ who }) => `Why is ${who} the primary?`,
-  whyBreach: () => "Why was an invariant violated?",
+  whyViolation: () => "Why was an invariant violated?",
 
   wonFirst: () => "Its election timer fired first, and a majority voted for it.",
   wonFirstNewer: () => "Its election timer fired first, and its last entry is from a newer term.",
@@ -187,7 +187,7 @@ export const EN = {
   zoomIn: "Zoom in",
   zoomOut: "Zoom out",
   whole: "Whole run",
-  bend: "Shorten waits",
+  shortenWaits: "Shorten waits",
   list: "As a list",
   save: "Save…",
   formats: { svg: "Diagram as SVG", png: "Diagram as PNG", jsonl: "Trace as JSON Lines", shiviz: "Trace for ShiViz" },

@@ -18,7 +18,7 @@ export const ZH: typeof EN = {
     whyWaiterExpired: ({ who }) => `为什么 ${who} 的租约过期了？`,
     whyLeaseExpired: () => "为什么租约过期了？",
     whyPrimary: ({ who }) => `为什么 ${who} 是主节点？`,
-    whyBreach: () => "为什么不变式被违反了？",
+    whyViolation: () => "为什么不变式被违反了？",
 
     wonFirst: () => "它最先超时，多数派投给了它。",
     wonFirstNewer: () => "它最先超时，而且最后一条日志的任期更大。",
@@ -160,7 +160,7 @@ export const ZH: typeof EN = {
   zoomIn: "放大",
   zoomOut: "缩小",
   whole: "全程",
-  bend: "压缩等待",
+  shortenWaits: "压缩等待",
   list: "列表",
   save: "保存…",
   formats: {

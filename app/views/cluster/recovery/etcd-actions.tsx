@@ -26,7 +26,7 @@ export function Recover({
   const [bump, setBump] = useState(false);
   const release = useWorld(({ spec }) => spec.config.etcd?.release ?? NEWEST);
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
-  const folder = useView(({ recovery }) => `restored-${recovery.foundings + 1}.etcd`);
+  const folder = useView(({ recovery }) => `restored-${recovery.restoreCount + 1}.etcd`);
   if (useView(foldersOf).includes(folder)) return null;
   if (survivor === null && backups.length === 0) return <RecoveryRow label={text("way.majority.nothing")} />;
   const machine = survivor ?? "n1";

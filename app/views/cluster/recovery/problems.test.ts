@@ -11,7 +11,7 @@ function viewOf({ voters = "n1 n2 n3", up = "n1", down = "", lost = "" }): Mirro
   const some = (names: string, liveness: MemberView["liveness"]) =>
     ids(names).map((id) => [id, memberView(id, { conf, liveness })] as const);
   const members = new Map([...some(up, "running"), ...some(down, "crashed")]);
-  return { ...EMPTY_MIRROR, members, recovery: { lost: ids(lost), foundings: 0 } };
+  return { ...EMPTY_MIRROR, members, recovery: { lost: ids(lost), restoreCount: 0 } };
 }
 
 it.each([

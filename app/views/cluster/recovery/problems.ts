@@ -40,7 +40,7 @@ export function problemsOf(view: Mirror, size: number): readonly RecoveryProblem
   const counts = (id: ProcessId): boolean => isUp(members.get(id)) && placeIn(conf, id) !== "outside";
   if (stores.some(({ id, alarms }) => counts(id) && alarms.includes("NOSPACE"))) problems.push({ is: "full" });
   const free = MACHINES.find((id) => !members.has(id));
-  if (recovery.foundings > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
+  if (recovery.restoreCount > 0 && members.size < size && unstarted(view).length === 0 && free !== undefined)
     problems.push({ is: "small", id: free });
   return problems;
 }

@@ -96,11 +96,11 @@ function Screen({ console }: { readonly console: ConsoleControls }) {
   );
 }
 
-const Line = memo(function Line({ line: { stream, text, said } }: { readonly line: ConsoleLine }) {
+const Line = memo(function Line({ line: { stream, text, said: reason } }: { readonly line: ConsoleLine }) {
   const { lang } = useLanguage();
-  const words = said === undefined ? text : localize([text, translated(said)], lang);
+  const words = reason === undefined ? text : localize([text, translated(reason)], lang);
   return (
-    <div data-stream={stream} data-said={said?.rule}>
+    <div data-stream={stream} data-said={reason?.rule}>
       {stream === "typed" ? <span aria-hidden="true">$ </span> : null}
       {words.replace(/\n$/, "")}
     </div>

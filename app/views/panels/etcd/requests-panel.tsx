@@ -61,7 +61,7 @@ function Journey({ request }: { readonly request: RequestView }) {
         {revision === null ? null : ` · ${text("requests.revision", { revision })}`}
         {answer === undefined ? null : ` · ${millis(answer.at - sentAt)}`}
       </p>
-      {error === null ? null : <p className={css["harm"]}>{error}</p>}
+      {error === null ? null : <p className={css["danger"]}>{error}</p>}
       <ol className={css["steps"]}>
         {steps.map((step, i) => (
           <Step

@@ -52,8 +52,8 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
   const { diskBytes, durable, lastIndex, fsyncs, liveness } = member;
   const unsynced = Math.max(0, lastIndex - durable);
   const line = (figures: readonly MemberFigure[]) => {
-    const said = figures.flatMap((figure) => figure({ member, log, store, number })?.[lang] ?? []);
-    return said.length === 0 ? null : <p className={css["line"]}>{said.join(" · ")}</p>;
+    const parts = figures.flatMap((figure) => figure({ member, log, store, number })?.[lang] ?? []);
+    return parts.length === 0 ? null : <p className={css["line"]}>{parts.join(" · ")}</p>;
   };
   return (
     <li className={css["card"]} data-state={liveness}>
@@ -108,10 +108,10 @@ function useDisks(): readonly DiskView[] | null {
       missed = asking;
       if (asking) return;
       asking = true;
-      void player.disks().then((told) => {
+      void player.disks().then((latest) => {
         asking = false;
         if (left) return;
-        setDisks((before) => share(before, told));
+        setDisks((before) => share(before, latest));
         if (missed) ask.call();
       });
     });
@@ -166,7 +166,7 @@ const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileVie
         {contents(language, file)} ·{" "}
         <b data-synced={durableBytes >= bytes ? "" : undefined}>{durability(language, file)}</b>
         {badBytes === 0 ? null : (
-          <b className={css["harm"]}> {text("storage.file.bad", { bytes: number(badBytes) })}</b>
+          <b className={css["danger"]}> {text("storage.file.bad", { bytes: number(badBytes) })}</b>
         )}
       </p>
       {file.kind === "wal" ? <p className={css["line"]}>{text("storage.file.records", { ...file.records })}</p> : null}

@@ -119,7 +119,7 @@ const Variables = memo(function Knows({ client }: { readonly client: LabClientVi
             </div>
           ))}
         </dl>
-        {error === null ? null : <p className={css["harm"]}>{error}</p>}
+        {error === null ? null : <p className={css["danger"]}>{error}</p>}
       </div>
       <div className={css["hands"]}>
         <Button aria-label={text("lab.step.label", { id: name })} onClick={() => void step()}>

@@ -25,7 +25,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
   const clients = lab.clients.map((_, i) => `c${i + 1}` as ProcessId);
   const all = [...clients, ...servers];
   const [chosen, setChosen] = useState<ProcessId>("c1" as ProcessId);
-  const [deed, setAction] = useState<FaultKind>("cut-off");
+  const [kind, setKind] = useState<FaultKind>("cut-off");
   const [seconds, setSeconds] = useState(60);
   const [percent, setPercent] = useState(150);
   const process = all.includes(chosen) ? chosen : (all[0] as ProcessId);
@@ -37,7 +37,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
     ]);
   const isCut = ({ from, to }: LinkEnds): boolean => cuts.has(`${from}>${to}`);
   const command = (): Command => {
-    switch (deed) {
+    switch (kind) {
       case "cut-off":
         return { type: "cut", links: links.filter((link) => !isCut(link)) };
       case "reconnect":
@@ -50,7 +50,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
         return { type: "clock", process, driftPpm: (percent - 100) * 10_000, jumpUs: 0 };
     }
   };
-  const isPossible = deed === "cut-off" ? !links.every(isCut) : deed === "reconnect" ? links.some(isCut) : true;
+  const isPossible = kind === "cut-off" ? !links.every(isCut) : kind === "reconnect" ? links.some(isCut) : true;
   const act = (event: FormEvent): void => {
     event.preventDefault();
     if (isPossible) void player.dispatch(command());
@@ -65,11 +65,11 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
       />
       <Select
         label={text("lab.disturb")}
-        value={deed}
+        value={kind}
         options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.disturb.${id}`) }))}
-        onChange={(id) => setAction(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}
+        onChange={(id) => setKind(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}
       />
-      {deed === "clock-ahead" || deed === "clock-back" ? (
+      {kind === "clock-ahead" || kind === "clock-back" ? (
         <Range
           label={text("lab.disturb.by")}
           value={seconds}
@@ -80,7 +80,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
           onChange={setSeconds}
         />
       ) : null}
-      {deed === "clock-rate" ? (
+      {kind === "clock-rate" ? (
         <Range
           label={text("lab.disturb.rate")}
           value={percent}

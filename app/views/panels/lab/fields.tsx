@@ -89,7 +89,7 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
     const [label, what] = [optionName(language, name), language.find(`lab.option.${name}.what`)];
     const value = values?.[name] ?? option.usual;
     const set = (to: OptionValue): void => onChange({ [name]: to });
-    const said = (one: OptionValue): string => optionValue(language, name, option, one);
+    const labelOf = (one: OptionValue): string => optionValue(language, name, option, one);
     if (option.kind === "switch")
       return (
         <Check key={name} label={label} {...(what !== null && { what })} checked={value === true} onChange={set} />
@@ -100,7 +100,7 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
           <Select
             label={label}
             value={String(value)}
-            options={option.of.map((word) => ({ value: word, text: said(word) }))}
+            options={option.of.map((word) => ({ value: word, text: labelOf(word) }))}
             onChange={set}
           />
         ) : (
@@ -110,7 +110,7 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
             max={option.max}
             step={option.step}
             value={Number(value)}
-            valueText={said(value)}
+            valueText={labelOf(value)}
             onChange={set}
           />
         )}

@@ -82,7 +82,7 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
       <ClientForm lab={lab} onChange={setLab} />
       <Exceptions lab={lab} onChange={setLab} />
       {bad === null ? null : (
-        <p className={css["harm"]} role="alert">
+        <p className={css["danger"]} role="alert">
           {problemOf(language, bad)}
         </p>
       )}

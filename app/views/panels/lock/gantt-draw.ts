@@ -86,7 +86,7 @@ export function drawGantt(context: CanvasRenderingContext2D, room: number, gantt
     for (const [i, id] of lanes.entries()) context.fillText(letterOf(id), left / 2, i * lane + lane / 2);
   }
 
-  context.fillStyle = palette.harm;
+  context.fillStyle = palette.danger;
   context.globalAlpha = 0.1;
   for (const { first, second, from, to } of lab.overlaps) {
     const [a, b] = [row.get(first), row.get(second)];

@@ -60,8 +60,8 @@ export const Gantt = memo(function Gantt(lab: GanttFacts) {
     player.pause();
     void player.seek(pointed);
   };
-  const told = lab.overlaps.map(({ first, second, from, to: end }) =>
-    text("lock.overlap.told", {
+  const descriptions = lab.overlaps.map(({ first, second, from, to: end }) =>
+    text("lock.overlap.description", {
       first: letterOf(first),
       second: letterOf(second),
       from: seconds(from - origin, 1),
@@ -78,7 +78,7 @@ export const Gantt = memo(function Gantt(lab: GanttFacts) {
           ref={canvas}
           style={{ width: "100%", height }}
           role="img"
-          aria-label={told.length === 0 ? text("lock.overlap.none") : told.join("; ")}
+          aria-label={descriptions.length === 0 ? text("lock.overlap.none") : descriptions.join("; ")}
           onPointerMove={onPointer}
           onPointerLeave={() => setPointed(null)}
           onClick={go}

@@ -77,7 +77,7 @@ function drawBelief(context: CanvasRenderingContext2D, belief: Belief, sheet: Dr
   if (top === null) return;
   const box = new DOMRect(x(belief.from), top, Math.max(1, x(belief.to) - x(belief.from)), height);
   context.save();
-  context.strokeStyle = belief.isTrue ? palette.keeping : palette.harm;
+  context.strokeStyle = belief.isTrue ? palette.keeping : palette.danger;
   context.lineWidth = 1.4 * palette.scale;
   context.beginPath();
   context.roundRect(box.x, box.y, box.width, box.height, 2 * palette.scale);
@@ -106,7 +106,7 @@ function label(context: CanvasRenderingContext2D, box: DOMRect, belief: Belief, 
   context.fillStyle = palette.raised;
   if (!belief.isTrue)
     context.fillRect(box.x + pad / 2, box.y + 1, context.measureText(fitting).width + pad, box.height - 2);
-  context.fillStyle = belief.isTrue ? palette.ink : palette.harm;
+  context.fillStyle = belief.isTrue ? palette.ink : palette.danger;
   context.textAlign = "left";
   context.textBaseline = "middle";
   context.fillText(fitting, box.x + pad, box.y + box.height / 2 + 0.5);

@@ -38,7 +38,7 @@ export const Resource = memo(function Resource({ resource }: { readonly resource
         {writer === null ? null : <small>{text("lock.written-by", { id: letterOf(writer) })}</small>}
       </p>
       {resource.lostUpdates === 0 ? null : (
-        <p className={css["harm"]}>{text("lock.lost-updates", { count: resource.lostUpdates })}</p>
+        <p className={css["danger"]}>{text("lock.lost-updates", { count: resource.lostUpdates })}</p>
       )}
       <ol className={css["writes"]}>
         {resource.writes
@@ -63,7 +63,7 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
       ? text("lock.write.lost-update")
       : text("lock.write.taken");
   return (
-    <li data-outcome={!taken ? "refused" : lostUpdate ? "harm" : "taken"}>
+    <li data-outcome={!taken ? "refused" : lostUpdate ? "lost-update" : "taken"}>
       <button
         type="button"
         aria-label={text("events.go", { time: `${number((at - origin) / SECOND, 3)} s` })}

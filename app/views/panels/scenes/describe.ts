@@ -46,9 +46,9 @@ export function describeScene(scene: RunScene, language: Language, own: boolean,
   const reason = (): string => language.translateText("rule", String(figures["rule"]), figures);
   const subject = { ...scene, who: process as ProcessId, name, own, sentence, reason, language };
   const messages = MESSAGES[language.lang];
-  const telling: SceneText = DESCRIBERS[what]?.(subject, messages) ?? {
+  const sceneText: SceneText = DESCRIBERS[what]?.(subject, messages) ?? {
     title: sentence(),
     ...(own && { whatIf: messages.why.without }),
   };
-  return { ...telling, words: telling.words ?? "" };
+  return { ...sceneText, words: sceneText.words ?? "" };
 }

@@ -64,9 +64,9 @@ export const OF_ACTIONS: SceneDescribers = {
   },
 };
 
-function withQuorum(scene: SceneContext, faults: Faults, telling: SceneText): SceneText {
-  const [words, ...facts] = quorumStatus(scene, faults) ?? [telling.words];
-  return { ...telling, words, says: [...(telling.says ?? []), ...facts] };
+function withQuorum(scene: SceneContext, faults: Faults, sceneText: SceneText): SceneText {
+  const [words, ...facts] = quorumStatus(scene, faults) ?? [sceneText.words];
+  return { ...sceneText, words, says: [...(sceneText.says ?? []), ...facts] };
 }
 
 function quorumStatus({ quorum }: SceneContext, faults: Faults): readonly [string, ...Fact[]] | null {

@@ -57,7 +57,7 @@ function ofContender(strings: StoryStrings, program: ProgramSnapshot, replay: Re
   const since = expiredAt(replay, id, at) ?? at;
   const wroteSince = replay.messages.some((sent) => sent.from === id && sent.at > since && sent.at <= at);
   const refused = holdsAt({ is: "refused", who: id }, replay, at);
-  return [strings.says.lost, refused ? strings.noHarm : wroteSince ? strings.tooLate : left];
+  return [strings.says.lost, refused ? strings.writeRefused : wroteSince ? strings.tooLate : left];
 }
 
 function queueText(strings: StoryStrings, { place, watches = "all" }: ProgramSnapshot, { programs }: Replay): string {

@@ -29,7 +29,7 @@ export function Crowd() {
                 sample,
                 last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS,
               )}
-              said={[...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ")}
+              description={[...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ")}
             />
           );
         })}
@@ -58,10 +58,10 @@ interface TileProps {
   readonly name: string;
   readonly count: number;
   readonly displayState: ReturnType<typeof displayStateOf>;
-  readonly said: string;
+  readonly description: string;
 }
 
-const Tile = memo(({ name, count, displayState, said: description }: TileProps) => (
+const Tile = memo(({ name, count, displayState, description }: TileProps) => (
   <li data-stand={displayState} title={description}>
     <b>{name}</b> <small aria-hidden>{count}</small> <span className="heard">{description}</span>
   </li>

@@ -159,7 +159,7 @@ function SharedFile() {
       className={fileCss["file"]}
       role="group"
       aria-label={strings.file}
-      data-harmed={lost === undefined ? undefined : ""}
+      data-lost-update={lost === undefined ? undefined : ""}
       data-fenced={fenced ? "" : undefined}
     >
       <small>{strings.file}</small>

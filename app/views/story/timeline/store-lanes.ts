@@ -5,7 +5,7 @@ import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
 export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof CLUSTER_EN): StoryLane[] {
-  const { changes, leases, told } = store;
+  const { changes, leases, delivered } = store;
   if (changes.length < 2 && leases.length === 0)
     return replay.servers.map(({ id }) => ({
       name: id,
@@ -21,19 +21,19 @@ export function storeLanes(replay: Replay, store: StoreReplay, strings: typeof C
     main: true,
     bands: keyBands(key, replay, store),
   }));
-  const instants = [...new Set(told.map(({ at }) => at))];
+  const instants = [...new Set(delivered.map(({ at }) => at))];
   const bands = instants.map(
     (from, i): StoryBand => ({
       from,
       to: instants[i + 1] ?? replay.endsAt,
       kind: "written",
-      label: told
+      label: delivered
         .filter(({ at }) => at === from)
         .map(({ revision }) => revision)
         .join(", "),
     }),
   );
-  return told.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
+  return delivered.length === 0 ? keys : [...keys, { name: strings.watcher, main: false, bands }];
 }
 
 function keyBands(key: string, replay: Replay, { changes, leases }: StoreReplay): StoryBand[] {

@@ -31,8 +31,8 @@ function Transport() {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const playing = useReplayState((state) => state.playing);
-  const opens = useReplayState((state) => state.playing && state.opening !== null);
-  const straight = useReplayState((state) => state.straight.length > 0);
+  const opens = useReplayState((state) => state.playing && state.posterAge !== null);
+  const hasNormalSpeed = useReplayState((state) => state.atBaseSpeed.length > 0);
   const { from, to, lasts, speedChange } = useReplayState(({ timeScale, playbackTime }) =>
     segmentAt(timeScale, playbackTime),
   );
@@ -53,10 +53,10 @@ function Transport() {
       {opens ? (
         <span>{strings.howCome}</span>
       ) : (
-        <span data-bend={speedChange}>{speedChange === null ? null : strings.bends[speedChange]}</span>
+        <span data-speed={speedChange}>{speedChange === null ? null : strings.speedChanges[speedChange]}</span>
       )}
-      {straight ? (
-        <button type="button" className={css["again"]} onClick={() => player.straighten([])}>
+      {hasNormalSpeed ? (
+        <button type="button" className={css["again"]} onClick={() => player.setBaseSpeed([])}>
           {strings.bendAgain}
         </button>
       ) : null}
@@ -141,7 +141,7 @@ function SceneMarks() {
 }
 
 interface SpeedChange extends TimeSpan {
-  readonly bend: "slow" | "fast";
+  readonly kind: "slow" | "fast";
   /** The start times of its segments. */
   readonly parts: readonly Micros[];
 }
@@ -152,7 +152,7 @@ function SpeedSegments() {
   const player = useReplayPlayback();
   const timeScale = useReplayState((state) => state.timeScale);
   const chapter = useReplayState((state) => state.chapter);
-  const bends = speedChangesOf(timeScale);
+  const changes = speedChangesOf(timeScale);
   const axis = playbackAxis(timeScale, 0, 100);
   const ticks = ({ from, to }: TimeSpan, every: Micros, length: number): string =>
     Array.from(
@@ -163,26 +163,26 @@ function SpeedSegments() {
       .join("");
   return (
     <>
-      {bends.map((one) => (
+      {changes.map((one) => (
         <div
           key={one.from}
-          className={css["bend"]}
-          data-bend={one.bend}
+          className={css["speedChange"]}
+          data-speed={one.kind}
           style={{ left: `${axis.xOf(one.from)}%`, width: `${axis.xOf(one.to) - axis.xOf(one.from)}%` }}
         >
           <button
             type="button"
-            title={strings.straighten}
-            aria-label={`${strings.bends[one.bend]} ${formatSpan(strings, one.to - one.from)}`}
-            onClick={() => player.straighten(one.parts)}
+            title={strings.setBaseSpeed}
+            aria-label={`${strings.speedChanges[one.kind]} ${formatSpan(strings, one.to - one.from)}`}
+            onClick={() => player.setBaseSpeed(one.parts)}
           >
-            <span>{strings.bends[one.bend]}</span> <small>{formatSpan(strings, one.to - one.from)}</small>
+            <span>{strings.speedChanges[one.kind]}</span> <small>{formatSpan(strings, one.to - one.from)}</small>
           </button>
         </div>
       ))}
       <svg className={css["ticks"]} viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden>
         <path d={ticks(chapter, player.story.script.speed * SECOND, 1)} />
-        <path d={bends.map((one) => (one.bend === "slow" ? ticks(one, 10 * MS, 0.6) : "")).join("")} data-fine="" />
+        <path d={changes.map((one) => (one.kind === "slow" ? ticks(one, 10 * MS, 0.6) : "")).join("")} data-fine="" />
       </svg>
     </>
   );
@@ -190,12 +190,12 @@ function SpeedSegments() {
 
 /** Merges adjacent segments that change the speed in the same direction. */
 function speedChangesOf(timeScale: TimeScale): SpeedChange[] {
-  const bends: SpeedChange[] = [];
+  const speedChanges: SpeedChange[] = [];
   for (const { from, to, speedChange } of timeScale) {
-    const last = bends.at(-1);
-    if (last?.to === from && last.bend === speedChange)
-      bends[bends.length - 1] = { ...last, to, parts: [...last.parts, from] };
-    else if (speedChange !== null) bends.push({ from, to, bend: speedChange, parts: [from] });
+    const last = speedChanges.at(-1);
+    if (last?.to === from && last.kind === speedChange)
+      speedChanges[speedChanges.length - 1] = { ...last, to, parts: [...last.parts, from] };
+    else if (speedChange !== null) speedChanges.push({ from, to, kind: speedChange, parts: [from] });
   }
-  return bends;
+  return speedChanges;
 }

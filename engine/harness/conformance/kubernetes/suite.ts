@@ -44,9 +44,9 @@ function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | n
 }
 
 /** Actions of two goroutines at the same instant have no defined order. */
-function inOrder(deeds: readonly ElectorAction[]): readonly ElectorAction[] {
+function inOrder(actions: readonly ElectorAction[]): readonly ElectorAction[] {
   const name = ({ what }: ElectorAction): string => (typeof what === "string" ? what : what.method);
-  return deeds.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));
+  return actions.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));
 }
 
 function firstDifference(

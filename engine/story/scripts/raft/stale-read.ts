@@ -6,15 +6,15 @@ import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { confirmed, isolated, leads } from "../facts.ts";
 
-const DEEDS = [write(300, "old", N1), partition(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
+const ACTIONS = [write(300, "old", N1), partition(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
 
 export const STALE_READ: ScriptedStory = {
   id: "stale-read",
   spec: cluster(10, { clients: 2, checkQuorum: false }),
   startsAt: 0,
-  steps: stepsOf([breakRule(0, "read-without-quorum", { checkQuorum: false }), ...DEEDS]),
+  steps: stepsOf([breakRule(0, "read-without-quorum", { checkQuorum: false }), ...ACTIONS]),
   endsAt: 1.3,
-  futures: { kept: stepsOf([...DEEDS, read(1_100, N2, C2)]) },
+  futures: { kept: stepsOf([...ACTIONS, read(1_100, N2, C2)]) },
   script: {
     part: "raft",
     title: ["An old leader,\nan old value.", "旧的领导者，\n旧的值。"],

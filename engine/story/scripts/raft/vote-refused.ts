@@ -6,15 +6,15 @@ import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
 
-const DEEDS = [partition(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
+const ACTIONS = [partition(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
 
 export const VOTE_REFUSED: ScriptedStory = {
   id: "vote-refused",
   spec: cluster(32),
   startsAt: 0,
-  steps: stepsOf(DEEDS),
+  steps: stepsOf(ACTIONS),
   endsAt: 0.9,
-  futures: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...DEEDS]) },
+  futures: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...ACTIONS]) },
   script: {
     part: "raft",
     title: ["A stale log\ncannot win.", "日志落后，\n就不能当选。"],

@@ -1,4 +1,4 @@
-/** Tracks the external programs that are connected through the gateway, and their recent requests. */
+/** Tracks the external clients that are connected through the gateway, and their recent requests. */
 import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";

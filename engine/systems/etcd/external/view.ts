@@ -3,11 +3,11 @@ import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { OwnershipEnding } from "../ownership.ts";
 
-/** The simulated processes that represent external clients. Any further programs share the last slot. */
+/** The simulated processes that represent external clients. Any further clients share the last slot. */
 export const SLOTS = ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"] as readonly string[] as readonly ProcessId[];
 
 export interface ExternalRequest {
-  /** The request's sequence number within its program, from 1. */
+  /** The request's sequence number within its external client, from 1. */
   readonly n: number;
   readonly at: Micros;
   /** Without the service name: Put, LeaseGrant. */
@@ -18,7 +18,7 @@ export interface ExternalRequest {
 
 export interface ProgramView {
   readonly id: ProcessId;
-  /** The operating system's name for the program. `name` adds a number if that is already taken. */
+  /** The operating system's name for the external client. `name` adds a number if that is already taken. */
   readonly program: string;
   readonly name: string;
   /** The client library's user agent. Empty before the first call. */
@@ -33,7 +33,7 @@ export interface ProgramView {
   readonly asked: readonly ExternalRequest[];
 }
 
-/** A key with which a program holds or waits for a lock. */
+/** A key with which an external client holds or waits for a lock. */
 export interface ClaimView {
   /** The revision that created the key, followed by the key. */
   readonly id: string;
@@ -43,8 +43,8 @@ export interface ClaimView {
   /** Hexadecimal. */
   readonly lease: string;
   /**
-   * `holds`: the claim is first in the queue, and the program has had a response since. `lost`: its key is gone,
-   * whether it held or waited, and the program has neither released it nor disconnected.
+   * `holds`: the claim is first in the queue, and the client has had a response since. `lost`: its key is gone,
+   * whether it held or waited, and the client has neither released it nor disconnected.
    */
   readonly state: "waits" | "holds" | "lost" | "over";
   /** A put removed its lease, so it never expires. */
@@ -54,7 +54,7 @@ export interface ClaimView {
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
   readonly overAt: Micros | null;
-  /** When the program first wrote after losing the lock. */
+  /** When the external client first wrote after losing the lock. */
   readonly wroteAt: Micros | null;
   /** The latest times at which a leader reset the lease's expiry. */
   readonly counts: readonly { readonly at: Micros; readonly left: Micros; readonly renewed: boolean }[];

@@ -105,7 +105,7 @@ function Logs() {
                   places={places}
                 />
               </td>
-              <td className={css["value"]} data-harm={differ ? "" : undefined}>
+              <td className={css["value"]} data-danger={differ ? "" : undefined}>
                 {server.value}
               </td>
             </tr>

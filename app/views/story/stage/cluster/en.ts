@@ -15,7 +15,7 @@ export const CLUSTER_EN = {
   deleted: "deleted",
   compacted: "compacted",
   watcher: "watch",
-  told: "sent",
+  sent: "sent",
   lease: (seconds: number) => `Lease of ${seconds} s`,
   left: (seconds: string) => `${seconds} s left`,
   uncounted: "no leader to count",

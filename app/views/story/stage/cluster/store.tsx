@@ -61,7 +61,7 @@ export function History() {
   const { replay, at } = useReplayFrame();
   const all = storeAt(replay, "changes", replay.endsAt);
   const revisions = [...new Set(all.map(({ revision }) => revision))];
-  const told = storeAt(replay, "told", at).map(({ revision }) => revision);
+  const sent = storeAt(replay, "delivered", at).map(({ revision }) => revision);
   return (
     <table className={css["grid"]}>
       <thead>
@@ -83,13 +83,13 @@ export function History() {
             ))}
           </tr>
         ))}
-        {replay.store?.told.length === 0 ? null : (
+        {replay.store?.delivered.length === 0 ? null : (
           <tr>
             <th scope="row">
               <em>{strings.watcher}</em>
             </th>
             {revisions.map((revision) => (
-              <td key={revision}>{told.includes(revision) ? <b data-is="told">{strings.told}</b> : null}</td>
+              <td key={revision}>{sent.includes(revision) ? <b data-is="sent">{strings.sent}</b> : null}</td>
             ))}
           </tr>
         )}

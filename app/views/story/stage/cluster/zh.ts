@@ -16,7 +16,7 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   deleted: "已删除",
   compacted: "已压缩",
   watcher: "监听",
-  told: "已通知",
+  sent: "已通知",
   lease: (seconds) => `${seconds} 秒的租约`,
   left: (seconds) => `还剩 ${seconds} 秒`,
   uncounted: "没有领导者在计时",

@@ -14,14 +14,15 @@ export const add = unary({
   method: "Auth/RoleAdd",
   limited: false,
   body: (ctl) => ({ name: roleOf(ctl, "add") }),
-  show: (ctl, { header }) => ctl.show({ type: "deed", deed: "role-add", role: roleOf(ctl, "add"), header }),
+  show: (ctl, { header }) => ctl.show({ type: "auth-change", action: "role-add", role: roleOf(ctl, "add"), header }),
 });
 
 export const remove = unary({
   method: "Auth/RoleDelete",
   limited: false,
   body: (ctl) => ({ role: roleOf(ctl, "delete") }),
-  show: (ctl, { header }) => ctl.show({ type: "deed", deed: "role-delete", role: roleOf(ctl, "delete"), header }),
+  show: (ctl, { header }) =>
+    ctl.show({ type: "auth-change", action: "role-delete", role: roleOf(ctl, "delete"), header }),
 });
 
 export const get = unary({
@@ -78,7 +79,7 @@ export const grantPermission = unary({
     return { name: ctl.words[0] as string, perm };
   },
   show: (ctl, { header }) =>
-    ctl.show({ type: "deed", deed: "role-grant-permission", role: ctl.words[0] as string, header }),
+    ctl.show({ type: "auth-change", action: "role-grant-permission", role: ctl.words[0] as string, header }),
 });
 
 function revoked(ctl: Ctl): { readonly role: string; readonly key: Bytes; readonly rangeEnd: Bytes } {
@@ -94,6 +95,6 @@ export const revokePermission = unary({
   show: (ctl, { header }) => {
     const { role, rangeEnd: end } = revoked(ctl);
     // the key as it was typed
-    ctl.show({ type: "deed", deed: "role-revoke-permission", role, key: ctl.bytes(1), end, header });
+    ctl.show({ type: "auth-change", action: "role-revoke-permission", role, key: ctl.bytes(1), end, header });
   },
 });

@@ -28,7 +28,7 @@ interface Setting {
   /** Whether the password is known from the line; null: it must be asked for. */
   readonly known: (ctl: Ctl) => { readonly user: string; readonly password: string } | null;
   readonly call: (ctl: Ctl, user: string, password: string) => EtcdTicket;
-  readonly deed: "user-add" | "user-passwd";
+  readonly action: "user-add" | "user-passwd";
 }
 
 function setting(of: Setting): CtlCommand {
@@ -73,7 +73,7 @@ function setting(of: Setting): CtlCommand {
       if (outcome.type === "failed" && outcome.ticket === state.ticket) return ctl.fail(EXIT.error, outcome.error);
       if (outcome.type !== "answer" || outcome.ticket !== state.ticket) return state;
       const { header } = outcome.body as { readonly header: null };
-      ctl.show({ type: "deed", deed: of.deed, user: state.user, header });
+      ctl.show({ type: "auth-change", action: of.action, user: state.user, header });
       return ctl.exit();
     },
   });
@@ -81,7 +81,7 @@ function setting(of: Setting): CtlCommand {
 
 export const add = setting({
   missing: "user add command requires user name as its argument",
-  deed: "user-add",
+  action: "user-add",
   known: (ctl) => {
     const [word = ""] = ctl.words;
     if (ctl.bool("no-password")) return { user: word, password: "" };
@@ -100,7 +100,7 @@ export const add = setting({
 
 export const passwd = setting({
   missing: "user passwd command requires user name as its argument",
-  deed: "user-passwd",
+  action: "user-passwd",
   known: () => null,
   call: (ctl, name, password) => ctl.call("Auth/UserChangePassword", { name, password }, { deadline: null }),
 });
@@ -111,7 +111,8 @@ export const remove = unary({
   method: "Auth/UserDelete",
   limited: false,
   body: (ctl) => ({ name: wordsOf(ctl, 1, DELETE)[0] as string }),
-  show: (ctl, { header }) => ctl.show({ type: "deed", deed: "user-delete", user: ctl.words[0] as string, header }),
+  show: (ctl, { header }) =>
+    ctl.show({ type: "auth-change", action: "user-delete", user: ctl.words[0] as string, header }),
 });
 
 export const list = unary({
@@ -135,7 +136,7 @@ export const grantRole = unary({
   },
   show: (ctl, { header }) => {
     const [user = "", role = ""] = ctl.words;
-    ctl.show({ type: "deed", deed: "user-grant-role", user, role, header });
+    ctl.show({ type: "auth-change", action: "user-grant-role", user, role, header });
   },
 });
 
@@ -150,7 +151,7 @@ export const revokeRole = unary({
   },
   show: (ctl, { header }) => {
     const [user = "", role = ""] = ctl.words;
-    ctl.show({ type: "deed", deed: "user-revoke-role", user, role, header });
+    ctl.show({ type: "auth-change", action: "user-revoke-role", user, role, header });
   },
 });
 

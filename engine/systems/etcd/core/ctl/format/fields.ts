@@ -123,7 +123,7 @@ function linesOf(shown: Printable, style: Style): readonly string[] | Rendered {
         ...when(style.rules.snapshotVersion, field("Version", version)),
       ];
     }
-    case "deed":
+    case "auth-change":
       return header(shown.header, style);
     case "role-get":
       return [

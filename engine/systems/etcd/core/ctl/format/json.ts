@@ -76,7 +76,7 @@ function jsonLine(shown: Printable, style: Style): string {
       const { hash, revision, totalKeys: totalKey, totalSize, version } = shown.status;
       return JSON.stringify({ hash, revision, totalKey, totalSize, ...(rules.snapshotVersion && { version }) });
     }
-    case "deed":
+    case "auth-change":
       return goJson(m.AuthResponse, { header: shown.header });
     case "role-get":
       return goJson(m.AuthRoleGetResponse, shown.response);

@@ -7,11 +7,11 @@ import type { ToolRules } from "../rules.ts";
 
 /** Answers of the role and user calls, which have a header only. */
 export type AuthChange =
-  | { readonly deed: "role-add" | "role-delete" | "role-grant-permission"; readonly role: string }
-  | { readonly deed: "role-revoke-permission"; readonly role: string; readonly key: Bytes; readonly end: Bytes }
-  | { readonly deed: "user-add" | "user-delete"; readonly user: string }
-  | { readonly deed: "user-passwd" }
-  | { readonly deed: "user-grant-role" | "user-revoke-role"; readonly user: string; readonly role: string };
+  | { readonly action: "role-add" | "role-delete" | "role-grant-permission"; readonly role: string }
+  | { readonly action: "role-revoke-permission"; readonly role: string; readonly key: Bytes; readonly end: Bytes }
+  | { readonly action: "user-add" | "user-delete"; readonly user: string }
+  | { readonly action: "user-passwd" }
+  | { readonly action: "user-grant-role" | "user-revoke-role"; readonly user: string; readonly role: string };
 
 export interface EndpointHealth {
   readonly endpoint: string;
@@ -62,7 +62,7 @@ export type Printable =
     }
   | { readonly type: "move-leader"; readonly from: MemberId; readonly to: MemberId }
   | { readonly type: "snapshot"; readonly status: SnapshotStatus }
-  | ({ readonly type: "deed"; readonly header: m.ResponseHeader | null } & AuthChange)
+  | ({ readonly type: "auth-change"; readonly header: m.ResponseHeader | null } & AuthChange)
   | { readonly type: "role-get"; readonly response: Of<typeof m.AuthRoleGetResponse>; readonly role: string }
   | { readonly type: "role-list"; readonly response: Of<typeof m.AuthRoleListResponse> }
   | { readonly type: "user-get"; readonly response: Of<typeof m.AuthUserGetResponse>; readonly user: string }

@@ -49,7 +49,7 @@ export function protobuf(shown: Printable, { rules }: Style): Rendered {
       return bytes(m.MemberPromoteResponse, shown.response);
     case "move-leader":
       return text("");
-    case "deed":
+    case "auth-change":
       return bytes(m.AuthResponse, { header: shown.header });
     case "role-get":
       return bytes(m.AuthRoleGetResponse, shown.response);

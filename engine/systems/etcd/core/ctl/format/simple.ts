@@ -94,7 +94,7 @@ function linesOf(shown: Printable, style: Style): readonly Bytes[] {
       );
     case "move-leader":
       return [`Leadership transferred from ${hexId(shown.from)} to ${hexId(shown.to)}`];
-    case "deed":
+    case "auth-change":
       return [authChangeLine(shown)];
     case "role-get":
       return role(shown.role, shown.response.perm);
@@ -140,8 +140,8 @@ function memberLine(id: MemberId, what: string, header: m.ResponseHeader | null)
   return `Member ${padded16(id)} ${what} cluster ${padded16(header?.clusterId)}`;
 }
 
-function authChangeLine(shown: Extract<Printable, { readonly type: "deed" }>): Bytes {
-  switch (shown.deed) {
+function authChangeLine(shown: Extract<Printable, { readonly type: "auth-change" }>): Bytes {
+  switch (shown.action) {
     case "role-add":
       return fromText(`Role ${shown.role} created`);
     case "role-delete":
