@@ -312,15 +312,15 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "does not write down a vote in a term that it knew",
     file: "raft/ready.ts",
-    find: "return given.commit !== log.commit || given.term !== term || given.vote !== vote;",
-    replace: "return given.commit !== log.commit || given.term !== term;",
+    find: "return prev.commit !== log.commit || prev.term !== term || prev.vote !== vote;",
+    replace: "return prev.commit !== log.commit || prev.term !== term;",
     meant: ["promise-before-fsync"],
   },
   {
     name: "does not sync a new term or vote",
     file: "raft/ready.ts",
-    find: "mustSync ||= given.term !== hardState.term || given.vote !== hardState.vote;",
-    replace: "mustSync ||= given.term > hardState.term;",
+    find: "mustSync ||= prev.term !== hardState.term || prev.vote !== hardState.vote;",
+    replace: "mustSync ||= prev.term > hardState.term;",
     meant: ["promise-before-fsync"],
   },
   {
