@@ -66,7 +66,7 @@ export class Conditions {
         return this.#noteLinks(traced, "mended", event.links, [...mended]);
       }
       case "founded":
-        this.view = { ...this.view, recovery: { lost: [], foundings: this.view.recovery.foundings + 1 } };
+        this.view = { ...this.view, recovery: { lost: [], restoreCount: this.view.recovery.restoreCount + 1 } };
         return this.#notes.add(traced, "founded", { machine: event.machine });
       case "network":
         this.view = { ...this.view, network: event.quality };
