@@ -3,7 +3,7 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";
-import { createExtendedApi } from "./importer.ts";
+import { createExtendedApi } from "./extended-api.ts";
 
 export function inPageCoordinator(create = createCoordinator): Coordinator {
   return { ...create(ALL_SYSTEMS, null), ...createExtendedApi(ALL_SYSTEMS), ...createCharting() };

@@ -2,7 +2,7 @@
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createGatewayCoordinator } from "./gateway-coordinator.ts";
-import { createExtendedApi } from "./importer.ts";
+import { createExtendedApi } from "./extended-api.ts";
 import { runProgram } from "./run-program.ts";
 
 runProgram(ALL_SYSTEMS, { ...createExtendedApi(ALL_SYSTEMS), ...createCharting() }, createGatewayCoordinator);

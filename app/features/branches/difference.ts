@@ -1,7 +1,7 @@
 /** Summarises how the outcomes of two branches differ. */
 import { type Both, both, type Micros, type ResourceWrite } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
-import { type BranchFact, factsOf } from "./aspects.ts";
+import { type BranchFact, factsOf } from "./facts.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 import { processName } from "./names.ts";
 

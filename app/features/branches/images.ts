@@ -7,7 +7,7 @@ import { drawPlayhead } from "../export/draw/lanes.ts";
 import { type Appearance, drawStyleOf, svgDocument } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
 import { differenceOf } from "./difference.ts";
-import { drawForkDiagram, DIAGRAM_HEIGHT, WIDE_MIN } from "./draw-ends.ts";
+import { drawForkDiagram, DIAGRAM_HEIGHT, WIDE_MIN } from "./draw-fork-diagram.ts";
 import { drawForkedLanes, lanesHeight } from "./draw-lanes.ts";
 import { forkedLanes } from "./forked-lanes.ts";
 import type { BranchStrings } from "./messages.ts";

@@ -5,7 +5,7 @@ import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../..
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { DrawStyle } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
-import { type BranchFact, factsOf } from "./aspects.ts";
+import { type BranchFact, factsOf } from "./facts.ts";
 import { factsAt, type Difference } from "./difference.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 
