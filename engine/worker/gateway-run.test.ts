@@ -129,7 +129,7 @@ describe("faults on a slot", () => {
     await test.sendInput({ do: "open", connection: 3, to: N1, name: "A", instance: 1 }, 1);
     expect(test.session.status.inherited).toEqual([]);
     await test.sendInput({ do: "open", connection: 4, to: N1, name: "A", instance: 9 }, 1);
-    expect([test.session.status.inherited, test.inheritors]).toEqual([[P1], ["A"]]);
+    expect([test.session.status.inherited, test.clientsWithInheritedFault]).toEqual([[P1], ["A"]]);
     await page.dispatch(WORLD, { type: "mend", links });
     await test.pass(20);
     expect(test.session.status.inherited).toEqual([]);

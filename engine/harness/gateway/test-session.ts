@@ -25,7 +25,7 @@ export class TestSession<R extends SessionRun> {
   ms = 0;
   calls = 0;
   readonly received: GatewayOutput[] = [];
-  readonly inheritors: string[] = [];
+  readonly clientsWithInheritedFault: string[] = [];
   readonly run: R;
   readonly session: GatewaySession;
 
@@ -34,7 +34,7 @@ export class TestSession<R extends SessionRun> {
     this.session = new GatewaySession(
       run,
       () => this.ms,
-      (name) => this.inheritors.push(name),
+      (name) => this.clientsWithInheritedFault.push(name),
     );
   }
 

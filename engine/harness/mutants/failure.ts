@@ -3,11 +3,11 @@ export type CaseFailure = string | null;
 
 /** Describes the first check whose actual value differs from the expected one, comparing them as JSON. */
 export function firstMismatch(
-  ...checks: readonly (readonly [what: string, found: unknown, must: unknown])[]
+  ...checks: readonly (readonly [label: string, actual: unknown, expected: unknown])[]
 ): CaseFailure {
-  for (const [what, actual, expected] of checks) {
+  for (const [label, actual, expected] of checks) {
     const [a, b] = [JSON.stringify(actual), JSON.stringify(expected)];
-    if (a !== b) return `${what}: ${a} instead of ${b}`;
+    if (a !== b) return `${label}: ${a} instead of ${b}`;
   }
   return null;
 }

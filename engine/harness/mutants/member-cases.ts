@@ -41,8 +41,8 @@ const CASES = {
     const alone = cluster.start(leader, "KV/Put", { key: "a", value: "2" });
     cluster.pass(500 * MS);
     return firstMismatch(
-      ["what its member has when a write is answered", seen.kvs.map(({ value }) => value), ["1"]],
-      ["a write without a quorum", cluster.answer(alone), null],
+      ["a member applies a write before it responds", seen.kvs.map(({ value }) => value), ["1"]],
+      ["a write without a quorum gets no response", cluster.answer(alone), null],
     );
   },
 
@@ -59,7 +59,10 @@ const CASES = {
       success: [create(m.RequestOp, { requestRange: create(m.RangeRequest, { key: "a" }) })],
     });
     cluster.pass(2 * SECOND);
-    return firstMismatch(["a read", cluster.answer(read), null], ["a transaction of reads", cluster.answer(txn), null]);
+    return firstMismatch(
+      ["an isolated member does not answer a read", cluster.answer(read), null],
+      ["an isolated member does not answer a read-only txn", cluster.answer(txn), null],
+    );
   },
 
   /**
@@ -85,7 +88,11 @@ const CASES = {
     const late = cluster.start(follower, "KV/Range", { key: "a" });
     cluster.until(() => cluster.answer(early) !== null && cluster.answer(late) !== null);
     const { kvs } = cluster.answer(late) as m.RangeResponse;
-    return firstMismatch(["a read that began after the write was answered", kvs.map(({ value }) => value), ["new"]]);
+    return firstMismatch([
+      "a read sees a write that completed before it began",
+      kvs.map(({ value }) => value),
+      ["new"],
+    ]);
   },
 
   /** A read that waits on the old leader fails with "leader changed" once there is a new one. */
@@ -98,8 +105,8 @@ const CASES = {
     cluster.until(() => cluster.answer(read) !== null);
     const since = cluster.events.findLast(({ event }) => event.type === "role-changed" && "role" in event)?.at ?? 0;
     return firstMismatch(
-      ["a read under way", messageOf(cluster.answer(read)), "etcdserver: leader changed"],
-      ["how soon", cluster.world.now - since < 1 * SECOND, true],
+      ["error of the pending read", messageOf(cluster.answer(read)), "etcdserver: leader changed"],
+      ["the read fails within 1 s of the election", cluster.world.now - since < 1 * SECOND, true],
     );
   },
 
@@ -118,9 +125,13 @@ const CASES = {
     const kept = ids();
     cluster.pass(6 * SECOND);
     return firstMismatch(
-      ["answers", alive.got.map((each) => (each as m.LeaseKeepAliveResponse).ttl), [5, 5, 5, 5]],
-      ["leases while it is renewed", kept, ["7"]],
-      ["leases after that", ids(), []],
+      [
+        "TTLs in the keep-alive responses",
+        alive.got.map((each) => (each as m.LeaseKeepAliveResponse).ttl),
+        [5, 5, 5, 5],
+      ],
+      ["leases during the renewals", kept, ["7"]],
+      ["leases after the renewals stop", ids(), []],
     );
   },
 
@@ -135,8 +146,8 @@ const CASES = {
     cluster.keepAlive(alive, lease(7));
     cluster.pass(2 * SECOND);
     return firstMismatch(
-      ["another leads", cluster.leader === old, false],
-      ["what the old one answered", alive.got, []],
+      ["the isolated member is still the cluster's leader", cluster.leader === old, false],
+      ["keep-alive responses from the deposed leader", alive.got, []],
     );
   },
 
@@ -151,7 +162,7 @@ const CASES = {
     for (const process of [N1, N2, N3]) cluster.order({ type: "disk", process, quality });
     cluster.pass(12 * SECOND);
     const found = eventsNamed(cluster, "etcd-lease-expired").length;
-    return firstMismatch(["revocations", found, 1], ["events", eventsOf(stream), ["DELETE a@3"]]);
+    return firstMismatch(["number of revocations", found, 1], ["watch events", eventsOf(stream), ["DELETE a@3"]]);
   },
 
   /** A leader that was paused for longer than a lease's TTL confirms that it is still the leader. */
@@ -166,7 +177,7 @@ const CASES = {
     cluster.order({ type: "resume", process: old });
     cluster.pass(1 * SECOND);
     const expired = cluster.events.slice(countBefore).filter(({ event }) => event.type === "etcd-lease-expired");
-    return firstMismatch(["what it ended before it knew better", expired.length, 0]);
+    return firstMismatch(["leases that the stale leader expired after resuming", expired.length, 0]);
   },
 
   /** A member generates different lease ids after each restart. */
@@ -181,7 +192,10 @@ const CASES = {
       cluster.dial(N1);
       return grant();
     }) as [m.LeaseGrantResponse, m.LeaseGrantResponse];
-    return firstMismatch(["the second is granted", messageOf(two), null], ["the same id", one.id === two.id, false]);
+    return firstMismatch(
+      ["error of the second grant", messageOf(two), null],
+      ["both leases have the same id", one.id === two.id, false],
+    );
   },
 
   /** The quota alarm stays active until it is disarmed, even if there is space again. */
@@ -202,9 +216,9 @@ const CASES = {
     const after = cluster.call(N1, "KV/Put", { key: "a" });
     const full = "etcdserver: mvcc: database space exceeded";
     return firstMismatch(
-      ["alarms", raised.map(({ alarm }) => alarm), ["NOSPACE"]],
-      ["a put under the alarm", messageOf(still), full],
-      ["a put after it", messageOf(after), null],
+      ["active alarms", raised.map(({ alarm }) => alarm), ["NOSPACE"]],
+      ["error of a put while the alarm is active", messageOf(still), full],
+      ["error of a put after the alarm is disarmed", messageOf(after), null],
     );
   },
 
@@ -222,9 +236,9 @@ const CASES = {
     const once = [messageOf(cluster.answer(put)), messageOf(cluster.answer(opened.call))];
     cluster.pass(4 * SECOND);
     return firstMismatch(
-      ["the stream before its time", early, null],
-      ["a put and a new stream", once, [noLeader, noLeader]],
-      ["the stream", messageOf(cluster.answer(stream.call)), noLeader],
+      ["the stream stays open until three election timeouts pass", early, null],
+      ["errors of a put and a new stream without a leader", once, [noLeader, noLeader]],
+      ["error that ends the existing stream", messageOf(cluster.answer(stream.call)), noLeader],
     );
   },
 
@@ -233,16 +247,20 @@ const CASES = {
     const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
-    const inVain = cluster.start(N1, "KV/Put", { key: "a" });
+    const timedOutPut = cluster.start(N1, "KV/Put", { key: "a" });
     cluster.pass(7_100 * MS);
-    const late = messageOf(cluster.answer(inVain));
+    const late = messageOf(cluster.answer(timedOutPut));
     const put = cluster.start(N1, "KV/Put", { key: "a" });
     cluster.order({ type: "restart", process: N2 });
     cluster.pass(6 * SECOND);
     return firstMismatch(
-      ["proposed, and never committed", uncommitted(), "etcdserver: request timed out"],
-      ["after the request timeout", late, "context deadline exceeded"],
-      ["the other", (cluster.answer(put) as m.PutResponse | null)?.header?.revision, 2],
+      ["error of a put that is proposed but never committed", uncommitted(), "etcdserver: request timed out"],
+      ["error of a put that times out without a leader", late, "context deadline exceeded"],
+      [
+        "revision of a put that waited for an election",
+        (cluster.answer(put) as m.PutResponse | null)?.header?.revision,
+        2,
+      ],
     );
   },
 
@@ -256,7 +274,7 @@ const CASES = {
     cluster.send(N1, { type: "cancel", call: second });
     cluster.pass(1 * SECOND);
     const { kvs } = cluster.call<m.RangeResponse>(N1, "KV/Range", { key: "m/", rangeEnd: "m0" });
-    return firstMismatch(["keys under the lock", kvs.map(({ key }) => key), ["m/1"]]);
+    return firstMismatch(["keys in the lock's queue", kvs.map(({ key }) => key), ["m/1"]]);
   },
 
   /** A watch on a member that catches up from a snapshot receives each event once. */
@@ -270,7 +288,7 @@ const CASES = {
     cluster.order({ type: "heal" });
     cluster.pass(5 * SECOND);
     const all = Array.from({ length: 60 }, (_, i) => `PUT a@${i + 2}`);
-    return firstMismatch(["events over a snapshot", eventsOf(stream), all]);
+    return firstMismatch(["watch events across a snapshot restore", eventsOf(stream), all]);
   },
 
   /** A client that does not read its watch stream uses bounded memory and misses no events. */
@@ -286,9 +304,9 @@ const CASES = {
     cluster.pass(1 * SECOND);
     const all = Array.from({ length: 400 }, (_, i) => `PUT a@${i + 2}`);
     return firstMismatch(
-      ["events on their way stay below a window", inFlight < 80, true],
-      ["victims while 400 events wait", slowed, 1],
-      ["events in the end", eventsOf(stream), all],
+      ["the flow-control window limits the events in flight", inFlight < 80, true],
+      ["watchers marked as slow while 400 events are pending", slowed, 1],
+      ["watch events after the client resumes reading", eventsOf(stream), all],
     );
   },
 
@@ -309,7 +327,7 @@ const CASES = {
       );
     }
     const back = fixture.frames("window").reduce((sum, { bytes }) => sum + bytes, 0);
-    return firstMismatch(["most of 38 kB is given back", back > 20_000 && back < 45_000, true]);
+    return firstMismatch(["the client returns credit for most of the 38 kB", back > 20_000 && back < 45_000, true]);
   },
 
   /** A learner serves only local reads and its status. */
@@ -322,9 +340,13 @@ const CASES = {
     cluster.dial(n4);
     const refused = "etcdserver: rpc not supported for learner";
     return firstMismatch(
-      ["a put", messageOf(cluster.call(n4, "KV/Put", { key: "a" })), refused],
-      ["a linearizable read", messageOf(cluster.call(n4, "KV/Range", { key: "a" })), refused],
-      ["a local read", messageOf(cluster.call(n4, "KV/Range", { key: "a", serializable: true })), null],
+      ["error of a put on a learner", messageOf(cluster.call(n4, "KV/Put", { key: "a" })), refused],
+      ["error of a linearizable read on a learner", messageOf(cluster.call(n4, "KV/Range", { key: "a" })), refused],
+      [
+        "error of a serializable read on a learner",
+        messageOf(cluster.call(n4, "KV/Range", { key: "a", serializable: true })),
+        null,
+      ],
     );
   },
 
@@ -352,8 +374,8 @@ const CASES = {
     fixture.pass(1 * SECOND);
     const seen = fixture.last("send").body as m.WatchRequest;
     return firstMismatch(
-      ["after a break before the first event", unseen.createRequest?.startRevision, 6],
-      ["after a break behind an event", seen.createRequest?.startRevision, 9],
+      ["start revision after a disconnect before any event", unseen.createRequest?.startRevision, 6],
+      ["start revision after a disconnect that follows an event", seen.createRequest?.startRevision, 9],
     );
   },
 
@@ -370,13 +392,13 @@ const CASES = {
     fixture.lose(fixture.sent.at(-1)?.to ?? "");
     fixture.pass(3 * SECOND);
     return firstMismatch(
-      ["a put is sent", puts, 1],
+      ["number of times the put is sent", puts, 1],
       [
-        "its outcome",
+        "the put fails as Unavailable, with an unknown outcome",
         fixture.took("failed").map(({ unknown, error }) => [unknown, error.code]),
         [[true, CODES.Unavailable]],
       ],
-      ["a read is sent", fixture.frames("call").length - puts, 2],
+      ["number of times the read is sent", fixture.frames("call").length - puts, 2],
     );
   },
 
@@ -396,9 +418,13 @@ const CASES = {
     older.settle();
     older.lose("n1");
     return firstMismatch(
-      ["an empty backup is opened", opened, 2],
-      ["one that has begun ends", [fixture.frames("open").length, fixture.took("ended").length], [2, 1]],
-      ["asked for a token", older.sent.map(({ to }) => to), ["n1", "n2"]],
+      ["a snapshot stream is reopened before its first data", opened, 2],
+      [
+        "a snapshot stream is not reopened after data",
+        [fixture.frames("open").length, fixture.took("ended").length],
+        [2, 1],
+      ],
+      ["endpoints that the 3.4 client asks for a token", older.sent.map(({ to }) => to), ["n1", "n2"]],
     );
   },
 
@@ -425,9 +451,13 @@ const CASES = {
     silent.message(silent.last("open").call, kept);
     silent.pass(9 * SECOND);
     return firstMismatch(
-      ["requests in the first third and at its end", countBefore, 2],
-      ["requests after it was closed", afterClose, 0],
-      ["without an answer", silent.took("keep-alive-ended").map(({ why }) => why), ["no-answer"]],
+      ["keep-alives sent by one third of the TTL", countBefore, 2],
+      ["keep-alives sent after the session is closed", afterClose, 0],
+      [
+        "reason for ending an unanswered keep-alive",
+        silent.took("keep-alive-ended").map(({ why }) => why),
+        ["no-answer"],
+      ],
     );
   },
 
@@ -446,10 +476,14 @@ const CASES = {
     refused.settle();
     refused.error(refused.last("call").call, etcdError("NoLeader"));
     return firstMismatch(
-      ["after its deadline", fixture.took("failed").map(({ unknown, error }) => [unknown, error.code]), [[true, 4]]],
-      ["the member is told", fixture.frames("cancel").length, 1],
-      ["a connection that answers no ping", quiet.took("failed").length, 1],
-      ["refused for lack of a leader", refused.took("failed").map(({ unknown }) => unknown), [false]],
+      [
+        "a put past its deadline fails with an unknown outcome",
+        fixture.took("failed").map(({ unknown, error }) => [unknown, error.code]),
+        [[true, 4]],
+      ],
+      ["cancel frames sent to the member", fixture.frames("cancel").length, 1],
+      ["calls that fail after an unanswered ping", quiet.took("failed").length, 1],
+      ["a no-leader error has a known outcome", refused.took("failed").map(({ unknown }) => unknown), [false]],
     );
   },
 } as const;

@@ -125,7 +125,10 @@ const CASES = {
     const two = fixture.revision;
     fixture.del("nothing");
     fixture.txn({ compare: [compareOf("a", { target: "VERSION", version: 9 })], success: [op.put("c")] });
-    return firstMismatch(["after two puts", two, 3], ["after what changes nothing", fixture.revision, 3]);
+    return firstMismatch(
+      ["revision after two puts", two, 3],
+      ["revision after a no-op delete and txn", fixture.revision, 3],
+    );
   },
   generations: () => {
     const fixture = new EtcdStateFixture();
@@ -135,8 +138,8 @@ const CASES = {
     const gone = fixture.all();
     fixture.put("a", "3");
     return firstMismatch(
-      ["after the delete", gone, []],
-      ["the next generation", rows(fixture.get("a").kvs), ["a=3 5 5 1"]],
+      ["keys after the delete", gone, []],
+      ["a recreated key starts a new generation", rows(fixture.get("a").kvs), ["a=3 5 5 1"]],
     );
   },
   reads: () => {
@@ -149,11 +152,11 @@ const CASES = {
     const before = at(9);
     fixture.compact(3);
     return firstMismatch(
-      ["above now", before, "mvcc: required revision is a future revision"],
-      ["the compacted one", at(3), "read"],
-      ["below it", at(2), "mvcc: required revision has been compacted"],
-      ["compacting again", textOf(fixture.compact(3)), "mvcc: required revision has been compacted"],
-      ["[a, c)", fixture.get("a", { rangeEnd: "c" }).kvs.map(({ key }) => key), ["a", "b"]],
+      ["read at a future revision", before, "mvcc: required revision is a future revision"],
+      ["read at the compacted revision", at(3), "read"],
+      ["read below the compacted revision", at(2), "mvcc: required revision has been compacted"],
+      ["compacting the same revision again", textOf(fixture.compact(3)), "mvcc: required revision has been compacted"],
+      ["keys in the range [a, c)", fixture.get("a", { rangeEnd: "c" }).kvs.map(({ key }) => key), ["a", "b"]],
     );
   },
   ranges: () => {
@@ -163,11 +166,11 @@ const CASES = {
     const byMod = fixture.get("a", { ...ALL, limit: 2, sortTarget: "MOD", sortOrder: "DESCEND" });
     const quirk = fixture.get("a", { ...ALL, limit: 1, sortTarget: "MOD" });
     return firstMismatch(
-      ["count", [cut.count, cut.more, cut.kvs.length], [4, true, 2]],
-      ["the limit behind the order", byMod.kvs.map(({ key }) => key), ["d", "a"]],
-      ["the limit before no order", quirk.kvs.map(({ key }) => key), ["b"]],
-      ["exactly as many", fixture.get("a", { ...ALL, limit: 4 }).more, false],
-      ["keys only", fixture.get("a", { keysOnly: true }).kvs[0]?.value, ""],
+      ["count, more and number of keys with a limit", [cut.count, cut.more, cut.kvs.length], [4, true, 2]],
+      ["the limit applies after sorting", byMod.kvs.map(({ key }) => key), ["d", "a"]],
+      ["the limit applies before sorting when sortOrder is NONE", quirk.kvs.map(({ key }) => key), ["b"]],
+      ["more is false when the limit equals the count", fixture.get("a", { ...ALL, limit: 4 }).more, false],
+      ["keysOnly omits values", fixture.get("a", { keysOnly: true }).kvs[0]?.value, ""],
     );
   },
   compaction: () => {
@@ -181,10 +184,10 @@ const CASES = {
     fixture.compact(6);
     const { mvcc } = fixture.state;
     return firstMismatch(
-      ["what is left", fixture.all(), ["a=2", "c=1", "d=1"]],
-      ["at the compacted revision", fixture.all(6), ["a=2", "c=1"]],
-      ["changes that are kept", mvcc.changesFrom(0).map(({ main }) => main), [3, 6, 7]],
-      ["keys that are known", mvcc.keyCount, 3],
+      ["keys after compaction", fixture.all(), ["a=2", "c=1", "d=1"]],
+      ["keys at the compacted revision", fixture.all(6), ["a=2", "c=1"]],
+      ["revisions that compaction keeps", mvcc.changesFrom(0).map(({ main }) => main), [3, 6, 7]],
+      ["number of keys in the index", mvcc.keyCount, 3],
     );
   },
   /** A tombstone at the compacted revision is kept for watches that start there, but is excluded from the hash. */
@@ -197,8 +200,8 @@ const CASES = {
     fixture.watch("a", { startRevision: 3 });
     fixture.sync();
     return firstMismatch(
-      ["from the delete on", fixture.takeResponses(), ["0@4:-a@3"]],
-      ["the hash", hashAt(fixture, 0), hashOf([[4, 0, rowOf("b", "1", 4)]])],
+      ["a watch from the compacted revision receives the delete", fixture.takeResponses(), ["0@4:-a@3"]],
+      ["the hash excludes the tombstone", hashAt(fixture, 0), hashOf([[4, 0, rowOf("b", "1", 4)]])],
     );
   },
   hash: () => {
@@ -216,10 +219,14 @@ const CASES = {
       [4, 0, { key: "b" }, true],
     ] as const;
     return firstMismatch(
-      ["up to 4", early, hashOf([[2, 0, rowOf("a", "1", 2)], ...inTxn])],
-      ["up to now", all, hashOf([[2, 0, rowOf("a", "1", 2)], ...inTxn, [5, 0, rowOf("a", "2", 2, 5, 2)]])],
+      ["hash at revision 4", early, hashOf([[2, 0, rowOf("a", "1", 2)], ...inTxn])],
       [
-        "compacted",
+        "hash at the current revision",
+        all,
+        hashOf([[2, 0, rowOf("a", "1", 2)], ...inTxn, [5, 0, rowOf("a", "2", 2, 5, 2)]]),
+      ],
+      [
+        "hash after compaction",
         hashAt(fixture, 0),
         hashOf([
           [3, 1, rowOf("c", "1", 3)],
@@ -241,10 +248,10 @@ const CASES = {
     });
     const revisions = responses.map((each) => (each.responseRange ?? each.responsePut)?.header?.revision ?? null);
     return firstMismatch(
-      ["revisions so far", revisions, [1, 2, 2, null]],
-      ["of the whole", header?.revision, 2],
-      ["what a read behind the put sees", responses[2]?.responseRange?.kvs[0]?.value, "1"],
-      ["the nested compare saw the store before", fixture.all(), ["a=1", "new="]],
+      ["header revision of each operation", revisions, [1, 2, 2, null]],
+      ["header revision of the txn", header?.revision, 2],
+      ["a read sees an earlier put in the same txn", responses[2]?.responseRange?.kvs[0]?.value, "1"],
+      ["a nested compare sees the state before the txn", fixture.all(), ["a=1", "new="]],
     );
   },
   "txn-checks": () => {
@@ -258,19 +265,23 @@ const CASES = {
     const tooMany = txnOf({ success: [op.txn({ success: Array.from({ length: 128 }, (_, i) => op.put(`k${i}`)) })] });
     const most = txnOf({ success: Array.from({ length: 128 }, (_, i) => op.put(`k${i}`)) });
     return firstMismatch(
-      ["an unknown lease", noLease, "requested lease not found"],
-      ["nothing was put", [fixture.revision, fixture.all()], [3, ["k=2"]]],
-      ["the lease that is kept", fixture.leaseOf("k"), "1"],
-      ["the value before", kept.prevKv?.value, "1"],
-      ["129 in all", textOf(checkTxn(tooMany, RULES)), "too many operations in txn request"],
-      ["128", checkTxn(most, RULES), null],
+      ["put with an unknown lease", noLease, "requested lease not found"],
+      ["the failed txn writes nothing", [fixture.revision, fixture.all()], [3, ["k=2"]]],
+      ["ignoreLease keeps the key's lease", fixture.leaseOf("k"), "1"],
+      ["prevKv returns the previous value", kept.prevKv?.value, "1"],
       [
-        "delete, then put",
+        "txn with 129 operations, counting nested ones",
+        textOf(checkTxn(tooMany, RULES)),
+        "too many operations in txn request",
+      ],
+      ["txn with 128 operations", checkTxn(most, RULES), null],
+      [
+        "txn that deletes and puts the same key",
         textOf(checkTxn(txnOf({ success: [op.del("a", "c"), op.put("b")] }), RULES)),
         "duplicate key given in txn request",
       ],
       [
-        "put twice",
+        "txn that puts the same key twice",
         textOf(checkTxn(txnOf({ success: [op.put("b"), op.put("b")] }), RULES)),
         "duplicate key given in txn request",
       ],
@@ -282,10 +293,22 @@ const CASES = {
     fixture.put("b", "2");
     const holds = (...given: Parameters<typeof compareOf>) => fixture.txn({ compare: [compareOf(...given)] }).succeeded;
     return firstMismatch(
-      ["no value differs from a missing one", holds("x", { target: "VALUE", result: "NOT_EQUAL", value: "1" }), false],
-      ["a missing version is 0", holds("x", { target: "VERSION", result: "EQUAL", version: 0 }), true],
-      ["one of two", holds("a", { ...ALL, target: "VALUE", result: "EQUAL", value: "1" }), false],
-      ["both", holds("a", { ...ALL, target: "VERSION", result: "EQUAL", version: 1 }), true],
+      [
+        "a value compare fails on a missing key",
+        holds("x", { target: "VALUE", result: "NOT_EQUAL", value: "1" }),
+        false,
+      ],
+      ["a missing key has version 0", holds("x", { target: "VERSION", result: "EQUAL", version: 0 }), true],
+      [
+        "a range compare fails if only one key matches",
+        holds("a", { ...ALL, target: "VALUE", result: "EQUAL", value: "1" }),
+        false,
+      ],
+      [
+        "a range compare succeeds if all keys match",
+        holds("a", { ...ALL, target: "VERSION", result: "EQUAL", version: 1 }),
+        true,
+      ],
     );
   },
   /** A put or delete detaches a key from its lease. Revoking a lease deletes its keys in order, in one revision. */
@@ -302,21 +325,21 @@ const CASES = {
     fixture.watch("\0", ALL);
     fixture.revoke(1);
     return firstMismatch(
-      ["one revision", fixture.revision, before + 1],
-      ["what is told", fixture.takeResponses(), [`0@12:-a@12,-b@12,-c@12`]],
-      ["what stays", fixture.all(), ["again=", "free=", "moved="]],
+      ["a revocation takes one revision", fixture.revision, before + 1],
+      ["watch responses", fixture.takeResponses(), [`0@12:-a@12,-b@12,-c@12`]],
+      ["keys after the revocation", fixture.all(), ["again=", "free=", "moved="]],
     );
   },
   "lease-grants": () => {
     const fixture = new EtcdStateFixture();
     return firstMismatch(
       [
-        "below the minimum",
+        "a TTL below the minimum is raised",
         fixture.grant(1, 1),
         { header: { clusterId: "0", memberId: "0", revision: 1, raftTerm: 0 }, id: "1", ttl: 2, error: "" },
       ],
-      ["a taken id", textOf(fixture.grant(1)), "lease already exists"],
-      ["too long", textOf(fixture.grant(2, 9_000_000_001)), "too large lease TTL"],
+      ["grant with a duplicate lease id", textOf(fixture.grant(1)), "lease already exists"],
+      ["grant with a TTL above the maximum", textOf(fixture.grant(2, 9_000_000_001)), "too large lease TTL"],
     );
   },
   "lease-counts": () => {
@@ -326,14 +349,14 @@ const CASES = {
     const put = lessor.takeExpired(14 * SECOND, RETRY);
     const over = lessor.takeExpired(15 * SECOND, RETRY);
     return firstMismatch(
-      ["before its time", early, []],
-      ["renewed", renewed, 10],
-      ["its first time has passed", put, []],
-      ["its time has passed", over, ["1"]],
-      ["renewing what is over", lessor.renew(lease(1), 15 * SECOND), null],
-      ["on its way", lessor.takeExpired(16 * SECOND, RETRY), []],
-      ["came to nothing", lessor.takeExpired(22 * SECOND, RETRY), ["1"]],
-      ["sixteen at once", lessorWith(40, 5).takeExpired(5 * SECOND, RETRY).length, 16],
+      ["no lease expires before its TTL", early, []],
+      ["TTL returned by the renewal", renewed, 10],
+      ["a renewed lease outlives its original expiry", put, []],
+      ["the lease expires one TTL after its renewal", over, ["1"]],
+      ["an expired lease cannot be renewed", lessor.renew(lease(1), 15 * SECOND), null],
+      ["a pending revocation is not repeated", lessor.takeExpired(16 * SECOND, RETRY), []],
+      ["the revocation is retried", lessor.takeExpired(22 * SECOND, RETRY), ["1"]],
+      ["at most 16 leases expire per call", lessorWith(40, 5).takeExpired(5 * SECOND, RETRY).length, 16],
     );
   },
   "lease-leaders": () => {
@@ -345,17 +368,21 @@ const CASES = {
     const follower = lessor.renew(lease(1), SECOND);
     lessor.promote(SECOND, 100 * SECOND);
     return firstMismatch(
-      ["a deposed leader ends", deposed, []],
-      ["a follower renews", follower, null],
-      ["a new leader counts in full and an election timeout", lessor.expiresAt(lease(1)), 111 * SECOND],
-      ["or from the checkpoint", lessor.expiresAt(lease(2)), 801 * SECOND],
+      ["a demoted lessor expires no leases", deposed, []],
+      ["a demoted lessor renews no leases", follower, null],
+      ["promotion resets expiry to the TTL plus an election timeout", lessor.expiresAt(lease(1)), 111 * SECOND],
+      ["promotion uses the checkpointed remaining TTL", lessor.expiresAt(lease(2)), 801 * SECOND],
     );
   },
   "lease-spread": () => {
     const lessor = lessorWith(1_500, 10);
     lessor.promote(0, 0);
     const ends = Array.from({ length: 1_500 }, (_, i) => lessor.expiresAt(lease(i + 1)) ?? 0);
-    return firstMismatch(["ends within the same second", ends.filter((end) => end === 10 * SECOND).length, 750]);
+    return firstMismatch([
+      "leases that keep their expiry when expiries are spread out",
+      ends.filter((end) => end === 10 * SECOND).length,
+      750,
+    ]);
   },
   watches: () => {
     const fixture = new WatchFixture();
@@ -371,11 +398,11 @@ const CASES = {
     fixture.txn({ success: [op.del("a", "\0"), op.put("a")] });
     return firstMismatch(
       [
-        "what is told",
+        "watch responses",
         fixture.takeResponses(),
         ["3@3:+a@3", "0@3:+a@2,+a@3", "0@5:-a@5,+a@5", "1@5:-a@5,+a@5", "2@5:-a@5", "3@5:-a@5,+a@5"],
       ],
-      ["progress", fixture.watchable.progress("s")?.header?.revision, 5],
+      ["revision of the progress response", fixture.watchable.progress("s")?.header?.revision, 5],
     );
   },
   "watch-batches": () => {
@@ -393,9 +420,17 @@ const CASES = {
     const count = (deliveries: readonly string[]): readonly number[] =>
       deliveries.map((each) => each.split(",").length);
     return firstMismatch(
-      ["progress ahead of events", [waiting, later], [null, null]],
-      ["a thousand revisions", [count(some), some[0]?.endsWith("+k@1001,+l@1001")], [[1_001], true]],
-      ["the others", [count(rest), rest[0]?.startsWith("0@1011:+k@1002,")], [[10], true]],
+      ["no progress response while events are pending", [waiting, later], [null, null]],
+      [
+        "the first batch has 1,000 whole revisions",
+        [count(some), some[0]?.endsWith("+k@1001,+l@1001")],
+        [[1_001], true],
+      ],
+      [
+        "the second batch has the remaining revisions",
+        [count(rest), rest[0]?.startsWith("0@1011:+k@1002,")],
+        [[10], true],
+      ],
     );
   },
   "watch-prev": () => {
@@ -407,7 +442,7 @@ const CASES = {
       const { changes } = fixture.state.apply(create(InternalRaftRequest, { put: putOf("a", value) }), 9, 0);
       for (const { response } of fixture.watchable.notify(changes)) found.push(response.events[0]?.prevKv?.value);
     }
-    return firstMismatch(["the values before", found, ["1", "2"]]);
+    return firstMismatch(["prevKv values of the events", found, ["1", "2"]]);
   },
   "watch-ids": () => {
     const fixture = new WatchFixture();
@@ -415,8 +450,8 @@ const CASES = {
     fixture.watchable.cancel("s", 0);
     fixture.watchable.cancel("s", 1);
     return firstMismatch(
-      ["after a cancel", [...ids, fixture.watch("a").watchId], [0, 1, 2]],
-      ["a taken one", fixture.watch("b", { watchId: 2 }).watchId, -1],
+      ["watch ids are not reused after a cancel", [...ids, fixture.watch("a").watchId], [0, 1, 2]],
+      ["a duplicate watch id is rejected", fixture.watch("b", { watchId: 2 }).watchId, -1],
     );
   },
   "watch-compacted": () => {
@@ -426,8 +461,8 @@ const CASES = {
     fixture.watch("a", { watchId: 7, startRevision: 3 });
     fixture.sync();
     return firstMismatch(
-      ["told", fixture.takeResponses(), ["7@0:canceled"]],
-      ["its id is still taken", fixture.watch("a", { watchId: 7 }).canceled, true],
+      ["a watch from a compacted revision is canceled", fixture.takeResponses(), ["7@0:canceled"]],
+      ["the canceled watch's id stays in use", fixture.watch("a", { watchId: 7 }).canceled, true],
     );
   },
   /** When a lagging member receives a snapshot, its watches resume where they were. */
@@ -444,7 +479,7 @@ const CASES = {
     behind.sync();
     behind.put("a");
     return firstMismatch([
-      "what is told",
+      "watch responses",
       behind.takeResponses(),
       ["0@3:+a@3", "0@6:+a@4,+a@5,+a@6", "1@6:+a@5,+a@6", "0@7:+a@7", "1@7:+a@7"],
     ]);
@@ -457,9 +492,9 @@ const CASES = {
     const quiet = fixture.watchable.notifyProgress().length;
     fixture.watch("a", { startRevision: 9 });
     return firstMismatch(
-      ["after events", busy, 0],
-      ["after none", quiet, 1],
-      ["ahead", fixture.watchable.progress("s"), null],
+      ["progress notifications after an event", busy, 0],
+      ["progress notifications after an idle interval", quiet, 1],
+      ["no progress response while a watch starts at a future revision", fixture.watchable.progress("s"), null],
     );
   },
   alarms: () => {
@@ -469,9 +504,9 @@ const CASES = {
     const refused = textOf(fixture.apply({ put: putOf("b") }).response);
     const full = new EtcdStateFixture({ quotaBytes: 1 });
     return firstMismatch(
-      ["a put", refused, "mvcc: database space exceeded"],
-      ["a delete", fixture.del("a").deleted, 1],
-      ["above the quota", textOf(full.apply({ put: putOf("b") }).response), "mvcc: database space exceeded"],
+      ["put during a NOSPACE alarm", refused, "mvcc: database space exceeded"],
+      ["delete during a NOSPACE alarm", fixture.del("a").deleted, 1],
+      ["put that exceeds the quota", textOf(full.apply({ put: putOf("b") }).response), "mvcc: database space exceeded"],
     );
   },
   permissions: () => {
@@ -491,11 +526,15 @@ const CASES = {
     const as = (request: Parameters<EtcdStateFixture["apply"]>[0], revision = fixture.state.auth.revision) =>
       textOf(fixture.apply({ ...request, header: { id: "1", username: "u", authRevision: revision } }).response);
     return firstMismatch(
-      ["what is granted", as({ put: putOf("mine") }), null],
-      ["what is not", as({ put: putOf("other") }), "permission denied"],
-      ["reading it", as({ put: putOf("mine", "", { prevKv: true }) }), "permission denied"],
-      ["by a transaction", as({ txn: txnOf({ failure: [op.put("other")] }) }), "permission denied"],
-      ["with an old look", as({ put: putOf("mine") }, 1), "revision of auth store is old"],
+      ["put with write permission", as({ put: putOf("mine") }), null],
+      ["put without write permission", as({ put: putOf("other") }), "permission denied"],
+      ["prevKv without read permission", as({ put: putOf("mine", "", { prevKv: true }) }), "permission denied"],
+      [
+        "forbidden put in a txn's failure branch",
+        as({ txn: txnOf({ failure: [op.put("other")] }) }),
+        "permission denied",
+      ],
+      ["stale auth revision", as({ put: putOf("mine") }, 1), "revision of auth store is old"],
     );
   },
   membership: () => {
@@ -504,10 +543,10 @@ const CASES = {
     const again = textOf(cluster.apply({ kind: "add", member: member(3) }));
     const learner = textOf(cluster.apply({ kind: "add", member: member(4, true) }));
     return firstMismatch(
-      ["a removed id", again, "member not found"],
-      ["a learner", learner, null],
+      ["adding a removed member's id", again, "member not found"],
+      ["adding a learner", learner, null],
       [
-        "another one",
+        "adding a second learner",
         textOf(cluster.apply({ kind: "add", member: member(5, true) })),
         "too many learner members in cluster",
       ],
@@ -530,7 +569,10 @@ const CASES = {
     const same = [[...one.state.snapshot()], hashAt(one, 0)];
     const restored = [[...other.state.snapshot()], hashAt(other, 0)];
     other.revoke(1);
-    return firstMismatch(["bytes and hash", restored, same], ["its lease knows its keys", other.all(), ["c="]]);
+    return firstMismatch(
+      ["snapshot bytes and hash after a restore", restored, same],
+      ["revoking a restored lease deletes its keys", other.all(), ["c="]],
+    );
   },
   checkpoint: () => {
     const fixture = new EtcdStateFixture();
@@ -551,10 +593,10 @@ const CASES = {
     const third = new EtcdStateFixture();
     third.state.resume(again);
     return firstMismatch(
-      ["as it was", after, before],
-      ["its hash", itsHash, hash],
-      ["a put behind it", [third.get("other").count, third.state.mvcc.changeCount], [0, 3]],
-      ["who goes on does not see the other", fixture.get("other").count, 0],
+      ["state after resuming from the checkpoint", after, before],
+      ["hash after resuming from the checkpoint", itsHash, hash],
+      ["a checkpoint excludes later puts", [third.get("other").count, third.state.mvcc.changeCount], [0, 3]],
+      ["the original store does not see the resumed store's put", fixture.get("other").count, 0],
     );
   },
 } as const satisfies Readonly<Record<string, () => CaseFailure>>;

@@ -16,10 +16,14 @@ export const kubernetesSuite: Suite = {
 
 export function differenceIn(lines: readonly KubeLine[]): string | null {
   const electors = lines.filter((line) => line.op === "elector");
-  return [ofServer(lines), ...electors.map((one) => ofElector(one, lines))].find((one) => one !== null) ?? null;
+  return (
+    [compareServer(lines), ...electors.map((elector) => compareElector(elector, lines))].find(
+      (mismatch) => mismatch !== null,
+    ) ?? null
+  );
 }
 
-function ofServer(lines: readonly KubeLine[]): string | null {
+function compareServer(lines: readonly KubeLine[]): string | null {
   const served = lines
     .filter((line) => "request" in line)
     .filter(({ op, response }) => op === "call" || response !== undefined);
@@ -31,20 +35,20 @@ function ofServer(lines: readonly KubeLine[]): string | null {
   );
 }
 
-function ofElector(elector: ElectorLine, lines: readonly KubeLine[]): string | null {
-  const its = lines.filter((line) => "by" in line).filter(({ by }) => by === elector.id);
-  const real = its.map((line) => ({ at: line.at, what: line.op === "says" ? line.what : line.request }));
+function compareElector(elector: ElectorLine, lines: readonly KubeLine[]): string | null {
+  const electorLines = lines.filter((line) => "by" in line).filter(({ by }) => by === elector.id);
+  const real = electorLines.map((line) => ({ at: line.at, what: line.op === "says" ? line.what : line.request }));
   const endsAt = lines.find((line) => line.op === "case")?.endsAt ?? 0;
   const simulated = simulateElector(
     elector,
-    its.filter((line) => line.op === "request"),
+    electorLines.filter((line) => line.op === "request"),
     endsAt,
   );
-  return firstDifference(inOrder(real), inOrder(simulated), () => `elector ${elector.id}`);
+  return firstDifference(sortActions(real), sortActions(simulated), () => `elector ${elector.id}`);
 }
 
 /** Actions of two goroutines at the same instant have no defined order. */
-function inOrder(actions: readonly ElectorAction[]): readonly ElectorAction[] {
+function sortActions(actions: readonly ElectorAction[]): readonly ElectorAction[] {
   const name = ({ what }: ElectorAction): string => (typeof what === "string" ? what : what.method);
   return actions.toSorted((a, b) => a.at - b.at || name(a).localeCompare(name(b)));
 }

@@ -39,14 +39,15 @@ export function difference(
   slack: number,
 ): string | null {
   const laneOf = ({ by, what }: RedissonObservation): string => `${by} ${what.split(" ")[0]}`;
-  const shown = (lane: readonly RedissonObservation[]): string =>
+  const formatLane = (lane: readonly RedissonObservation[]): string =>
     lane.map(({ at, what }) => `\n    ${at} ${what}`).join("");
   for (const lane of new Set([...real, ...simulated].map(laneOf))) {
     const [expected = [], got = []] = [real, simulated].map((all) =>
       withoutBursts(all.filter((one) => laneOf(one) === lane)),
     );
     const isSame = expected.every(({ at, what }, i) => got[i]?.what === what && Math.abs(got[i].at - at) <= slack);
-    if (!isSame || expected.length !== got.length) return `${lane}\n  expected${shown(expected)}\n  got${shown(got)}`;
+    if (!isSame || expected.length !== got.length)
+      return `${lane}\n  expected${formatLane(expected)}\n  got${formatLane(got)}`;
   }
   return null;
 }
@@ -61,7 +62,7 @@ function withoutBursts(lane: readonly RedissonObservation[]): readonly RedissonO
 
 export function simulate(recording: RedissonRecording): readonly RedissonObservation[] {
   const lab = labFor(recording);
-  const hand = `c${lab.clients.length}`;
+  const manualClientId = `c${lab.clients.length}`;
   const steps = recording
     .filter((line) => line.op === "fault")
     .map(({ at, type, process }) => doneAt(at / 1_000, { type, process }));
@@ -75,8 +76,8 @@ export function simulate(recording: RedissonRecording): readonly RedissonObserva
       const by = event.type === "redis-command" ? clientOf(event.connection) : (process ?? "");
       if (event.type === "program-knows" && event.name === "exception")
         thrown.set(by, event.value?.split(":")[0] ?? "");
-      const what = whatOf(event);
-      if (what !== null && by.startsWith("c") && by !== hand)
+      const what = describeEvent(event);
+      if (what !== null && by.startsWith("c") && by !== manualClientId)
         seen.push({ op: "seen", at: Math.round((at - lab.warmUp) / MS), by, what });
     },
   );
@@ -85,7 +86,7 @@ export function simulate(recording: RedissonRecording): readonly RedissonObserva
   );
 }
 
-function whatOf(event: AnyEvent): string | null {
+function describeEvent(event: AnyEvent): string | null {
   if (event.type === "redis-command") return normaliseCommand(event.args);
   if (event.type === "lock-believes" && event.holds) return `holds [${event.token ?? ""}]`;
   return event.type === "program-state" && ["done", "gave-up"].includes(event.state) ? "returns" : null;
@@ -100,10 +101,10 @@ function labFor([{ variant, ttl, fairLockWaitTimeout, replica }, ...lines]: Redi
     }));
   const orders = lines.filter((line) => line.op === "hand").map(({ at, args }) => ({ at: at * MS, request: { args } }));
   const options = { fairLockWaitTimeout: fairLockWaitTimeout * MS, redissonServers: replica ?? "single" };
-  const hand = { startAt: 0, program: "redis-by-hand", params: { orders } };
+  const manualClient = { startAt: 0, program: "redis-by-hand", params: { orders } };
   return redissonLab(
     variant,
-    [...clients, hand],
+    [...clients, manualClient],
     { ttl: ttl * MS, options },
     { servers: replica === undefined ? 1 : 2 },
   );

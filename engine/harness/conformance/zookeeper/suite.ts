@@ -26,9 +26,9 @@ export function runTrace(text: string): string | null {
   }
   const differences = releasesIn(lines[0], NEWEST).flatMap((release) =>
     [1, 3].flatMap((members) => {
-      const replay = new Replay(lines, members, release);
-      replay.run();
-      return replay.differences.map(
+      const runner = new ConformanceRunner(lines, members, release);
+      runner.run();
+      return runner.differences.map(
         (difference) => `${members} member${members === 1 ? "" : "s"}, ${difference} (as ${release})`,
       );
     }),
@@ -39,14 +39,14 @@ export function runTrace(text: string): string | null {
 const EVENT_WAIT_MS = 10_000;
 const POLL_MS = 5;
 
-class Replay {
+class ConformanceRunner {
   readonly differences: string[] = [];
   readonly #lines: readonly ZkTraceLine[];
   readonly #ensemble: Ensemble;
   readonly #sessions = new Map<string, ZkCredentials>();
   /** The trace's zxids are relative to this one. */
-  #base: number | null = null;
-  #at = 0;
+  #baseZxid: number | null = null;
+  #lineIndex = 0;
 
   constructor(lines: readonly ZkTraceLine[], members: number, release: string) {
     const clients = new Set(lines.flatMap(({ client }) => (client === undefined ? [] : [client])));
@@ -56,18 +56,18 @@ class Replay {
 
   run(): void {
     try {
-      while (this.#at < this.#lines.length) this.#step(this.#take());
+      while (this.#lineIndex < this.#lines.length) this.#runStep(this.#takeLine());
     } catch (error) {
-      this.differences.push(`line ${this.#at - 1}: ${error instanceof Error ? error.message : String(error)}`);
+      this.differences.push(`line ${this.#lineIndex - 1}: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
 
-  #take(): ZkTraceLine {
-    this.#at += 1;
-    return this.#lines[this.#at - 1] as ZkTraceLine;
+  #takeLine(): ZkTraceLine {
+    this.#lineIndex += 1;
+    return this.#lines[this.#lineIndex - 1] as ZkTraceLine;
   }
 
-  #step(line: ZkTraceLine): void {
+  #runStep(line: ZkTraceLine): void {
     const client = line.client ?? "";
     const ensemble = this.#ensemble;
     switch (line.op) {
@@ -76,7 +76,7 @@ class Replay {
       case "summary":
         return;
       case "open":
-        return this.#compare(line, line["timeout"], this.#open(client, Number(line["askedTimeout"])));
+        return this.#compare(line, line["timeout"], this.#openSession(client, Number(line["askedTimeout"])));
       case "reopen": {
         const hello = ensemble.connect(client, Number(line["askedTimeout"]) * MS, this.#sessions.get(client) ?? null);
         const result = hello.session === null ? "SessionExpired" : "SameSession";
@@ -99,42 +99,42 @@ class Replay {
       case "noevent":
         return this.#compare(line, null, this.#pollForEvent(client));
       case "gone":
-        return this.#gone(line);
+        return this.#checkNodeDeleted(line);
       case "closedByServer":
         return this.#compare(line, true, this.#closedByServer(client));
       case "restartServer":
         return ensemble.restart();
       case "request":
-        return this.#request(line, client);
+        return this.#checkRequests(line, client);
       default:
         throw new TraceError(`unknown op ${line.op}`);
     }
   }
 
-  #open(client: string, askedTimeout: number): number {
+  #openSession(client: string, askedTimeout: number): number {
     const { session, timeout } = this.#ensemble.connect(client, askedTimeout * MS, null);
     if (session !== null) this.#sessions.set(client, session);
-    if (this.#base === null) {
+    if (this.#baseZxid === null) {
       this.#ensemble.exchange(client, [{ call: "exists", path: "/zookeeper", watch: false }]);
-      this.#base = this.#ensemble.wire(client).lastZxid;
+      this.#baseZxid = this.#ensemble.wire(client).lastZxid;
     }
     return timeout / MS;
   }
 
   /** Sends one request or several pipelined ones, and compares with the trace's lines up to the last reply. */
-  #request(line: ZkTraceLine, client: string): void {
-    const next = this.#lines[this.#at];
+  #checkRequests(line: ZkTraceLine, client: string): void {
+    const next = this.#lines[this.#lineIndex];
     if (next?.op === "cut" && next["lost"] !== undefined) {
-      this.#take();
-      this.#ensemble.exchange(client, [this.#call(line)]);
+      this.#takeLine();
+      this.#ensemble.exchange(client, [this.#parseCall(line)]);
       return this.#ensemble.wire(client).close();
     }
     const requests = [line];
-    while (this.#lines[this.#at]?.op === "request") requests.push(this.#take());
+    while (this.#lines[this.#lineIndex]?.op === "request") requests.push(this.#takeLine());
     const want: unknown[] = [];
     for (let replies = 0; replies < requests.length; ) {
-      if (this.#at >= this.#lines.length) throw new TraceError("a request has no reply in the trace");
-      const { i: _i, op, client: _client, ...fields } = this.#take();
+      if (this.#lineIndex >= this.#lines.length) throw new TraceError("a request has no reply in the trace");
+      const { i: _i, op, client: _client, ...fields } = this.#takeLine();
       if (op === "event") want.push({ event: fields });
       else {
         want.push({ reply: fields });
@@ -143,7 +143,7 @@ class Replay {
     }
     const { first, packets } = this.#ensemble.exchange(
       client,
-      requests.map((request) => this.#call(request)),
+      requests.map((request) => this.#parseCall(request)),
     );
     const numbered = line["n"] !== undefined;
     const withZxid = line["call"] !== "setWatches" && line["call"] !== "addAuth";
@@ -153,32 +153,36 @@ class Replay {
     this.#compare(line, want, got);
   }
 
-  #call(line: ZkTraceLine): ReturnType<typeof callOf> {
-    return callOf(String(line["call"]), (line["args"] ?? []) as readonly unknown[], this.#base ?? 0);
+  #parseCall(line: ZkTraceLine): ReturnType<typeof callOf> {
+    return callOf(String(line["call"]), (line["args"] ?? []) as readonly unknown[], this.#baseZxid ?? 0);
   }
 
   #toTraceForm(packet: Packet, first: number | null, withZxid: boolean): unknown {
     if (packet.type === "event") return { event: packet.event };
     const { xid, zxid, answer } = packet;
     const n = first === null ? {} : { n: xid - first + 1 };
-    const result = answer.err === "OK" ? this.#result(answer.result) : {};
-    return { reply: { ...n, err: answer.err, ...result, ...(withZxid ? { zxid: this.#relative(zxid) } : {}) } };
+    const result = answer.err === "OK" ? this.#normaliseResult(answer.result) : {};
+    return { reply: { ...n, err: answer.err, ...result, ...(withZxid ? { zxid: this.#relativeZxid(zxid) } : {}) } };
   }
 
-  #result(result: ZkResult): object {
+  #normaliseResult(result: ZkResult): object {
     const { stat, results } = result;
     return {
       ...result,
-      ...(stat === undefined ? {} : { stat: this.#stat(stat) }),
+      ...(stat === undefined ? {} : { stat: this.#normaliseStat(stat) }),
       ...(results === undefined
         ? {}
-        : { results: results.map((one) => ("stat" in one ? { ...one, stat: this.#stat(one.stat) } : one)) }),
+        : { results: results.map((one) => ("stat" in one ? { ...one, stat: this.#normaliseStat(one.stat) } : one)) }),
     };
   }
 
-  #stat(stat: Stat): object {
+  #normaliseStat(stat: Stat): object {
     const { czxid, mzxid, pzxid, version, cversion, ephemeralOwner, dataLength, numChildren } = stat;
-    const zxids = { czxid: this.#relative(czxid), mzxid: this.#relative(mzxid), pzxid: this.#relative(pzxid) };
+    const zxids = {
+      czxid: this.#relativeZxid(czxid),
+      mzxid: this.#relativeZxid(mzxid),
+      pzxid: this.#relativeZxid(pzxid),
+    };
     return { ...zxids, version, cversion, ephemeralOwner: this.#ownerName(ephemeralOwner), dataLength, numChildren };
   }
 
@@ -188,8 +192,8 @@ class Replay {
     return "?";
   }
 
-  #relative(zxid: number): number {
-    return zxid - (this.#base ?? 0);
+  #relativeZxid(zxid: number): number {
+    return zxid - (this.#baseZxid ?? 0);
   }
 
   #nextEvent(client: string): WatchEvent | null {
@@ -214,8 +218,8 @@ class Replay {
     return packets.find((packet) => packet.type === "event")?.event ?? null;
   }
 
-  #gone(line: ZkTraceLine): void {
-    const [least, most] = line["betweenMs"] as readonly [number, number];
+  #checkNodeDeleted(line: ZkTraceLine): void {
+    const [minMs, maxMs] = line["betweenMs"] as readonly [number, number];
     const seenBy = String(line["seenBy"]);
     const wire = this.#ensemble.wire(seenBy);
     const from = this.#ensemble.now;
@@ -226,10 +230,10 @@ class Replay {
       ]);
       wire.packets.push(...packets.filter(({ type }) => type === "event"));
       if (packets.some((packet) => packet.type === "reply" && packet.answer.err === "NoNode")) break;
-      if (elapsed() > most) return this.#compare(line, `gone within ${most} ms`, "still there");
+      if (elapsed() > maxMs) return this.#compare(line, `gone within ${maxMs} ms`, "still there");
       this.#ensemble.run(POLL_MS * MS);
     }
-    if (elapsed() < least) this.#compare(line, `gone after ${least} ms`, `gone after ${elapsed()} ms`);
+    if (elapsed() < minMs) this.#compare(line, `gone after ${minMs} ms`, `gone after ${elapsed()} ms`);
   }
 
   #closedByServer(client: string): boolean {
@@ -241,7 +245,7 @@ class Replay {
   }
 
   #compare(line: ZkTraceLine, want: unknown, got: unknown): void {
-    const [wanted, found] = [canonical(want), canonical(got)];
+    const [wanted, found] = [canonicalJson(want), canonicalJson(got)];
     if (wanted === found) return;
     const { i, ...rest } = line;
     this.differences.push(`line ${i}: ${JSON.stringify(rest)}\n  want ${wanted}\n  got  ${found}`);
@@ -249,7 +253,7 @@ class Replay {
 }
 
 /** JSON with sorted keys and without undefined values. */
-function canonical(value: unknown): string {
+function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_key, inner: unknown) =>
     inner !== null && typeof inner === "object" && !Array.isArray(inner)
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
