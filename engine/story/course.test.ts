@@ -182,7 +182,7 @@ describe("a user who acts", () => {
     expect(narrated(TWO_OWNERS, 0, crashes(0.6, N1)).chapter.missed).toEqual([]);
   });
 
-  it("is told whether a majority is left", () => {
+  it("is informed whether a quorum remains", () => {
     const { chapter } = narrated(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
     expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a quorum.");
     expect(chapter.scenes[4]?.words[0]).toMatch(/^Quorum is lost/);

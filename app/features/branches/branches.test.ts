@@ -86,11 +86,11 @@ it.each([
   expect(click(id, label).difference.headline).toBe(headline);
 });
 
-it("a rule names both futures, whatever else is set with it", () => {
+it("names both branches after the safety rule, regardless of other settings", () => {
   expect(click("figure-8", "Turn the rule on").names).toEqual(["Without the rule", "With the rule"]);
 });
 
-it("futures that are too long are compared up to one instant, and the cut makes no difference", () => {
+it("truncates long branches at the same instant, and does not report the truncation as a difference", () => {
   const run = { spec: { seed: 1, config: DEFAULT_CONFIG }, commands: [] };
   const fork = compareBranches(ALL_SYSTEMS, [run, run], 0, 86_400 * SECOND, 500);
   expect(fork).toMatchObject({ isTruncated: true, divergesAt: null });

@@ -69,7 +69,7 @@ describe("an answer", () => {
       ]
     `);
   });
-  it("of Figure 8 tells how a committed entry came to be lost", () => {
+  it("for Figure 8 explains how a committed entry was lost", () => {
     expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
         "Why does the new leader lack “x”?",
@@ -104,7 +104,7 @@ describe("an answer", () => {
       );
     },
   );
-  it("of no leader tells whether a timer or a majority is missing", () => {
+  it("for a missing leader distinguishes a pending timer from a missing quorum", () => {
     expect(told(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
       [
         "Why is there no leader?",
@@ -129,7 +129,7 @@ describe("an answer", () => {
   it("has a name for the owner of a key that is no program's", () => {
     expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s TTL runs out.");
   });
-  it("is none for what the run does not have", () => {
+  it("is absent for a subject that is not in the run", () => {
     const reader = new ChartReader(chartOf(runOf("figure-8")));
     const questions: Question[] = [
       { about: "event", event: 1e9 },
@@ -198,7 +198,7 @@ describe("the diagram", () => {
     ]);
   });
 
-  it("comes to every instant of a run by one key", async () => {
+  it("reaches every instant of a run by stepping forward", async () => {
     const run = runOf("figure-8");
     const [model, trace] = [await inquiryInto(run), traceOf(run)];
     const reached = new Set([0]);
@@ -224,7 +224,7 @@ describe("the diagram", () => {
     expect(svg).not.toMatch(/NaN|Infinity/u);
   });
 
-  it("says so when no chart can be made", async () => {
+  it("reports a failure to build the chart", async () => {
     const run = runOf("figure-8");
     const model = await inquiryInto({ ...run, commands: run.commands.toReversed() });
     expect(model.state).toMatchObject({ error: "failed", progress: null });

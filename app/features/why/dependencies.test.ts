@@ -100,7 +100,7 @@ describe("an answer", () => {
     `);
   });
 
-  it("says that a dead holder's lease cannot expire without a majority", async () => {
+  it("explains that a dead holder's lease cannot expire without a quorum", async () => {
     const { at, follower, other } = queued();
     const run = runWith("three-clients-mended", at, 20, [crash("c1"), crash(follower), pause(other)]);
     expect(await ask(run, { about: "process", id: "c2" })).toMatchInlineSnapshot(`
@@ -188,11 +188,11 @@ describe("the search", () => {
     expect(await search(8, anyOne)).toEqual({ needed: [], redundant: [1, 3, 5, 7], isComplete: true });
   });
 
-  it("names no fault for what happens anyway", async () => {
+  it("blames no fault for an event that also happens without faults", async () => {
     expect(await search(4, () => true)).toEqual({ needed: [], redundant: [], isComplete: true });
   });
 
-  it("says when it gave up", async () => {
+  it("reports that the search was abandoned", async () => {
     let replays = 0;
     const found = await search(500, (kept) => ++replays > 0 && kept.includes(1));
     expect([found, replays]).toEqual([{ needed: [1], redundant: [], isComplete: false }, REPLAYS_MAX]);

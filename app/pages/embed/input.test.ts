@@ -59,7 +59,7 @@ describe("a host's command", () => {
   });
 });
 
-it("a flood costs a bounded number of answers, and the next second is heard again", () => {
+it("limits responses to a flood of requests, and accepts requests again in the next second", () => {
   const answers: Answer[] = [];
   const take = requestQueue(
     () => new Promise(() => {}),

@@ -208,7 +208,7 @@ function setup(world: string, part: Partial<Environment> = {}) {
 
 afterEach(() => vi.useRealTimers());
 
-describe("stories and futures", () => {
+describe("stories and branches", () => {
   it("a story is recorded, opened at its start, and plays", async () => {
     const { player, coordinator } = setup("story");
     await player.restart(SPEC);
@@ -217,7 +217,7 @@ describe("stories and futures", () => {
     expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
   });
 
-  it("a future that was left is gone on with, paused", async () => {
+  it("switching to another branch pauses playback", async () => {
     const { player, coordinator } = setup("futures");
     await player.restart(SPEC);
     player.play();
@@ -273,7 +273,7 @@ describe("the frame loop", () => {
     expect(coordinator.asked.slice(1)).toStrictEqual(["advance 16000", "advance 16000", "advance 16000"]);
   });
 
-  it("pauses where a rule is broken, and plays on when it is told to", async () => {
+  it("pauses at an invariant violation, and resumes on request", async () => {
     const { player, coordinator, frame } = setup("broken");
     await player.restart(SPEC);
     coordinator.breaksAt = 1_000;
@@ -287,7 +287,7 @@ describe("the frame loop", () => {
     expect(readWorld("broken")).toMatchObject({ playing: true, view: { at: 3_200 } });
   });
 
-  it("goes back to where a rule was broken when it ran far past it", async () => {
+  it("seeks back to an invariant violation after overshooting it", async () => {
     const { player, coordinator, frame } = setup("overshot");
     await player.restart(SPEC);
     coordinator.breaksAt = 10_000;
@@ -313,7 +313,7 @@ describe("the frame loop", () => {
     expect(awake()).toBe(false);
   });
 
-  it("hidden, it stands still; shown again, it goes on without a leap", async () => {
+  it("stops while the page is hidden, and resumes without a time jump", async () => {
     const { player, awake, frame, show } = setup("hidden");
     await player.restart(SPEC);
     player.play();
@@ -346,7 +346,7 @@ describe("the frame loop", () => {
   });
 });
 
-describe("as fast as it goes", () => {
+describe("maximum speed", () => {
   it("moves the members into one thread, and back on slowing down", async () => {
     const { player, coordinator, frame, settle } = setup("max");
     await player.restart(SPEC);
@@ -473,7 +473,7 @@ describe("links", () => {
     expect(readWorld("share-2")).toMatchObject({ status: "open", playing: false, view: { at: 77 }, problems: [] });
   });
 
-  it("a replay with another hash is told, and stays open", async () => {
+  it("reports a hash mismatch, and keeps the run open", async () => {
     const { player, coordinator } = setup("diverge");
     coordinator.hash = "1111111111111111";
     expect(await player.loadLink(await linkOf({}))).toBeNull();
@@ -482,7 +482,7 @@ describe("links", () => {
     expect(problems).toMatchObject([{ kind: "diverged", n: 77, expected: HASH, actual: "1111111111111111" }]);
   });
 
-  it("a bad link is told and leaves the running world alone", async () => {
+  it("reports an invalid link, and keeps the current run", async () => {
     const { player, coordinator, frame } = setup("bad-link");
     await player.restart(SPEC);
     player.play();
@@ -527,7 +527,7 @@ describe("links, with the real engine", () => {
     expect(said("recipe")).toStrictEqual([]);
   });
 
-  it("an older engine's commands are given by their time, which is said until another run is shown", async () => {
+  it("replays an older engine's commands by time, and shows a notice until another run opens", async () => {
     const { player } = setup("older", { connect });
     const crash = { n: 999, at: 400_000, command: { type: "crash", process: N1 } };
     expect(await player.loadLink(forge({ v: 7, commands: [crash, crash], n: 1_000, at: 500_000 }))).toBeNull();
@@ -540,7 +540,7 @@ describe("links, with the real engine", () => {
     expect(said("older")).toStrictEqual([]);
   });
 
-  it("a link says what the message was that it drops", async () => {
+  it("a link identifies the message that a command drops", async () => {
     const { player } = setup("marks", { connect });
     await player.restart(SPEC);
     await player.step("message");
@@ -550,7 +550,7 @@ describe("links, with the real engine", () => {
     expect(link.ok && decodeLink(`#${link.value}`)).toMatchObject({ value: { commands } });
   });
 
-  it("a moment is shared without its future when that is past a limit", async () => {
+  it("a link omits later commands if they exceed a limit", async () => {
     const { player } = setup("future", { connect });
     await player.restart(SPEC, [{ n: 3_000_000, at: 9e9, command: { type: "heal" } }]);
     const link = await linkFragment(player);
@@ -589,7 +589,7 @@ describe("a link of a long run", () => {
     expect(coordinator.asked).toStrictEqual(["open long.1", "replay long.1", "replay long.1"]);
   });
 
-  it("stays where it was moved to meanwhile, paused, and its hash is not missed", async () => {
+  it("stays paused at a position chosen while loading, and reports no hash mismatch", async () => {
     const { player, coordinator } = setup("long-left");
     coordinator.reach = 1;
     coordinator.hash = "1111111111111111";
@@ -602,7 +602,7 @@ describe("a link of a long run", () => {
     expect(world.view.at).toBeLessThan(50);
   });
 
-  it("that turns out not to fit its record gives the run before its place back", async () => {
+  it("restores the previous run if the link does not match its record", async () => {
     const { player, coordinator, frame } = setup("long-misfit");
     await player.restart(SPEC);
     player.play();
@@ -617,7 +617,7 @@ describe("a link of a long run", () => {
     expect(coordinator.asked.at(-1)).toBe("close long-misfit.2");
   });
 
-  it("gives way to a run that is asked for meanwhile", async () => {
+  it("is superseded by a run that is requested while it loads", async () => {
     const { player, coordinator } = setup("long-other");
     coordinator.reach = 1;
     const opening = player.loadLink(await link(), true);
@@ -628,8 +628,8 @@ describe("a link of a long run", () => {
   });
 });
 
-describe("from an address", () => {
-  it("a run with the parameters' figures plays; what is not possible is told", async () => {
+describe("starting from a URL", () => {
+  it("plays a run configured by the URL parameters, and reports invalid values", async () => {
     const { player } = setup("address");
     await startRun(player, { search: "?members=3&speed=1&seed=x", hash: "#top" });
     const world = readWorld("address");
@@ -637,7 +637,7 @@ describe("from an address", () => {
     expect(world.problems).toStrictEqual([{ kind: "parameter", name: "seed", value: "x" }]);
   });
 
-  it("a story is told by its id; one that there is not is told, and the page's own run plays", async () => {
+  it("opens a story by id; an unknown id is reported, and the default run plays", async () => {
     const { player } = setup("story-address");
     await startRun(player, { search: "?story=leader-dies&speed=10", hash: "" }, false);
     expect(readWorld("story-address")).toMatchObject({ story: "leader-dies", playing: false, speed: 10 });
@@ -649,7 +649,7 @@ describe("from an address", () => {
     expect(problems).toStrictEqual([{ kind: "parameter", name: "story", value: "none" }]);
   });
 
-  it("a story of Raft's is told with its rule broken; who asks for a run meanwhile has that one", async () => {
+  it("opens a Raft story with its safety rule off, unless another run is requested meanwhile", async () => {
     const { player, coordinator } = setup("raft-story");
     await startRun(player, { search: "?story=figure-8", hash: "" });
     expect(coordinator.asked).toStrictEqual(["commandsOf", "open raft-story.1"]);
@@ -662,7 +662,7 @@ describe("from an address", () => {
     expect(readWorld("quicker-than-story")).toMatchObject({ spec: { seed: 5 }, problems: [], story: undefined });
   });
 
-  it("who asks for a run before the address has been read has that run", async () => {
+  it("a run requested before the URL is read takes precedence", async () => {
     const { player } = setup("quicker");
     const starting = startRun(player, { search: "?seed=9", hash: "" });
     await player.restart({ ...SPEC, seed: 5 });
@@ -670,7 +670,7 @@ describe("from an address", () => {
     expect(readWorld("quicker").spec?.seed).toBe(5);
   });
 
-  it("who asks for a run while a story is still being recorded has that run", async () => {
+  it("a run requested while a story is being recorded takes precedence", async () => {
     const { player } = setup("restless");
     await player.restart(SPEC);
     const telling = player.openStory("figure-8");
@@ -679,7 +679,7 @@ describe("from an address", () => {
     expect(readWorld("restless").spec?.seed).toBe(5);
   });
 
-  it("a run that should not play of itself waits, unless autoplay=1", async () => {
+  it("a run without autoplay stays paused, unless the URL has autoplay=1", async () => {
     await startRun(setup("waits").player, { search: "", hash: "" }, false);
     await startRun(setup("plays").player, { search: "?autoplay=1", hash: "" }, false);
     await startRun(setup("asked").player, { search: "?autoplay=0", hash: "" });
@@ -698,7 +698,7 @@ describe("from an address", () => {
 });
 
 describe("real failures", () => {
-  it("no engine: the world says so, and can be started once there is one", async () => {
+  it("reports a missing engine, and can start once an engine is available", async () => {
     let broken = true;
     const coordinator = new Scripted();
     const { player } = setup("no-engine", {
@@ -771,7 +771,7 @@ describe("real failures", () => {
     expect(coordinator.asked).toStrictEqual(["commandsOf"]);
   });
 
-  it("an engine that falls silent is found out", async () => {
+  it("detects an unresponsive engine", async () => {
     vi.useFakeTimers();
     const { player, coordinator } = setup("silent");
     await player.restart(SPEC);
@@ -784,7 +784,7 @@ describe("real failures", () => {
     expect(readWorld("silent")).toMatchObject({ status: "failed", problems: [{ kind: "engine-failed" }] });
   });
 
-  it("the same problem is told once, until it is dismissed", async () => {
+  it("reports the same problem only once until it is dismissed", async () => {
     const { player } = setup("twice");
     player.report({ kind: "parameter", name: "seed", value: "x" });
     player.report({ kind: "parameter", name: "seed", value: "x" });

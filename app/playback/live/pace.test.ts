@@ -10,7 +10,7 @@ const view = (...parts: readonly Partial<Flight>[]) => ({
   flights: new Map(parts.map((part, i) => [i, flight(i, part)])),
 });
 
-describe("the rest between two frames", () => {
+describe("the delay between two frames", () => {
   it("is none while something happens, or time runs fast", () => {
     expect(frameDelay(view({}, { kind: "vote-request" }), 0.1)).toBe(0);
     expect(frameDelay(view({ lost: "loss" }), 0.1)).toBe(0);
@@ -24,7 +24,7 @@ describe("the rest between two frames", () => {
     expect(still).toBeGreaterThan(routine);
     expect(frameDelay(view({ kind: "append", heldAt: 50 }, { kind: "append", arrivesAt: null }), 0.1)).toBe(still);
   });
-  it("ends when a timer does, so that what it starts is seen from its beginning", () => {
+  it("ends when a timer fires, so that the timer's effects are drawn from their start", () => {
     const timer = { kind: "election", setAt: 0, firesAt: 1_100 };
     const members = new Map([["n1" as ProcessId, { timer } as MemberView]]);
     expect(frameDelay({ ...view(), members }, 0.1)).toBe(10);

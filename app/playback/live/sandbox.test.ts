@@ -102,7 +102,7 @@ describe("a story in which the reader acts", () => {
     expect(linked.problems()).toEqual([]);
   });
 
-  it("says which fault has become impossible, and keeps the untouched story as one other future", async () => {
+  it("reports a fault that no longer applies, and keeps the original story as one other branch", async () => {
     const { player, runTo, problems, world } = await open("?story=pause-open-write");
     await runTo(5);
     await player.dispatch(crash("n2"));
@@ -158,7 +158,7 @@ describe("time as it deserves", () => {
 });
 
 describe("the whole run", () => {
-  it("stays known after going back, and is that of the future which is shown", async () => {
+  it("is kept after seeking back, and belongs to the displayed branch", async () => {
     const { player, runTo, world } = await open("");
     const marks = ({ faults, landmarks } = world().furthest) =>
       marksOf(languageOf("en"), [...faults, ...landmarks], undefined).map(({ kind }) => kind);
@@ -211,7 +211,7 @@ describe("the whole run", () => {
 });
 
 describe("what if", () => {
-  it("leaves one deed out and keeps the later ones; that future is the same from a link", async () => {
+  it("omits one action and keeps the later ones; a link reproduces that branch", async () => {
     const { player, world, runTo, link, instant } = await open("?seed=7&autoplay=0");
     await runTo(1);
     await player.dispatch(crash("n5"));
@@ -231,7 +231,7 @@ describe("what if", () => {
     expect(other.world().hash).toBe(world().hash);
   });
 
-  it("a future that fits no run cannot be compared, and the run goes on", async () => {
+  it("an invalid branch cannot be compared, and the run continues", async () => {
     const { player, world, runTo } = await open("?seed=7&autoplay=0");
     const run = { spec: world().spec, commands: [] };
     const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };

@@ -75,7 +75,7 @@ describe("a clicker", () => {
     expect(placeOf(presentation)).toMatchObject({ index: 3, playing: false });
   });
 
-  it("returns to the stop that a deed has left", async () => {
+  it("returns to the last stop after a user action", async () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(0);
     const left = placeOf(presentation);

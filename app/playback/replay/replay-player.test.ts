@@ -18,7 +18,7 @@ const title = ({ state }: ReplayPlayer) => state.chapter.scenes[state.scene]?.ti
 const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as const;
 
 describe("a story", () => {
-  it("stands at its best moment, runs back, and plays four scenes without any engine", () => {
+  it("shows the poster frame, rewinds, and plays four scenes without an engine", () => {
     const told = player(() => Promise.reject(new Error("asked")));
     told.pass(1.9);
     expect(told.state.scene).toBe(2);
@@ -29,7 +29,7 @@ describe("a story", () => {
     expect(isOver(told.state)).toBe(true);
   });
 
-  it("with reduced motion stands until it is played, and then begins at its start", () => {
+  it("with reduced motion waits for play, and then starts from the beginning", () => {
     const told = player(computeInPage, false);
     told.pass(10);
     expect(told.state.scene).toBe(2);
@@ -50,7 +50,7 @@ describe("a story", () => {
   });
 });
 
-describe("a deed", () => {
+describe("a user action", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
     const told = player();
     const { at } = told.state;
@@ -70,7 +70,7 @@ describe("a deed", () => {
     expect(told.state.replay.userActions.map(({ command }) => command)).toEqual([crash("n3")]);
   });
 
-  it("that the engine fails at is told of, and the story plays on", async () => {
+  it("that fails in the engine is reported, and the story keeps playing", async () => {
     const told = player(() => Promise.reject(new Error("no engine")));
     await told.dispatch(crash("n1"));
     expect(told.state).toMatchObject({ failed: true, pending: null, playing: true });

@@ -21,8 +21,8 @@ const lab = (clients: readonly LabClientView[], queue: readonly QueuePlace[]): L
       .map(({ client: id, identity }) => ({ client: id, identity, token: "1", from: 0, to: null, event: 1 })),
   });
 
-describe("who stands how", () => {
-  it("tells belief from truth: the first of the queue who believes holds, another who believes is deceived", () => {
+describe("each client's lock status", () => {
+  it("of the clients that believe they hold the lock, the first in the queue holds it and others are deceived", () => {
     const rows = rowsOf(
       lab([labClientView("c1", { believes: true }), labClientView("c2", { believes: true })], [place("b", "c2")]),
     );
@@ -30,18 +30,18 @@ describe("who stands how", () => {
     expect(rows.map((row) => row.client?.id)).toEqual(["c1", "c2"]);
   });
 
-  it("the first of the queue who waits on is unaware, and the next one's arrow leads to it", () => {
+  it("a client still waiting at the head of the queue is unaware, and the next client's arrow points to it", () => {
     const rows = rowsOf(lab([labClientView("c1"), labClientView("c2")], [place("a", "c1"), place("b", "c2", "a")]));
     expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["unaware", "waits"]);
     expect(rows[1]?.watches).toEqual({ row: 0, client: "c1" });
   });
 
-  it("who has left a place behind has a row for it, and one of its own", () => {
+  it("a client with an abandoned queue entry has one row for the entry and one for itself", () => {
     const rows = rowsOf(lab([labClientView("c1", { believes: true, identity: "b" })], [place("a", "c1")]));
     expect(rows.map(({ lockStatus }) => lockStatus)).toEqual(["deceived", "left"]);
   });
 
-  it("a row that says what it said before is the same object, wherever it stands now", () => {
+  it("an unchanged row keeps its identity when its position changes", () => {
     const [a, b] = [labClientView("c1"), labClientView("c2")];
     const before = rowsOf(lab([a, b], [place("a", "c1"), place("b", "c2")]));
     const same = rowsOf(lab([a, b], [place("a", "c1"), place("b", "c2")]));
@@ -65,10 +65,10 @@ describe("who stands how", () => {
   });
 });
 
-describe("the first thing to be said of a lock", () => {
+describe("the lock's summary", () => {
   const believer = labClientView("c1", { believes: true, state: "working" });
 
-  it("who holds it, when it believes so and the servers agree", () => {
+  it("names the holder when the client and the servers agree", () => {
     const said = lab([believer, labClientView("c2"), labClientView("c3", { state: "acquiring" })], [place("a", "c1")]);
     expect(verdictOf(said)).toEqual({ is: "holds", id: "c1" });
     expect(waitingCount(said)).toBe(2);

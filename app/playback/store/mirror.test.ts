@@ -73,7 +73,7 @@ describe("applyDelta", () => {
     expect(after.memberIds).toBe(two.memberIds);
   });
 
-  it("a keyframe that says the same changes nothing", () => {
+  it("an identical keyframe changes nothing", () => {
     const keyframe = posted(
       delta({
         whole: true,
@@ -91,7 +91,7 @@ describe("applyDelta", () => {
     for (const key of Object.keys(two)) expect(Reflect.get(after, key)).toBe(Reflect.get(two, key));
   });
 
-  it("a keyframe forgets what it does not name", () => {
+  it("a keyframe removes the state that it omits", () => {
     const after = applyDelta(two, delta({ whole: true, members: [memberView("n3")] }));
     expect(after.memberIds).toStrictEqual(["n3"]);
     expect(after.logs.size + after.flights.size + after.cuts.size + after.notes.length + after.leaderships.length).toBe(
@@ -128,7 +128,7 @@ describe("applyDelta", () => {
     expect(() => applyDelta(two, delta({ logs: { n1: { from: 9, firstIndex: 1, cells: [] } } }))).toThrow(/gap/);
   });
 
-  it("ends a reign in place and keeps the latest notes", () => {
+  it("ends a leadership interval in place and keeps the latest notes", () => {
     const leadership = { leader: id("n1"), term: 1, from: 0, to: 7 };
     const many = Array.from({ length: NOTES_KEPT + 5 }, (_, i) => note(i + 2));
     const after = applyDelta(two, delta({ leaderships: { from: 0, leaderships: [leadership] }, notes: many }));
@@ -137,7 +137,7 @@ describe("applyDelta", () => {
     expect(after.notes.at(-1)?.event).toBe(NOTES_KEPT + 6);
   });
 
-  it("leaves what it was given untouched", () => {
+  it("does not mutate its arguments", () => {
     const before = structuredClone({ members: two.members, logs: two.logs, flights: two.flights });
     applyDelta(two, delta({ members: [memberView("n1", { term: 9 })], landed: [1], gone: [id("n2")] }));
     expect({ members: two.members, logs: two.logs, flights: two.flights }).toStrictEqual(before);
@@ -158,7 +158,7 @@ describe("a lock lab", () => {
     expect(after.lab?.clients.map(({ believes }) => believes)).toEqual([false, true]);
     expect(after.lab?.clients[0]).toBe(before.lab?.clients[0]);
   });
-  it("is as it was where nothing is told of it, and gone where a keyframe does not tell of it", () => {
+  it("is unchanged if a delta omits it, and removed if a keyframe omits it", () => {
     expect(applyDelta(before, delta({})).lab).toBe(before.lab);
     expect(applyDelta(before, delta({ whole: true })).lab).toBeNull();
   });

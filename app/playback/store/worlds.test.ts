@@ -21,7 +21,7 @@ it("a world that is not open yet has an empty view, the same each time", () => {
   expect(leaderId(readWorld("nowhere").view)).toBeNull();
 });
 
-it("the past is shown while the view stands before the furthest moment", () => {
+it("inPast is true while the view is behind the head of the run", () => {
   const world = emptyWorld("w");
   expect(inPast(world)).toBe(false);
   expect(inPast({ ...world, headN: 3 })).toBe(true);

@@ -9,7 +9,7 @@ const LINK = `s=1.${deflateRawSync(Buffer.from(BODY)).toString("base64url")}`;
 const MIDDLE = Math.floor(LINK.length / 2);
 const WHOLE = { form: "1", engine: 7, recipe: 1, run: true, link: LINK };
 
-describe("a link is found in what programs and people make of it", () => {
+describe("a link in surrounding text", () => {
   it.each([
     ["an address", `https://example.org/lab/?speed=1#${LINK}`],
     ["a full stop behind it", `#${LINK}.`],
@@ -55,7 +55,7 @@ describe("a link is found in what programs and people make of it", () => {
       expect(readFragment(`#${LINK.slice(0, at)}${mark}${LINK.slice(at)}`)).toStrictEqual(WHOLE);
   });
 
-  it("what a sentence puts behind it never becomes part of it", () => {
+  it("ignores any text that follows the link", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 30 }), (behind) => {
         expect(readFragment(`#${LINK}${behind}`)).toStrictEqual(WHOLE);
@@ -64,8 +64,8 @@ describe("a link is found in what programs and people make of it", () => {
   });
 });
 
-describe("a link that does not hold all", () => {
-  it("cut anywhere is told to be cut, and whose it was where that can be read", () => {
+describe("an incomplete link", () => {
+  it("is reported as truncated at any length, with its engine version if that is readable", () => {
     for (let length = 3; length < LINK.length; length += 1)
       for (const end of ["", "…", "...", ")", "%20and more"]) {
         const text = `#${LINK.slice(0, length)}${end}`;
@@ -95,7 +95,7 @@ describe("a link that does not hold all", () => {
     expect(readFragment(withField({ config: { etcd: { console: true } } }))).toMatchObject({ engine: 7, run: true });
   });
 
-  it("says the recipe of its hash", () => {
+  it("includes its hash recipe", () => {
     const link = `#s=1.${deflateRawSync('{"v":8,"recipe":2,"title":"x"}').toString("base64url")}`;
     expect(readFragment(link)).toMatchObject({ engine: 8, recipe: 2, run: true });
   });
@@ -107,7 +107,7 @@ describe("a link that does not hold all", () => {
 });
 
 describe("inflate", () => {
-  it("gives back what zlib packed, at every level, and says where it ends", () => {
+  it("decompresses zlib output of every level, and reports where the stream ends", () => {
     const text = fc.oneof(fc.string({ unit: "binary", maxLength: 2_000 }), fc.constantFrom("a".repeat(70_000), BODY));
     fc.assert(
       fc.property(text, fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 4 }), (given, level, strategy) => {

@@ -174,7 +174,7 @@ describe("a link of a newer release", () => {
     expect(decodeLink(forge({ ...plain, ...part }))).toStrictEqual({ ok: false, problem: { why: "newer" } });
   });
 
-  it("with several futures opens the one that was shown", () => {
+  it("with several branches opens the branch that was displayed", () => {
     const futures = [{ after: 0, commands: [crashAt(1)], n: 9, at: 9 }];
     expect(decodeLink(forge({ ...plain, futures }))).toMatchObject({ ok: true, value: { commands: [], n: plain.n } });
   });
@@ -198,7 +198,7 @@ describe("a hostile link", () => {
     );
   });
 
-  it("is told from no link and from one of another form", () => {
+  it("is distinguished from a non-link and from a link in another format", () => {
     expect(decodeLink("")).toMatchObject({ problem: { why: "not-a-link" } });
     expect(decodeLink("#chapter-2")).toMatchObject({ problem: { why: "not-a-link" } });
     expect(decodeLink("#s=2.abcd")).toMatchObject({ problem: { why: "newer" } });

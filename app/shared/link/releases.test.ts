@@ -29,7 +29,7 @@ describe("a link of an older engine whose page is in this build", () => {
     expect(releaseUrl(`${url}#${OLD}`, build)?.href).toBe(`${there}#${OLD}`);
   });
 
-  it("goes there without what a chat or a sentence has put around it", () => {
+  it("goes there without the text that surrounds a pasted link", () => {
     expect(releaseUrl(`https://a.example/#${OLD}.)`, SITE)?.href).toBe(`https://a.example/v7/#${OLD}`);
   });
 });

@@ -25,7 +25,7 @@ describe("a run file", () => {
     expect(await decodeFile(file.value)).toMatchObject({ value: run });
   });
 
-  it("holds named futures, and what they have in common once", async () => {
+  it("stores named branches, and their shared commands only once", async () => {
     const run = { ...RUN, name: 'a "[b', futures: [{ name: "晚一点", commands: [heal(1), heal(7)], n: 8, at: 8 }] };
     expect(runFileOf(run).match(/heal/g)).toHaveLength(3);
     expect(await read(runFileOf(run))).toMatchObject({ value: run });

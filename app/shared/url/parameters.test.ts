@@ -8,7 +8,7 @@ import { readParameters } from "./parameters.ts";
 
 const read = (search: string) => readParameters(parseParams(search));
 
-it("reads what validates", () => {
+it("reads valid parameters", () => {
   const search = "?story=pause-open-write&members=3&timing=etcd&seed=42&speed=0.01&lang=zh-CN&theme=dark&autoplay=0";
   expect(read(search)).toStrictEqual({
     values: {
@@ -26,7 +26,7 @@ it("reads what validates", () => {
   expect(read("?speed=max").values.speed).toBe("max");
 });
 
-it("ignores what it does not know, and takes defaults for what is not said", () => {
+it("ignores unknown parameters, and uses defaults for missing ones", () => {
   const { values, problems } = read("?utm_source=x&__proto__=1&toString=2");
   expect({ values, problems }).toStrictEqual({ values: {}, problems: [] });
   expect(specOf(values, 7)).toStrictEqual({ seed: 7, config: DEFAULT_CONFIG });
@@ -54,7 +54,7 @@ it.each([
   expect(problems).toStrictEqual([{ kind: "parameter", name, value }]);
 });
 
-it("no address makes it throw, and a problem repeats at most 40 characters of it", () => {
+it("never throws for any URL, and quotes at most 40 characters in a problem", () => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       for (const name of ["members", "speed", "lang"])

@@ -27,7 +27,7 @@ describe("where a message is", () => {
     expect(flightPoint(lost, 1_500, from, to, 0).broken).toBe(false);
     expect(flightPoint(lost, 2_500, from, to, 0)).toEqual({ x: 45, y: 0, broken: true });
   });
-  it("stands where it was stopped while it is held, and travels as before when time runs back", () => {
+  it("stays in place while it is held, and follows its earlier path when time is rewound", () => {
     const held = { ...flight, heldAt: 1_500 };
     expect(flightProgress(held, 9_000)).toBe(0.25);
     expect(flightProgress(held, 1_200)).toBe(0.1);

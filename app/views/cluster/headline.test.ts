@@ -19,14 +19,14 @@ describe("the headline", () => {
     );
     expect(headline({ members, cuts: new Set() }).status).toEqual({ is: "leads", leader: "n2", term: 3 });
   });
-  it("says when a leader reaches no majority", () => {
+  it("reports a leader that cannot reach a quorum", () => {
     const members = cluster(memberView("n1", { role: "leader" }), memberView("n2"), memberView("n3"));
     const cuts = apart(["n1", "n2"], ["n1", "n3"]);
     const { status, groups } = headline({ members, cuts });
     expect(status).toEqual({ is: "alone", leader: "n1", term: 1 });
     expect(groups).toEqual([["n2", "n3"], ["n1"]]);
   });
-  it("says why nobody can be elected", () => {
+  it("explains why no leader can be elected", () => {
     const down = cluster(
       memberView("n1"),
       memberView("n2", { liveness: "crashed" }),
@@ -75,7 +75,7 @@ describe("the headline", () => {
     const some = headline({ members: cluster(...up, memberView("n2"), ...old.slice(1)), cuts: new Set() });
     expect(some.status.is).toBe("leads");
   });
-  it("tells one candidate from several", () => {
+  it("distinguishes one candidate from several", () => {
     const one = cluster(memberView("n1", { role: "candidate", term: 4 }), memberView("n2"), memberView("n3"));
     expect(headline({ members: one, cuts: new Set() }).status).toEqual({ is: "campaign", candidate: "n1", term: 4 });
     const two = cluster(
@@ -85,7 +85,7 @@ describe("the headline", () => {
     );
     expect(headline({ members: two, cuts: new Set() }).status).toEqual({ is: "campaigns", count: 2 });
   });
-  it("what was committed stays so when the only member that knew has crashed", () => {
+  it("an entry stays committed when the only member that knew of the commit crashes", () => {
     const members = cluster(
       memberView("n1", { commit: 9, liveness: "crashed" }),
       memberView("n2", { commit: 7 }),
@@ -100,7 +100,7 @@ describe("the headline", () => {
     expect([1, 2, 3, 4, 5, 9].map(majority)).toEqual([1, 2, 2, 3, 3, 5]);
   });
 
-  it("servers that elect nobody are told by who takes writes, and by no leader", () => {
+  it("describes servers without elections by their primary, not by a leader", () => {
     const members = cluster(memberView("n1", { liveness: "crashed" }), memberView("n2"), memberView("n3"));
     const servers = [
       { id: id("n1"), role: "primary" },
@@ -112,7 +112,7 @@ describe("the headline", () => {
   });
 });
 
-it("what was committed stays so when the only one that knew comes back without knowing", () => {
+it("an entry stays committed when the only member that knew of the commit restarts and forgets it", () => {
   const select = headlineSelector();
   const commitAt = (at: number, commit: number): number =>
     select({

@@ -24,7 +24,7 @@ it("while time runs, a lock that changes hands goes from one holder to the next"
   expect(say(world(30_000, lab("c2")))?.verdict).toEqual({ is: "holds", id: "c2" });
 });
 
-it("what lasts is told, and in steps everything is", () => {
+it("reports only lasting states during playback, and every state when stepping", () => {
   const say = lockSummarySelector();
   say(world(0, lab("c1")));
   say(world(10_000, lab(null)));

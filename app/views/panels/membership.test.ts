@@ -31,7 +31,7 @@ describe("a change of membership", () => {
     expect(nextMachine(ids("n1 n2 n4"))).toBe("n3");
     expect(nextMachine(ids("n1 n2 n3 n4 n5 n6 n7 n8 n9"))).toBeNull();
   });
-  it("names only what is to be otherwise", () => {
+  it("lists only the members whose role changes", () => {
     const steps = stepsTo(conf("n1 n2 n3", "", "n4"), wishes(["n1", "voter"], ["n3", "outside"], ["n4", "voter"]));
     expect(steps).toEqual([
       { operation: "remove", id: "n3" },

@@ -20,7 +20,7 @@ const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({
   cells: terms.map((term) => ({ term, kind: "write", label: "x" })),
 });
 
-describe("how far a write has come on a member", () => {
+describe("a write's progress on a member", () => {
   const entry = { term: 2, index: 3 };
   it("goes from nothing over uncommitted and committed to applied", () => {
     expect(writeStage(null, { commit: 0, applied: 0 }, log(1))).toBe("none");
@@ -29,7 +29,7 @@ describe("how far a write has come on a member", () => {
     expect(writeStage(entry, { commit: 3, applied: 2 }, log(1, 1, 1, 2))).toBe("committed");
     expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 2))).toBe("applied");
   });
-  it("is lost where another term's entry stands in its place", () => {
+  it("is lost if an entry of another term has replaced it", () => {
     expect(writeStage(entry, { commit: 3, applied: 3 }, log(1, 1, 1, 3))).toBe("lost");
   });
   it("is applied where it was compacted away", () => {
@@ -44,7 +44,7 @@ describe("the timeline", () => {
     from,
     to,
   });
-  it("spans a round time with a little room, and stands still in between", () => {
+  it("rounds its span up to a round duration, and keeps it between those steps", () => {
     expect(spanFor(0)).toBe(2 * S);
     expect(spanFor(1.9 * S)).toBe(2 * S);
     expect(spanFor(2.1 * S)).toBe(5 * S);
@@ -67,7 +67,7 @@ describe("the timeline", () => {
 });
 
 describe("the log's grid", () => {
-  it("tells an entry's state by the marks of its member", () => {
+  it("derives an entry's state from its member's log indexes", () => {
     const marks = { applied: 1, commit: 2, durable: 3 };
     expect([1, 2, 3, 4].map((index) => cellState(marks, index))).toEqual([
       "applied",
@@ -105,7 +105,7 @@ describe("what just happened", () => {
 
 describe("a sentence", () => {
   beforeAll(() => loadLang("en"));
-  it("of a broken rule names what it was judged by, whichever figures there are", () => {
+  it("of an invariant violation includes whichever of its fields are present", () => {
     const say = (rule: string, figures: ViolationView["figures"], process: string | null = null): string =>
       describeViolation(languageOf("en"), { rule, event: 1, at: 0, process: process as ProcessId | null, figures });
     expect(say("election-safety", { term: 2, leaders: ["n1", "n3"] })).toBe("term 2 has two leaders, n1, n3.");

@@ -26,7 +26,7 @@ it("a write that the fence refused counts as kept, also where the case has becom
   });
 });
 
-it("a fence that does not help is not said to", () => {
+it("does not credit fencing when it does not help", () => {
   expect(upshot(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
     is: "wrong",
     count: 1,

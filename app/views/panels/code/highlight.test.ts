@@ -9,7 +9,7 @@ describe("highlighted code", () => {
     expect(lines.join("\n")).toBe(GO);
   });
 
-  it("tells a keyword and a string from the rest, and a comment goes on over lines", () => {
+  it("recognises keywords, strings and multi-line comments", () => {
     const lines = highlightLines(GO, "go");
     expect(lines[0]).toContainEqual({ text: '"/lock/<id>"', kind: "string" });
     expect(lines[1]).toContainEqual({ text: "if", kind: "keyword" });

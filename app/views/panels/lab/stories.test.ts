@@ -24,7 +24,7 @@ describe.each([
     const named = new Set(keys);
     expect(COMPARISONS.filter(({ id }) => !named.has(`lab.compare.${id}`))).toEqual([]);
   });
-  it("each lock has a name, a sentence and a duty, and says so if it is none", () => {
+  it("each lab system has a name, a summary, a duty, and a text for whether it is a lock", () => {
     const needed = LAB_SYSTEMS.flatMap((id) => [
       `lab.system.${id}`,
       `lab.system.${id}.about`,

@@ -33,13 +33,13 @@ describe("a reader", () => {
     });
   });
 
-  it("who lets the replica catch up first is told that the lock outlives the primary", () => {
+  it("if the replica catches up first, the narration says that the lock survives the primary's crash", () => {
     const { missed, said } = told(REDIS_LOCK, { type: "heal" }, { type: "crash", process: N1 });
     expect(missed).toEqual([3, 4]);
     expect(said).toContain("n2 takes over. It knows that the lock is A’s.");
   });
 
-  it("hears of no votes where servers hold none", () => {
+  it("the narration mentions no votes for servers without elections", () => {
     const { said } = told(REDIS_LOCK, { type: "crash", process: N2 });
     expect(said).toContain("n1 is the primary.");
     expect(said).not.toMatch(/vote|majority/);
@@ -76,7 +76,7 @@ it.each<[string, ScriptedStory, Fact[]]>([
   expect(facts.filter((fact) => firstAt(fact, replay, 0) !== null)).toEqual([]);
 });
 
-it("the film of fifty programs stays small, and what it omits is known", () => {
+it("the replay of fifty programs stays small, and its omissions are known", () => {
   const replay = recordReplay(ALL_SYSTEMS, THUNDERING_HERD);
   expect(JSON.stringify(replay).length).toBeLessThan(300_000);
   expect(unrecordedIn(not(called(A, "create")), replay)).toEqual([called(A, "create")]);
