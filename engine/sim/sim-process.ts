@@ -37,10 +37,14 @@ export interface SimProcess {
   readonly diskRng: Rng;
   /** When the last requested fsync completes. Fsyncs run one after another. */
   syncEndsAt: Micros;
-  /** The requested wake-up, on the process's `awake` clock (see `Stamp`), or null. */
+  /** The wake-up (timer deadline) that the process requested, on its `awake` clock (see `Stamp`), or null. */
   wakeAwake: Micros | null;
   /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
   wakeAt: Micros;
+  /**
+   * The time of the current `wake` event in the queue, or NEVER. It is earlier than `wakeAt` if the process has since
+   * postponed or cancelled its wake-up. Queued wakes for any other time are stale and are ignored.
+   */
   wakeQueuedAt: Micros;
   timers: TimerCauses;
   /** Inputs that arrived while the process was paused. */
@@ -49,6 +53,15 @@ export interface SimProcess {
   batch: Pending[];
 }
 
+/**
+ * - `datagram`: a connectionless message arrives.
+ * - `segment`: a TCP segment arrives on a connection.
+ * - `wake`: the process's timer fires, unless the process has changed it (see `wakeIsDue`).
+ * - `synced`: an fsync completes.
+ * - `boot`: the process starts a new incarnation.
+ * - `asked`: a command is forwarded to the process (see `ForwardedCommand`).
+ * - `thawed`: a prepared input is delivered: an input buffered during a pause, or the result of a launch request.
+ */
 export type PendingKind = "datagram" | "segment" | "wake" | "synced" | "boot" | "asked" | "thawed";
 
 /** A queued event. All kinds share one object shape, which keeps the queue fast. */

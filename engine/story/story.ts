@@ -71,7 +71,7 @@ export interface StoryScene {
   readonly when: SceneTime;
   readonly title: Localized;
   readonly words: Localized;
-  /** `caption` replaces the title where only one sentence fits. `note` is a speaker note. */
+  /** `caption` is a one-sentence summary, shown instead of `words`. `note` is a speaker note. */
   readonly caption?: Localized;
   readonly note?: Localized;
   /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */

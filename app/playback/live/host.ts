@@ -20,13 +20,11 @@ export interface RunMetadata extends SharedView {
 export interface PlayerInternals extends LivePlayback {
   readonly connection: EngineConnection;
   /**
-   * Opens a run under a new key. On success it replaces the current run, which stays open.
+   * Opens a run under a new key. On success it replaces the current run, which the caller must close.
    * @param goal a link's position. The run then stays paused, and may not have reached it yet.
    */
   open(spec: RunSpec, commands: readonly Recorded[], goal: Goal, setting: RunMetadata): Promise<OpenedRun | Error>;
-  /** Like `restart`, but does not count as a new request. */
   start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata): Promise<boolean>;
-  /** Moves the run, and resets the playback clock to its new time. */
   jump(call: EngineCall<RunUpdate>): Promise<void>;
   show(update: RunUpdate): void;
 }

@@ -1,6 +1,6 @@
 /**
- * Plays a live run: it turns the page's requests into engine calls, and puts the results in the store. `FrameLoop`
- * paces it. The code for links and stories is loaded on first use.
+ * Plays a live run: turns the page's requests into engine calls, and writes the results to its "world", the store entry
+ * for the player's current run. `FrameLoop` paces playback. The code for links and stories is loaded on first use.
  */
 import {
   type Branches,
@@ -46,13 +46,13 @@ export interface Environment extends FrameSource {
   readonly switchStory?: (id: string) => Promise<void>;
 }
 
-/** The wall time that one advance may take. */
+/** The wall-clock budget for one `advance` call. */
 const BUDGET_MS = 12;
 /** A fast run stops slightly after an invariant violation. If it overshoots by more than this, it seeks back. */
 const OVERSHOT_MAX: Micros = 20_000;
 /** The longest wall time that `runTo` may occupy the engine. */
 const RUN_TO_MS_MAX = 10_000;
-/** Far more actions than the page keeps scenes for. */
+/** The number of action times to keep, which is far more than the page keeps scenes for. */
 const ACTION_TIMES_MAX = 1_000;
 
 export class LivePlayer implements PlayerInternals {
@@ -132,6 +132,7 @@ export class LivePlayer implements PlayerInternals {
     return await this.start(spec, commands);
   }
 
+  /** Unlike `open`, closes the previous run or reports the failure. `restart` also supersedes a pending load. */
   async start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata = {}): Promise<boolean> {
     const opened = await this.open(spec, commands, null, setting);
     if (opened instanceof Error) return this.connection.notStarted(opened);
@@ -378,6 +379,7 @@ export class LivePlayer implements PlayerInternals {
     });
   }
 
+  /** Shows an engine call's update. `jump` also resets the playback clock to the new time, and replans Auto speed. */
   async #move(call: EngineCall<RunUpdate>): Promise<void> {
     const update = await this.connection.call(call);
     if (update !== null) this.show(update);

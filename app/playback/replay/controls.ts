@@ -1,4 +1,4 @@
-/** What a story's own views and pages can do in addition to `Playback`. */
+/** Story controls. A turn is a scene that asks the user to act. A stop is a point at which a presentation waits. */
 import type { StoreApi } from "zustand/vanilla";
 import type { Micros } from "../../../engine/index.ts";
 import type { Plot, RecordedAction, Replay, ScriptedStory } from "../../../engine/replay.ts";
@@ -12,7 +12,7 @@ export interface ReplayPlayback extends Playback {
   readonly story: ScriptedStory;
   readonly store: ReadonlyStore<ReplayState>;
   readonly state: ReplayState;
-  /** The plot of the chapter on screen. */
+  /** The plot (run configuration and scripted actions) of the chapter on screen. */
   readonly plot: Plot;
   /** Moves the playhead to a playback time in seconds. */
   scrub(playbackTime: number): void;
@@ -26,12 +26,12 @@ export interface ReplayPlayback extends Playback {
   retry(): Promise<void>;
   hint(): Promise<void>;
   showMe(): Promise<void>;
-  /** Plays the segments that start at these times at normal speed. An empty list restores all of them. */
+  /** Sets normal speed for the segments (constant-speed spans) that start at these times. `[]` restores them all. */
   setBaseSpeed(segments: readonly Micros[]): void;
 }
 
 export interface StopPosition {
-  /** The index of the stop that playback is at or heading for. Off the script, the last one that it was at. */
+  /** The index of the stop that playback is at or heading for. Off the script, the last stop reached. */
   readonly stop: number;
   /** The playback time at which to wait, or null to play on. */
   readonly limit: number | null;

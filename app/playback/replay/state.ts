@@ -62,7 +62,7 @@ export function sceneIndex({ chapter, scene }: ReplayState): number {
   return chapter.scenes.slice(0, scene + 1).findLast(({ index }) => index !== null)?.index ?? chapter.first;
 }
 
-/** The text under a scene's title where there is room for only one. */
+/** The text under a scene's title in embeds and talks: the requested hint, else the caption, else the full text. */
 export function captionOf(state: ReplayState): Localized | undefined {
   const scene = state.chapter.scenes[state.scene];
   return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);

@@ -1,4 +1,4 @@
-/** The cases that this lock contributes to each comparison, by comparison id. */
+/** Story ids for etcd's election, by comparison table: a late renewal and an expired candidate. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {

@@ -1,4 +1,4 @@
-/** The cases that this lock contributes to each comparison, by comparison id. */
+/** Story ids for PostgreSQL's advisory lock, by comparison table: connection pools, silent holders and more. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {

@@ -1,4 +1,4 @@
-/** The cases that this lock contributes to each comparison, by comparison id. */
+/** Story ids for PostgreSQL's row lock, by comparison table: pauses, failover, silent holders and more. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {

@@ -1,4 +1,4 @@
-/** The cases that this lock contributes to each comparison, by comparison id. */
+/** Story ids for the Redis token lock, by comparison table: pauses, watchdog faults, failover and more. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {

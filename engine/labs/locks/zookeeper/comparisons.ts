@@ -1,4 +1,4 @@
-/** The cases that this lock contributes to each comparison, by comparison id. */
+/** Story ids for ZooKeeper's lock, by comparison table: lost sessions, disconnects, overflow and more. */
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {
