@@ -85,6 +85,6 @@ test("in a sandboxed frame an older link finds its engine, and the way to today'
   );
   const frame = page.frameLocator("iframe");
   await expect(leader(frame)).toHaveCount(1);
-  await frame.getByRole("link", { name: "Tell it with today's" }).click();
+  await frame.getByRole("link", { name: "Rerun it with the current release" }).click();
   await expect(frame.getByText("it may end differently")).toBeVisible();
 });

@@ -6,13 +6,13 @@
 import { isLink, readFragment } from "./fragment.ts";
 
 const MESSAGES = {
-  en: { label: "Release", made: "Shown by the release that made it.", anew: "Tell it with today's" },
+  en: { label: "Release", made: "Shown by the release that made it.", anew: "Rerun it with the current release" },
   "zh-CN": { label: "版本", made: "由当初生成它的版本展示。", anew: "用当前版本重新演示" },
 } as const;
 
 const engine = Number(document.currentScript?.dataset["engine"]);
 /** The same page in the current release, under whatever name the server uses for it. */
-const currentPage = new URL(`../../${/[^/]*$/.exec(window.location.pathname)?.[0] ?? ""}`, window.location.href);
+const currentPage = new URL(`../${/[^/]*$/.exec(window.location.pathname)?.[0] ?? ""}`, window.location.href);
 
 /** Whether the URL holds a run of this engine. If so, the fragment is cleaned up, as the old page requires. */
 function isOurs(): boolean {
