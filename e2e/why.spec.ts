@@ -1,7 +1,7 @@
 /** The space-time diagram, from a story and from the sandbox. */
 import { readFile } from "node:fs/promises";
 import { AxeBuilder } from "@axe-core/playwright";
-import { leader, openCluster, pause, virtualTime, currentLeader } from "./cluster.ts";
+import { currentLeader, leader, openCluster, pause, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -56,4 +56,11 @@ test("the sandbox asks why there is no leader; keys and a click move the run, th
   await expect(view.getByRole("table", { name: /^Events, 0\.000 s/ })).toBeVisible();
   await view.getByRole("button", { name: "Back to the stage" }).click();
   await expect.poll(() => virtualTime(page)).toBeLessThan(crashedAt);
+});
+
+test("the suggested question names a leader by its id, and a holder by its letter", async ({ page }) => {
+  await page.goto("/?story=lease-and-leader&autoplay=0");
+  await expect(page.getByRole("button", { name: "Why does n1 lead?" })).toBeVisible();
+  await page.goto("/?story=pause-open-write&autoplay=0");
+  await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeVisible();
 });

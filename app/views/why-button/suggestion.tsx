@@ -24,7 +24,8 @@ export default function WhySuggestion({ stacked = false }: { readonly stacked?: 
   const kind = usePlaybackValue((playback) => playback.topic()?.kind);
   const label = usePlaybackValue((playback) => {
     const topic = playback.topic();
-    return topic && ("process" in topic ? topics[topic.kind](clientName(topic.process)) : topics[topic.kind]);
+    if (topic === null || !("process" in topic)) return topic && topics[topic.kind];
+    return topic.kind === "holder" ? topics.holder(clientName(topic.process)) : topics.leader(topic.process);
   });
   return (
     <div className={css["offer"]} data-stacked={stacked ? "" : undefined}>
