@@ -108,12 +108,9 @@ export function playbackTimeAt(timeScale: TimeScale, at: Micros): number {
   return starts + clampedRatio(at - from, to - from) * lasts;
 }
 
-/**
- * The playhead position of a scene's still frame. The extra half microsecond keeps rounding from showing an earlier
- * one.
- */
-export function stillOf(timeScale: TimeScale, { stillTime }: Pick<ShownScene, "stillTime">): number {
-  return playbackTimeAt(timeScale, stillTime + 0.5);
+/** The playback time of a simulated time. It aims at the middle of the microsecond, so rounding cannot miss it. */
+export function exactlyAt(timeScale: TimeScale, at: Micros): number {
+  return playbackTimeAt(timeScale, at + 0.5);
 }
 
 /** The ratio, clamped to the range 0 to 1. */

@@ -17,6 +17,7 @@ import {
   type Chapter,
   chapterOf,
   clampedRatio,
+  exactlyAt,
   instantsOf,
   layOut,
   lengthOf,
@@ -34,7 +35,7 @@ import {
 import type { Speed } from "../../shared/speed.ts";
 import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
-import { exactlyAt, isOver, playhead, type ReplayState, sceneEntry, sceneIndex, type StoryBundle } from "./state.ts";
+import { isOver, playhead, type ReplayState, sceneEntry, sceneIndex, type StoryBundle } from "./state.ts";
 import { stepTimes, topicOf, viewOf } from "./view.ts";
 
 /** A story opens on its poster frame, and then rewinds to its start. */

@@ -2,11 +2,11 @@
 import type { Micros } from "../../../engine/index.ts";
 import {
   type Chapter,
+  exactlyAt,
   instantAt,
   lengthOf,
   type Localized,
   openTurn,
-  playbackTimeAt,
   type RecordedAction,
   type Replay,
   type ScriptedStory,
@@ -66,11 +66,6 @@ export function sceneIndex({ chapter, scene }: ReplayState): number {
 export function captionOf(state: ReplayState): Localized | undefined {
   const scene = state.chapter.scenes[state.scene];
   return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
-}
-
-/** The playback time of a simulated time. It aims at the middle of the microsecond, so rounding cannot miss it. */
-export function exactlyAt(timeScale: TimeScale, at: Micros): number {
-  return playbackTimeAt(timeScale, at + 0.5);
 }
 
 /** A playing scene starts at its beginning. A paused one shows the frame in which its text is true. */

@@ -1,6 +1,7 @@
 /** The stops at which a presentation waits for the clicker. Each always has the same replay and playback time. */
 import {
   chapterOf,
+  exactlyAt,
   layOut,
   lengthOf,
   playbackTimeAt,
@@ -10,7 +11,6 @@ import {
   type Replay,
   type ScriptedStory,
   solutionOf,
-  stillOf,
   type StoryScript,
 } from "../../../engine/replay.ts";
 import type { ReplayState, StoryBundle } from "./state.ts";
@@ -61,7 +61,7 @@ export function legTo({ index, outcome }: Stop, { chapter, timeScale }: Pick<Rep
   const from = action === null ? starts : playbackTimeAt(timeScale, action.at);
   const shown = chapter.scenes[scene];
   if (shown?.turn?.doneBy === null) return { from, to: starts };
-  if (shown?.hasStill === true && !outcome) return { from, to: stillOf(timeScale, shown) };
+  if (shown?.hasStill === true && !outcome) return { from, to: exactlyAt(timeScale, shown.stillTime) };
   const next = outcome ? undefined : startOf(scene + 1);
   return { from, to: next === undefined ? lengthOf(timeScale) : next - EPSILON };
 }

@@ -1,7 +1,6 @@
 import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { chapterOf, firstAt, lengthOf } from "../../../../engine/replay.ts";
+import { chapterOf, exactlyAt, firstAt, lengthOf } from "../../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../../playback/replay/controls.ts";
-import { exactlyAt } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { RequestError } from "../content.ts";
