@@ -1,39 +1,18 @@
 /** The gateway page's entry point: the etcd sandbox, with external clients connected to it. */
+import "../../shared/styles/base.css";
 import program from "virtual:worker-program-gateway";
 import { type Coordinator, present } from "../../../engine/index.ts";
-import "../../shared/styles/base.css";
 import { prepareLang } from "../../i18n/use-text.ts";
+import { connectProgram } from "../../playback/engine/connect-program.ts";
+import type { Connect } from "../../playback/engine/engine.ts";
 import { cacheEngines } from "../../playback/engine/loader.ts";
 import { browser } from "../../playback/live/create.ts";
 import { MAIN_WORLD } from "../../playback/store/worlds.ts";
 import { queryParam, replaceUrl, setQuery } from "../../shared/url/location.ts";
-import { connectProgram } from "../../playback/engine/connect-program.ts";
-import type { Connect } from "../../playback/engine/engine.ts";
-import css from "../../views/external/outside.module.css";
-import { useExternalStrings } from "../../views/external/messages.ts";
-import { Button } from "../../shared/ui/button.tsx";
-import { Dialog } from "../../shared/ui/dialog.tsx";
 import { startPage } from "../sandbox/start.tsx";
-import { answer, useConfirmation, withConfirmation } from "./confirmation.ts";
+import { ConfirmDialog } from "./confirm-dialog.tsx";
+import { withConfirmation } from "./confirmation.ts";
 import { GatewayPlayer } from "./player.ts";
-
-function ConfirmDialog() {
-  const strings = useExternalStrings();
-  const disruption = useConfirmation(({ question }) => question?.disruption);
-  if (disruption === undefined) return null;
-  const [title, text, confirmLabel] = strings.confirmations[disruption];
-  return (
-    <Dialog title={title} close={strings.close} onClose={() => answer(false)}>
-      <p>{text}</p>
-      <div className={css["answers"]}>
-        <Button look="solid" onClick={() => answer(true)}>
-          {confirmLabel}
-        </Button>
-        <Button onClick={() => answer(false)}>{strings.cancel}</Button>
-      </div>
-    </Dialog>
-  );
-}
 
 /** Starts an engine whose coordinator can accept external clients. */
 const connectGateway: Connect = (name) => connectProgram(name, program, loadInPage);

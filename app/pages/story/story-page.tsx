@@ -1,22 +1,17 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE } from "virtual:course";
-import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
-import type { Alternative } from "../../features/branches/alternatives.ts";
-import { otherLang } from "../../i18n/lang.ts";
-import { inLang } from "../../i18n/messages.ts";
-import { chooseLang } from "../../i18n/store.ts";
-import { isAnsweredWrongly, isOver } from "../../playback/replay/state.ts";
+import { useEffect } from "react";
+import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
-import { Brand } from "../../shared/ui/brand.tsx";
-import { useMedia } from "../../shared/ui/use-media.ts";
-import { queryParam } from "../../shared/url/location.ts";
-import { LANG_PARAMETER, siteUrl } from "../../shared/url/site.ts";
-import { formatInstant, useStoryStrings } from "../../views/story/messages.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
 import css from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
-import { TurnControls } from "../../views/story/turn-controls.tsx";
+import { Header } from "./header.tsx";
+import { Notices } from "./notices.tsx";
 import { SceneList } from "./scene-list.tsx";
+import { useBranches } from "./use-branches.tsx";
 
 export function StoryPage() {
   const strings = useStoryStrings();
@@ -73,86 +68,6 @@ function RelatedCases() {
   );
 }
 
-/** If they cannot be loaded, the buttons are left out. */
-const BranchButtons = lazy(() =>
-  import("./branch-buttons.tsx").then(
-    ({ BranchButtons }) => ({ default: BranchButtons }),
-    () => ({ default: () => null }),
-  ),
-);
-
-/** The branch buttons, and the comparison view, which closes when playback moves. Both load on demand. */
-function useBranches(): { readonly offers: ReactNode; readonly view: ReactNode } {
-  const player = useReplayPlayback();
-  const [view, setView] = useState<ReactNode>(null);
-  const hasActed = useReplayState(({ replay }) => replay.userActions.length > 0);
-  const isAtEnd = useReplayState((state) => isOver(state) && !state.chapter.waits);
-  useEffect(
-    () =>
-      player.store.subscribe(
-        (now, before) =>
-          void ((now.playbackTime !== before.playbackTime || now.chapter !== before.chapter) && setView(null)),
-      ),
-    [player],
-  );
-  const show = async (alternative: Alternative): Promise<void> => {
-    player.pause();
-    const { StoryBranches } = await import("./branch-view.tsx");
-    setView(<StoryBranches key={alternative.label[0]} alternative={alternative} onClose={() => setView(null)} />);
-  };
-  const choose = (alternative: Alternative): void =>
-    void show(alternative).catch((error: unknown) => player.reportError(error));
-  return {
-    view,
-    offers: <Suspense>{isAtEnd || hasActed ? <BranchButtons isAtEnd={isAtEnd} onChoose={choose} /> : null}</Suspense>,
-  };
-}
-
-function Header() {
-  const strings = useStoryStrings();
-  const player = useReplayPlayback();
-  const [dialog, setDialog] = useState<ReactNode>(null);
-  const other = otherLang(strings.lang);
-  const open = async (what: "share" | "embed"): Promise<void> => {
-    player.pause();
-    const [{ default: ShareDialog }, { openInSandbox }] = await Promise.all([
-      import("../../features/share/share-dialog.tsx"),
-      import("./open-file.ts"),
-    ]);
-    setDialog(
-      <ShareDialog what={what} onOpenFile={(file) => void openInSandbox(file)} onClose={() => setDialog(null)} />,
-    );
-  };
-  const fail = (error: unknown): void => player.reportError(error);
-  const roomy = useMedia("(min-width: 56rem)");
-  return (
-    <header className={css["head"]}>
-      <a className={css["brand"]} href={siteUrl("")}>
-        <Brand />
-        <span>Lockstep</span>
-      </a>
-      <nav aria-label={strings.sandboxes}>
-        <a href={siteUrl("?sandbox=raft")}>Raft</a>
-        <a href={siteUrl("?sandbox=etcd")}>etcd</a>
-        <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
-      </nav>
-      <a href={siteUrl("stories/")}>{strings.stories}</a>
-      <button type="button" onClick={() => void open("share").catch(fail)}>
-        {strings.share}
-      </button>
-      {roomy ? (
-        <button type="button" onClick={() => void open("embed").catch(fail)}>
-          {strings.embed}
-        </button>
-      ) : null}
-      <button type="button" lang={other} onClick={() => chooseLang(other)}>
-        {strings.other}
-      </button>
-      {dialog}
-    </header>
-  );
-}
-
 /** Buttons for the next chapters, or else the next story. The first is highlighted when this chapter ends. */
 function Offers() {
   const strings = useStoryStrings();
@@ -191,51 +106,6 @@ function Offers() {
       >
         ›
       </button>
-    </div>
-  );
-}
-
-/** Notices about a wrong answer, a departure from the script or a failure, each with a button to continue. */
-function Notices() {
-  const strings = useStoryStrings();
-  const player = useReplayPlayback();
-  const missed = useReplayState(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
-  const isWrong = useReplayState(isAnsweredWrongly);
-  const leftOut = useReplayState(({ replay, at }) => replay.leftOut.findLast((action) => action.at <= at));
-  const waits = useReplayState(({ pending }) => pending !== null);
-  const failed = useReplayState((state) => state.failed);
-  const lang = queryParam("lang") ?? "auto";
-  const { title, scenes } = player.story.script;
-  const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
-    (text) => inLang(text, strings.lang) === "",
-  );
-  return (
-    <div className={css["notices"]} role="status">
-      {LANG_PARAMETER.test(lang) ? null : <p>{strings.noLanguage(lang.slice(0, 20))}</p>}
-      {lacks ? <p>{strings.onlyOther}</p> : null}
-      {leftOut === undefined ? null : <p>{strings.leftOut(formatInstant(strings, leftOut.at, 2))}</p>}
-      {isWrong ? (
-        <p className={css["wrong"]}>
-          {strings.notTheAnswer} <TurnControls />
-        </p>
-      ) : null}
-      {missed === undefined ? null : (
-        <p>
-          {strings.offPath}{" "}
-          <button type="button" onClick={() => void player.open(missed)}>
-            {strings.backTo(missed + 1)}
-          </button>
-        </p>
-      )}
-      {waits ? <p className={css["late"]}>{strings.starting}</p> : null}
-      {failed ? (
-        <p>
-          {strings.failed}{" "}
-          <button type="button" onClick={() => location.reload()}>
-            {strings.reload}
-          </button>
-        </p>
-      ) : null}
     </div>
   );
 }

@@ -1,0 +1,54 @@
+import { type ReactNode, useState } from "react";
+import { otherLang } from "../../i18n/lang.ts";
+import { chooseLang } from "../../i18n/store.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
+import { Brand } from "../../shared/ui/brand.tsx";
+import { useMedia } from "../../shared/ui/use-media.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import { useStoryStrings } from "../../views/story/messages.ts";
+import css from "../../views/story/page.module.css";
+
+export function Header() {
+  const strings = useStoryStrings();
+  const player = useReplayPlayback();
+  const [dialog, setDialog] = useState<ReactNode>(null);
+  const other = otherLang(strings.lang);
+  const open = async (what: "share" | "embed"): Promise<void> => {
+    player.pause();
+    const [{ default: ShareDialog }, { openInSandbox }] = await Promise.all([
+      import("../../features/share/share-dialog.tsx"),
+      import("./open-file.ts"),
+    ]);
+    setDialog(
+      <ShareDialog what={what} onOpenFile={(file) => void openInSandbox(file)} onClose={() => setDialog(null)} />,
+    );
+  };
+  const fail = (error: unknown): void => player.reportError(error);
+  const roomy = useMedia("(min-width: 56rem)");
+  return (
+    <header className={css["head"]}>
+      <a className={css["brand"]} href={siteUrl("")}>
+        <Brand />
+        <span>Lockstep</span>
+      </a>
+      <nav aria-label={strings.sandboxes}>
+        <a href={siteUrl("?sandbox=raft")}>Raft</a>
+        <a href={siteUrl("?sandbox=etcd")}>etcd</a>
+        <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
+      </nav>
+      <a href={siteUrl("stories/")}>{strings.stories}</a>
+      <button type="button" onClick={() => void open("share").catch(fail)}>
+        {strings.share}
+      </button>
+      {roomy ? (
+        <button type="button" onClick={() => void open("embed").catch(fail)}>
+          {strings.embed}
+        </button>
+      ) : null}
+      <button type="button" lang={other} onClick={() => chooseLang(other)}>
+        {strings.other}
+      </button>
+      {dialog}
+    </header>
+  );
+}
