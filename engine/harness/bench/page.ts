@@ -39,7 +39,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
       { name: "story-from-list", unit: "ms", budget: 1_000, better: "lower" },
       (fixture) => measureCatalogue(fixture, "story"),
     ],
-    [{ name: "initial-scripts", unit: "gzip bytes", budget: 150_000, better: "lower" }, initialScripts],
+    [{ name: "initial-scripts", unit: "gzip bytes", budget: 120_000, better: "lower" }, initialScripts],
     [{ name: "embed-click", unit: "ms", budget: 1_000, better: "lower" }, (fixture) => article(fixture, "wait")],
     [
       { name: "embed-processor", unit: "ms", budget: 1_000, better: "lower" },
