@@ -4,7 +4,7 @@ import { indexLocks } from "./scripts/lib/lock-index.mjs";
 indexLocks();
 
 /** These depend on the contents of a module-level store. */
-const STATEFUL = ["app/playback/live/live-player.test.ts", "app/playback/store/worlds.test.ts"];
+const STATEFUL = ["app/playback/live/live-player.test.ts", "app/playback/store/run-state.test.ts"];
 /** These run compilers, linters and test runners on temporary projects, and belong to the full tier. */
 const TOOLING = ["scripts/check/{tutorials,guards}.test.mjs", "scripts/test/runners.test.mjs"];
 

@@ -108,7 +108,7 @@ export type {
   Placement,
   RunRecording,
   StepKind,
-  WorldId,
+  RunId,
 } from "./worker/protocol.ts";
 export type { Highlight } from "./scenario/highlights.ts";
 export type { LabConsole } from "./systems/contract/config.ts";

@@ -14,11 +14,11 @@ function chapterText(id: string, future?: string): Localized {
     COURSE.find((story) => story.id === id),
     id,
   );
-  const first = script.scenes.findIndex((scene) => scene.future === future);
+  const first = script.scenes.findIndex((scene) => scene.branch === future);
   expect(first).not.toBe(-1);
   const words = chapterOf(script, first)
     .flatMap((index) => script.scenes.slice(index, index + 1))
-    .map((scene) => scene.words);
+    .map((scene) => scene.text);
   return [words.map(([english]) => english).join(" "), words.map(([, chinese]) => chinese).join("")];
 }
 

@@ -45,7 +45,7 @@ export function problemsOf({
     const shownUntil = Math.min(end, scene.turn?.doneBy?.at ?? end);
     return statementsOf(scene, story.script, narration).flatMap(({ name, is, test }) => {
       const values = results(test, scene.from, is === "eventually" ? chapter.to + 1 : shownUntil);
-      return isMet(is, values) ? [] : `“${scene.title[0]} ${scene.words[0]}” at ${scene.from}: not ${is} ${name}`;
+      return isMet(is, values) ? [] : `“${scene.title[0]} ${scene.text[0]}” at ${scene.from}: not ${is} ${name}`;
     });
   });
   // The title of an unchanged run may announce the outcome of its turn.
@@ -98,17 +98,21 @@ function phrasesIn(text: string, phrases: typeof PHRASES): Statement[] {
 
 function headingStatementsOf(
   [text]: Localized,
-  { title, titleSays, scenes }: StoryScript,
+  { title, titleClaims, scenes }: StoryScript,
   replay: Replay,
 ): Statement[] {
-  const offer = scenes.find((scene) => scene.offer?.heading[0] === text)?.offer;
-  const claims = text === title[0] ? titleSays : (offer?.headingSays ?? []);
+  const offer = scenes.find((scene) => scene.chapter?.heading[0] === text)?.chapter;
+  const claims = text === title[0] ? titleClaims : (offer?.headingClaims ?? []);
   return [...declaredIn(claims, replay), ...phrasesIn(text.replaceAll("\n", " "), HEADING_PHRASES)];
 }
 
-function statementsOf({ index, says, title, words }: ShownScene, { scenes }: StoryScript, { replay }: ReplayState) {
-  const claims: readonly SceneClaim[] = index === null ? says : (scenes[index]?.says ?? []);
-  const [declared, read] = [declaredIn(claims, replay), phrasesIn(`${title[0]} ${words[0]}`, PHRASES)];
-  const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...words].join(" "));
+function statementsOf(
+  { index, claims: own, title, text }: ShownScene,
+  { scenes }: StoryScript,
+  { replay }: ReplayState,
+) {
+  const claims: readonly SceneClaim[] = index === null ? own : (scenes[index]?.claims ?? []);
+  const [declared, read] = [declaredIn(claims, replay), phrasesIn(`${title[0]} ${text[0]}`, PHRASES)];
+  const isWhole = claims.length > 0 && !/[{…]|undefined|null/.test([...title, ...text].join(" "));
   return [...declared, ...read, ...(isWhole ? [] : [{ name: "complete", is: "always", test: () => false }])];
 }

@@ -77,7 +77,7 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
     problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
     player.scrub(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
   }
-  const told = player.state.chapter.scenes.map(({ title, words }) => `${title[0]} ${words[0]}`).join(" ");
+  const told = player.state.chapter.scenes.map(({ title, text }) => `${title[0]} ${text[0]}`).join(" ");
   return { explorer, player, problems, told };
 }
 
@@ -108,8 +108,8 @@ it.each([
 it("a title gives way to the topic while the user prevents its outcome, and returns with the outcome", async () => {
   const { player, explorer, problems } = await after(storyOf("kubernetes-lease"), "cut off A");
   expect(player.state.chapter).toMatchObject({
-    title: player.story.script.term,
-    heading: player.story.script.term,
+    title: player.story.script.topic,
+    heading: player.story.script.topic,
   });
   expect([...problems, ...(await explorer.recover())]).toEqual([]);
   expect(player.state.chapter.heading).toEqual(player.story.script.title);
@@ -146,7 +146,7 @@ describe("the check fails", () => {
     const leaderless = { is: "leaderless" } as const;
     const story = edited("lease-and-leader", (scene) =>
       scene.turn === undefined
-        ? { ...scene, says: [scene.when as typeof leaderless] }
+        ? { ...scene, claims: [scene.when as typeof leaderless] }
         : { ...scene, turn: { ...scene.turn, until: leaderless } },
     );
     const { problems } = await after(story, crash("n2"), crash("n3"));
@@ -155,7 +155,7 @@ describe("the check fails", () => {
 
   it("for a title that states an outcome and makes no claim", async () => {
     const story = storyOf("kubernetes-lease");
-    const { problems } = await after({ ...story, script: { ...story.script, titleSays: [] } }, "cut off A");
+    const { problems } = await after({ ...story, script: { ...story.script, titleClaims: [] } }, "cut off A");
     expect(problems.join()).toContain("not eventually “both in charge”");
   });
 

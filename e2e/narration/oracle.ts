@@ -75,9 +75,9 @@ function simulate(
     if (event.type === "mended") for (const link of event.links) cuts.delete(linkKey(link));
   };
   const simulation = new Simulation(ALL_SYSTEMS, { spec, startsAt, faults }, { listener });
-  const { state, world, injector } = simulation;
+  const { state, sim, injector } = simulation;
   const snapshots: ClusterSnapshot[] = [];
-  for (let now = startsAt; now <= startsAt + until; now = Math.min(world.nextAt, injector.nextAt)) {
+  for (let now = startsAt; now <= startsAt + until; now = Math.min(sim.nextAt, injector.nextAt)) {
     simulation.runUntil(now);
     if (!hasChanged) continue;
     hasChanged = false;

@@ -24,7 +24,7 @@ export class ChartBuilder {
     for (;;) {
       this.#last = { pass, request };
       const isDone = pass.run(commands, until, () => misses() || expired());
-      if (!misses()) return isDone ? pass.chart() : pass.live.world.now;
+      if (!misses()) return isDone ? pass.chart() : pass.live.sim.now;
       // The detail window filled up too early. Restart with a window of that length centred on the target. If events
       // are denser there, the next attempt is at most half as far off.
       const { from, to } = pass.detailed;

@@ -3,13 +3,13 @@ import type { Micros } from "../base/units.ts";
 import type { Message } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import { describeMessage, describeSegment } from "../scenario/fold/describe.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
 import type { LaneIndex } from "./lanes.ts";
 import { cell, firstRow, TableBuilder, StringPool } from "./table.ts";
 
-type Sent = WorldEvent & { readonly type: "sent" };
+type Sent = SimulatorEvent & { readonly type: "sent" };
 
 export function describeSent({ segment, body }: Sent, describe: DescribeData): Described {
   return segment === null ? describeMessage(body as Message, describe) : describeSegment(segment, describe);

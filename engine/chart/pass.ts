@@ -44,7 +44,7 @@ export class ChartPass {
     this.#maxEvents = maxEvents;
     this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
     this.#isJudged = lab !== undefined && isLock(lab.system);
-    this.#lanes = new LaneIndex(ALL_SYSTEMS.world(spec).processes, lab === undefined ? null : clients);
+    this.#lanes = new LaneIndex(ALL_SYSTEMS.sim(spec).processes, lab === undefined ? null : clients);
     this.#detail = new DetailBuilder(this.#lanes, describe);
     this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
     this.#grants = new Grants(this.#lanes);
@@ -71,7 +71,7 @@ export class ChartPass {
       kind === "believes" && (!this.#isJudged || unjudged.has(began));
     return {
       ...this.#detail.tables(),
-      endsAt: this.live.world.now,
+      endsAt: this.live.sim.now,
       violation: this.live.checks.violation,
       detail: this.detailed,
       lanes: this.#lanes.all,
@@ -102,8 +102,8 @@ export class ChartPass {
   }
 
   #fold(): void {
-    const { fold, world } = this.live;
-    fold.settle(world.now, world.n, null);
+    const { fold, sim } = this.live;
+    fold.settle(sim.now, sim.n, null);
     const { notes = [], parts } = fold.delta();
     for (const note of notes) if (isFault(note) || covers(this.detailed, note.at)) this.#notes.push(note);
     if (parts?.lab !== undefined) this.#grants.addLab(parts.lab.fields);

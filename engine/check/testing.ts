@@ -2,7 +2,7 @@
 import type { ConfState, HardState, NodeId, RaftRole, Term } from "../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { WorldEvent } from "../sim/events.ts";
+import type { SimulatorEvent } from "../sim/events.ts";
 import { Checks } from "./checks.ts";
 import type { InvariantName } from "./violation.ts";
 
@@ -28,7 +28,7 @@ export class TraceBuilder {
     return this.checks.violation?.rule ?? null;
   }
 
-  event(process: NodeId, event: ReplicaEvent | WorldEvent): this {
+  event(process: NodeId, event: ReplicaEvent | SimulatorEvent): this {
     this.#id += 1;
     const id = this.#id;
     this.checks.add({ id, cause: 0, at: id, process: process as string as ProcessId, incarnation: 1, event });

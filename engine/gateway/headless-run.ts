@@ -10,7 +10,7 @@ import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
 import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LinkCondition } from "../sim/network.ts";
-import type { TraceListener } from "../sim/world.ts";
+import type { TraceListener } from "../sim/simulator.ts";
 import { TraceHash } from "../trace/hash.ts";
 import type { Fault } from "../verify/fault.ts";
 import type { FaultEvent, Injector } from "../verify/injector.ts";
@@ -96,8 +96,8 @@ export class HeadlessRun implements SessionRun {
   }
 
   get position(): RunPosition {
-    const { world, commands } = this.#simulation;
-    return { n: world.n, at: world.now, commands: commands.length };
+    const { sim, commands } = this.#simulation;
+    return { n: sim.n, at: sim.now, commands: commands.length };
   }
 
   get head(): RunPosition {
@@ -105,11 +105,11 @@ export class HeadlessRun implements SessionRun {
   }
 
   get nextAt(): Micros {
-    return Math.min(this.#simulation.world.nextAt, this.injector.nextAt);
+    return Math.min(this.#simulation.sim.nextAt, this.injector.nextAt);
   }
 
   links(): Iterable<LinkCondition> {
-    return this.#simulation.world.links();
+    return this.#simulation.sim.links();
   }
 
   isTargeted(slot: ProcessId): boolean {

@@ -31,8 +31,8 @@ function withLargeValues(): Simulation {
 }
 
 /** The total size of all files, and of the distinct array buffers behind them. Strings belong to the stores. */
-function diskBytes({ world }: Simulation): { files: number; allocated: number } {
-  const files = world.disks().flatMap(({ disk }) => disk.files.map(([, file]) => file));
+function diskBytes({ sim }: Simulation): { files: number; allocated: number } {
+  const files = sim.disks().flatMap(({ disk }) => disk.files.map(([, file]) => file));
   const parts = files.flatMap(({ buffer }) => [buffer.inline, ...buffer.splices.map(({ chunk }) => chunk)]);
   const buffers = new Set(parts.flatMap((part) => (typeof part === "string" ? [] : [part.buffer])));
   return {
@@ -54,7 +54,7 @@ it("snapshots copy no large value, and a member restarts from one", () => {
   expect(files).toBeGreaterThan(3 * STORE_BYTES);
   expect(allocated).toBeLessThan(0.1 * STORE_BYTES);
 
-  const shown = showDisks(simulation.world).flatMap((disk) => disk.files);
+  const shown = showDisks(simulation.sim).flatMap((disk) => disk.files);
   expect(shown.filter(({ kind }) => kind === "snapshot").map(({ badBytes }) => badBytes)).toEqual([0, 0, 0]);
   for (const process of MEMBERS) run(simulation, { type: "crash", process });
   for (const process of MEMBERS) run(simulation, { type: "restart", process });

@@ -56,7 +56,7 @@ export function isLock(id: LabSystem): boolean {
 }
 
 export function goalOf(id: LabSystem): LabGoal {
-  return lockNamed(id).prize ?? "lock";
+  return lockNamed(id).goal ?? "lock";
 }
 
 /** Looks up a program's declaration. Returns undefined for a terminal program or an unknown id. */

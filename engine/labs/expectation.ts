@@ -4,7 +4,7 @@ import type { ProcessId } from "../sim/command.ts";
 export type Expectation =
   | OutcomeExpectation
   /** Once all faults have healed, no running client waits longer than `seconds` for the lock; or one does. */
-  | { readonly says: "progress" | "no-progress"; readonly seconds: number };
+  | { readonly type: "progress" | "no-progress"; readonly seconds: number };
 
 /**
  * An assertion that is checked when a story ends. Times are in seconds, and ranges `[from, to]` are inclusive.
@@ -14,21 +14,21 @@ export type Expectation =
 export type OutcomeExpectation =
   /** The client starts to believe that it holds the lock, for the nth time (from 0). */
   | {
-      readonly says: "believes";
+      readonly type: "believes";
       readonly client: ProcessId;
       readonly within: readonly [number, number];
       readonly nth?: number;
     }
-  | { readonly says: "never-believes"; readonly client: ProcessId }
+  | { readonly type: "never-believes"; readonly client: ProcessId }
   | {
-      readonly says: "stops";
+      readonly type: "stops";
       readonly client: ProcessId;
       readonly within: readonly [number, number];
       readonly nth?: number;
     }
-  | { readonly says: "no-overlap" }
+  | { readonly type: "no-overlap" }
   | {
-      readonly says: "overlap";
+      readonly type: "overlap";
       readonly clients: readonly [ProcessId, ProcessId];
       readonly from: readonly [number, number];
       readonly to?: readonly [number, number];
@@ -36,30 +36,30 @@ export type OutcomeExpectation =
       readonly why?: string;
     }
   /** These two clients never overlapped, whatever the others did. */
-  | { readonly says: "apart"; readonly clients: readonly [ProcessId, ProcessId] }
+  | { readonly type: "apart"; readonly clients: readonly [ProcessId, ProcessId] }
   /** According to the servers, the client's hold ended in this range. */
-  | { readonly says: "loses"; readonly client: ProcessId; readonly within: readonly [number, number] }
-  | { readonly says: "notifications"; readonly count: number; readonly client?: ProcessId }
-  | { readonly says: "lost-updates"; readonly count: number }
-  | { readonly says: "refused"; readonly count: number; readonly client?: ProcessId }
-  | { readonly says: "value-of"; readonly client: ProcessId }
-  | { readonly says: "tokens-rise" }
+  | { readonly type: "loses"; readonly client: ProcessId; readonly within: readonly [number, number] }
+  | { readonly type: "notifications"; readonly count: number; readonly client?: ProcessId }
+  | { readonly type: "lost-updates"; readonly count: number }
+  | { readonly type: "refused"; readonly count: number; readonly client?: ProcessId }
+  | { readonly type: "value-of"; readonly client: ProcessId }
+  | { readonly type: "tokens-rise" }
   /** The client received its nth watch event (from 0) in this range. */
   | {
-      readonly says: "woken";
+      readonly type: "woken";
       readonly client: ProcessId;
       readonly within: readonly [number, number];
       readonly nth?: number;
     }
   /** The client's final state. `within` bounds the time at which it first reached that state. */
   | {
-      readonly says: "state";
+      readonly type: "state";
       readonly client: ProcessId;
       readonly state: string;
       readonly within?: readonly [number, number];
     }
   | {
-      readonly says: "knows";
+      readonly type: "knows";
       readonly client: ProcessId;
       readonly name: string;
       readonly value: string | null;
@@ -67,37 +67,37 @@ export type OutcomeExpectation =
     }
   /** The client's variable took this value in this range, whatever it was later. */
   | {
-      readonly says: "learned";
+      readonly type: "learned";
       readonly client: ProcessId;
       readonly name: string;
       readonly value: string;
       readonly within: readonly [number, number];
     }
   /** The final values of this variable, summed over all clients. */
-  | { readonly says: "known-in-all"; readonly name: string; readonly sum: number }
+  | { readonly type: "known-in-all"; readonly name: string; readonly sum: number }
   /** The two clients end with the same value in this variable. */
-  | { readonly says: "know-the-same"; readonly clients: readonly [ProcessId, ProcessId]; readonly name: string }
-  | { readonly says: "without-holder"; readonly within: readonly [number, number] }
-  | { readonly says: "out-of-turn"; readonly count: number }
+  | { readonly type: "know-the-same"; readonly clients: readonly [ProcessId, ProcessId]; readonly name: string }
+  | { readonly type: "without-holder"; readonly within: readonly [number, number] }
+  | { readonly type: "out-of-turn"; readonly count: number }
   /** The number of leases in the store at time `at`. */
-  | { readonly says: "leases"; readonly at: number; readonly count: number }
+  | { readonly type: "leases"; readonly at: number; readonly count: number }
   /** A new leader reset `count` leases to their TTL plus `by` seconds. */
-  | { readonly says: "leases-extended"; readonly count: number; readonly by: number }
+  | { readonly type: "leases-extended"; readonly count: number; readonly by: number }
   /** The number of watch events of type `what` that programs received, up to `until` or the end. */
-  | { readonly says: "told"; readonly what: string; readonly count: number; readonly until?: number }
+  | { readonly type: "told"; readonly what: string; readonly count: number; readonly until?: number }
   /** A process other than `not` becomes leader in this range. */
-  | { readonly says: "new-leader"; readonly not?: ProcessId; readonly within: readonly [number, number] }
-  | { readonly says: "steps-down"; readonly process: ProcessId; readonly within: readonly [number, number] }
+  | { readonly type: "new-leader"; readonly not?: ProcessId; readonly within: readonly [number, number] }
+  | { readonly type: "steps-down"; readonly process: ProcessId; readonly within: readonly [number, number] }
   /** The sequence of holders according to the servers. Null is a key that belongs to no client. */
-  | { readonly says: "holders"; readonly clients: readonly (ProcessId | null)[] }
+  | { readonly type: "holders"; readonly clients: readonly (ProcessId | null)[] }
   /** The final holder according to the servers. Null is nobody, or a key that belongs to no client. */
-  | { readonly says: "really-holds"; readonly client: ProcessId | null }
-  | { readonly says: "same-token"; readonly clients: readonly [ProcessId, ProcessId] }
+  | { readonly type: "really-holds"; readonly client: ProcessId | null }
+  | { readonly type: "same-token"; readonly clients: readonly [ProcessId, ProcessId] }
   /** The number of the client's writes that the resource accepted. */
-  | { readonly says: "writes-taken"; readonly client: ProcessId; readonly count: number }
+  | { readonly type: "writes-taken"; readonly client: ProcessId; readonly count: number }
   /** The client's nth write (from 0) reached the resource in this range. */
   | {
-      readonly says: "writes";
+      readonly type: "writes";
       readonly client: ProcessId;
       readonly within: readonly [number, number];
       readonly nth?: number;

@@ -20,7 +20,7 @@ const BEFORE = labOf(
 const chosen = (id: string, before = BEFORE): LabConfig => withProgram(before, present(declarationOf(id), id));
 
 describe("choosing a program", () => {
-  it.each(DECLARED.filter(({ looksAt }) => looksAt === undefined))("$id has no overrides", ({ id }) => {
+  it.each(DECLARED.filter(({ observes }) => observes === undefined))("$id has no overrides", ({ id }) => {
     expect(checkLab(chosen(id))).toBeNull();
     expect(overridesOf(chosen(id))).toEqual([]);
   });

@@ -22,7 +22,7 @@ import type { LockParams } from "./program.ts";
 /** A lab for another program, with that program's defaults. The client count, fencing and a chosen release are kept. */
 export function withProgram(
   before: LabConfig,
-  { lock, variant, params, release, looksAt, setup }: DeclaredProgram,
+  { lock, variant, params, release, observes, setup }: DeclaredProgram,
 ): LabConfig {
   const chosen =
     release === undefined && backingSystemOf(before.system) === lock.system ? chosenRelease(before) : undefined;
@@ -33,7 +33,7 @@ export function withProgram(
     servers: lock.servers,
     fenced: before.fenced,
     params: { ...DEFAULT_PARAMS, ...params },
-    clients: looksAt === undefined ? [] : [{ startAt: 0, variant: looksAt }],
+    clients: observes === undefined ? [] : [{ startAt: 0, variant: observes }],
     stepTime: STEP_TIME,
     warmUp: WARM_UP,
     ...(setup !== undefined && { setup }),

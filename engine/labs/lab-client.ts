@@ -448,7 +448,7 @@ export class LabClient implements Process {
     if ((before?.deadline ?? null) !== after.deadline)
       emit({ type: "own-deadline", endsIn: after.deadline === null ? null : after.deadline - this.#stamp.mono });
     if (before?.state !== after.state) emit({ type: "program-state", state: after.state });
-    const knows = this.#program.knows(after);
+    const knows = this.#program.variables(after);
     const known = this.#state.knows;
     for (const name in knows) {
       const value = knows[name] ?? null;

@@ -40,7 +40,7 @@ describe("a holder that is partitioned before it releases the lock", () => {
   it.each(cases)("with %s %s waits for an answer as long as its listing says", (system, variant, says, waits) => {
     const lab = labOf(system, variant, [who(0)], { ttl: 60 * SECOND, work: 5 * SECOND, beatFirst: null });
     const cut = { type: "partition", groups: [[A], [...SERVERS]] } as const;
-    const ends = { says: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
+    const ends = { type: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
     const story: LabStory = { id: "cut-off", lab, seed: 5, steps: [at(3, cut)], endsAt: 40, expect: [ends] };
     expect(runLabStory(story).problems).toEqual([]);
     expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(says);

@@ -47,19 +47,19 @@ export interface LockVariant {
   /** The engine version that changed the program's behaviour. Its cases' texts do not describe older engines' runs. */
   readonly revisedIn?: number;
   /** Marks an observer program. In a new lab, the first client runs the variant named here, for it to observe. */
-  readonly looksAt?: string;
+  readonly observes?: string;
   /** For an observer: the variable in `knows` that holds the observed value. */
-  readonly sees?: string;
+  readonly observedVariable?: string;
   /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
-  readonly promises?: readonly Guarantee[];
+  readonly guarantees?: readonly Guarantee[];
   /** Every fuzzed program must have these properties, unless it lists them here. */
   readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
   /** Parameters that override those that a fuzz run picks at random. */
-  readonly campaign?: Partial<LockParams>;
+  readonly fuzz?: Partial<LockParams>;
   /** A fuzz run picks one of these, and `promises` must hold with each. Default: `setup`. */
-  readonly campaignSetups?: readonly LabSetup[];
+  readonly fuzzSetups?: readonly LabSetup[];
   /** Replaces the lock's `campaign.servers`, if the guarantees hold only for these server counts. */
-  readonly campaignServers?: Between;
+  readonly fuzzServers?: Between;
 }
 
 /**
@@ -82,13 +82,13 @@ export interface Lock {
   /** False if there is no mutual exclusion and many clients may work at once. Default: true. */
   readonly excludes?: boolean;
   /** Default: "lock". */
-  readonly prize?: LabGoal;
+  readonly goal?: LabGoal;
   /** True if the servers do not replicate each other. */
   readonly independent?: boolean;
   /** Statements that initialize the servers, in the system's own language, such as CREATE TABLE. */
-  readonly prepared?: readonly string[];
+  readonly initStatements?: readonly string[];
   /** The case that demonstrates the fix for an overlap, by the overlap's cause. Default: the fencing token case. */
-  readonly savedBy?: Readonly<Record<string, string>>;
+  readonly fixedBy?: Readonly<Record<string, string>>;
   /** The number of servers in a new lab. */
   readonly servers: number;
   /** The parameters of a new lab, merged over `DEFAULT_PARAMS`. */
@@ -102,7 +102,7 @@ export interface Lock {
    * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has
    * them.
    */
-  readonly campaign?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
+  readonly fuzz?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
 }
 
 /**

@@ -39,7 +39,7 @@ export function withNestedLock(program: AnyProgram): AnyProgram {
     ...(base.gaveUp !== undefined && { gaveUp: base.gaveUp }),
     threads: { ...base.threads, ...timersOfSecond(base) },
     begin: (params, here) => ({ ...mergedLocals(base.begin(params, here), null), hasAsked: false }),
-    knows: ({ first, second }) => ({ ...base.knows(first), second: second?.identity ?? null }),
+    variables: ({ first, second }) => ({ ...base.variables(first), second: second?.identity ?? null }),
     steps: Object.fromEntries(
       Object.entries(base.steps).map(([label, step]) => [label, eitherStep(base, label, step)]),
     ),

@@ -137,7 +137,7 @@ export interface Program<L extends CommonLocals, Request> {
   /** A custom client library that replaces the backing system's. */
   readonly driver?: (config: DriverConfig, env: Env) => Driver;
   /** The variables to display, by name, in the order in which the program learns them. */
-  readonly knows: (locals: L) => Readonly<Record<string, string | null>>;
+  readonly variables: (locals: L) => Readonly<Record<string, string | null>>;
 }
 
 export type AnyProgram = Program<CommonLocals, object>;

@@ -92,7 +92,7 @@ describe("the cause of an overlap", () => {
   it("matches what happened, in every story", () => {
     const seen = new Set<string>();
     for (const story of LAB_STORIES) {
-      if (!story.expect.some(({ says }) => says === "overlap")) continue;
+      if (!story.expect.some(({ type }) => type === "overlap")) continue;
       const trace: Traced[] = [];
       const { view } = runLabStory(story, (event) => trace.push({ ...event } as Traced));
       const holds = backingSystemOf(story.lab.system) === "postgres" ? IN_SQL : HOLDS;

@@ -20,15 +20,15 @@ function crowdOf(id: string, count: number): LabStory {
   const story = storyOf(id);
   const known = new Set(Array.from({ length: count }, (_, i) => `c${i + 1}`));
   const steps = story.steps.filter(
-    ({ deed }) => deed.do !== "command" || !("client" in deed.command) || known.has(deed.command.client),
+    ({ action }) => action.do !== "command" || !("client" in action.command) || known.has(action.command.client),
   );
   return { ...story, steps, lab: { ...story.lab, clients: story.lab.clients.slice(0, count) }, expect: [] };
 }
 
 describe("lock stories", () => {
   it("that are named in savedBy belong to that lock, and lose no update", () => {
-    for (const { id, savedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
-      for (const story of Object.values(savedBy))
+    for (const { id, fixedBy = {} } of new Set(DECLARED.map(({ lock }) => lock)))
+      for (const story of Object.values(fixedBy))
         expect(runLabStory(storyOf(story)).view).toMatchObject({ lab: id, resource: { lostUpdates: 0 } });
   });
   it("have unique ids", () => {
@@ -42,7 +42,7 @@ describe("lock stories", () => {
 describe("an invalid story", () => {
   const story = storyOf("holder-ends-fair");
   const pause = (at: number) =>
-    ({ when: { at }, deed: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
+    ({ when: { at }, action: { do: "command", command: { type: "pause", process: "c1" as ProcessId } } }) as const;
   it("reports which lab parameter is out of range", () => {
     const lab = { ...story.lab, clients: Array.from({ length: 51 }, () => ({ startAt: 0 })) };
     expect(() => runLabStory({ ...story, lab })).toThrow("clients is 51, and may be from 1 to 50");
@@ -69,7 +69,7 @@ describe("the queue", () => {
   });
   it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
     const story = storyOf("fifty-mended");
-    const told = runLabStory({ ...story, expect: [{ says: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
+    const told = runLabStory({ ...story, expect: [{ type: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
     expect(told.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
@@ -137,8 +137,8 @@ describe("a long lease whose leader changes", () => {
   it("every 200 s never expires, because a checkpoint needs five minutes under one leader", () => {
     for (const checkpoints of [false, true]) {
       const story = longLease("each-200", checkpoints, 200, [
-        { says: "never-believes", client: "c2" as ProcessId },
-        { says: "really-holds", client: "c1" as ProcessId },
+        { type: "never-believes", client: "c2" as ProcessId },
+        { type: "really-holds", client: "c1" as ProcessId },
       ]);
       expect(runLabStory({ ...story, endsAt: 1_000 }).problems).toEqual([]);
     }

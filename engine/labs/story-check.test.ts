@@ -13,7 +13,7 @@ const MINE: LabStory = {
   seed: 1,
   steps: [at(3, { type: "pause", process: A }), at(25, { type: "resume", process: A })],
   endsAt: 40,
-  expect: [{ says: "overlap", clients: [A, B], from: [15, 17] }],
+  expect: [{ type: "overlap", clients: [A, B], from: [15, 17] }],
 };
 const NOBODY = "c9" as typeof A;
 
@@ -48,11 +48,11 @@ describe("a story", () => {
   it("may expect progress, or its violation", () => {
     const stuck = LAB_STORIES.find(({ id }) => id === "disconnected-no-rewatch") as LabStory;
     const healed = { ...stuck, steps: [...stuck.steps, at(4, { type: "restart", process: N2 })] };
-    expect(runLabStory({ ...healed, expect: [{ says: "no-progress", seconds: 30 }] }).problems).toEqual([]);
-    expect(runLabStory({ ...healed, expect: [{ says: "progress", seconds: 30 }] }).problems).toEqual([
+    expect(runLabStory({ ...healed, expect: [{ type: "no-progress", seconds: 30 }] }).problems).toEqual([]);
+    expect(runLabStory({ ...healed, expect: [{ type: "progress", seconds: 30 }] }).problems).toEqual([
       "c2 waited longer than 30 s",
     ]);
-    expect(runLabStory({ ...MINE, expect: [{ says: "progress", seconds: 30 }] }).problems).toEqual([]);
+    expect(runLabStory({ ...MINE, expect: [{ type: "progress", seconds: 30 }] }).problems).toEqual([]);
   });
   it("in this repository has no lint errors", () => {
     expect(LAB_STORIES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);
@@ -63,30 +63,30 @@ describe("a story", () => {
     ["a client that comes after the end", { lab: fairLab("published", [who(0), who(50)]) }, "c2 starts at 50 s"],
     [
       "a message that nobody sends",
-      { steps: [doing(3, { do: "lose", message: { from: A, words: "Lock/Lock" } })] },
+      { steps: [doing(3, { do: "lose", message: { from: A, request: "Lock/Lock" } })] },
       "c1 sent no message in the words Lock/Lock",
     ],
     [
       "an answer that nobody gets",
-      { steps: [doing(3, { do: "keep", message: { from: A, words: "KV/Compact", answer: true }, until: 9 })] },
+      { steps: [doing(3, { do: "keep", message: { from: A, request: "KV/Compact", answer: true }, until: 9 })] },
       "no answer to KV/Compact came to c1",
     ],
     [
       "a message that is kept until before it is sent",
-      { steps: [doing(3, { do: "keep", message: { from: A, words: "KV/DeleteRange" }, until: 2 })] },
+      { steps: [doing(3, { do: "keep", message: { from: A, request: "KV/DeleteRange" }, until: 2 })] },
       "kept until 2 s, which is past",
     ],
-    ["words about nobody", { expect: [{ says: "never-believes", client: NOBODY }] }, "there is no c9"],
+    ["words about nobody", { expect: [{ type: "never-believes", client: NOBODY }] }, "there is no c9"],
     ["a step after the end", { steps: [at(50, { type: "pause", process: A })] }, "a step at 50 s comes after the end"],
   ];
-  it.each(cases)("with %s is reported", (_what, part, says) => {
+  it.each(cases)("with %s is reported", (_what, part, type) => {
     const { problems } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
     expect(problems).toHaveLength(1);
-    expect(problems[0]).toContain(says);
+    expect(problems[0]).toContain(type);
   });
   it("whose end is in microseconds, or that waits for an unknown step, is not run", () => {
     expect(() => runLabStory({ ...MINE, endsAt: 40_000_000 })).toThrow("endsAt is 40000000 s");
-    const steps = [{ when: { step: "wrok", client: A, from: 0 }, deed: MINE.steps[0]!.deed }];
+    const steps = [{ when: { step: "wrok", client: A, from: 0 }, action: MINE.steps[0]!.action }];
     expect(() => runLabStory({ ...MINE, steps })).toThrow("the program of c1 has no step wrok");
   });
 });

@@ -8,7 +8,7 @@ import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./c
 import type { Expectation } from "./expectation.ts";
 import type { LabStory, StoryStep, When } from "./story-data.ts";
 import { programNamed } from "./systems.ts";
-import { serverSpecs } from "./world.ts";
+import { serverSpecs } from "./processes.ts";
 
 const TIMES = ["ttl", "work", "beatFirst", "beatEvery", "retry", "limit"] as const;
 /** One day, in seconds. */
@@ -63,7 +63,7 @@ function tooSmall(name: string, given: Micros): readonly string[] {
   return [`${name} is ${given} µs: ${given} s would be seconds(${given})`];
 }
 
-function checkStep({ when, deed: action }: StoryStep, endsAt: number): readonly string[] {
+function checkStep({ when, action }: StoryStep, endsAt: number): readonly string[] {
   const start = "at" in when ? when.at : when.from;
   const found: string[] = [];
   if (start > endsAt) found.push(`a step at ${start} s comes after the end, at ${endsAt} s`);
@@ -73,7 +73,7 @@ function checkStep({ when, deed: action }: StoryStep, endsAt: number): readonly 
 }
 
 function checkExpectation(one: Expectation, known: ReadonlySet<ProcessId>, endsAt: number): readonly string[] {
-  const says = JSON.stringify(one);
+  const quoted = JSON.stringify(one);
   const { client, clients, process, not, at, until } = one as {
     readonly client?: ProcessId | null;
     readonly clients?: readonly (ProcessId | null)[];
@@ -85,7 +85,7 @@ function checkExpectation(one: Expectation, known: ReadonlySet<ProcessId>, endsA
   const named = [client, process, not, ...(clients ?? [])].filter((id) => id !== undefined && id !== null);
   const late = [at, until].find((when) => when !== undefined && when > endsAt);
   return [
-    ...named.filter((id) => !known.has(id)).map((id) => `${says}: there is no ${id}`),
-    ...(late === undefined ? [] : [`${says}: ${late} s comes after the end, at ${endsAt} s`]),
+    ...named.filter((id) => !known.has(id)).map((id) => `${quoted}: there is no ${id}`),
+    ...(late === undefined ? [] : [`${quoted}: ${late} s comes after the end, at ${endsAt} s`]),
   ];
 }

@@ -12,7 +12,7 @@ export interface MessageMatch {
   /** The client that sends the request. */
   readonly from: ProcessId;
   /** Part of the request's name in its system (`System.callIn`). */
-  readonly words: string;
+  readonly request: string;
   /** Selects the response. */
   readonly answer?: boolean;
 }
@@ -34,7 +34,7 @@ export type StoryAction =
 
 export interface StoryStep {
   readonly when: When;
-  readonly deed: StoryAction;
+  readonly action: StoryAction;
 }
 
 export interface LabStory {

@@ -237,7 +237,7 @@ export class TestCluster {
       draw: (n) => rng.below(n),
       snapshot: () => snapshotOf(self()),
       emit: (event) => {
-        assert(this.events.length < PEER_EVENTS_MAX, "the world does not come to rest");
+        assert(this.events.length < PEER_EVENTS_MAX, "the simulation does not settle");
         this.events.push(event);
       },
       restored: {
@@ -480,6 +480,6 @@ function bytesOf(text: string): Uint8Array {
 
 function decodeApplied(data: Uint8Array): readonly string[] {
   const parsed: unknown = JSON.parse(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
-  assert(Array.isArray(parsed), "a snapshot of the world's state machine is a list");
+  assert(Array.isArray(parsed), "a snapshot of the test state machine is a list");
   return parsed.map(String);
 }

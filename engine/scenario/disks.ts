@@ -6,7 +6,7 @@ import { flatten } from "../base/spliced-bytes.ts";
 import type { LogIndex } from "../raft/types.ts";
 import { decodeSnapshot, isSnapshotFile } from "../replica/snapshot-file.ts";
 import { type DiskState, type FileState, sequenceOf } from "../sim/disk.ts";
-import type { World } from "../sim/world.ts";
+import type { Simulator } from "../sim/simulator.ts";
 import type { DiskFileView, DiskView, RecordCounts } from "../trace/disk-view.ts";
 import { readRecord } from "../wal/record.ts";
 
@@ -34,8 +34,8 @@ const SEGMENTS = new WeakMap<FileState["buffer"], SegmentRead>();
 const SNAPSHOTS = new WeakMap<FileState["buffer"], SnapshotRead & { readonly length: number }>();
 
 /** The disks of all members that have files: those of etcd, ZooKeeper and the register. */
-export function showDisks(world: World): readonly DiskView[] {
-  return world
+export function showDisks(sim: Simulator): readonly DiskView[] {
+  return sim
     .disks()
     .map(({ id, disk }) => ({ member: id, files: showFiles(filesOf(disk)) }))
     .filter(({ files }) => files.length > 0);

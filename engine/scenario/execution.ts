@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../check/checks.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
-import { type Stopper, type TraceListener, World, type WorldSnapshot } from "../sim/world.ts";
+import { type Stopper, type TraceListener, Simulator, type SimulatorSnapshot } from "../sim/simulator.ts";
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";
 import { Fold, type FoldState } from "./fold/fold.ts";
@@ -18,7 +18,7 @@ export type StepKind = "event" | "message" | "role" | LabStepKind;
 
 export interface Checkpoint {
   readonly position: RunPosition;
-  readonly world: WorldSnapshot;
+  readonly sim: SimulatorSnapshot;
   readonly processes: readonly (readonly [ProcessId, unknown])[];
   readonly fold: FoldState;
   readonly hash: TraceHashState;
@@ -32,7 +32,7 @@ export class Diverged extends Error {
 
 /** A simulator with its trace consumers (view, hash, invariant checks) and its position in the command log. */
 export class RunExecution {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly fold: Fold;
   readonly hash: TraceHash;
   readonly checks: Checks;
@@ -50,8 +50,8 @@ export class RunExecution {
     this.done = from?.position.commands ?? 0;
     this.labSteps = registry.labSteps(spec.config);
     const { fold, hash, checks, labSteps } = this;
-    this.world = new World(
-      registry.world(spec),
+    this.sim = new Simulator(
+      registry.sim(spec),
       (event) => {
         hash.add(event);
         fold.add(event);
@@ -59,36 +59,36 @@ export class RunExecution {
         labSteps?.add(event);
         this.listener?.(event);
       },
-      from?.world ?? null,
+      from?.sim ?? null,
     );
     const states = new Map(from?.processes);
     if (from === null) return;
-    for (const living of this.world.living()) {
-      this.inline.restore(living, states.get(living.id), this.world.outOf(living.id));
+    for (const living of this.sim.living()) {
+      this.inline.restore(living, states.get(living.id), this.sim.outOf(living.id));
     }
   }
 
   get position(): RunPosition {
-    return { n: this.world.n, at: this.world.now, commands: this.done };
+    return { n: this.sim.n, at: this.sim.now, commands: this.done };
   }
 
   /** The next thing to do before `limit`: a recorded command, a round, or nothing. */
   next(commands: readonly Recorded[], limit: RunPosition): Recorded | "round" | null {
-    const { world } = this;
+    const { sim } = this;
     const command = commands[this.done];
-    if (command !== undefined && this.done < limit.commands && world.n >= command.n)
+    if (command !== undefined && this.done < limit.commands && sim.n >= command.n)
       return command.at <= limit.at ? command : null;
-    return world.n < limit.n && world.nextAt <= limit.at ? "round" : null;
+    return sim.n < limit.n && sim.nextAt <= limit.at ? "round" : null;
   }
 
   /** Executes a recorded command. Throws `Diverged` unless the simulator is exactly at the recorded position. */
   redo({ n, at, command }: Recorded, stopper: Stopper): void {
-    const { world } = this;
-    if (world.n !== n || at < world.now || at > world.nextAt) {
-      throw new Diverged(`the command after event ${n} cannot be replayed: the simulation is at event ${world.n}`);
+    const { sim } = this;
+    if (sim.n !== n || at < sim.now || at > sim.nextAt) {
+      throw new Diverged(`the command after event ${n} cannot be replayed: the simulation is at event ${sim.n}`);
     }
-    world.idleUntil(at);
-    const refusal = world.command(command, stopper);
+    sim.idleUntil(at);
+    const refusal = sim.command(command, stopper);
     if (refusal !== null) throw new Diverged(`the command after event ${n} was refused: ${refusal.rule}`);
     this.done += 1;
   }
@@ -97,30 +97,30 @@ export class RunExecution {
   replayOne(commands: readonly Recorded[], limit: RunPosition): boolean {
     const next = this.next(commands, limit);
     if (next === null) return false;
-    if (next === "round") this.world.runRoundHere(this.inline);
+    if (next === "round") this.sim.runRoundHere(this.inline);
     else this.redo(next, this.inline);
     return true;
   }
 
   /** Advances the clock to `at` if no event comes first. */
   idleUntil(at: Micros): void {
-    if (at > this.world.now && at <= this.world.nextAt) this.world.idleUntil(at);
+    if (at > this.sim.now && at <= this.sim.nextAt) this.sim.idleUntil(at);
   }
 }
 
 export function checkpointHere(live: RunExecution): Checkpoint {
   return makeCheckpoint(
     live,
-    live.world.living().map(({ id }) => [id, live.inline.get(id).checkpoint()] as const),
+    live.sim.living().map(({ id }) => [id, live.inline.get(id).checkpoint()] as const),
   );
 }
 
 export function makeCheckpoint(live: RunExecution, processes: Checkpoint["processes"]): Checkpoint {
-  const { world, fold, hash, checks, position } = live;
-  fold.settle(world.now, world.n, checks.violation);
+  const { sim, fold, hash, checks, position } = live;
+  fold.settle(sim.now, sim.n, checks.violation);
   return {
     position,
-    world: world.state(),
+    sim: sim.state(),
     processes,
     fold: fold.state(),
     hash: hash.state(),

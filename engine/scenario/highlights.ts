@@ -40,7 +40,7 @@ export function nextHighlight(
   until: Micros,
   last: Note | null,
 ): Highlight | null {
-  const { now } = lookahead.world;
+  const { now } = lookahead.sim;
   const inLab = lookahead.labSteps !== null;
   while (lookahead.replayOne(commands, { n: NO_LIMIT, at: until, commands: NO_LIMIT })) {
     const delta = lookahead.fold.delta();

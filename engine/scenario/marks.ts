@@ -5,9 +5,9 @@
  */
 import { assert } from "../base/assert.ts";
 import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
-import { World } from "../sim/world.ts";
+import { Simulator } from "../sim/simulator.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
 
@@ -28,7 +28,7 @@ export interface Marked extends Recorded {
   readonly mark?: MessageMark;
 }
 
-export type Sent = WorldEvent & { readonly type: "sent" };
+export type Sent = SimulatorEvent & { readonly type: "sent" };
 
 /** The id of the message that the command targets, or null. */
 export function messageIn(command: Command): MessageId | null {
@@ -56,7 +56,7 @@ export function markMessages(
   const counts = new Map<string, number>();
   let after = 0;
   const host = new InlineHost(registry.build);
-  const world = new World(registry.world(spec), (traced) => {
+  const sim = new Simulator(registry.sim(spec), (traced) => {
     const { event } = traced;
     if (event.type !== "sent") return;
     const signature = signatureOf(traced, event);
@@ -65,12 +65,12 @@ export function markMessages(
     if (wanted.delete(event.message)) marks.set(event.message, { ...signature, after, count });
   });
   for (const { n, at, command } of commands) {
-    while (wanted.size > 0 && world.n < n) world.runRoundHere(host);
+    while (wanted.size > 0 && sim.n < n) sim.runRoundHere(host);
     if (wanted.size === 0) break;
     after += 1;
     counts.clear();
-    world.idleUntil(at);
-    assert(world.command(command, host) === null, "a recorded command was rejected on replay");
+    sim.idleUntil(at);
+    assert(sim.command(command, host) === null, "a recorded command was rejected on replay");
   }
   return commands.map(({ n, at, command }) => {
     const mark = marks.get(messageIn(command));

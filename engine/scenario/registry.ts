@@ -6,30 +6,30 @@
  */
 import type { MachineCheck } from "../check/checks.ts";
 import type { ProcessFactory } from "../sim/process.ts";
-import type { World, WorldConfig } from "../sim/world.ts";
+import type { Simulator, SimulatorConfig } from "../sim/simulator.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
 import { REGISTER } from "../systems/register/system.ts";
 import type { DiskView } from "../trace/disk-view.ts";
-import { build, worldConfig } from "./build.ts";
+import { build, simulatorConfig } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
 import type { LabSteps } from "./lab-steps.ts";
 
 export interface SystemRegistry {
   readonly build: ProcessFactory;
-  readonly world: (spec: RunSpec) => WorldConfig;
+  readonly sim: (spec: RunSpec) => SimulatorConfig;
   /** @param states saved reducer states to resume from, or null at the start of a run */
   readonly parts: (config: RunConfig, states: PartStates | null, engine?: number) => Parts;
   readonly machineCheck: MachineCheck | null;
   /** Parses the members' disks for display; null if this registry does not support that. */
-  readonly disks: ((world: World) => readonly DiskView[]) | null;
+  readonly disks: ((sim: Simulator) => readonly DiskView[]) | null;
   /** Creates the step counter for a lock lab. Returns null for other runs. */
   readonly labSteps: (config: RunConfig) => LabSteps | null;
 }
 
 export const REGISTER_ONLY: SystemRegistry = {
   build,
-  world: worldConfig,
+  sim: simulatorConfig,
   parts: (config) => partsOf(REGISTER, config, {}),
   machineCheck: null,
   disks: null,

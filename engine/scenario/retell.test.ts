@@ -49,7 +49,7 @@ describe("commands rerun by time", () => {
   });
 
   it("give the same record for lock stories that drop and hold TCP segments", () => {
-    const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ deed }) => "message" in deed));
+    const stories = LAB_STORIES.filter(({ steps }) => steps.some(({ action }) => "message" in action));
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
       const { spec, commands } = recordOf(id);

@@ -9,7 +9,7 @@
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Command, CommandRefusal, MessageId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
-import { World } from "../sim/world.ts";
+import { Simulator } from "../sim/simulator.ts";
 import type { RunSpec } from "./config.ts";
 import { markMessages, messageIn, type MessageMark } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";
@@ -73,7 +73,7 @@ function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRe
 class Rerun {
   readonly #request: RerunRequest;
   readonly #host: InlineHost;
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #finder = new MessageFinder();
   /** Commands waiting for their message, with its original id and whether they are due. */
   readonly #waiting = new Map<TimedCommand, { readonly message: MessageId; due: boolean }>();
@@ -84,7 +84,7 @@ class Rerun {
   constructor(registry: SystemRegistry, request: RerunRequest) {
     this.#request = request;
     this.#host = new InlineHost(registry.build);
-    this.#world = new World(registry.world(request.spec), (traced) => this.#finder.add(traced));
+    this.#sim = new Simulator(registry.sim(request.spec), (traced) => this.#finder.add(traced));
   }
 
   run(): RerunResult | null {
@@ -96,7 +96,7 @@ class Rerun {
       this.#seekMessages(marked, i + 1);
       if (timed.skipped !== true) this.#onDue(timed);
     }
-    if (!this.#runTo(Math.max(at, this.#world.now + (this.#waiting.size > 0 ? MESSAGE_WAIT : 0)))) return null;
+    if (!this.#runTo(Math.max(at, this.#sim.now + (this.#waiting.size > 0 ? MESSAGE_WAIT : 0)))) return null;
     for (const timed of this.#waiting.keys()) this.#execute(timed);
     return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
   }
@@ -113,25 +113,25 @@ class Rerun {
 
   /** Returns false if the event limit is reached. */
   #runTo(at: Micros, n?: number): boolean {
-    const world = this.#world;
+    const sim = this.#sim;
     for (;;) {
       this.#catchMessages(at);
-      if (world.nextAt > at || (world.nextAt === at && world.n === n)) break;
-      if (world.n >= this.#request.eventsMax) return false;
-      world.runRoundHere(this.#host);
-      if (world.now <= this.#request.at) this.#shown = world.n;
+      if (sim.nextAt > at || (sim.nextAt === at && sim.n === n)) break;
+      if (sim.n >= this.#request.eventsMax) return false;
+      sim.runRoundHere(this.#host);
+      if (sim.now <= this.#request.at) this.#shown = sim.n;
     }
-    world.idleUntil(at);
+    sim.idleUntil(at);
     return true;
   }
 
   /** Executes the waiting commands that cannot wait another round. */
   #catchMessages(until: Micros): void {
-    const world = this.#world;
+    const sim = this.#sim;
     for (const [timed, { message, due }] of this.#waiting) {
       const arrival = this.#finder.arrivalOf(message);
-      const slipsAway = arrival !== null && arrival < timed.at && arrival <= Math.min(until, world.nextAt);
-      if (slipsAway || (due && (this.#finder.found.has(message) || world.nextAt > timed.at + MESSAGE_WAIT)))
+      const slipsAway = arrival !== null && arrival < timed.at && arrival <= Math.min(until, sim.nextAt);
+      if (slipsAway || (due && (this.#finder.found.has(message) || sim.nextAt > timed.at + MESSAGE_WAIT)))
         this.#execute(timed);
     }
   }
@@ -144,7 +144,7 @@ class Rerun {
       return;
     }
     // Without a mark, the id may now denote another message. Trust it only if the event count is unchanged.
-    if (message !== null && this.#world.n === timed.n && !this.#finder.found.has(message))
+    if (message !== null && this.#sim.n === timed.n && !this.#finder.found.has(message))
       this.#finder.found.set(message, message);
     this.#execute(timed);
   }
@@ -152,8 +152,8 @@ class Rerun {
   #execute(timed: TimedCommand): void {
     this.#waiting.delete(timed);
     const command = this.#withCurrentId(timed.command);
-    const { n, now } = this.#world;
-    const why = command === null ? null : this.#world.command(command, this.#host);
+    const { n, now } = this.#sim;
+    const why = command === null ? null : this.#sim.command(command, this.#host);
     if (command !== null && why === null) this.#commands.push({ n, at: now, command });
     else this.#leftOut.push({ ...timed, why });
   }

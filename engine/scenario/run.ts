@@ -97,7 +97,7 @@ export class Run {
   }
 
   get nextAt(): Micros {
-    return this.#live.world.nextAt;
+    return this.#live.sim.nextAt;
   }
   /** Called for each trace event. A seek clears it. */
   get listener(): RunExecution["listener"] {
@@ -108,17 +108,17 @@ export class Run {
   }
 
   links(): Iterable<LinkCondition> {
-    return this.#live.world.links();
+    return this.#live.sim.links();
   }
 
   disks(): readonly DiskView[] {
-    return this.#registry.disks?.(this.#live.world) ?? [];
+    return this.#registry.disks?.(this.#live.sim) ?? [];
   }
 
   /** What changed since the last call; a keyframe after a jump. */
   delta(): Delta {
-    const { fold, world, checks } = this.#live;
-    fold.settle(world.now, world.n, checks.violation);
+    const { fold, sim, checks } = this.#live;
+    fold.settle(sim.now, sim.n, checks.violation);
     if (!this.#keyframeDue) return fold.delta();
     this.#keyframeDue = false;
     return fold.keyframe();
@@ -150,7 +150,7 @@ export class Run {
 
   /** Runs to the next `kind`. Returns false, without moving, if there is none within a virtual minute. */
   async step(kind: StepKind): Promise<boolean> {
-    const limit = this.#live.world.now + STEP_SPAN_MAX;
+    const limit = this.#live.sim.now + STEP_SPAN_MAX;
     const happened = happens(kind, this.#live);
     if (kind !== "event" && kind !== "message") {
       // It may never happen, so search in a copy first.
@@ -172,7 +172,7 @@ export class Run {
   /** Executes and records a command at the current position. */
   command(command: Command): CommandRefusal | null {
     const { position: before, hash } = this;
-    const refusal = this.#live.world.command(command, this.#remote ?? this.#live.inline);
+    const refusal = this.#live.sim.command(command, this.#remote ?? this.#live.inline);
     if (refusal !== null) return refusal;
     const isRecorded = this.guard?.admit(command, { ...before, hash }) ?? true;
     const recorded = isRecorded ? [{ n: before.n, at: before.at, command }] : [];
@@ -200,12 +200,12 @@ export class Run {
     if (live.labSteps !== null) live.labSteps.breakpoints = this.#breakpoints;
     for (let next = live.next(this.#commands, limit); next !== null; next = live.next(this.#commands, limit)) {
       if (next !== "round") live.redo(next, this.#remote ?? live.inline);
-      else if (this.#remote === null) live.world.runRoundHere(live.inline);
+      else if (this.#remote === null) live.sim.runRoundHere(live.inline);
       // Rounds must run sequentially for the run to be deterministic.
       // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
       // oxlint-disable-next-line no-await-in-loop
-      if (!this.guard?.end && this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(await this.#checkpoint());
+      if (!this.guard?.end && this.#checkpoints.isDue(live.sim.n)) this.#checkpoints.add(await this.#checkpoint());
       this.#brokeAt = live.labSteps?.takeHit() ?? null;
       if (expired() || this.#brokeAt !== null || this.#mustStop(live)) return false;
     }
@@ -213,14 +213,14 @@ export class Run {
   }
 
   /** Stops once at an invariant violation, unless a Raft rule was deliberately disabled. */
-  #mustStop({ world, checks: { violation } }: RunExecution): boolean {
+  #mustStop({ sim, checks: { violation } }: RunExecution): boolean {
     if (violation === null || violation.event === this.#stoppedAt) return false;
     this.#stoppedAt = violation.event;
-    return world.settings.broken.length === 0;
+    return sim.settings.broken.length === 0;
   }
 
   async #remoteRound(remote: RemoteHost): Promise<void> {
-    await this.#live.world.runRound(remote);
+    await this.#live.sim.runRound(remote);
     for (const process of remote.takeHung()) {
       const refusal = this.command({ type: "panic", process, message: "it did not answer in time", stack: "" });
       assert(refusal === null || refusal.rule === "already-down", "failed to stop a hung process");
@@ -324,8 +324,8 @@ export class Run {
 
   /** The view at the head. The current position does not change. */
   furthest(): Delta {
-    const { fold, world, checks } = this.#liveAt(this.#head);
-    fold.settle(world.now, world.n, checks.violation);
+    const { fold, sim, checks } = this.#liveAt(this.#head);
+    fold.settle(sim.now, sim.n, checks.violation);
     return fold.keyframe();
   }
 
@@ -346,7 +346,7 @@ export class Run {
   /** Returns false if `expired` interrupted the replay. */
   #replayTo(target: RunPosition, live: RunExecution, expired: () => boolean): boolean {
     while (live.replayOne(this.#commands, target)) {
-      if (this.#checkpoints.isDue(live.world.n)) this.#checkpoints.add(checkpointHere(live));
+      if (this.#checkpoints.isDue(live.sim.n)) this.#checkpoints.add(checkpointHere(live));
       if (expired()) return false;
     }
     live.idleUntil(target.at);
@@ -379,8 +379,8 @@ export class Run {
   /** Moves the processes to a remote host. */
   moveTo(remote: RemoteHost): void {
     assert(this.#remote === null, "the processes must be in this thread");
-    const { world, inline } = this.#live;
-    for (const spec of world.living()) {
+    const { sim, inline } = this.#live;
+    for (const spec of sim.living()) {
       remote.restore(spec, inline.get(spec.id).checkpoint());
       inline.stop(spec.id);
     }
@@ -391,17 +391,17 @@ export class Run {
   async moveHere(): Promise<void> {
     const remote = this.#remote;
     if (remote === null) return;
-    const { world, inline } = this.#live;
+    const { sim, inline } = this.#live;
     const states = new Map(await this.#processStates());
-    for (const spec of world.living()) inline.restore(spec, states.get(spec.id), world.outOf(spec.id));
+    for (const spec of sim.living()) inline.restore(spec, states.get(spec.id), sim.outOf(spec.id));
     remote.clear();
     this.#remote = null;
   }
 
   async #processStates(): Promise<(readonly [ProcessId, unknown])[]> {
-    const { world, inline } = this.#live;
+    const { sim, inline } = this.#live;
     const remote = this.#remote;
-    const ids = world.living().map(({ id }) => id);
+    const ids = sim.living().map(({ id }) => id);
     if (remote === null) return ids.map((id) => [id, inline.get(id).checkpoint()] as const);
     const states = await Promise.all(ids.map((id) => remote.checkpoint(id)));
     this.#entries.share(states);

@@ -7,11 +7,11 @@ import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";
 import { assertLab } from "../labs/config.ts";
-import { LAB_REGISTRY, LAB_PROGRAMS } from "../labs/world.ts";
+import { LAB_REGISTRY, LAB_PROGRAMS } from "../labs/processes.ts";
 import { buildFrom } from "../sim/program.ts";
-import type { WorldConfig } from "../sim/world.ts";
+import type { SimulatorConfig } from "../sim/simulator.ts";
 import { CLUSTER_SYSTEMS, MACHINE_CHECK } from "../systems/all/running.ts";
-import { worldOf } from "../systems/contract/cluster.ts";
+import { simulatorConfigOf } from "../systems/contract/cluster.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
 import { withEngine } from "./build.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
@@ -24,7 +24,7 @@ const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }
 
 export const ALL_SYSTEMS: SystemRegistry = {
   build,
-  world,
+  sim,
   parts,
   machineCheck: MACHINE_CHECK,
   disks: showDisks,
@@ -35,11 +35,13 @@ function labSteps({ lab }: RunConfig): LabSteps | null {
   return lab === undefined ? null : new LabSteps();
 }
 
-function world({ seed, config, engine }: RunSpec): WorldConfig {
+function sim({ seed, config, engine }: RunSpec): SimulatorConfig {
   const { lab, system = "register" } = config;
   if (lab !== undefined) assertLab(lab);
   const current =
-    lab === undefined ? worldOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config)) : LAB_REGISTRY.world(lab, seed);
+    lab === undefined
+      ? simulatorConfigOf(seed, config, CLUSTER_SYSTEMS[system].cluster(config))
+      : LAB_REGISTRY.sim(lab, seed);
   return withEngine(current, engine);
 }
 

@@ -4,7 +4,7 @@ import { MS, type Micros, SECOND } from "../base/units.ts";
 import { labOf, who } from "../labs/stories/parts.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
-import { World } from "../sim/world.ts";
+import { Simulator } from "../sim/simulator.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { labRunConfig } from "./labs.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
@@ -13,8 +13,8 @@ type Traced = TraceEvent<{ readonly type: string }>;
 
 function traceOf(config: RunConfig, until: Micros): Traced[] {
   const trace: Traced[] = [];
-  const world = new World(ALL_SYSTEMS.world({ seed: 7, config }), (traced) => trace.push({ ...traced }));
-  world.runHere(new InlineHost(ALL_SYSTEMS.build), until);
+  const sim = new Simulator(ALL_SYSTEMS.sim({ seed: 7, config }), (traced) => trace.push({ ...traced }));
+  sim.runHere(new InlineHost(ALL_SYSTEMS.build), until);
   return trace;
 }
 

@@ -14,7 +14,7 @@ export type SegmentPart =
 /** Why a message was lost. `closed`: its connection had ended. */
 export type LossReason = "cut" | "loss" | "dropped" | "receiver-down" | "closed";
 
-export type WorldEvent =
+export type SimulatorEvent =
   | { readonly type: "command"; readonly command: Command }
   /** A machine was added (`spawned`) or removed (`retired`). */
   | { readonly type: "spawned" }
@@ -68,7 +68,7 @@ export type WorldEvent =
 
 /** All trace event types, by owning module. Each module augments this interface; other events cannot be emitted. */
 export interface Events {
-  world: WorldEvent;
+  sim: SimulatorEvent;
 }
 export type AnyEvent = Events[keyof Events];
 

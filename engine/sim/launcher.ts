@@ -6,20 +6,20 @@ import { isUp, type SimProcess } from "./sim-process.ts";
 
 export class Launcher {
   founding: Founding | null = null;
-  readonly #world: SimContext;
+  readonly #sim: SimContext;
   readonly #requests: { readonly by: SimProcess; readonly launch: Launch; readonly cause: number }[] = [];
 
-  constructor(world: SimContext) {
-    this.#world = world;
+  constructor(sim: SimContext) {
+    this.#sim = sim;
   }
 
   request(by: SimProcess, launch: Launch): void {
-    this.#requests.push({ by, launch, cause: this.#world.core.cause });
+    this.#requests.push({ by, launch, cause: this.#sim.core.cause });
   }
 
   launchAll(): void {
     if (this.#requests.length === 0) return;
-    const { core } = this.#world;
+    const { core } = this.#sim;
     for (const { by, launch, cause } of this.#requests.splice(0)) {
       core.cause = cause;
       const message = this.#launch(launch);
@@ -29,7 +29,7 @@ export class Launcher {
 
   #launch(launch: Launch): LaunchResult {
     const { machine, image } = launch;
-    const { core, machines } = this.#world;
+    const { core, machines } = this.#sim;
     const proc = core.processOf(machine);
     const isFirst = startsNewCluster(launch, this.founding);
     if (isFirst) this.#endCluster(machine);
@@ -47,7 +47,7 @@ export class Launcher {
   }
 
   #endCluster(machine: ProcessId): void {
-    const { core, traffic, machines } = this.#world;
+    const { core, traffic, machines } = this.#sim;
     traffic.dropDatagrams();
     for (const proc of core.processes.values())
       if (proc.spec.kind === "member" && proc.state !== "absent") machines.retire(proc);

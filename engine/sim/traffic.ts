@@ -172,7 +172,7 @@ export class Traffic implements SegmentTransport {
 
   link(from: SimProcess, to: SimProcess): NetworkLink {
     const route = from.routes.get(to.id) ?? this.#findRoute(from, to.id);
-    return present(route, "a process of this world").link;
+    return present(route, "a process of this simulation").link;
   }
 
   segment(

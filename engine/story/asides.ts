@@ -17,7 +17,7 @@ const VOTE_SECONDS = 9;
 export function asidesOf(action: RecordedAction, replay: Replay, before: Micros): Aside[] {
   const { at, command } = action;
   const effect = clientEffects(command, replay, at).find(
-    ({ says }) => violatedAt(says, replay, { from: at, to: at }) === null,
+    ({ claims }) => violatedAt(claims, replay, { from: at, to: at }) === null,
   );
   const title = describeAction(action);
   if (effect !== undefined) return [{ ...effect, at, title, show: "lock" }];
@@ -44,12 +44,12 @@ export function describeAction({ command }: RecordedAction): Localized {
   }
 }
 
-type Effect = Pick<Aside, "words" | "says">;
+type Effect = Pick<Aside, "text" | "claims">;
 
 /** What a command can mean for a lock client, most specific first. The first whose claims hold is shown. */
 function clientEffects(command: Command, replay: Replay, at: Micros): Effect[] {
   if (command.type === "heal" && replay.programs.length > 0)
-    return [{ words: ["No link is cut any more.", "所有连接都已恢复。"], says: [always({ is: "connected" })] }];
+    return [{ text: ["No link is cut any more.", "所有连接都已恢复。"], claims: [always({ is: "connected" })] }];
   const who = targetOf(command);
   return who === undefined || programAt(replay, who, at) === undefined ? [] : effectsOn(who, command);
 }
@@ -59,29 +59,29 @@ function effectsOn(who: ProcessId, { type }: Command): Effect[] {
   const isolated = always<Fact>({ is: "unreachable", who });
   switch (type) {
     case "crash":
-      return [{ words: ["It has lost its state.", "它内存里的状态全丢了。"], says: [always({ is: "down", who })] }];
+      return [{ text: ["It has lost its state.", "它内存里的状态全丢了。"], claims: [always({ is: "down", who })] }];
     case "pause":
       return [
         {
-          words: ["It sends nothing and notices nothing.", "它发不出消息，也察觉不到任何事。"],
-          says: [always({ is: "frozen", who })],
+          text: ["It sends nothing and notices nothing.", "它发不出消息，也察觉不到任何事。"],
+          claims: [always({ is: "frozen", who })],
         },
       ];
     case "cut":
       return [
         {
-          words: ["It runs on, but the servers do not hear it.", "它还在运行，但服务器收不到它的消息。"],
-          says: [isolated, always(runs)],
+          text: ["It runs on, but the servers do not hear it.", "它还在运行，但服务器收不到它的消息。"],
+          claims: [isolated, always(runs)],
         },
-        { words: ["Its links to the servers are cut.", "它与服务器之间的连接断了。"], says: [isolated] },
+        { text: ["Its links to the servers are cut.", "它与服务器之间的连接断了。"], claims: [isolated] },
       ];
     case "restart":
-      return [{ words: ["It starts again at its first line.", "它从第一行重新开始执行。"], says: [always(runs)] }];
+      return [{ text: ["It starts again at its first line.", "它从第一行重新开始执行。"], claims: [always(runs)] }];
     case "resume":
       return [
         {
-          words: ["It continues at its next line, as if no time had passed.", "它接着执行下一行，仿佛时间没有流逝。"],
-          says: [always(runs)],
+          text: ["It continues at its next line, as if no time had passed.", "它接着执行下一行，仿佛时间没有流逝。"],
+          claims: [always(runs)],
         },
       ];
     default:
@@ -111,11 +111,11 @@ function election(replay: Replay, from: Micros): Aside[] {
     {
       at,
       title: [`${id} asks for votes.`, `${id} 开始拉票。`],
-      words: [
+      text: [
         `Its election timer fired. It needs ${needs} votes of ${all}, including its own.`,
         `它的计时器到期了。${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
       ],
-      says: [always({ is: "asks", who: id }), never(HAS_LEADER)],
+      claims: [always({ is: "asks", who: id }), never(HAS_LEADER)],
       show: "servers",
       pace: [{ to: HAS_LEADER, seconds: VOTE_SECONDS }],
     },

@@ -12,13 +12,13 @@ import type { Story } from "./story.ts";
 
 export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
   const branches = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
-  return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, futures: branches };
+  return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, branches };
 }
 
 export function ofRule(story: RuleStory): Story {
   const steps = (variant: StoryVariant): StoryStep[] => stepsOf(commandsOf(story, variant));
   const { id, spec, endsAt } = story;
-  return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, futures: { kept: steps("kept") } };
+  return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, branches: { kept: steps("kept") } };
 }
 
 export function stepsOf(commands: readonly StoryCommand[]): StoryStep[] {

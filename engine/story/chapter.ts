@@ -16,7 +16,7 @@ import { targetOf } from "./turn.ts";
 /** A scene with its time span resolved and its placeholders filled in. */
 export interface ShownScene
   extends TimeSpan,
-    Pick<StoryScene, "title" | "words" | "says" | "show" | "caption" | "note"> {
+    Pick<StoryScene, "title" | "text" | "claims" | "show" | "caption" | "note"> {
   /** Its index in the script, or null for an aside. */
   readonly index: number | null;
   /** The time of the still frame that is shown when the user steps from scene to scene. */
@@ -58,7 +58,8 @@ const TAIL_SECONDS = 1.5;
 
 /** The indexes of all scenes in the chapter that contains scene `index`. */
 export function chapterOf({ scenes }: StoryScript, index: number): number[] {
-  const starts = (upTo: number): number => scenes.slice(0, upTo + 1).filter(({ offer }) => offer !== undefined).length;
+  const starts = (upTo: number): number =>
+    scenes.slice(0, upTo + 1).filter(({ chapter }) => chapter !== undefined).length;
   return [...scenes.keys()].filter((other) => starts(other) === starts(index));
 }
 
@@ -107,7 +108,7 @@ function place(script: StoryScript, sceneIndexes: readonly number[], replay: Rep
   let from = 0;
   for (const index of sceneIndexes) {
     const { turn, when, until, ...scene } = script.scenes[index] as StoryScene;
-    const { says } = scene;
+    const { claims } = scene;
     const due = instantOf(when, replay, from);
     if (due === null) break;
     // A user may answer a turn before it is asked.
@@ -116,21 +117,21 @@ function place(script: StoryScript, sceneIndexes: readonly number[], replay: Rep
         turn !== undefined &&
         at > from &&
         holdsAt(turn.until, replay, at) &&
-        witnessedAt(says, replay, { from: at - 1, to: at - 1 }) !== null &&
-        violatedAt(says, replay, { from: at - 1, to: at }) === null,
+        witnessedAt(claims, replay, { from: at - 1, to: at - 1 }) !== null &&
+        violatedAt(claims, replay, { from: at - 1, to: at }) === null,
     );
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = sceneIndexes.includes(index + 1) ? script.scenes[index + 1] : undefined;
     const nextAt = next === undefined ? null : instantOf(next.when, replay, at);
     const actedAt = replay.userActions.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
     // A user action may delay what the scene announces, and its aside ends the scene's invariants.
-    const trueAt = witnessedAt(says, replay, {
+    const trueAt = witnessedAt(claims, replay, {
       from: at,
       to: nextAt === null || actedAt < nextAt ? replay.endsAt : nextAt,
     });
     const ownEnd = Math.max((until ?? 0) * SECOND, at + (turn === undefined ? tailOf(script) : 0));
     const endsAt = turn === undefined && next !== undefined ? (nextAt ?? at) : ownEnd;
-    if (trueAt === null || violatedAt(says, replay, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
+    if (trueAt === null || violatedAt(claims, replay, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
     if (turn === undefined) {
       placed.push({ ...scene, at, index, trueAt, endsAt: nextAt });
       from = at;
@@ -200,7 +201,7 @@ function leadInScenes({ scenes }: StoryScript, first: number, replay: Replay, be
 
 /** The scene, followed by a status aside whenever the text on screen stops being true before `to`. */
 function whileTrue(scene: Placed, to: Micros, replay: Replay): Placed[] {
-  const violation = violatedAt(scene.says, replay, { from: scene.at + 1, to });
+  const violation = violatedAt(scene.claims, replay, { from: scene.at + 1, to });
   const at = Math.min(violation ?? to, scene.endsAt ?? to);
   // A solved turn stays until the script's next scene: the user was asked to end its premises.
   if (at >= to || (scene.turn?.doneBy?.at ?? to) <= at) return [scene];
@@ -208,7 +209,7 @@ function whileTrue(scene: Placed, to: Micros, replay: Replay): Placed[] {
 }
 
 function shown(
-  { at, title, words, says, show, index, turn, caption, note, still, trueAt = at }: Placed,
+  { at, title, text, claims, show, index, turn, caption, note, still, trueAt = at }: Placed,
   to: Micros,
   replay: Replay,
 ): ShownScene {
@@ -228,8 +229,8 @@ function shown(
     stillTime: Math.max(at, Math.min(to - 1, stillAt ?? trueAt)),
     hasStill: stillAt !== null,
     title: both(title),
-    words: both(words),
-    says,
+    text: both(text),
+    claims,
     show,
     index,
     ...(caption !== undefined && { caption: both(caption) }),

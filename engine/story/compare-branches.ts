@@ -93,7 +93,7 @@ function captureMessages(
     });
   };
   while (live.replayOne(commands, { n, at: to, commands: NO_LIMIT }));
-  return { messages, to: live.world.n < n ? to : live.world.now - 1, broken: live.checks.violation };
+  return { messages, to: live.sim.n < n ? to : live.sim.now - 1, broken: live.checks.violation };
 }
 
 const plain = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);

@@ -48,11 +48,11 @@ function withdrawals(replay: Replay): Aside[] {
         ({ to: at }): Aside => ({
           at,
           title: [`${clientName(who)} stops by itself.`, `${clientName(who)} 自己停了下来。`],
-          words: [
+          text: [
             `It no longer claims ${subject}, although the servers still list it as the holder.`,
             `它不再认为${subjectZh}在自己手里，尽管服务器上记的持有者还是它。`,
           ],
-          says: [never({ is: "believes", who }), always({ is: "holds", who })],
+          claims: [never({ is: "believes", who }), always({ is: "holds", who })],
           show: "lock",
         }),
       ),
@@ -71,11 +71,11 @@ function luckyResumes(replay: Replay): Aside[] {
         ({ to: at }): Aside => ({
           at,
           title: [`${clientName(who)} resumes in time.`, `${clientName(who)} 及时恢复了。`],
-          words: [
+          text: [
             "Its lease had not expired yet, so no update is lost. That was luck.",
             "服务器还没有让它的租约过期，所以没有更新丢失。这只是运气。",
           ],
-          says: [all({ is: "runs", who }, { is: "holds", who }), never({ is: "lost-update" })],
+          claims: [all({ is: "runs", who }, { is: "holds", who }), never({ is: "lost-update" })],
           show: "lock",
           pace: [{ to: { is: "wrote", who }, seconds: 5 }],
         }),
@@ -90,8 +90,8 @@ function lostUpdates({ writes }: Replay): Aside[] {
     {
       at,
       title: ["An update is lost.", "一次更新丢了。"],
-      words: [`${clientName(who)} overwrites another client’s write.`, `${clientName(who)} 覆盖了另一个客户端的写入。`],
-      says: [all({ is: "wrote", who }, { is: "lost-update" })],
+      text: [`${clientName(who)} overwrites another client’s write.`, `${clientName(who)} 覆盖了另一个客户端的写入。`],
+      claims: [all({ is: "wrote", who }, { is: "lost-update" })],
       show: "lock",
     },
   ];
@@ -100,18 +100,18 @@ function lostUpdates({ writes }: Replay): Aside[] {
 function callResults({ calls = [] }: Replay): Aside[] {
   return calls.flatMap(({ does, value, outcome, to: at }): Aside[] => {
     if (does !== "write" || outcome === "pending" || outcome === "refused" || value === null) return [];
-    const result = { at, says: [{ is: "call", does, value, outcome }], show: "servers" } as const;
+    const result = { at, claims: [{ is: "call", does, value, outcome }], show: "servers" } as const;
     return [
       outcome === "done"
         ? {
             ...result,
             title: [`The write of “${value}” succeeds.`, `“${value}”写入成功。`],
-            words: ["The client gets an OK.", "客户端收到了成功的回复。"],
+            text: ["The client gets an OK.", "客户端收到了成功的回复。"],
           }
         : {
             ...result,
             title: [`The write of “${value}” gets no answer.`, `写入“${value}”没有得到答复。`],
-            words: ["The client cannot tell whether it took effect.", "客户端无法知道它是否生效。"],
+            text: ["The client cannot tell whether it took effect.", "客户端无法知道它是否生效。"],
           },
     ];
   });
@@ -126,8 +126,8 @@ function keyChanges(replay: Replay): Aside[] {
       type === "put"
         ? [`The put of ${key} is committed.`, `对 ${key} 的 put 已提交。`]
         : [`The key ${key} is deleted.`, `键 ${key} 被删除了。`],
-    words: [`That is revision ${revision} of the store.`, `这是存储的 revision ${revision}。`],
-    says: [{ is: "key", key, value: type === "put" ? value : null, revision }],
+    text: [`That is revision ${revision} of the store.`, `这是存储的 revision ${revision}。`],
+    claims: [{ is: "key", key, value: type === "put" ? value : null, revision }],
     show: "servers",
   }));
 }
@@ -136,7 +136,7 @@ function keyChanges(replay: Replay): Aside[] {
 function commandResults(replay: Replay): Aside[] {
   const lines = storeAt(replay, "lines", replay.endsAt);
   return lines.flatMap(({ at, stream, text }, i): Aside[] => {
-    const result = { at, says: [{ is: "ever-printed", text }], show: "servers" } as const;
+    const result = { at, claims: [{ is: "ever-printed", text }], show: "servers" } as const;
     if (stream === "stderr" && text.startsWith("Error")) {
       const [more, moreZh] = NO_ANSWER.test(text)
         ? [
@@ -145,7 +145,7 @@ function commandResults(replay: Replay): Aside[] {
           ]
         : ["", ""];
       const words = [`It prints “${text}”.${more}`, `它输出“${text}”。${moreZh}`] as const;
-      return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], words }];
+      return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], text: words }];
     }
     const typed = lines[i - 1];
     const wasInterrupted =
@@ -155,7 +155,7 @@ function commandResults(replay: Replay): Aside[] {
       {
         ...result,
         title: ["etcdctl gets its answer.", "etcdctl 收到了答复。"],
-        words: [`It prints “${text}”.`, `它输出“${text}”。`],
+        text: [`It prints “${text}”.`, `它输出“${text}”。`],
       },
     ];
   });

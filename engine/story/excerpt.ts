@@ -31,7 +31,7 @@ export function replayOf(
   { origin, from, to }: Excerpt,
 ): Replay {
   const live = new RunExecution(spec, null, registry);
-  const state = new State(registry.world(spec));
+  const state = new State(registry.sim(spec));
   const recorder = new ReplayRecorder(origin, from);
   live.listener = (event) => {
     state.add(event);
@@ -40,10 +40,10 @@ export function replayOf(
   const grain = sampleIntervalOf({ from, to });
   for (let at = from; ; ) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
-    live.fold.settle(origin + at, live.world.n, live.checks.violation);
+    live.fold.settle(origin + at, live.sim.n, live.checks.violation);
     recorder.sample(live.fold.keyframe(), state);
     if (at >= to) return { ...recorder.replay(), endsAt: to, userActions: [], leftOut: [] };
-    const next = Math.min(live.world.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
+    const next = Math.min(live.sim.nextAt, commands[live.done]?.at ?? NO_LIMIT) - origin;
     at = Math.min(to, Math.ceil(Math.max(next, at + 1) / grain) * grain);
   }
 }

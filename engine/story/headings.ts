@@ -22,12 +22,12 @@ export function headingsOf(script: StoryScript, first: number, replay: Replay, t
   // An unchanged run keeps its title, which may announce the outcome of a turn.
   const checked = (text: Localized, claims: readonly SceneClaim[]): Localized =>
     replay.userActions.length === 0 || holds(claims) ? text : topicOf(script);
-  const title = checked(script.title, script.titleSays);
-  const offer = script.scenes[first]?.offer;
-  return { title, heading: offer === undefined ? title : checked(offer.heading, offer.headingSays) };
+  const title = checked(script.title, script.titleClaims);
+  const offer = script.scenes[first]?.chapter;
+  return { title, heading: offer === undefined ? title : checked(offer.heading, offer.headingClaims) };
 }
 
-function topicOf({ term: [english, chinese] }: StoryScript): Localized {
+function topicOf({ topic: [english, chinese] }: StoryScript): Localized {
   // An identifier, such as pg_advisory_lock, keeps its spelling.
   return [english.replace(/^[a-z](?=[a-z]*\b)/, (letter) => letter.toUpperCase()), chinese];
 }

@@ -25,8 +25,8 @@ describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
 
   it("speaks of the same servers in both languages", () => {
     const named = (text: string) => new Set(text.match(/\bn\d\b|\{\w+\}/g));
-    for (const { title, words } of scenes)
-      expect(named(`${title[1]} ${words[1]}`), title[0]).toEqual(named(`${title[0]} ${words[0]}`));
+    for (const { title, text } of scenes)
+      expect(named(`${title[1]} ${text[1]}`), title[0]).toEqual(named(`${title[0]} ${text[0]}`));
   });
 
   it("links only to cases that exist", () => {

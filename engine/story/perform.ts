@@ -57,7 +57,7 @@ export function perform(
     for (let at = startsAt; at <= startsAt + end; ) {
       simulation.runUntil(at);
       const wanted = recorder.afterInstant(at, simulation) ?? NEVER;
-      at = Math.min(simulation.world.nextAt, simulation.injector.nextAt, wanted);
+      at = Math.min(simulation.sim.nextAt, simulation.injector.nextAt, wanted);
     }
   simulation.runUntil(startsAt + end);
   simulation.injector.finish();

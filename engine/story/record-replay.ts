@@ -26,8 +26,8 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
       checks.add(event);
       recorder.add(event, state);
     },
-    afterInstant(at, { world, state }) {
-      fold.settle(at, world.n, checks.violation);
+    afterInstant(at, { sim, state }) {
+      fold.settle(at, sim.n, checks.violation);
       const frame = fold.keyframe();
       recorder.sample(frame, state);
       // A key in Redis expires without an event.
@@ -54,7 +54,7 @@ export function recordingAt(registry: SystemRegistry, plot: Plot, actions: reado
   const at = plot.startsAt + shown;
   const live = new RunExecution(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
-  return { spec: plot.spec, commands, at, n: live.world.n, hash: live.hash.digits() };
+  return { spec: plot.spec, commands, at, n: live.sim.n, hash: live.hash.digits() };
 }
 
 function shifted<Timed extends { readonly at: Micros }>(items: readonly Timed[], by: Micros): Timed[] {

@@ -32,7 +32,7 @@ export function resume(registry: SystemRegistry, plot: Plot, past: readonly Reco
 /** The latest time at which a step can fire. The user waits for this simulation, so it runs no further. */
 function lastDue({ steps, endsAt }: Plot): Micros {
   return inMicros(
-    Math.max(0, ...steps.map(({ when, deed: action }) => ("at" in when && !("message" in action) ? when.at : endsAt))),
+    Math.max(0, ...steps.map(({ when, action }) => ("at" in when && !("message" in action) ? when.at : endsAt))),
   );
 }
 
@@ -52,7 +52,7 @@ class ResumedRun extends Simulation {
   override command(command: Command): CommandRefusal | null {
     for (let next = this.#next; next !== undefined; next = this.#next) {
       // The recorded run did not execute this command. Any refusal will do: past skips are not reported.
-      if (next.n !== this.world.n || next.at !== this.world.now) return { rule: "no-leader" };
+      if (next.n !== this.sim.n || next.at !== this.sim.now) return { rule: "no-leader" };
       this.#redo(next);
       if (isEqual(command, next.command)) return null;
     }
@@ -60,16 +60,16 @@ class ResumedRun extends Simulation {
   }
 
   protected override advance(limit: Micros): boolean {
-    for (let next = this.#next; next !== undefined && next.at <= limit && next.n <= this.world.n; next = this.#next) {
+    for (let next = this.#next; next !== undefined && next.at <= limit && next.n <= this.sim.n; next = this.#next) {
       // The injector may be about to issue this very command.
-      if (next.at === limit && this.world.nextAt > limit) break;
+      if (next.at === limit && this.sim.nextAt > limit) break;
       this.#redo(next);
     }
     return super.advance(limit);
   }
 
   #redo({ n, at, command }: Recorded): void {
-    this.world.idleUntil(at);
-    assert(this.world.n === n && super.command(command) === null, "a record fits its run");
+    this.sim.idleUntil(at);
+    assert(this.sim.n === n && super.command(command) === null, "a record fits its run");
   }
 }

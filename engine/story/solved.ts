@@ -13,7 +13,7 @@ export function solved(
   first: number,
   own: readonly RecordedAction[] = [],
 ): { replay: Replay; chapter: Chapter } {
-  const replay = recordReplay(registry, plotOf(story, story.script.scenes[first]?.future), own);
+  const replay = recordReplay(registry, plotOf(story, story.script.scenes[first]?.branch), own);
   const chapter = layOut(story.script, first, replay);
   const { turn, from = 0 } = chapter.scenes.find((scene) => scene.turn?.doneBy === null) ?? {};
   const command = turn === undefined ? null : solutionOf(turn, replay, from);

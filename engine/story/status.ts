@@ -22,11 +22,11 @@ import type { Replay } from "./replay.ts";
 import type { Localized, StoryScene } from "./story.ts";
 
 /** A scene that is generated from the run. */
-export interface Aside extends Pick<StoryScene, "title" | "words" | "says" | "show" | "pace"> {
+export interface Aside extends Pick<StoryScene, "title" | "text" | "claims" | "show" | "pace"> {
   readonly at: Micros;
 }
 
-type Text = Pick<Aside, "title" | "words" | "says">;
+type Text = Pick<Aside, "title" | "text" | "claims">;
 
 /** The lock's status if the stage shows the lock and leadership is stable, and the servers' status otherwise. */
 export function statusAt(replay: Replay, at: Micros, show: StoryScene["show"]): Aside {
@@ -62,29 +62,29 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
     const count = reachableFrom(leader, replay, at).length;
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
-      words: [
+      text: [
         `${id} leads. With ${count} of ${total} it has a quorum.`,
         `${id} 是领导者。${total} 台中有 ${count} 台在一起，构成多数。`,
       ],
-      says: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
+      claims: [always({ is: "leads", who: id, term }), always({ is: "reaches", who: id, count }), never(LEADERLESS)],
     };
   }
   if (!holdsAt({ is: "majority" }, replay, at))
     return {
       title: ["There is no quorum.", "凑不齐多数派。"],
-      words: [
+      text: [
         `Quorum is lost: fewer than ${needs} of the ${total} servers reach each other. They can neither elect a leader nor commit a new write.`,
         `多数派已不存在：${total} 台服务器中，互相连通的不足 ${needs} 台。既选不出领导者，也无法提交新的写入。`,
       ],
-      says: [never({ is: "majority" })],
+      claims: [never({ is: "majority" })],
     };
   return {
     title: ["The cluster needs a leader.", "集群需要一个领导者。"],
-    words: [
+    text: [
       "No leader reaches a quorum. Enough servers are connected to hold an election.",
       "没有哪个领导者联系得上多数派。连通的服务器足够举行一次选举。",
     ],
-    says: [always(LEADERLESS), always({ is: "majority" })],
+    claims: [always(LEADERLESS), always({ is: "majority" })],
   };
 }
 
@@ -92,22 +92,22 @@ const LEADERLESS = { is: "leaderless" } as const;
 
 function elected({ id, term }: ServerSnapshot, replay: Replay, at: Micros): Text {
   const title: Localized = [`${id} takes over.`, `${id} 接任领导者。`];
-  const says = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
+  const claims = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
   const holder = programsAt(replay, at).find(({ place, believes }) => place === 0 && believes);
   if (replay.lab?.goal !== "lock" || holder === undefined || holder.lease === null)
     return {
       title,
-      words: [`A majority voted for it. It leads term ${term}.`, `多数服务器投了它的票。它是任期 ${term} 的领导者。`],
-      says,
+      text: [`A majority voted for it. It leads term ${term}.`, `多数服务器投了它的票。它是任期 ${term} 的领导者。`],
+      claims,
     };
   const name = clientName(holder.id);
   return {
     title,
-    words: [
+    text: [
       `It has the same log, so ${name} keeps the lock. It cannot know how much of ${name}’s lease was left, and restarts the full TTL.`,
       `它有同一份日志，所以锁仍在 ${name} 手里。它不知道 ${name} 的租约还剩多久，于是重新计时。`,
     ],
-    says: [...says, always({ is: "holds", who: holder.id })],
+    claims: [...claims, always({ is: "holds", who: holder.id })],
   };
 }
 
@@ -117,8 +117,8 @@ function hostStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
     const up = hosts.filter(({ liveness }) => liveness === "running").length;
     return {
       title: ["Server status.", "服务器的现状。"],
-      words: [`Servers up: ${up} of ${hosts.length}.`, `${hosts.length} 台服务器中有 ${up} 台在运行。`],
-      says: hosts.map(({ id, liveness }) =>
+      text: [`Servers up: ${up} of ${hosts.length}.`, `${hosts.length} 台服务器中有 ${up} 台在运行。`],
+      claims: hosts.map(({ id, liveness }) =>
         (liveness === "running" ? always : never)({ is: "runs", who: id } as const),
       ),
     };
@@ -127,34 +127,34 @@ function hostStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   if (id === null)
     return {
       title: ["There is no primary.", "没有主节点。"],
-      words: ["No primary is running, so nobody can take the lock.", "没有主节点在运行，谁也无法加锁。"],
-      says: [never({ is: "primary" })],
+      text: ["No primary is running, so nobody can take the lock.", "没有主节点在运行，谁也无法加锁。"],
+      claims: [never({ is: "primary" })],
     };
   const { length: count } = primariesAt(replay, at);
   if (count > 1)
     return {
       title: ["There is more than one primary.", "主节点不止一个。"],
-      words: [
+      text: [
         `${count} servers accept writes: an old primary does not know yet that it was replaced.`,
         `${count} 台服务器都在接受写入：旧的主节点还不知道自己已被取代。`,
       ],
-      says: [always({ is: "primaries", count })],
+      claims: [always({ is: "primaries", count })],
     };
   const isPrimary = always(all({ is: "primary", who: id }, { is: "primaries", count }));
   if (!announceChange || primaryAt(replay, at - 1) === id)
     return {
       title: [`${id} accepts writes.`, `${id} 接受写入。`],
-      words: [`${id} is the primary.`, `${id} 是主节点。`],
-      says: [isPrimary],
+      text: [`${id} is the primary.`, `${id} 是主节点。`],
+      claims: [isPrimary],
     };
   const holder = holderAt(replay, at);
   return {
     title: [`${id} takes over.`, `${id} 接任主节点。`],
-    words:
+    text:
       holder === null
         ? ["As far as it knows, the lock is free.", "在它看来，锁无人持有。"]
         : [`It knows that the lock is ${clientName(holder)}’s.`, `它知道锁在 ${clientName(holder)} 手里。`],
-    says: [isPrimary, always(holder === null ? { is: "free" } : { is: "holds", who: holder })],
+    claims: [isPrimary, always(holder === null ? { is: "free" } : { is: "holds", who: holder })],
   };
 }
 
@@ -187,8 +187,8 @@ export function lockStatus(replay: Replay, at: Micros): Aside {
   return {
     at,
     title,
-    words: [cause[0] + belief[0], cause[1] + belief[1]],
-    says: [
+    text: [cause[0] + belief[0], cause[1] + belief[1]],
+    claims: [
       always(holder === null ? { is: "free" } : { is: "holds", who: holder }),
       ...(expired === null ? [] : [{ is: "expired", who: expired } as const]),
       ...(stale === undefined

@@ -31,7 +31,7 @@ export interface Plot {
 export interface Story extends Plot {
   readonly id: string;
   /** Branches: alternative steps for the same run, by name. */
-  readonly futures: Readonly<Record<string, readonly StoryStep[]>>;
+  readonly branches: Readonly<Record<string, readonly StoryStep[]>>;
   /** Branches that need a different run, such as another client program or other servers, by name. */
   readonly reruns?: Readonly<Record<string, Plot>>;
   /** The narration. A story without a script is a case: a run with an outcome, shown in the sandbox. */
@@ -40,13 +40,13 @@ export interface Story extends Plot {
 
 export interface StoryScript {
   /** The story's column in the catalogue. */
-  readonly part: "lock" | "raft" | "etcd" | "today";
+  readonly category: "lock" | "raft" | "etcd" | "today";
   /** A newline marks the preferred line break. */
   readonly title: Localized;
   /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
-  readonly titleSays: readonly SceneClaim[];
+  readonly titleClaims: readonly SceneClaim[];
   /** The technical term for the topic. It replaces a title or heading whose outcome the user has prevented. */
-  readonly term: Localized;
+  readonly topic: Localized;
   /** The time of the poster frame, which is shown before playback starts, in seconds. */
   readonly poster: number;
   /** The base speed: simulated seconds per second of playback, outside slowed and fast-forwarded segments. */
@@ -60,7 +60,7 @@ export interface StoryScript {
 /** Optional extras that the stage shows for a lab's clients. */
 export interface Staging {
   /** The client program as up to six short lines, each with the program steps that it stands for. */
-  readonly lines?: readonly { readonly words: Localized; readonly steps: readonly string[] }[];
+  readonly lines?: readonly { readonly text: Localized; readonly steps: readonly string[] }[];
   /** The label of the number that orders the queue. If set, the queue is shown for three or more clients. */
   readonly order?: Localized;
   /** The client that the fault buttons target instead of the leader. */
@@ -70,21 +70,21 @@ export interface Staging {
 export interface StoryScene {
   readonly when: SceneTime;
   readonly title: Localized;
-  readonly words: Localized;
+  readonly text: Localized;
   /** `caption` is a one-sentence summary, shown instead of `words`. `note` is a speaker note. */
   readonly caption?: Localized;
   readonly note?: Localized;
   /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */
-  readonly says: readonly SceneClaim[];
+  readonly claims: readonly SceneClaim[];
   /** The frame at which the story page, a talk and an embed all stop in this scene. */
   readonly still?: SceneTime;
   readonly show: "lock" | "servers";
   /** The decisive spans, which play in slow motion. The rest of the scene lasts as long as its text takes to read. */
   readonly pace?: readonly SlowMotion[];
   /** Makes the scene the start of a chapter that the user can choose. The chapter ends before the next such scene. */
-  readonly offer?: ChapterOffer;
+  readonly chapter?: ChapterStart;
   /** On a chapter's first scene: the name of the branch (in `futures` or `reruns`) that the chapter plays. */
-  readonly future?: string;
+  readonly branch?: string;
   /**
    * In seconds. A chapter's last scene lasts at least until then. On a turn, the run continues until then and pauses.
    */
@@ -92,12 +92,12 @@ export interface StoryScene {
   readonly turn?: UserTurn;
 }
 
-export interface ChapterOffer {
+export interface ChapterStart {
   readonly label: Localized;
-  readonly term: Localized;
+  readonly topic: Localized;
   readonly heading: Localized;
   /** The outcome that the heading states. See `StoryScript.titleSays`. */
-  readonly headingSays: readonly SceneClaim[];
+  readonly headingClaims: readonly SceneClaim[];
 }
 
 export interface SlowMotion {
@@ -121,6 +121,6 @@ export interface UserTurn {
 
 export type ScriptedStory = Story & { readonly script: StoryScript };
 
-export function plotOf({ spec, startsAt, steps, endsAt, futures, reruns }: Story, future?: string): Plot {
-  return reruns?.[future ?? ""] ?? { spec, startsAt, endsAt, steps: futures[future ?? ""] ?? steps };
+export function plotOf({ spec, startsAt, steps, endsAt, branches, reruns }: Story, branch?: string): Plot {
+  return reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, steps: branches[branch ?? ""] ?? steps };
 }

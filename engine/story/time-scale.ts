@@ -29,9 +29,9 @@ const TURN_SECONDS = 20;
 const FAST = 1.5;
 
 /** The reading time in the slower of the two languages, so that switching language does not change the timing. */
-export function readingSeconds({ title, words }: Pick<ShownScene, "title" | "words">): number {
-  const english = `${title[0]} ${words[0]}`.split(" ").length / WORDS_A_SECOND;
-  const chinese = ((title[1] + words[1]).match(/\p{Script=Han}|\w+/gu)?.length ?? 0) / HAN_A_SECOND;
+export function readingSeconds({ title, text }: Pick<ShownScene, "title" | "text">): number {
+  const english = `${title[0]} ${text[0]}`.split(" ").length / WORDS_A_SECOND;
+  const chinese = ((title[1] + text[1]).match(/\p{Script=Han}|\w+/gu)?.length ?? 0) / HAN_A_SECOND;
   return Math.max(english, chinese) + GLANCE_SECONDS;
 }
 

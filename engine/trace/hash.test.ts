@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { EntryId, LogEntry, Message, NodeId } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
 import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
 import { TraceHash } from "./hash.ts";
 
 const [N1, N2] = ["n1", "n2"] as readonly string[] as readonly [ProcessId, ProcessId];
@@ -28,7 +28,7 @@ const BODIES: readonly Message[] = [
 
 const SENT = { type: "sent", message: 1, to: N2, arrivesAt: 5_000_000_000, lost: null, copyOf: null } as const;
 
-const EVENTS: readonly (WorldEvent | ReplicaEvent)[] = [
+const EVENTS: readonly (SimulatorEvent | ReplicaEvent)[] = [
   { type: "delivered", message: 1, from: N1 },
   ...BODIES.map((body) => ({ ...SENT, body, segment: null })),
   { ...SENT, body: null, segment: { part: "data", connection: "c1/1/1", seq: 1, data: { request: 1 } } },

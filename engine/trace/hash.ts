@@ -5,7 +5,7 @@
  * event type determines them. Stack traces are skipped, because they differ between browsers. Not cryptographic.
  */
 import type { Micros } from "../base/units.ts";
-import type { TraceEvent, WorldEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
 
 /** The two lanes and the time of the last event. */
 export type TraceHashState = readonly [number, number, Micros];
@@ -144,7 +144,7 @@ interface Id {
 
 /** Events emitted on every write. The shapes are copied from `replica/events.ts`, which is in a higher layer. */
 type FrequentEvent =
-  | WorldEvent
+  | SimulatorEvent
   | { readonly type: "timer-set"; readonly timer: string; readonly firesIn: number }
   | {
       readonly type: "persist-begun";

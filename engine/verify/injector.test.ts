@@ -118,9 +118,9 @@ describe("overlapping faults", () => {
       "at 3s, crash every member",
       "at 20s, restart n1",
     );
-    const { commands, world } = cluster.at(21).simulation;
+    const { commands, sim } = cluster.at(21).simulation;
     const run = new Run(SPEC, commands);
-    run.replay(world.n, world.now);
+    run.replay(sim.n, sim.now);
     expect(run.hash).toBe(cluster.hash.digits());
   });
 
@@ -149,12 +149,12 @@ describe("overlapping faults", () => {
         line: `at ${rng.below(6)}s, ${one.kind.replace("#", one.member).replace("@", String(one.size))} for ${rng.between(1, 4)}s`,
       }));
       const cluster = new Cluster(...faults.map(({ line }) => line));
-      const { injector, commands, world } = cluster.simulation;
+      const { injector, commands, sim } = cluster.simulation;
       for (let time = 0.5; time < 16; time += 1) {
         cluster.at(time);
         const active = faults.filter((_, i) => {
           const start = injector.events.find(({ fault, phase }) => fault === injector.faults[i] && phase === "start");
-          return start !== undefined && world.now < start.at + (start.fault.duration ?? 0);
+          return start !== undefined && sim.now < start.at + (start.fault.duration ?? 0);
         });
         const worst = (kind: string, ...members: ProcessId[]): number =>
           Math.max(
@@ -177,7 +177,7 @@ describe("overlapping faults", () => {
       }
       expect([injector.untriggered, injector.healedAt === null]).toEqual([[], false]);
       const run = new Run(SPEC, commands);
-      run.replay(world.n, world.now);
+      run.replay(sim.n, sim.now);
       expect(run.hash).toBe(cluster.hash.digits());
     },
   );

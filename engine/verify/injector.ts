@@ -9,7 +9,7 @@ import type { Micros } from "../base/units.ts";
 import type { Command, CommandRefusal, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { NEVER } from "../sim/sim-process.ts";
-import type { WorldConfig } from "../sim/world.ts";
+import type { SimulatorConfig } from "../sim/simulator.ts";
 import type { System } from "../systems/contract/system.ts";
 import { resolveAction } from "./action.ts";
 import type { Fault, MessageAction } from "./fault.ts";
@@ -19,7 +19,7 @@ import { isStateBoundary, type State } from "./state.ts";
 import { ArmedTrigger } from "./triggers.ts";
 
 export interface FaultHost {
-  readonly config: WorldConfig;
+  readonly config: SimulatorConfig;
   /** Receives each event before the injector does. */
   readonly state: State;
   readonly now: Micros;

@@ -4,7 +4,7 @@ import { inMicros, SECOND } from "../base/units.ts";
 import { checkStory } from "../labs/story-check.ts";
 import type { LabStory } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";
-import type { TraceListener } from "../sim/world.ts";
+import type { TraceListener } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { mainCommand } from "./fault.ts";
 import type { SkippedFault } from "./injector.ts";
@@ -25,11 +25,11 @@ export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabStory): Scen
         ? {
             is: "progress",
             within: inMicros(expectation.seconds),
-            ...(expectation.says === "no-progress" && { expect: "violated" }),
+            ...(expectation.type === "no-progress" && { expect: "violated" }),
           }
         : { is: "outcome", expectation },
   );
-  const expectsThrow = expect.some((one) => one.says === "state" && one.state === "failed");
+  const expectsThrow = expect.some((one) => one.type === "state" && one.state === "failed");
   return {
     spec: { seed, config: labRunConfig(lab) },
     startsAt: lab.warmUp,
@@ -58,8 +58,10 @@ function describeSkipped({ fault: { trigger, action }, why }: SkippedFault): str
   if (why.rule === "no-trigger" && trigger.on === "step") return `${trigger.client} never came to ${trigger.step}`;
   if (why.rule !== "no-message" || !("message" in action))
     return `${mainCommand(action).type} was refused: ${JSON.stringify(why)}`;
-  const { from, words, answer } = action.message;
-  return answer === true ? `no answer to ${words} came to ${from}` : `${from} sent no message in the words ${words}`;
+  const { from, request, answer } = action.message;
+  return answer === true
+    ? `no answer to ${request} came to ${from}`
+    : `${from} sent no message in the words ${request}`;
 }
 
 function describeUnmet({ property, status, violation }: PropertyVerdict): string {

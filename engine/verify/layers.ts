@@ -14,7 +14,7 @@ import {
 } from "../sim/command.ts";
 import { handlerOf } from "../sim/commands/handlers.ts";
 import { between, linksAcross } from "../sim/commands/links.ts";
-import type { WorldConfig } from "../sim/world.ts";
+import type { SimulatorConfig } from "../sim/simulator.ts";
 
 export type CommandSink = (command: Command) => CommandRefusal | null;
 /** Identifies one injection. Null owns the layers that no timer removes. */
@@ -29,14 +29,14 @@ type ProcessCommand = Extract<Command, { readonly process: ProcessId }>;
 type QualityCommand = CommandOf<"link"> | CommandOf<"network">;
 
 export class Layers {
-  readonly #config: WorldConfig;
+  readonly #config: SimulatorConfig;
   readonly #execute: CommandSink;
   readonly #members: ReadonlySet<ProcessId>;
   #layers: readonly Layer[] = [];
   /** Restarted processes that another fault still pauses. They accept the command once they have booted. */
   #toPause: readonly Layer[] = [];
 
-  constructor(config: WorldConfig, execute: CommandSink) {
+  constructor(config: SimulatorConfig, execute: CommandSink) {
     this.#config = config;
     this.#execute = execute;
     this.#members = new Set(config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id));

@@ -34,11 +34,11 @@ export class SentMessages {
   }
 
   /** Each message is returned at most once, so two equal faults affect two messages. */
-  take({ from, words, answer = false }: MessageMatch): MessageId | null {
+  take({ from, request, answer = false }: MessageMatch): MessageId | null {
     const index = this.#round.findIndex((sent) =>
       answer
-        ? sent.to === from && this.#requests.get(sent.call)?.includes(words)
-        : sent.from === from && sent.name.includes(words),
+        ? sent.to === from && this.#requests.get(sent.call)?.includes(request)
+        : sent.from === from && sent.name.includes(request),
     );
     return index < 0 ? null : (this.#round.splice(index, 1)[0]?.message ?? null);
   }

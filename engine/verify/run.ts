@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Recorded } from "../sim/command.ts";
-import type { TraceListener, World } from "../sim/world.ts";
+import type { TraceListener, Simulator } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Checker } from "./checkers/checker.ts";
 import { createChecker } from "./checkers/create.ts";
@@ -18,7 +18,7 @@ import { isStateBoundary } from "./state.ts";
 export interface DynamicFaultSource {
   /** On the scenario's clock. */
   readonly nextAt: Micros;
-  next(world: World): Fault;
+  next(sim: Simulator): Fault;
 }
 
 export interface RunOptions {
@@ -35,7 +35,7 @@ export interface ScenarioResult {
   readonly failures: readonly PropertyVerdict[];
   readonly injected: readonly Fault[];
   readonly skipped: readonly SkippedFault[];
-  /** The recording: these commands replay the run up to world event `n` and simulation time `at`. */
+  /** The recording: these commands replay the run up to event `n` and simulation time `at`. */
   readonly commands: readonly Recorded[];
   readonly n: number;
   readonly at: Micros;
@@ -67,18 +67,18 @@ export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, sour
     for (const checker of observing) if (checker.observe?.(simulation.now) === true) isOver = true;
   }
 
-  const { injector, world, commands } = simulation;
+  const { injector, sim, commands } = simulation;
   injector.listener = observe;
   const faults = [...scenario.faults];
   while (simulation.runUntil(startsAt + Math.min(endsAt, source?.nextAt ?? endsAt), () => isOver)) {
     if (source === undefined || source.nextAt >= endsAt) break;
-    const fault = source.next(world);
+    const fault = source.next(sim);
     if (injector.inject(fault) === null) faults.push(fault);
   }
   injector.finish();
 
   const verdicts = properties.map((property, i): PropertyVerdict => {
-    const result = (checkers[i] as Checker).result(world.now);
+    const result = (checkers[i] as Checker).result(sim.now);
     return typeof result === "string"
       ? { property, status: result, violation: null }
       : { property, status: "violated", violation: result };
@@ -90,10 +90,10 @@ export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, sour
     injected: injector.events.filter(({ phase }) => phase === "start").map(({ fault }) => fault),
     skipped: injector.skipped,
     commands,
-    n: world.n,
-    at: world.now,
+    n: sim.n,
+    at: sim.now,
     events,
     counts: Object.fromEntries(checkers.flatMap(({ counts = {} }) => Object.entries(counts))),
-    lab: lab?.history(world.now) ?? null,
+    lab: lab?.history(sim.now) ?? null,
   };
 }

@@ -1,11 +1,11 @@
-/** Runs a world in this thread as fast as possible, injects faults, and records the resulting commands. */
+/** Runs a simulator in this thread as fast as possible, injects faults, and records the resulting commands. */
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";
-import { World, type WorldConfig } from "../sim/world.ts";
+import { Simulator, type SimulatorConfig } from "../sim/simulator.ts";
 import type { Fault } from "./fault.ts";
 import { type FaultHost, Injector } from "./injector.ts";
 import { type LockClients, State } from "./state.ts";
@@ -27,8 +27,8 @@ export interface Observers {
 
 export class Simulation implements FaultHost {
   readonly registry: SystemRegistry;
-  readonly config: WorldConfig;
-  readonly world: World;
+  readonly config: SimulatorConfig;
+  readonly sim: Simulator;
   readonly state: State;
   readonly injector: Injector;
   readonly callIn: FaultHost["callIn"];
@@ -43,13 +43,13 @@ export class Simulation implements FaultHost {
     { listener, clients, onRound }: Observers = {},
   ) {
     this.registry = registry;
-    this.config = registry.world(spec);
+    this.config = registry.sim(spec);
     this.callIn = registry.parts(spec.config, null).callIn;
     this.state = new State(this.config, clients);
     this.injector = new Injector(this, faults);
     this.#onRound = onRound;
     this.#host = new InlineHost(registry.build);
-    this.world = new World(this.config, (traced) => {
+    this.sim = new Simulator(this.config, (traced) => {
       this.state.add(traced);
       listener?.(traced, this.state);
       this.injector.add(traced);
@@ -58,12 +58,12 @@ export class Simulation implements FaultHost {
   }
 
   get now(): Micros {
-    return this.world.now;
+    return this.sim.now;
   }
 
   command(command: Command): CommandRefusal | null {
-    const { n, now: at } = this.world;
-    const refusal = this.world.command(command, this.#host);
+    const { n, now: at } = this.sim;
+    const refusal = this.sim.command(command, this.#host);
     if (refusal === null) this.commands.push({ n, at, command });
     return refusal;
   }
@@ -88,9 +88,9 @@ export class Simulation implements FaultHost {
 
   /** Runs one round if there is one by `limit`. Otherwise moves the clock there and returns false. */
   protected advance(limit: Micros): boolean {
-    const hasRound = this.world.nextAt <= limit;
-    if (hasRound) this.world.runRoundHere(this.#host);
-    else this.world.idleUntil(limit);
+    const hasRound = this.sim.nextAt <= limit;
+    if (hasRound) this.sim.runRoundHere(this.#host);
+    else this.sim.idleUntil(limit);
     return hasRound;
   }
 }

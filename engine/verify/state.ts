@@ -4,7 +4,7 @@ import { hasQuorum } from "../check/cluster.ts";
 import type { ConfState, RaftRole } from "../raft/types.ts";
 import { linkKey, type ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import type { WorldConfig } from "../sim/world.ts";
+import type { SimulatorConfig } from "../sim/simulator.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import { TracedLog } from "./raft-log.ts";
@@ -52,7 +52,7 @@ export class State {
   readonly #keys = new Map<Bytes, Bytes>();
   #revision = 0;
 
-  constructor({ processes }: WorldConfig, clients?: LockClients) {
+  constructor({ processes }: SimulatorConfig, clients?: LockClients) {
     const all = processes.map(
       ({ id, kind }): ProcessState => ({
         id,

@@ -4,7 +4,7 @@ import type { StoryAction, StoryStep, When } from "../labs/story-data.ts";
 import type { Action, Fault, Trigger } from "./fault.ts";
 
 export function faultsOf(steps: readonly StoryStep[]): Fault[] {
-  return steps.map(({ when, deed: action }) => ({
+  return steps.map(({ when, action }) => ({
     trigger: triggerOf(when),
     action: actionOf(action),
     scripted: true,

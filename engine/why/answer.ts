@@ -111,14 +111,14 @@ export interface Sentences {
 }
 
 export type AnswerPhrase =
-  | { [Says in keyof Sentences]: { readonly says: Says } & Sentences[Says] }[keyof Sentences]
+  | { [Kind in keyof Sentences]: { readonly kind: Kind } & Sentences[Kind] }[keyof Sentences]
   /**
    * Generic phrases: any event, the Raft rule that a note names, an invariant violation, and the cause of an overlap.
    */
-  | { readonly says: "event"; readonly event: number }
-  | { readonly says: "rule"; readonly note: Note }
-  | { readonly says: "breach"; readonly violation: ViolationView }
-  | { readonly says: "overlap"; readonly why: string };
+  | { readonly kind: "event"; readonly event: number }
+  | { readonly kind: "rule"; readonly note: Note }
+  | { readonly kind: "breach"; readonly violation: ViolationView }
+  | { readonly kind: "overlap"; readonly why: string };
 
 /** One step of an explanation: a phrase, with the time and lane that it refers to. */
 export interface ExplanationStep extends Spot {
@@ -157,7 +157,7 @@ export interface Explanation extends Pick<Reasons, "title" | "gist"> {
 export function stepAt(
   reader: ChartReader,
   event: number,
-  phrase: AnswerPhrase = { says: "event", event },
+  phrase: AnswerPhrase = { kind: "event", event },
 ): ExplanationStep | undefined {
   const note = reader.note(event);
   if (note !== undefined) return { at: note.at, lane: reader.laneOf(note.process), phrase };

@@ -18,10 +18,10 @@ export function whyAny(reader: ChartReader, event: number): Reasons {
   const waitAt = (link: number): number => reader.at(link) - reader.at(reader.cause(link));
   const start = whole.findIndex((link) => reader.type(link) === "woke" && waitAt(link) >= WAIT_MIN);
   const chain = start < 0 ? whole : whole.slice(0, start + 1);
-  const [root = event, title] = [chain.at(-1), { says: "whyThis" } as const];
+  const [root = event, title] = [chain.at(-1), { kind: "whyThis" } as const];
   const takes = reader.at(event) - reader.at(root);
   if (reader.type(root) === "command" && takes === 0 && reader.messageOf(event) === undefined)
-    return { title, gist: { says: "fromOutside" }, steps: [stepAt(reader, event)], ends: [[event]] };
+    return { title, gist: { kind: "fromOutside" }, steps: [stepAt(reader, event)], ends: [[event]] };
   const notes = reader.notesAlong(chain).filter(({ at, means }) => at < reader.at(event) && means !== "quiet");
   // An election has its own explanation, so this one starts from the winner.
   const won = notes.findLast(({ what }) => what === "became-leader");
@@ -42,7 +42,7 @@ export function whyAny(reader: ChartReader, event: number): Reasons {
       i ===
       steps.findIndex((other) => other?.at === step?.at && (other?.lane === step?.lane || step?.lane === NO_LANE)),
   );
-  return { title, gist: { says: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
+  return { title, gist: { kind: "event", event }, steps: onePerSpot, ends: [[event, won?.at ?? reader.at(root) - 1]] };
 }
 
 /** For a commit: the fsync that it waited for. */
@@ -59,7 +59,7 @@ function originOf(reader: ChartReader, chain: readonly number[]): (ExplanationSt
   const span = reader.at(root) - reader.at(reader.cause(root));
   if (reader.type(root) === "woke" && span > 0)
     return [
-      delayAt(reader, root) ?? stepAt(reader, root, { says: "timerEnds", who: reader.id(reader.lane(root)), span }),
+      delayAt(reader, root) ?? stepAt(reader, root, { kind: "timerEnds", who: reader.id(reader.lane(root)), span }),
       reader.messageOf(asked)?.label ? stepAt(reader, asked) : undefined,
     ];
   if (reader.type(root) !== "command") return [stepAt(reader, root)];
@@ -74,10 +74,10 @@ function delayAt(reader: ChartReader, link: number): ExplanationStep | undefined
   const [who, span] = [reader.id(lane), at - reader.at(reader.cause(link))];
   const pause = reader.bandsAt(at - 1, "paused").find((band) => band.lane === lane);
   if (pause !== undefined) return outageStep(reader, pause);
-  if (reader.type(link) === "synced") return stepAt(reader, reader.cause(link), { says: "diskTakes", who, span });
+  if (reader.type(link) === "synced") return stepAt(reader, reader.cause(link), { kind: "diskTakes", who, span });
   const message = reader.messageOf(link);
   if (message === undefined || message.leftAt === message.sentAt) return undefined;
-  return stepAt(reader, message.sent, { says: "travels", who: reader.id(message.from), other: who, span });
+  return stepAt(reader, message.sent, { kind: "travels", who: reader.id(message.from), other: who, span });
 }
 
 /** The fault behind a lost message, a missing log entry or an unanswered call. */

@@ -11,7 +11,7 @@ export const SLACK: Micros = 2 * SECOND;
 /** The number of times that something happened, up to an instant. */
 type Count = (reader: ChartReader, until: Micros) => number;
 
-const STATES: Partial<Record<AnswerPhrase["says"], ChartBand["kind"]>> = {
+const STATES: Partial<Record<AnswerPhrase["kind"], ChartBand["kind"]>> = {
   whyHolds: "believes",
   whyBelieves: "believes",
   whyWaits: "waits",
@@ -24,15 +24,15 @@ const STATES: Partial<Record<AnswerPhrase["says"], ChartBand["kind"]>> = {
  * @returns null for a plain event, such as one heartbeat, which has no counterpart in another run
  */
 export function claimOf(reader: ChartReader, title: AnswerPhrase, event: number, at: Micros): OutcomeTest | null {
-  if (title.says === "whyNoLeader") return { at, holdsIn: (other) => leaderAt(other, at) === undefined };
-  const lost = title.says === "whyLeaderLacks" ? entryLostInViolation(reader) : undefined;
+  if (title.kind === "whyNoLeader") return { at, holdsIn: (other) => leaderAt(other, at) === undefined };
+  const lost = title.kind === "whyLeaderLacks" ? entryLostInViolation(reader) : undefined;
   if (lost !== undefined)
     return {
       at: lost.to,
       since: reader.chart.detail.from,
       holdsIn: (other) => entryLostInViolation(other)?.label === lost.label,
     };
-  const kind = STATES[title.says];
+  const kind = STATES[title.kind];
   const band = reader.chart.bands.findLast((one) => one.began === event && one.kind === kind);
   if (band !== undefined) return lasts(reader, band, covers(band, at) ? at : band.from);
   const when = reader.has(event) ? reader.at(event) : at;
@@ -66,7 +66,7 @@ function lasts(reader: ChartReader, { kind, lane, from }: ChartBand, at: Micros)
 function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count | null {
   const lane =
     "who" in title ? reader.laneOf(title.who) : reader.chart.lanes.findIndex(({ kind }) => kind === "leases");
-  switch (title.says) {
+  switch (title.kind) {
     case "whyWon":
       return ({ chart }, until) =>
         chart.bands.filter(

@@ -31,11 +31,11 @@ export function timeoutBefore(reader: ChartReader, event: number): Timeout | und
   const leadership = bands.findLast((band) => band.kind === "leads" && band.from < at);
   const retries = reader.bandsAt(at - 1, "asks").some((band) => band.lane === lane);
   const isFirst = !reader.notesIn(Math.min(from, leadership?.to ?? 0), at - 1).some(isTimeout);
-  const says = retries ? "triesAgain" : isFirst ? "silenceFirst" : "silence";
+  const kind = retries ? "triesAgain" : isFirst ? "silenceFirst" : "silence";
   return {
     isFirst,
     since: reader.messageOf(reader.cause(woke))?.sentAt ?? from,
-    step: stepAt(reader, woke, { says, who: reader.id(lane), span: at - from }),
+    step: stepAt(reader, woke, { kind, who: reader.id(lane), span: at - from }),
     silencer: leadership && silencerOf(reader, leadership, lane, from, at),
   };
 }
@@ -63,27 +63,27 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
   const along = reader.notesAlong(reader.chain(event, timeout?.step?.at));
   const vote = along.findLast((note) => note.what === "voted" && note.figures["term"] === term);
   const [theirs, ours] = [termIn(vote?.figures["last"]), termIn(vote?.figures["ours"])];
-  const title = { says: "whyWon", who, term } as const;
-  const wins = stepAt(reader, event, { says: "wins", who, term, count: Number(figures["granted"]) });
+  const title = { kind: "whyWon", who, term } as const;
+  const wins = stepAt(reader, event, { kind: "wins", who, term, count: Number(figures["granted"]) });
   if (timeout === undefined) {
     const noted = along.findLast(({ what }) => what === "timeout-now-received")?.event ?? event;
     const steps = [noted === event ? undefined : stepAt(reader, noted), wins];
-    return { title, gist: { says: "event", event: noted }, steps, ends: [[event]] };
+    return { title, gist: { kind: "event", event: noted }, steps, ends: [[event]] };
   }
   // If both logs end in the same term, they did not decide the election and are not mentioned.
   const logs =
     vote === undefined || theirs === ours
       ? []
       : [
-          stepAt(reader, reader.cause(reader.cause(vote.event)), { says: "asks", who, term: theirs }),
-          stepAt(reader, vote.event, { says: "votes", who: vote.process ?? "", term: ours }),
+          stepAt(reader, reader.cause(reader.cause(vote.event)), { kind: "asks", who, term: theirs }),
+          stepAt(reader, vote.event, { kind: "votes", who: vote.process ?? "", term: ours }),
         ];
   const rival = reader
     .notesIn(timeout.since, reader.at(event))
     .findLast((note) => note.what === "vote-refused" && note.figures["for"] !== who);
   return {
     title,
-    gist: { says: timeout.isFirst ? (theirs > ours ? "wonFirstNewer" : "wonFirst") : "wonLater" },
+    gist: { kind: timeout.isFirst ? (theirs > ours ? "wonFirstNewer" : "wonFirst") : "wonLater" },
     steps: [
       timeout.silencer,
       timeout.step,
@@ -99,8 +99,8 @@ export function whyRefused(reader: ChartReader, note: Note): Reasons {
   const timeout = timeoutBefore(reader, event);
   const grounds = groundsOf(reader, note);
   return {
-    title: { says: "whyRefused", who: process ?? "", other: String(figures["for"]) },
-    gist: { says: "rule", note },
+    title: { kind: "whyRefused", who: process ?? "", other: String(figures["for"]) },
+    gist: { kind: "rule", note },
     steps: [...(grounds.length > 0 ? grounds : [timeout?.silencer]), timeout?.step, stepAt(reader, event)],
     ends: [[event, timeout?.since ?? note.at]],
   };
@@ -120,7 +120,7 @@ function groundsOf(reader: ChartReader, { at, process, figures }: Note): (Explan
   const origin = reader.copies("index", last.index).find(({ term }) => term === last.term) ?? last;
   return [
     obstacle(reader, reader.laneOf(figures["for"]), [origin.lane], { from: origin.from, to: at }),
-    stepAt(reader, last.began, { says: "appends", who: process ?? "", term: last.term, entry: last.label }),
+    stepAt(reader, last.began, { kind: "appends", who: process ?? "", term: last.term, entry: last.label }),
   ];
 }
 
@@ -137,8 +137,8 @@ export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
       ? []
       : [successor && stepAt(reader, successor.began), reconnection(reader, message.from, lane, { from, to: at })];
   return {
-    title: { says: "whySteppedDown", who: reader.id(lane) },
-    gist: { says: "rule", note },
+    title: { kind: "whySteppedDown", who: reader.id(lane) },
+    gist: { kind: "rule", note },
     steps: [fault, ...noted, stepAt(reader, note.event)],
     ends: [message === undefined ? [note.event] : [note.event, message.sentAt]],
   };
@@ -154,8 +154,8 @@ export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
   const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : ballot(reader, candidacy, at);
   const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
   return {
-    title: { says: "whyNoLeader" },
-    gist: lost ?? { says: waiting },
+    title: { kind: "whyNoLeader" },
+    gist: lost ?? { kind: waiting },
     steps: [end, ...(lost || !end ? faults : []), ...(lost || !candidacy ? [] : disks), ...steps],
     ends,
   };
@@ -171,7 +171,7 @@ function slowDisks(reader: ChartReader, at: Micros): ExplanationStep[] {
   for (let row = 0; row < size && cell(from, row) <= at; row += 1) {
     const [who, span] = [reader.id(cell(lane, row)), at - cell(from, row)];
     if (cell(to, row) > at && isSlow(who) && !steps.has(who))
-      steps.set(who, { at: cell(from, row), lane: cell(lane, row), phrase: { says: "diskPending", who, span } });
+      steps.set(who, { at: cell(from, row), lane: cell(lane, row), phrase: { kind: "diskPending", who, span } });
   }
   return [...steps.values()];
 }
@@ -185,7 +185,7 @@ function ballot(reader: ChartReader, candidacy: Note, at: Micros): Pick<Reasons,
   const yes = answers.filter(({ what }) => what === (candidacy.what === "became-candidate" ? "voted" : "pre-voted"));
   const count = 1 + yes.filter((vote) => hasArrived(reader, vote, candidate, at)).length;
   const refusal = answers.findLast(({ what }) => what === "vote-refused");
-  const tally: ExplanationStep = { at, lane: candidate, phrase: { says: "hasVotes", who, count } };
+  const tally: ExplanationStep = { at, lane: candidate, phrase: { kind: "hasVotes", who, count } };
   const steps = [timeoutBefore(reader, candidacy.event)?.step, refusal && stepAt(reader, refusal.event), tally];
   return { steps, ends: [[(refusal ?? answers.at(-1) ?? candidacy).event]] };
 }
@@ -210,7 +210,7 @@ function nextTimer(reader: ChartReader, at: Micros): Pick<Reasons, "steps" | "en
   for (let row = 0; row < size && cell(from, row) <= at; row += 1)
     if (cell(to, row) > at && !(cell(firesAt, next) <= cell(firesAt, row))) next = row;
   if (next < 0) return { steps: [], ends: [] };
-  const phrase = { says: "timerLeft", who: reader.id(cell(lane, next)), span: cell(firesAt, next) - at } as const;
+  const phrase = { kind: "timerLeft", who: reader.id(cell(lane, next)), span: cell(firesAt, next) - at } as const;
   return {
     steps: [{ at, lane: cell(lane, next), phrase }],
     ends: [[reader.serverEventAt(cell(from, next)), cell(from, next) - 1]],
@@ -222,11 +222,11 @@ export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand
   const before = reader.chart.bands.findLast((band) => band.kind === "primary" && band.from < from);
   const fault = before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
   const order = reader.messageOf(reader.cause(began));
-  const becomes = { says: "becomesPrimary", who } as const;
+  const becomes = { kind: "becomesPrimary", who } as const;
   const steps = [fault, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
   return {
-    title: { says: "whyPrimary", who },
-    gist: fault && before.lane !== lane ? { says: "tookOver", who: reader.id(before.lane) } : becomes,
+    title: { kind: "whyPrimary", who },
+    gist: fault && before.lane !== lane ? { kind: "tookOver", who: reader.id(before.lane) } : becomes,
     steps,
     ends: [[began]],
   };

@@ -48,25 +48,25 @@ export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | un
   const decisive =
     reader.chart.bands.find((band) => !isOutranked && band.kind === "leads" && band.term === rival?.term) ?? leadership;
   const stores = ({ began, lane, term, label }: EntryCopy) =>
-    stepAt(reader, began, { says: "appends", who: reader.id(lane), term, entry: label });
+    stepAt(reader, began, { kind: "appends", who: reader.id(lane), term, entry: label });
   const hindered = (until: number) =>
     obstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
-  const says = isOutranked ? "winsByNewer" : "winsWithout";
+  const kind = isOutranked ? "winsByNewer" : "winsWithout";
   const overwritten = [
     reconnection(reader, leadership.lane, lane, { from: decisive.from, to }),
-    stepAt(reader, ended, { says: "overwrites", who: reader.id(lane), other: reader.id(leadership.lane), entry }),
+    stepAt(reader, ended, { kind: "overwrites", who: reader.id(lane), other: reader.id(leadership.lane), entry }),
   ];
   return {
-    title: { says: ended === leadership.began ? "whyLeaderLacks" : "whyEntryLost", entry },
-    gist: { says: isCommitted ? "committedYetLost" : "neverCommitted" },
+    title: { kind: ended === leadership.began ? "whyLeaderLacks" : "whyEntryLost", entry },
+    gist: { kind: isCommitted ? "committedYetLost" : "neverCommitted" },
     steps: [
       isOnMost || isCommitted ? stores(origin) : undefined,
       isOutranked ? stores(rival) : (hindered(origin.from) ?? hindered(decisive.from)),
       isOutranked && isCommitted
-        ? stepAt(reader, last.began, { says: "spreads", who: reader.id(last.lane), entry })
+        ? stepAt(reader, last.began, { kind: "spreads", who: reader.id(last.lane), entry })
         : undefined,
       spread,
-      stepAt(reader, decisive.began, { says, who: reader.id(decisive.lane), term: decisive.term ?? 0, entry }),
+      stepAt(reader, decisive.began, { kind, who: reader.id(decisive.lane), term: decisive.term ?? 0, entry }),
       ...(ended === leadership.began ? [] : overwritten),
     ],
     ends: [
@@ -92,7 +92,7 @@ function spreadOf(reader: ChartReader, lost: EntryCopy, copies: readonly EntryCo
     copies.some((copy) => reader.id(copy.lane) === process && covers(copy, at)),
   );
   if (commit === undefined) {
-    const phrase = { says: "reachesOnly", who: idsOf(reader, holders), count: holders.length, entry } as const;
+    const phrase = { kind: "reachesOnly", who: idsOf(reader, holders), count: holders.length, entry } as const;
     return { isOnMost, isCommitted: false, spread: stepAt(reader, (copies.at(-1) ?? lost).began, phrase) };
   }
   const who = commit.process ?? "";
@@ -100,6 +100,6 @@ function spreadOf(reader: ChartReader, lost: EntryCopy, copies: readonly EntryCo
   return {
     isOnMost,
     isCommitted: true,
-    spread: stepAt(reader, commit.event, { says: isOld ? "commitsOld" : "commits", who, entry }),
+    spread: stepAt(reader, commit.event, { kind: isOld ? "commitsOld" : "commits", who, entry }),
   };
 }

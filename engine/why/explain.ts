@@ -49,15 +49,15 @@ function whyViolation(reader: ChartReader, reasons: Reasons): Reasons | undefine
   if (violation === null) return undefined;
   const settled = reader.faults.findLast(({ what, at }) => what === "settings-changed" && at <= violation.at);
   const off = settled?.figures["broken"]
-    ? stepAt(reader, settled.event, { says: "ruleOff", rules: String(settled.figures["broken"]) })
+    ? stepAt(reader, settled.event, { kind: "ruleOff", rules: String(settled.figures["broken"]) })
     : undefined;
   const lost = entryLostInViolation(reader);
   const loss = lost && whyEntryLost(reader, lost);
   if (loss !== undefined) return { ...loss, steps: [off, ...loss.steps] };
-  const [{ event, at }, gist] = [violation, { says: "breach", violation } as const];
+  const [{ event, at }, gist] = [violation, { kind: "breach", violation } as const];
   const before = reasons.steps.filter((step) => step?.at !== at);
   const steps = [off, ...deposition(reader, reader.lane(event), at), ...before, stepAt(reader, event, gist)];
-  return { title: { says: "whyViolation" }, gist, steps, ends: reasons.ends };
+  return { title: { kind: "whyViolation" }, gist, steps, ends: reasons.ends };
 }
 
 interface Subject {

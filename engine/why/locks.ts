@@ -20,19 +20,19 @@ function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)
   const who = reader.id(lane);
   const request = requestBefore(reader, reader.serverEventAt(to));
   const isUp = reader.bandsAt(to, "down").every((band) => band.lane !== lane);
-  if (!expired && reader.lane(request) === lane && isUp) return [stepAt(reader, request, { says: "letsGo", who })];
+  if (!expired && reader.lane(request) === lane && isUp) return [stepAt(reader, request, { kind: "letsGo", who })];
   if (expired) {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
-    const says = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
-    return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { says, who } }];
+    const kind = wasUnused(reader, grant) ? "waiterExpires" : "lockExpires";
+    return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { kind, who } }];
   }
   const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
-  const gone = { says: "lockGone", who } as const;
+  const gone = { kind: "lockGone", who } as const;
   const because = stepAt(reader, isUp ? request : 0) ?? earlyLossCause(reader, grant);
   return [
     because,
-    successor && stepAt(reader, successor.began, { says: "becomesPrimary", who: reader.id(successor.lane) }),
+    successor && stepAt(reader, successor.began, { kind: "becomesPrimary", who: reader.id(successor.lane) }),
     { at: to, lane, phrase: gone },
   ];
 }
@@ -59,7 +59,7 @@ function timerBefore(reader: ChartReader, at: Micros): number {
 function renewalObstacle(reader: ChartReader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
   const step = obstacle(reader, lane, serversOf(reader), during);
-  const isCut = step?.phrase.says === "cutFrom";
+  const isCut = step?.phrase.kind === "cutFrom";
   if (step === undefined || step.at >= (isCut ? from : during.from) || (step.lane === lane && !isCut) || step.lane < 0)
     return step;
   return isCut && losses(reader, (sender) => sender === lane, during) ? step : undefined;
@@ -85,9 +85,9 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
   const [at, span] = [last.from, (last.expiresAt ?? 0) - last.from];
   const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leads" && from === at);
   if (leadership !== undefined)
-    return { at, lane: leadership.lane, phrase: { says: "leaseRestarted", who: reader.id(leadership.lane), span } };
-  const says = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
-  return { at, lane, phrase: { says, who: reader.id(lane), span } };
+    return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };
+  const kind = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
+  return { at, lane, phrase: { kind, who: reader.id(lane), span } };
 }
 
 /** Whether the lock passed to a waiter that never learned of it, such as one that had crashed. */
@@ -98,8 +98,8 @@ function wasUnused({ chart }: ChartReader, grant: Grant): boolean {
 }
 
 export function expiryTitle(reader: ChartReader, grant: Grant): AnswerPhrase {
-  if (reader.chart.lanes[grant.lane]?.kind === "leases") return { says: "whyLeaseExpired" };
-  return { says: wasUnused(reader, grant) ? "whyWaiterExpired" : "whyLockExpired", who: reader.id(grant.lane) };
+  if (reader.chart.lanes[grant.lane]?.kind === "leases") return { kind: "whyLeaseExpired" };
+  return { kind: wasUnused(reader, grant) ? "whyWaiterExpired" : "whyLockExpired", who: reader.id(grant.lane) };
 }
 
 export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serverEventAt(grant.to)): Reasons {
@@ -110,7 +110,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   const request = requestBefore(reader, renewed);
   const both = {
     title: expiryTitle(reader, grant),
-    gist: { says: "notRenewed" },
+    gist: { kind: "notRenewed" },
     ends: [
       [end, from],
       [renewed, request === 0 ? from : reader.at(request)],
@@ -123,7 +123,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
     stepAt(reader, asked),
     noted === undefined ? renewal : stepAt(reader, noted.event),
     obstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
-    stepAt(reader, end, { says: "leaseExpires" }),
+    stepAt(reader, end, { kind: "leaseExpires" }),
   ];
   return { ...both, steps };
 }
@@ -144,11 +144,11 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
   const { lane, began, from } = belief;
   const { grants, overlaps, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
-  const asks = stepAt(reader, firstRequestFor(reader, belief), { says: "asksForLock", who });
+  const asks = stepAt(reader, firstRequestFor(reader, belief), { kind: "asksForLock", who });
   const own = grantAt(reader, lane, from);
   if (own === undefined) {
     const why = overlaps.find(({ event }) => event === began)?.why;
-    const wrong: AnswerPhrase = why === undefined ? { says: "notGranted" } : { says: "overlap", why };
+    const wrong: AnswerPhrase = why === undefined ? { kind: "notGranted" } : { kind: "overlap", why };
     const woken = reader
       .notesAlong(reader.chain(began))
       .findLast((note) => note.what === "lab-woken" && note.process === who);
@@ -160,24 +160,24 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
     const steps = [
       fault,
       woken ? stepAt(reader, woken.event) : asks,
-      stepAt(reader, began, belief.unjudged ? undefined : { says: "mistakes", who }),
+      stepAt(reader, began, belief.unjudged ? undefined : { kind: "mistakes", who }),
     ];
     return {
-      title: { says: "whyBelieves", who },
-      gist: belief.unjudged ? { says: "event", event: began } : wrong,
+      title: { kind: "whyBelieves", who },
+      gist: belief.unjudged ? { kind: "event", event: began } : wrong,
       steps,
       ends,
     };
   }
-  const [title, gets] = [{ says: "whyHolds", who } as const, stepAt(reader, began, { says: "getsLock", who })];
+  const [title, gets] = [{ kind: "whyHolds", who } as const, stepAt(reader, began, { kind: "getsLock", who })];
   const before = grants.findLast((grant) => grant.to <= own.from && grant.lane >= 0);
   const waited = (grant: Grant): boolean =>
     grant.to >= (asks?.at ?? 0) ||
     bands.some((band) => covers(band, grant.to - 1) && band.to >= own.from && [lane, grant.lane].includes(band.lane));
   if (before === undefined || before.lane === lane || !waited(before))
-    return { title, gist: { says: "wasFree" }, steps: [asks, gets], ends };
+    return { title, gist: { kind: "wasFree" }, steps: [asks, gets], ends };
   const steps = endOf(reader, before);
-  const gist = { says: before.expired ? "afterExpiry" : "afterOther", who: reader.id(before.lane) } as const;
+  const gist = { kind: before.expired ? "afterExpiry" : "afterOther", who: reader.id(before.lane) } as const;
   return { title, gist, steps: [...steps, gets], ends: [[began, steps.at(-1)?.at ?? from]] };
 }
 
@@ -191,9 +191,9 @@ export function whyStillBelieves(
   if (own === undefined || grantAt(reader, lane, at) !== undefined) return undefined;
   const who = reader.id(lane);
   return {
-    title: { says: "whyBelieves", who },
-    gist: { says: "unaware", who },
-    steps: [stepAt(reader, began, { says: "getsLock", who }), ...endOf(reader, own), hindrance(reader, lane, at, at)],
+    title: { kind: "whyBelieves", who },
+    gist: { kind: "unaware", who },
+    steps: [stepAt(reader, began, { kind: "getsLock", who }), ...endOf(reader, own), hindrance(reader, lane, at, at)],
     ends: [[reader.serverEventAt(own.to), own.to - 1], [began]],
   };
 }
@@ -221,19 +221,19 @@ export function whyStaleWrite(reader: ChartReader, write: ResourceWrite): Reason
   const delayed: ExplanationStep = {
     at: sentAt,
     lane,
-    phrase: { says: "travels", who, other: reader.id(reader.lane(event)), span: at - sentAt },
+    phrase: { kind: "travels", who, other: reader.id(reader.lane(event)), span: at - sentAt },
   };
   const hasIt = grantAt(reader, reader.laneOf(other), victim.at) !== undefined;
-  const refusal = { says: "fenceRefuses", who, token: write.token ?? "", greatest: write.greatest ?? "" } as const;
+  const refusal = { kind: "fenceRefuses", who, token: write.token ?? "", greatest: write.greatest ?? "" } as const;
   const isStale = grantAt(reader, lane, at) === undefined;
   return {
-    title: taken ? { says: "whyUpdateLost", who: other } : { says: "whyWriteRefused", who },
-    gist: taken ? { says: "staleWrite", who, other } : isStale ? { says: "staleToken", who } : refusal,
+    title: taken ? { kind: "whyUpdateLost", who: other } : { kind: "whyWriteRefused", who },
+    gist: taken ? { kind: "staleWrite", who, other } : isStale ? { kind: "staleToken", who } : refusal,
     steps: [
       ...before,
       sentAt < victim.at ? delayed : undefined,
-      stepAt(reader, victim.event, hasIt ? { says: "getsAndWrites", who: other } : undefined),
-      stepAt(reader, event, taken ? { says: pause ? "wakesAndWrites" : "writesOver", who, other } : refusal),
+      stepAt(reader, victim.event, hasIt ? { kind: "getsAndWrites", who: other } : undefined),
+      stepAt(reader, event, taken ? { kind: pause ? "wakesAndWrites" : "writesOver", who, other } : refusal),
     ],
     ends: [[event], [victim.event, hadIt ? Math.min(before.at(-1)?.at ?? at, victim.at - 1) : victim.at - 1]],
   };

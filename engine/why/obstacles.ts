@@ -39,8 +39,8 @@ export function outageStep(
 ): ExplanationStep | undefined {
   const who = reader.id(lane);
   if (kind === "paused")
-    return stepAt(reader, began, to === OPEN ? { says: "frozen", who } : { says: "freezes", who, span: to - from });
-  return stepAt(reader, began, reader.note(began)?.what === "crashed" ? { says: "crashes", who } : undefined);
+    return stepAt(reader, began, to === OPEN ? { kind: "frozen", who } : { kind: "freezes", who, span: to - from });
+  return stepAt(reader, began, reader.note(began)?.what === "crashed" ? { kind: "crashes", who } : undefined);
 }
 
 /** Describes a partition from its minority side, where the diagram marks it. */
@@ -51,7 +51,7 @@ export function cutStep(reader: ChartReader, { began, from, sender, receiver }: 
     sides.find((side) => side.lane === near) ?? sides.find((side) => side.lane === far) ?? {};
   const together = sides.filter((side) => side.others?.join() === others.join()).map((side) => side.lane);
   const who = idsOf(reader, together.length > 0 ? together : [lane]);
-  return { at: from, lane, phrase: { says: "cutFrom", who, other: idsOf(reader, others) } };
+  return { at: from, lane, phrase: { kind: "cutFrom", who, other: idsOf(reader, others) } };
 }
 
 export function idsOf(reader: ChartReader, lanes: readonly number[]): string {
@@ -78,10 +78,10 @@ export function reconnection(
   const outage = bands.findLast((band) => band.lane === receiver && isOutage(band) && ended(band));
   if (outage !== undefined && outage.to > (cut?.to ?? 0))
     return stepAt(reader, outage.ended, {
-      says: outage.kind === "down" ? "starts" : "wakes",
+      kind: outage.kind === "down" ? "starts" : "wakes",
       who: reader.id(receiver),
     });
-  return cut && { at: cut.to, lane: receiver, phrase: { says: "event", event: cut.ended } };
+  return cut && { at: cut.to, lane: receiver, phrase: { kind: "event", event: cut.ended } };
 }
 
 /** Messages that were lost, or were still held at the end of the interval. */
@@ -100,7 +100,7 @@ export function losses(
   if (first === undefined) return undefined;
   const count = rows.filter((row) => from[row] === first.from && to[row] === first.to).length;
   return stepAt(reader, first.sent, {
-    says: "messagesLost",
+    kind: "messagesLost",
     who: reader.id(first.from),
     other: reader.id(first.to),
     count,

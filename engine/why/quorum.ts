@@ -24,7 +24,7 @@ export function quorumAt(reader: ChartReader, at: Micros): QuorumStatus {
     ).length;
   const count = Math.max(0, ...up.map(reach));
   return {
-    lost: 2 * count <= servers.length ? { says: "noMajorityLeft", count, of: servers.length } : undefined,
+    lost: 2 * count <= servers.length ? { kind: "noMajorityLeft", count, of: servers.length } : undefined,
     faults: [
       ...outages.map((band) => outageStep(reader, band)),
       ...cuts.slice(-1).map((cut) => cutStep(reader, cut, cut.sender)),

@@ -46,7 +46,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
   const offers: (SuggestedQuestion | false | undefined)[] = [
     violation !== null && {
-      title: forgotten ? { says: "whyLeaderLacks", entry: forgotten.label } : { says: "whyViolation" },
+      title: forgotten ? { kind: "whyLeaderLacks", entry: forgotten.label } : { kind: "whyViolation" },
       question: { about: "breach" },
     },
     late &&
@@ -54,17 +54,17 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       of(
         late.event,
         late.at,
-        late.taken ? { says: "whyUpdateLost", who: victim.client } : { says: "whyWriteRefused", who: late.client },
+        late.taken ? { kind: "whyUpdateLost", who: victim.client } : { kind: "whyWriteRefused", who: late.client },
       ),
-    lost && of(lost.ended, lost.to, { says: "whyEntryLost", entry: lost.label }),
+    lost && of(lost.ended, lost.to, { kind: "whyEntryLost", entry: lost.label }),
     timers.size > 0 &&
       reader.bandsAt(now, "leads").length === 0 && {
-        title: { says: "whyNoLeader" },
+        title: { kind: "whyNoLeader" },
         question: { about: "leader", at: now },
       },
     belief &&
       of(belief.began, belief.from, {
-        says: grantAt(reader, belief.lane, belief.from) ? "whyHolds" : "whyBelieves",
+        kind: grantAt(reader, belief.lane, belief.from) ? "whyHolds" : "whyBelieves",
         who: reader.id(belief.lane),
       }),
     expired && {
@@ -73,20 +73,20 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     },
     leadership &&
       of(leadership.began, leadership.from, {
-        says: "whyWon",
+        kind: "whyWon",
         who: reader.id(leadership.lane),
         term: leadership.term ?? 0,
       }),
     primary &&
       primary.from > 0 &&
-      of(primary.began, primary.from, { says: "whyPrimary", who: reader.id(primary.lane) }),
+      of(primary.began, primary.from, { kind: "whyPrimary", who: reader.id(primary.lane) }),
     refusal &&
       of(refusal.event, refusal.at, {
-        says: "whyRefused",
+        kind: "whyRefused",
         who: refusal.process ?? "",
         other: String(refusal.figures["for"]),
       }),
-    resigned && of(resigned.event, resigned.at, { says: "whySteppedDown", who: resigned.process ?? "" }),
+    resigned && of(resigned.event, resigned.at, { kind: "whySteppedDown", who: resigned.process ?? "" }),
   ];
   return offers.filter((offer) => typeof offer === "object");
 }

@@ -13,17 +13,17 @@ export function whyWaits(reader: ChartReader, { lane, began }: ChartBand, at: Mi
   const quorum = reader.chart.bands.some(({ kind }) => kind === "leads") ? quorumAt(reader, at) : undefined;
   const own = hindrance(reader, lane, at, at);
   const holders = holder && hindrance(reader, holder.lane, holder.from, at);
-  const stuck: AnswerPhrase | undefined = holders && { says: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
-  const gist = stuck ?? quorum?.lost ?? own?.phrase ?? (holder && { says: "hasLock", who: other });
+  const stuck: AnswerPhrase | undefined = holders && { kind: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
+  const gist = stuck ?? quorum?.lost ?? own?.phrase ?? (holder && { kind: "hasLock", who: other });
   if (gist === undefined) return undefined;
   const steps = [
-    holder && { at: holder.from, lane: holder.lane, phrase: { says: "getsLock", who: other } as const },
-    stepAt(reader, began, { says: "asksForLock", who }),
+    holder && { at: holder.from, lane: holder.lane, phrase: { kind: "getsLock", who: other } as const },
+    stepAt(reader, began, { kind: "asksForLock", who }),
     holders,
     own,
     ...(quorum?.lost ? quorum.faults : []),
   ];
-  return { title: { says: "whyWaits", who }, gist, steps, ends: [[began]] };
+  return { title: { kind: "whyWaits", who }, gist, steps, ends: [[began]] };
 }
 
 /** The fault that keeps a client from the servers at `at`. A crash after `since` counts: it has forgotten its lock. */

@@ -20,7 +20,7 @@ import type {
   RunUpdate,
   StepKind,
   Stepped,
-  WorldId,
+  RunId,
 } from "./protocol.ts";
 import { WorkerHost } from "./worker-host.ts";
 
@@ -38,7 +38,7 @@ interface OpenRun {
 }
 
 export type Enqueue = <T>(
-  world: WorldId,
+  runId: RunId,
   call: (opened: Pick<OpenRun, "run" | "wanted">) => T | Promise<T>,
 ) => Promise<T>;
 
@@ -52,7 +52,7 @@ export function createCoordinator(
   makeWorker: (() => Worker) | null,
   lend?: (turns: Enqueue) => void,
 ): Coordinator {
-  const worlds = new Map<WorldId, OpenRun>();
+  const runs = new Map<RunId, OpenRun>();
   let workersDisabled = false;
   lend?.(enqueue);
 
@@ -67,16 +67,16 @@ export function createCoordinator(
   }
 
   /** Queues a call on one simulation. A failed call does not block the next. */
-  function enqueue<T>(world: WorldId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
-    const opened = present(worlds.get(world), `world ${world}`);
+  function enqueue<T>(runId: RunId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
+    const opened = present(runs.get(runId), `run ${runId}`);
     const turn = opened.busy.then(() => call(opened));
     opened.busy = turn.catch(() => undefined);
     return turn;
   }
 
   /** Queues a call that moves the run, which cancels any pending replay to a link's position. */
-  function enqueueMove<T>(world: WorldId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
-    return enqueue(world, (opened) => {
+  function enqueueMove<T>(runId: RunId, call: (opened: OpenRun) => T | Promise<T>): Promise<T> {
+    return enqueue(runId, (opened) => {
       opened.goal = null;
       return call(opened);
     });
@@ -98,8 +98,8 @@ export function createCoordinator(
   }
 
   /** Going back drops an unrecorded part, and then the page's view of the head is out of date. */
-  function goBack(world: WorldId, move: (run: Run) => void): Promise<RunUpdate> {
-    return enqueueMove(world, (opened) => {
+  function goBack(runId: RunId, move: (run: Run) => void): Promise<RunUpdate> {
+    return enqueueMove(runId, (opened) => {
       const { run } = opened;
       const { head } = run;
       move(run);
@@ -122,7 +122,7 @@ export function createCoordinator(
     },
 
     async open(
-      world: WorldId,
+      runId: RunId,
       spec: RunSpec,
       commands: readonly Recorded[],
       goal: Goal | null,
@@ -130,18 +130,18 @@ export function createCoordinator(
     ): Promise<RunUpdate> {
       const run = new Run(spec, commands, undefined, registry);
       const there = goal === null || run.replay(goal.n, goal.at, deadlineIn(budgetMs));
-      const before = worlds.get(world);
+      const before = runs.get(runId);
       await before?.busy;
       before?.host?.clear();
       const host =
         before?.host ?? (makeWorker === null || workersDisabled ? null : new WorkerHost(makeWorker, registry.build));
       const opened = openWith(run, before?.wanted ?? "workers", host, there ? null : goal);
-      worlds.set(world, opened);
+      runs.set(runId, opened);
       return updateOf(opened);
     },
 
-    replay: (world, budgetMs) =>
-      enqueue(world, async (opened) => {
+    replay: (runId, budgetMs) =>
+      enqueue(runId, async (opened) => {
         const { run, goal } = opened;
         // Yield to the event loop, in case this is the page's main thread.
         await new Promise((resolve) => setTimeout(resolve));
@@ -150,15 +150,15 @@ export function createCoordinator(
         return updateOf(opened);
       }),
 
-    advance: (world, to, budgetMs) =>
-      enqueueMove(world, async (opened) => {
+    advance: (runId, to, budgetMs) =>
+      enqueueMove(runId, async (opened) => {
         await applyPlacement(opened);
         await opened.run.advance(to, deadlineIn(budgetMs));
         return updateOf(opened);
       }),
 
-    dispatch: (world, command: Command, plot): Promise<Dispatched> =>
-      enqueueMove(world, async (opened) => {
+    dispatch: (runId, command: Command, plot): Promise<Dispatched> =>
+      enqueueMove(runId, async (opened) => {
         const { run } = opened;
         const refused = run.command(command);
         if (refused !== null) return { refused, update: updateOf(opened) };
@@ -169,59 +169,59 @@ export function createCoordinator(
         return { refused, leftOut, update: updateOf(opened) };
       }),
 
-    step: (world, kind: StepKind): Promise<Stepped> =>
-      enqueueMove(world, async (opened) => {
+    step: (runId, kind: StepKind): Promise<Stepped> =>
+      enqueueMove(runId, async (opened) => {
         await applyPlacement(opened);
         const found = await opened.run.step(kind);
         return { found, update: updateOf(opened) };
       }),
 
-    nextHighlight: (world, until, last) =>
-      enqueue(world, async ({ run }) => nextHighlight(await run.lookahead(), run.commands, until, last)),
+    nextHighlight: (runId, until, last) =>
+      enqueue(runId, async ({ run }) => nextHighlight(await run.lookahead(), run.commands, until, last)),
 
-    setBreakpoints: (world, labels) =>
-      enqueue(world, ({ run }) => {
+    setBreakpoints: (runId, labels) =>
+      enqueue(runId, ({ run }) => {
         run.breakpoints = new Set(labels);
       }),
 
-    stepBack: (world, kind) => goBack(world, (run) => run.stepBack(kind)),
+    stepBack: (runId, kind) => goBack(runId, (run) => run.stepBack(kind)),
 
-    seek: (world, at) => goBack(world, (run) => run.seek(at)),
+    seek: (runId, at) => goBack(runId, (run) => run.seek(at)),
 
-    place: (world, placement) =>
-      enqueue(world, async (opened) => {
+    place: (runId, placement) =>
+      enqueue(runId, async (opened) => {
         opened.wanted = placement;
         await applyPlacement(opened);
         return updateOf(opened);
       }),
 
-    setBranches: (world, { name, futures = [] }) =>
-      enqueue(world, (opened) => {
+    setBranches: (runId, { name, futures = [] }) =>
+      enqueue(runId, (opened) => {
         opened.run.name = name;
         opened.run.branches = futures;
         return updateOf(opened);
       }),
 
-    switchBranch: (world, branch) =>
-      enqueueMove(world, (opened) => {
+    switchBranch: (runId, branch) =>
+      enqueueMove(runId, (opened) => {
         opened.run.switchTo(branch);
         return { ...updateOf(opened), furthest: opened.run.furthest() };
       }),
 
     commandsOf: async (plot) => perform(registry, plot, []).commands,
 
-    recording: (world): Promise<RunRecording> =>
-      enqueue(world, ({ run }) => {
+    recording: (runId): Promise<RunRecording> =>
+      enqueue(runId, ({ run }) => {
         const { n, at, hash } = run.guard?.end ?? { ...run.position, hash: run.hash };
         return { spec: run.spec, commands: run.commands, at, n, hash, name: run.name, futures: run.branches };
       }),
 
-    disks: (world) => enqueue(world, ({ run }) => run.disks()),
+    disks: (runId) => enqueue(runId, ({ run }) => run.disks()),
 
-    close: (world) =>
-      enqueue(world, (opened) => {
+    close: (runId) =>
+      enqueue(runId, (opened) => {
         opened.host?.end();
-        worlds.delete(world);
+        runs.delete(runId);
       }),
   };
 }

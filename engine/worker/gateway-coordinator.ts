@@ -6,13 +6,13 @@ import { type GatewayInput, type GatewayOutput, type GatewayStatus, REPLACED } f
 import { GatewaySession } from "../gateway/session.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
-import type { Coordinator, WorldId } from "./protocol.ts";
+import type { Coordinator, RunId } from "./protocol.ts";
 
 export interface GatewayCoordinator extends Coordinator {
   /** Connects external clients to this simulation until it is closed. `onStatus` fires on changes and once a second. */
-  attach(world: WorldId, url: string, onStatus: (status: GatewayStatus) => unknown): Promise<void>;
+  attach(runId: RunId, url: string, onStatus: (status: GatewayStatus) => unknown): Promise<void>;
   /** Sets the speed relative to real time. At 0, only the page advances the run. */
-  pace(world: WorldId, speed: number): Promise<void>;
+  pace(runId: RunId, speed: number): Promise<void>;
 }
 
 const STATUS_INTERVAL_MS = 1_000;
@@ -22,38 +22,38 @@ export function createGatewayCoordinator(
   registry: SystemRegistry,
   makeWorker: (() => Worker) | null,
 ): GatewayCoordinator {
-  const sockets = new Map<WorldId, GatewaySocket>();
+  const sockets = new Map<RunId, GatewaySocket>();
   let enqueue: Enqueue;
   const base = createCoordinator(registry, makeWorker, (turns) => (enqueue = turns));
   return {
     ...base,
-    async attach(world, url, onStatus) {
+    async attach(runId, url, onStatus) {
       // Run members inline, so that worker round trips add no request latency.
-      const session = await enqueue(world, async (opened) => {
+      const session = await enqueue(runId, async (opened) => {
         opened.wanted = "inline";
         await opened.run.moveHere();
         return new GatewaySession(opened.run, () => performance.now());
       });
       session.speed = 0;
-      sockets.set(world, new GatewaySocket(url, session, () => enqueue(world, () => session.turn()), onStatus));
+      sockets.set(runId, new GatewaySocket(url, session, () => enqueue(runId, () => session.turn()), onStatus));
     },
-    async pace(world, speed) {
-      const socket = sockets.get(world);
-      if (socket !== undefined) await enqueue(world, () => (socket.session.speed = speed));
+    async pace(runId, speed) {
+      const socket = sockets.get(runId);
+      if (socket !== undefined) await enqueue(runId, () => (socket.session.speed = speed));
     },
-    async dispatch(world, command, plot) {
-      const dispatched = await base.dispatch(world, command, plot);
+    async dispatch(runId, command, plot) {
+      const dispatched = await base.dispatch(runId, command, plot);
       // The ports must learn of a fault on a slot before they assign that slot again.
-      sockets.get(world)?.wake();
+      sockets.get(runId)?.wake();
       return dispatched;
     },
-    advance: (world, to, budgetMs) =>
-      base.advance(world, (sockets.get(world)?.session.speed ?? 0) > 0 ? 0 : to, budgetMs),
-    place: (world, placement) => base.place(world, sockets.has(world) ? "inline" : placement),
-    async close(world) {
-      sockets.get(world)?.close();
-      sockets.delete(world);
-      await base.close(world);
+    advance: (runId, to, budgetMs) =>
+      base.advance(runId, (sockets.get(runId)?.session.speed ?? 0) > 0 ? 0 : to, budgetMs),
+    place: (runId, placement) => base.place(runId, sockets.has(runId) ? "inline" : placement),
+    async close(runId) {
+      sockets.get(runId)?.close();
+      sockets.delete(runId);
+      await base.close(runId);
     },
   };
 }

@@ -9,14 +9,14 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
 
-const WORLD = "w";
+const RUN_ID = "w";
 const [P1, P2, N1] = ["p1", "p2", "n1"] as [ProcessId, ProcessId, ProcessId];
 
 async function start(limits: Partial<RunLimits> = {}) {
   let inTurn: Enqueue | undefined;
   const page = createCoordinator(ALL_SYSTEMS, null, (turns) => (inTurn = turns));
-  await page.open(WORLD, SPEC, [], null);
-  const run: Run = await present(inTurn, "turns")(WORLD, (opened) => opened.run);
+  await page.open(RUN_ID, SPEC, [], null);
+  const run: Run = await present(inTurn, "turns")(RUN_ID, (opened) => opened.run);
   run.guard = new BoundedRecord({ ...FILE_LIMITS, ...limits });
   const test = new TestSession(run);
   await test.pass(3_000);
@@ -29,7 +29,7 @@ async function overfilled() {
   const { page, run, test } = await start({ commands: 4 });
   const before = run.position.at;
   for (const value of ["early", "early", "late", "late"]) await test.ask(1, "KV/Put", { key: "k", value });
-  return { page, run, test, before, record: await page.recording(WORLD) };
+  return { page, run, test, before, record: await page.recording(RUN_ID) };
 }
 
 describe("a full record", () => {
@@ -39,11 +39,11 @@ describe("a full record", () => {
     ["events", { events: 600 }],
   ])("at the limit of %s is reported, keeps serving, and gives a file that replays", async (_, limits) => {
     const { page, run, test } = await start(limits);
-    expect((await page.advance(WORLD, 0, 1)).recordEndsAt).toBeUndefined();
+    expect((await page.advance(RUN_ID, 0, 1)).recordEndsAt).toBeUndefined();
     for (let i = 0; i < 30; i += 1)
       expect(await test.ask(1, "KV/Put", { key: "k", value: '\0\xff"'.repeat(200) })).not.toBe("");
-    const { refused, update } = await page.dispatch(WORLD, { type: "crash", process: "n3" as ProcessId });
-    const record = await page.recording(WORLD);
+    const { refused, update } = await page.dispatch(RUN_ID, { type: "crash", process: "n3" as ProcessId });
+    const record = await page.recording(RUN_ID);
     expect([refused, update.recordEndsAt, test.session.status.connections]).toEqual([null, record.at, 2]);
     expect(record.at).toBeLessThan(update.headAt);
     expect(run.commands.length).toBeLessThan(30);
@@ -54,9 +54,9 @@ describe("a full record", () => {
   it("seeking to the head stays there; seeking into the unrecorded part discards it", async () => {
     const { page, run, test, record } = await overfilled();
     const { hash, head } = run;
-    expect(await page.seek(WORLD, head.at)).toMatchObject({ hash, recordEndsAt: record.at });
+    expect(await page.seek(RUN_ID, head.at)).toMatchObject({ hash, recordEndsAt: record.at });
     expect(await test.ask(1, "KV/Range", { key: "k" })).toContain("late");
-    expect(await page.seek(WORLD, head.at - 1)).toMatchObject({
+    expect(await page.seek(RUN_ID, head.at - 1)).toMatchObject({
       hash: record.hash,
       headAt: record.at,
       recordEndsAt: undefined,
@@ -64,31 +64,31 @@ describe("a full record", () => {
     });
     await test.open(3);
     expect(await test.ask(3, "KV/Range", { key: "k" })).toContain("early");
-    const again = await page.recording(WORLD);
+    const again = await page.recording(RUN_ID);
     expect([again.commands, replayed(again).hash]).toEqual([record.commands, again.hash]);
   });
 
   it("stepping back leaves the unrecorded part, also right after the hang-up at the record's end", async () => {
     const { page, run, test, record } = await overfilled();
     test.session.speed = 0;
-    await page.seek(WORLD, run.head.at - 1);
+    await page.seek(RUN_ID, run.head.at - 1);
     await test.pass(20);
-    expect((await page.stepBack(WORLD, "event")).delta.n).toBeLessThanOrEqual(record.n);
+    expect((await page.stepBack(RUN_ID, "event")).delta.n).toBeLessThanOrEqual(record.n);
     expect(test.session.status.state).toBe("past");
   });
 
   it("a new branch is served without a record, and the old branch keeps its recorded part", async () => {
     const { page, test, before, record } = await overfilled();
-    await page.seek(WORLD, before);
+    await page.seek(RUN_ID, before);
     await test.open(3);
     await test.ask(3, "KV/Put", { key: "k", value: "branch" });
     expect(await test.ask(3, "KV/Range", { key: "k" })).toContain("branch");
-    const branched = await page.recording(WORLD);
+    const branched = await page.recording(RUN_ID);
     expect(replayed(branched).hash).toBe(branched.hash);
     expect(branched.futures).toMatchObject([{ commands: record.commands, n: record.n, at: record.at }]);
-    await page.switchBranch(WORLD, 0);
-    expect((await page.seek(WORLD, record.at)).hash).toBe(record.hash);
-    expect((await page.recording(WORLD)).futures).toMatchObject([{ n: branched.n, at: branched.at }]);
+    await page.switchBranch(RUN_ID, 0);
+    expect((await page.seek(RUN_ID, record.at)).hash).toBe(record.hash);
+    expect((await page.recording(RUN_ID)).futures).toMatchObject([{ n: branched.n, at: branched.at }]);
   });
 
   it("members take snapshots when large values fill their logs", async () => {
@@ -112,25 +112,25 @@ describe("faults on a slot", () => {
       return test.faulted;
     };
     const quality = { ...SPEC.config.network, lossPerMillion: 1 };
-    expect(await faultedAfter(page.dispatch(WORLD, { type: "cut", links }))).toEqual([P1]);
+    expect(await faultedAfter(page.dispatch(RUN_ID, { type: "cut", links }))).toEqual([P1]);
     const whileCut = run.position.at - 1;
-    expect(await faultedAfter(page.dispatch(WORLD, { type: "link", link: { from: N1, to: P2 }, quality }))).toEqual([
+    expect(await faultedAfter(page.dispatch(RUN_ID, { type: "link", link: { from: N1, to: P2 }, quality }))).toEqual([
       P1,
       P2,
     ]);
-    expect(await faultedAfter(page.dispatch(WORLD, { type: "mend", links }))).toEqual([P2]);
+    expect(await faultedAfter(page.dispatch(RUN_ID, { type: "mend", links }))).toEqual([P2]);
     test.session.speed = 0;
-    expect(await faultedAfter(page.seek(WORLD, whileCut))).toEqual([P1]);
+    expect(await faultedAfter(page.seek(RUN_ID, whileCut))).toEqual([P1]);
   });
 
   it("count as inherited by another process until they end, but not by one that reconnects", async () => {
     const { page, test } = await start();
-    await page.dispatch(WORLD, { type: "cut", links });
+    await page.dispatch(RUN_ID, { type: "cut", links });
     await test.sendInput({ do: "open", connection: 3, to: N1, name: "A", instance: 1 }, 1);
     expect(test.session.status.inherited).toEqual([]);
     await test.sendInput({ do: "open", connection: 4, to: N1, name: "A", instance: 9 }, 1);
     expect([test.session.status.inherited, test.clientsWithInheritedFault]).toEqual([[P1], ["A"]]);
-    await page.dispatch(WORLD, { type: "mend", links });
+    await page.dispatch(RUN_ID, { type: "mend", links });
     await test.pass(20);
     expect(test.session.status.inherited).toEqual([]);
   });

@@ -26,7 +26,7 @@ import type { SkippedFault } from "../verify/injector.ts";
 
 export type { BreakpointHit, StepKind };
 
-export type WorldId = string;
+export type RunId = string;
 
 /** Where the members run: each in a worker of its own, or all in the coordinator's thread. */
 export type Placement = "workers" | "inline";
@@ -108,7 +108,7 @@ export interface ExtendedApi {
 export interface Coordinator extends Partial<ExtendedApi> {
   /** Opens a simulation and returns a keyframe. With a `goal`, replays towards it for about `budgetMs` of real time. */
   open(
-    world: WorldId,
+    runId: RunId,
     spec: RunSpec,
     commands: readonly Recorded[],
     goal: Goal | null,
@@ -117,35 +117,35 @@ export interface Coordinator extends Partial<ExtendedApi> {
   /** Runs opened after this call keep their members inline, to save memory in an iframe. */
   disableWorkers?(): Promise<void>;
   /** Continues the replay to the link's position for about `budgetMs`. Any other call that moves the run cancels it. */
-  replay(world: WorldId, budgetMs: number): Promise<RunUpdate>;
+  replay(runId: RunId, budgetMs: number): Promise<RunUpdate>;
   /** Runs to virtual time `to`, but returns early after about `budgetMs` of real time. */
-  advance(world: WorldId, to: Micros, budgetMs: number): Promise<RunUpdate>;
+  advance(runId: RunId, to: Micros, budgetMs: number): Promise<RunUpdate>;
   /**
    * Executes a command at the current position. In the past, this starts a new branch.
    *
    * @param plot the story being played, whose remaining faults stay scheduled
    */
-  dispatch(world: WorldId, command: Command, plot?: Plot): Promise<Dispatched>;
+  dispatch(runId: RunId, command: Command, plot?: Plot): Promise<Dispatched>;
   /** Finds the next event to show in slow motion, after `last` and up to `until`. Does not move the run. */
-  nextHighlight(world: WorldId, until: Micros, last: Note | null): Promise<Highlight | null>;
-  step(world: WorldId, kind: StepKind): Promise<Stepped>;
+  nextHighlight(runId: RunId, until: Micros, last: Note | null): Promise<Highlight | null>;
+  step(runId: RunId, kind: StepKind): Promise<Stepped>;
   /** Sets the step labels at which lab programs stop the run. */
-  setBreakpoints(world: WorldId, labels: readonly string[]): Promise<void>;
+  setBreakpoints(runId: RunId, labels: readonly string[]): Promise<void>;
   /** Moves back to just after the previous `kind`, by replaying from a checkpoint. */
-  stepBack(world: WorldId, kind: StepKind): Promise<RunUpdate>;
+  stepBack(runId: RunId, kind: StepKind): Promise<RunUpdate>;
   /** Moves to any time up to `headAt`. */
-  seek(world: WorldId, at: Micros): Promise<RunUpdate>;
+  seek(runId: RunId, at: Micros): Promise<RunUpdate>;
   /** Moves the members between workers and the coordinator's own thread. The hash does not change. */
-  place(world: WorldId, placement: Placement): Promise<RunUpdate>;
+  place(runId: RunId, placement: Placement): Promise<RunUpdate>;
   /** Renames, adds or deletes branches. Does not move the run. */
-  setBranches(world: WorldId, branches: Branches): Promise<RunUpdate>;
+  setBranches(runId: RunId, branches: Branches): Promise<RunUpdate>;
   /** Swaps the current branch with this one and moves to the point where they diverge. */
-  switchBranch(world: WorldId, branch: number): Promise<RunUpdate>;
+  switchBranch(runId: RunId, branch: number): Promise<RunUpdate>;
   /** If the run has continued past a full record, the position returned is the record's end. */
-  recording(world: WorldId): Promise<RunRecording>;
+  recording(runId: RunId): Promise<RunRecording>;
   /** Parses the members' disks on each call, so call it at most a few times a second. */
-  disks(world: WorldId): Promise<readonly DiskView[]>;
+  disks(runId: RunId): Promise<readonly DiskView[]>;
   /** Simulates a story's plot, and returns the commands that its steps produced. */
   commandsOf(plot: Plot): Promise<readonly Recorded[]>;
-  close(world: WorldId): Promise<void>;
+  close(runId: RunId): Promise<void>;
 }

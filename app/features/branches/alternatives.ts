@@ -40,7 +40,7 @@ const localized = (pick: (strings: typeof EN) => string | undefined): Localized 
 const without = (kind: ActionKind): Localized => localized(({ actions }) => actions[kind][1]);
 
 export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): Alternative[] {
-  const currentBranch = story.script.scenes[position.chapter.first]?.future;
+  const currentBranch = story.script.scenes[position.chapter.first]?.branch;
   const here = { plot: plotOf(story, currentBranch), own: position.replay.userActions };
   const tries = userAlternatives(here, position);
   return isAtEnd
@@ -90,9 +90,9 @@ function scriptedAlternatives(
     fence: localized((strings) => strings.addFence),
     kept: localized((strings) => strings.keepRule),
   };
-  return Object.keys(story.futures).flatMap((branch): Alternative[] => {
-    const index = scenes.findIndex((scene) => scene.future === branch);
-    const name = branch in known ? undefined : scenes[index]?.offer?.label;
+  return Object.keys(story.branches).flatMap((branch): Alternative[] => {
+    const index = scenes.findIndex((scene) => scene.branch === branch);
+    const name = branch in known ? undefined : scenes[index]?.chapter?.label;
     const first = { ...here, plot: plotOf(story), name: name && localized((strings) => strings.asFirst) };
     const plans = [first, { ...here, plot: plotOf(story, branch), name }] as const;
     if (currentBranch === branch) return [{ label: localized((strings) => strings.bothEndings), plans }];
@@ -116,7 +116,7 @@ function withoutFault(here: BranchPlan): Alternative[] {
         own.filter((action) => action !== last),
       ),
     ];
-  const kinds = plot.steps.map(({ deed: action }): ActionKind => {
+  const kinds = plot.steps.map(({ action }): ActionKind => {
     if (action.do === "command") return kindOf(action.command);
     return action.do === "lose"
       ? "drop"

@@ -73,7 +73,7 @@ function Suggestions({
   return (
     <div role="group" aria-label={narrator.strings.questions} className={css["offers"]}>
       {suggestions.slice(0, OFFERED).map(({ title, question }) => (
-        <Button key={title.says} onClick={() => void model.ask(question)}>
+        <Button key={title.kind} onClick={() => void model.ask(question)}>
           {narrator.phrase(title)}
         </Button>
       ))}

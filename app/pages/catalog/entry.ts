@@ -25,7 +25,7 @@ export function textOf(outcome: RunOutcome, strings: CatalogStrings): string {
 /** A story's topic, or the system or lock program of a case. */
 export function termOf(outcome: RunOutcome, strings: CatalogStrings): string {
   const { program } = outcome;
-  if (isStory(outcome)) return strings.of(outcome.script.term);
+  if (isStory(outcome)) return strings.of(outcome.script.topic);
   if (program === null) return "Raft";
   const { lock, variant } = program;
   const isInTitle = titleOf(outcome, strings).includes(variantName(strings.sandbox, lock, variant));
@@ -42,7 +42,7 @@ export const subtitleOf = (outcome: RunOutcome, strings: CatalogStrings): string
 export function moreOf(story: StoryOutcome, strings: CatalogStrings): string[] {
   const { sandbox, of } = strings;
   return [
-    ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.words)]),
+    ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.text)]),
     ...["", ".about"].flatMap((part) => sandbox.find(keyOf(story) + part) ?? []),
   ];
 }

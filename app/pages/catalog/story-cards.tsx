@@ -42,7 +42,7 @@ export function StoryGroups({ stories }: { readonly stories: readonly StoryOutco
           </h2>
           <ul>
             {stories
-              .filter((story) => story.script.part === subject)
+              .filter((story) => story.script.category === subject)
               .map((story) => (
                 <Card key={story.id} story={story} />
               ))}

@@ -52,13 +52,13 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
         <Legend of={[story]} />
       </figure>
       <ol>
-        {scenesOf(story).map(({ index, title, words }) => (
+        {scenesOf(story).map(({ index, title, text }) => (
           <li key={index}>
             <b>
               <Bilingual render={({ of }) => of(title)} />
             </b>
             <p>
-              <Bilingual render={({ of }) => of(words)} />
+              <Bilingual render={({ of }) => of(text)} />
             </p>
           </li>
         ))}

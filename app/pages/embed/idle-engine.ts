@@ -2,7 +2,7 @@
  * An engine that can be stopped between any two calls. The next call starts a new one and replays each open run to the
  * same event, so callers notice no difference. All members run in one worker.
  */
-import type { Coordinator, RunRecording, WorldId } from "../../../engine/index.ts";
+import type { Coordinator, RunRecording, RunId } from "../../../engine/index.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
 
 type Calls = Required<Coordinator>;
@@ -16,7 +16,7 @@ export class IdleEngine {
   });
   readonly #start: () => Promise<Engine>;
   /** The open runs. While the engine is stopped, each has the recording that restores it. */
-  readonly #runs = new Map<WorldId, RunRecording | null>();
+  readonly #runs = new Map<RunId, RunRecording | null>();
   #engine: Engine | null = null;
   #tail: Promise<unknown> = Promise.resolve();
 
@@ -35,14 +35,14 @@ export class IdleEngine {
     await this.#enqueue(async () => {
       const engine = this.#engine;
       if (engine === null) return;
-      const keep = async (key: WorldId) => this.#runs.set(key, await engine.coordinator.recording(key));
+      const keep = async (key: RunId) => this.#runs.set(key, await engine.coordinator.recording(key));
       await Promise.allSettled([...this.#runs.keys()].map(keep));
       this.dispose();
     });
   }
 
   async #call(name: keyof Calls, given: readonly unknown[]): Promise<unknown> {
-    const key = given[0] as WorldId;
+    const key = given[0] as RunId;
     if (name === "close" && this.#runs.delete(key) && this.#engine === null) return undefined;
     const { coordinator } = (this.#engine ??= await this.#wake());
     const call = coordinator[name] as (...all: readonly unknown[]) => Promise<unknown>;

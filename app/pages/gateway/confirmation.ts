@@ -1,7 +1,7 @@
 /** Asks for confirmation before an action that would disrupt connected external clients. */
 import { create } from "zustand";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import type { Speed } from "../../shared/speed.ts";
 import type { GatewayPlayer } from "./player.ts";
 
@@ -35,10 +35,10 @@ function ask(disruption: Disruption): Promise<boolean> {
 
 /** This wraps the player, so that the player's own pause at an invariant violation needs no confirmation. */
 export function withConfirmation(player: GatewayPlayer): LivePlayback {
-  const stops = (): Disruption | null => (readWorld(player.world).playing ? "pause" : null);
+  const stops = (): Disruption | null => (readRunState(player.runId).playing ? "pause" : null);
   /** An unrecorded part is lost by going back, whether or not an external client is connected. */
   const goesBack = (to = 0): Disruption => {
-    const { headAt, recordEndsAt = headAt } = readWorld(player.world);
+    const { headAt, recordEndsAt = headAt } = readRunState(player.runId);
     return recordEndsAt < headAt && to < headAt ? "discard" : "back";
   };
   const disruptions: { readonly [Name in keyof LivePlayback]?: (first: never) => Disruption | null } = {

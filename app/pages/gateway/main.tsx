@@ -7,7 +7,7 @@ import { connectProgram } from "../../playback/engine/connect-program.ts";
 import type { Connect } from "../../playback/engine/engine.ts";
 import { cacheEngines } from "../../playback/engine/loader.ts";
 import { browser } from "../../playback/live/create.ts";
-import { MAIN_WORLD } from "../../playback/store/worlds.ts";
+import { MAIN_RUN } from "../../playback/store/run-state.ts";
 import { queryParam, replaceUrl, setQuery } from "../../shared/url/location.ts";
 import { startPage } from "../sandbox/start.tsx";
 import { ConfirmDialog } from "./confirm-dialog.tsx";
@@ -42,7 +42,7 @@ async function start(): Promise<void> {
     connect: cacheEngines(connectGateway),
     linkBase: () => new URL("./", location.href).href,
   };
-  const player = new GatewayPlayer(MAIN_WORLD, environment, ports, token && `ws://${location.host}/gateway/${token}`);
+  const player = new GatewayPlayer(MAIN_RUN, environment, ports, token && `ws://${location.host}/gateway/${token}`);
   // Browsers freeze background tabs unless they hold a Web Lock.
   void navigator.locks.request("gateway", { mode: "shared" }, () => new Promise(() => undefined));
   addEventListener("hashchange", () => location.hash.startsWith("#token=") && location.reload());

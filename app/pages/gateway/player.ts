@@ -2,11 +2,11 @@
 import { proxy } from "comlink";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import { gatewaySpec } from "../../../engine/gateway/spec.ts";
-import type { Recorded, RunSpec, WorldId } from "../../../engine/index.ts";
+import type { Recorded, RunSpec, RunId } from "../../../engine/index.ts";
 import type { GatewayCoordinator } from "../../../engine/worker/gateway-coordinator.ts";
 import { type Environment, LivePlayer } from "../../playback/live/live-player.ts";
 import type { RunInfo } from "../../playback/playback.ts";
-import { readWorld, worldsStore } from "../../playback/store/worlds.ts";
+import { readRunState, runsStore } from "../../playback/store/run-state.ts";
 import { gatewayStore } from "../../views/external/gateway-status.ts";
 
 export class GatewayPlayer extends LivePlayer {
@@ -15,11 +15,11 @@ export class GatewayPlayer extends LivePlayer {
   #appliedSpeed = 0;
 
   /** @param url the gateway's WebSocket URL, or null if the token is missing */
-  constructor(world: WorldId, environment: Environment, ports: readonly number[], url: string | null) {
-    super(world, environment);
+  constructor(runId: RunId, environment: Environment, ports: readonly number[], url: string | null) {
+    super(runId, environment);
     this.#ports = ports;
     this.#url = url;
-    worldsStore.subscribe(() => this.#pace());
+    runsStore.subscribe(() => this.#pace());
   }
 
   get hasPrograms(): boolean {
@@ -41,7 +41,7 @@ export class GatewayPlayer extends LivePlayer {
         : { seed, config: { ...config, etcd: { ...config.etcd, outside: { ports } } } };
     if (!(await super.restart(spec))) return false;
     const notify = proxy((status: GatewayStatus) => this.#onStatus(spec, status));
-    const isShown = (): boolean => readWorld(this.world).spec === spec;
+    const isShown = (): boolean => readRunState(this.runId).spec === spec;
     gatewayStore.setState({ spec, state: url === null ? "ended" : "opening", connections: 0, inherited: [] });
     if (url !== null)
       await this.connection.call(
@@ -53,11 +53,11 @@ export class GatewayPlayer extends LivePlayer {
   }
 
   get #isAttached(): boolean {
-    return gatewayStore.getState().spec === readWorld(this.world).spec;
+    return gatewayStore.getState().spec === readRunState(this.runId).spec;
   }
 
   #pace(): void {
-    const { playing, speed } = readWorld(this.world);
+    const { playing, speed } = readRunState(this.runId);
     const appliedSpeed = playing && typeof speed === "number" ? speed : 0;
     if (!this.#isAttached || appliedSpeed === this.#appliedSpeed) return;
     this.#appliedSpeed = appliedSpeed;
@@ -69,7 +69,7 @@ export class GatewayPlayer extends LivePlayer {
   }
 
   #onStatus(spec: RunSpec, status: GatewayStatus): void {
-    const { spec: shown, playing, speed } = readWorld(this.world);
+    const { spec: shown, playing, speed } = readRunState(this.runId);
     if (spec !== shown) return;
     const hadPrograms = this.hasPrograms;
     gatewayStore.setState(status);

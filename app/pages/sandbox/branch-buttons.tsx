@@ -5,7 +5,7 @@ import { isFault, kindOf } from "../../features/branches/names.ts";
 import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 
@@ -14,9 +14,9 @@ const BranchesDialog = lazyPanel(() => import("./branches-dialog.tsx"));
 export default function SandboxBranches() {
   const strings = MESSAGES[useLanguage().lang];
   const player = usePlayer();
-  const count = useWorld(({ branches }) => branches);
-  const compared = useWorld((world) => world.compared);
-  const isOver = useWorld(
+  const count = useRunState(({ branches }) => branches);
+  const compared = useRunState((state) => state.compared);
+  const isOver = useRunState(
     ({ loadedStory, view }) =>
       loadedStory !== undefined &&
       (view.violation !== null || view.at >= loadedStory.plot.startsAt + loadedStory.plot.endsAt * SECOND),
@@ -32,7 +32,7 @@ export default function SandboxBranches() {
 
 function WhatIfs({ strings }: { readonly strings: BranchStrings }) {
   const player = usePlayer();
-  const branchNames = useWorld(({ loadedStory }) => loadedStory?.branchNames) ?? [];
+  const branchNames = useRunState(({ loadedStory }) => loadedStory?.branchNames) ?? [];
   const isLost = useView(
     ({ lab }) => lab?.resource?.fenced === false && lab.resource.writes.some(({ lostUpdate }) => lostUpdate),
   );

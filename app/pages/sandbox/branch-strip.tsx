@@ -6,7 +6,7 @@ import { nameOf } from "../../features/branches/names.ts";
 import { MESSAGES } from "../../features/branches/messages.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRecording } from "../../playback/live/use-recording.ts";
-import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
 import type { TimelineRowProps } from "../../views/panels/timeline.tsx";
 
@@ -16,7 +16,7 @@ const SHOWN_MAX = 2;
 export default function Strip({ x, left, width }: TimelineRowProps) {
   const strings = MESSAGES[useLanguage().lang];
   const player = usePlayer();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const run = useRecording();
   const lines = useMemo(
     () =>

@@ -16,9 +16,9 @@ import { BranchComparison } from "../../features/branches/comparison.tsx";
 import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
 import { nameOf } from "../../features/branches/names.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
-import { readWorld, type RunState } from "../../playback/store/worlds.ts";
+import { readRunState, type RunState } from "../../playback/store/run-state.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
@@ -44,7 +44,7 @@ interface Props {
 
 function Comparison({ run, compared, strings }: Props) {
   const player = usePlayer();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const [{ name, futures: branches = [] }, setEdited] = useState<Branches>(run);
   const other = branches[compared] ?? run;
   const fork = useFork(run, other);
@@ -108,9 +108,9 @@ function useFork(run: RunRecording, { commands, n, at }: Branch) {
   const player = usePlayer();
   return useAsync(
     useCallback(() => {
-      const world = readWorld(player.world);
-      const until = horizonOf(run, { commands, n, at }, world);
-      return player.compute((engine) => engine.compare([run, { spec: run.spec, commands }], originOf(world), until));
+      const state = readRunState(player.runId);
+      const until = horizonOf(run, { commands, n, at }, state);
+      return player.compute((engine) => engine.compare([run, { spec: run.spec, commands }], originOf(state), until));
     }, [player, run, commands, n, at]),
   );
 }
@@ -139,8 +139,8 @@ function NameField({ name = "", defaultName, strings, onChange }: NameProps) {
 const ELECTIONS = 4;
 
 /** The time up to which two branches are compared: as far as either has run, and long enough to show an effect. */
-function horizonOf({ spec, commands }: RunRecording, other: Branch, world: RunState): Micros {
-  const { headAt, headN, loadedStory, recordEndsAt } = world;
+function horizonOf({ spec, commands }: RunRecording, other: Branch, state: RunState): Micros {
+  const { headAt, headN, loadedStory, recordEndsAt } = state;
   if (recordEndsAt !== undefined) return recordEndsAt;
   const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
   const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);

@@ -6,7 +6,7 @@ import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
 import { chooseLang } from "../../i18n/store.ts";
 import { useLanguage, useText } from "../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { type SandboxKind, subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
@@ -32,8 +32,8 @@ interface Props {
 
 export function Header({ onHelp }: Props) {
   const { text, find, lang } = useLanguage();
-  const story = useWorld(writtenStory);
-  const title = useWorld(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
+  const story = useRunState(writtenStory);
+  const title = useRunState(({ loadedStory }) => loadedStory?.title && localize(loadedStory.title, lang));
   const [player, other, theme] = [usePlayer(), otherLang(lang), useTheme()];
   const roomy = useMedia("(min-width: 64rem)");
   const { dialog } = useOpen();
@@ -122,8 +122,8 @@ const SUBJECTS: readonly SandboxKind[] = ["raft", "etcd", "labs"];
 function Subjects() {
   const text = useText();
   const player = usePlayer();
-  const subject = useWorld(subjectOf);
-  const isAuto = useWorld(({ speed }) => speed === "auto");
+  const subject = useRunState(subjectOf);
+  const isAuto = useRunState(({ speed }) => speed === "auto");
   const [loading, setLoading] = useState<SandboxKind | null>(null);
   const start = async (to: SandboxKind): Promise<boolean> => {
     if (to === "labs") return await player.openStory(FIRST_LOCK_STORY);

@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { consoleOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { useWorld } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./side.tsx";
@@ -16,7 +16,7 @@ const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-pane
 
 export default function LabPage() {
   const text = useText();
-  const { lab } = useWorld((world) => world.spec).config;
+  const { lab } = useRunState((state) => state.spec).config;
   const tool = lab && consoleOf(lab);
   const panels = useMemo(
     (): readonly Panel[] => [

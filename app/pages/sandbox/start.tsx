@@ -4,8 +4,8 @@ import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
 import { followLinks, startRun } from "../../playback/live/start.ts";
 import { hasStarted, subjectOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld, WorldContext } from "../../playback/live/use.ts";
-import { MAIN_WORLD } from "../../playback/store/worlds.ts";
+import { useView, useRunState, RunIdContext } from "../../playback/live/use.ts";
+import { MAIN_RUN } from "../../playback/store/run-state.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
@@ -15,7 +15,7 @@ import { PlaybackProvider } from "../playback-provider.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./side.tsx";
 
-export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_WORLD), beside?: ReactNode): void {
+export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RUN), beside?: ReactNode): void {
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
@@ -41,17 +41,17 @@ function Page({ player }: { readonly player: LivePlayback }) {
     document.title = text("app.title");
   }, [text]);
   return (
-    <WorldContext value={player.world}>
+    <RunIdContext value={player.runId}>
       <PlaybackProvider playback={player}>
         <SubjectPage />
       </PlaybackProvider>
-    </WorldContext>
+    </RunIdContext>
   );
 }
 
 /** Chooses the page for the current run. The previous page stays until the next one has loaded. */
 function SubjectPage() {
-  const subject = useDeferredValue(useWorld(subjectOf));
+  const subject = useDeferredValue(useRunState(subjectOf));
   const started = useView(hasStarted);
   // Prefetch the small lock page. It would otherwise arrive after its run, which the previous page cannot show.
   useEffect(() => void (started && loadLabPage()), [started]);

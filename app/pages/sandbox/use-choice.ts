@@ -1,8 +1,8 @@
 import { useCallback, useLayoutEffect } from "react";
 import { create } from "zustand";
 import { type SandboxKind, subjectOf } from "../../playback/store/selectors.ts";
-import { useWorld } from "../../playback/live/use.ts";
-import type { RunState } from "../../playback/store/worlds.ts";
+import { useRunState } from "../../playback/live/use.ts";
+import type { RunState } from "../../playback/store/run-state.ts";
 
 /** The most recently chosen panel. Its tab is the open one. */
 export interface PanelChoice {
@@ -23,13 +23,13 @@ const useChoices = create<Partial<Record<SandboxKind, PanelChoice>> & { appliedL
 );
 
 export function useChoice(): readonly [PanelChoice, Choose] {
-  const subject = useWorld(subjectOf);
+  const subject = useRunState(subjectOf);
   const choose = useCallback<Choose>(
     (id, by, open = id === undefined ? {} : { [id]: true }) =>
       useChoices.setState((before) => ({ [subject]: { id, by, open: { ...before[subject]?.open, ...open } } })),
     [subject],
   );
-  const linked = useWorld((world) => world.linkTab);
+  const linked = useRunState((state) => state.linkTab);
   useLayoutEffect(() => {
     if (useChoices.getState().appliedLinkTab === linked) return;
     useChoices.setState({ appliedLinkTab: linked });

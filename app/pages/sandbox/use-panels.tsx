@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
@@ -25,7 +25,7 @@ const OF_RAFT = new Set(["log", "rules", "raft"]);
 
 export function usePanels(own: readonly Panel[]): readonly Panel[] {
   const text = useText();
-  const subject = useWorld(subjectOf);
+  const subject = useRunState(subjectOf);
   const raft = useView(runsRaft);
   const broken = useView(({ violation }) => violation !== null);
   const open = subject === "raft";

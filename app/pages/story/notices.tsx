@@ -18,7 +18,7 @@ export function Notices() {
   const failed = useReplayState((state) => state.failed);
   const lang = queryParam("lang") ?? "auto";
   const { title, scenes } = player.story.script;
-  const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.words])].some(
+  const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.text])].some(
     (text) => inLang(text, strings.lang) === "",
   );
   return (

@@ -46,7 +46,7 @@ export function SceneList() {
                 {strings.of(scene.title)} {scene.turn?.doneBy === null ? <mark>{strings.yourTurn}</mark> : null}
               </span>
             </button>
-            {i === now || (i < now && begun) ? <p>{strings.of(scene.words)}</p> : null}
+            {i === now || (i < now && begun) ? <p>{strings.of(scene.text)}</p> : null}
             {i === now && asks && scene.turn !== undefined ? <Help turn={scene.turn} /> : null}
             {i < now && scene.turn !== undefined ? <Done turn={scene.turn} /> : null}
           </li>
@@ -54,7 +54,7 @@ export function SceneList() {
       </ol>
       <p className="heard" aria-live="polite" aria-atomic>
         {begun && current !== undefined
-          ? `${strings.scene(first + now + 1, strings.of(current.title))} ${strings.of(current.words)}`
+          ? `${strings.scene(first + now + 1, strings.of(current.title))} ${strings.of(current.text)}`
           : ""}
       </p>
     </>

@@ -39,7 +39,7 @@ export function StoryPage() {
         <p className={css["real"]}>
           {id === COURSE[0]?.id
             ? strings.realLock
-            : `${strings.of(script.term)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
+            : `${strings.of(script.topic)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
           <a href={siteUrl("LICENSES.txt")}>{strings.licences}</a>
         </p>
       </main>
@@ -50,7 +50,7 @@ export function StoryPage() {
 /** Links to related cases, shown with a chapter's last scene. */
 function RelatedCases() {
   const strings = useStoryStrings();
-  const { cases, part } = useReplayPlayback().story.script;
+  const { cases, category } = useReplayPlayback().story.script;
   const isDue = useReplayState(
     ({ chapter, scene, posterAge }) => posterAge === null && !chapter.waits && scene === chapter.scenes.length - 1,
   );
@@ -63,7 +63,7 @@ function RelatedCases() {
           {strings.of(title)}
         </a>
       ))}
-      {part === "lock" || part === "today" ? <a href={siteUrl("compare/")}>{strings.lab.which}</a> : null}
+      {category === "lock" || category === "today" ? <a href={siteUrl("compare/")}>{strings.lab.which}</a> : null}
     </p>
   );
 }
@@ -75,16 +75,16 @@ function Offers() {
   const { id, script } = player.story;
   const first = useReplayState(({ chapter }) => chapter.first);
   const due = useReplayState((state) => isOver(state) && !state.chapter.waits);
-  const later = script.scenes.flatMap(({ offer }, index) =>
-    offer !== undefined && index > first ? [{ ...offer, index }] : [],
+  const later = script.scenes.flatMap(({ chapter }, index) =>
+    chapter !== undefined && index > first ? [{ ...chapter, index }] : [],
   );
   const next = COURSE[COURSE.findIndex((story) => story.id === id) + 1];
   return (
     <div className={css["offers"]} data-due={due ? "" : undefined}>
       {/* Keyed by position, so that the focus stays on the first button. */}
-      {later.map(({ label, term, index }, place) => (
+      {later.map(({ label, topic, index }, place) => (
         <button key={place} type="button" className={css["offer"]} onClick={() => void player.open(index)}>
-          {strings.of(label)} <small>{strings.of(term)}</small>
+          {strings.of(label)} <small>{strings.of(topic)}</small>
         </button>
       ))}
       {later.length > 0 ? null : (

@@ -33,7 +33,7 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
         <h1>
           <SceneNumber n={index + 1} present /> {strings.of(scene.title)}
         </h1>
-        <p>{strings.of(scene.note ?? scene.words)}</p>
+        <p>{strings.of(scene.note ?? scene.text)}</p>
       </main>
       <aside>
         <h2>{black ? talkStrings.isBlack : talkStrings.audienceView}</h2>
@@ -44,7 +44,7 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
           {talkStrings.next} <span>{next && talkStrings.count(next.n, next.of)}</span>
         </h2>
         {next?.scene && <h3>{strings.of(next.scene.title)}</h3>}
-        <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.words)}</p>
+        <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.text)}</p>
       </aside>
       <footer>
         {next ? <Strip next={next} /> : null}

@@ -2,8 +2,8 @@
  * The Auto speed. The engine looks ahead to the next notable event, and playback is planned up to it: slow while the
  * last caption is read, fast through the wait, and slow again just before the event.
  */
-import { type Highlight, type Micros, SECOND, TIMINGS, type WorldId } from "../../../engine/index.ts";
-import { patchWorld, readWorld, type RunState } from "../store/worlds.ts";
+import { type Highlight, type Micros, SECOND, TIMINGS, type RunId } from "../../../engine/index.ts";
+import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
 import type { EngineConnection } from "./connection.ts";
 
 export interface SpeedSegment {
@@ -21,14 +21,14 @@ const RUSH_TIMEOUTS = 6;
 const LOOK_SECONDS = 2;
 
 export class AutoSpeed {
-  readonly #world: WorldId;
+  readonly #runId: RunId;
   readonly #connection: EngineConnection;
   #segments: readonly SpeedSegment[] = [];
   /** The event at the end of the planned segments. */
   #next: Highlight | null = null;
 
-  constructor(world: WorldId, connection: EngineConnection) {
-    this.#world = world;
+  constructor(runId: RunId, connection: EngineConnection) {
+    this.#runId = runId;
     this.#connection = connection;
   }
 
@@ -36,29 +36,30 @@ export class AutoSpeed {
   forget(): void {
     this.#segments = [];
     this.#next = null;
-    if (readWorld(this.#world).speedChange !== null) patchWorld(this.#world, { speedChange: null, highlight: null });
+    if (readRunState(this.#runId).speedChange !== null)
+      patchRunState(this.#runId, { speedChange: null, highlight: null });
   }
 
   /** The segment that covers this time, or null while the engine is looking ahead. */
   segmentAt(at: Micros): SpeedSegment | null {
     const segment = this.#segments.find(({ to }) => to > at) ?? null;
     if (segment === null && this.#connection.pending === 0) void this.#lookAhead();
-    if (segment !== null && segment.speedChange !== readWorld(this.#world).speedChange)
-      patchWorld(this.#world, { speedChange: segment.speedChange });
+    if (segment !== null && segment.speedChange !== readRunState(this.#runId).speedChange)
+      patchRunState(this.#runId, { speedChange: segment.speedChange });
     return segment;
   }
 
   async #lookAhead(): Promise<void> {
     const [reached, segments] = [this.#next, this.#segments];
-    if (reached !== null) patchWorld(this.#world, { highlight: reached.note });
-    const world = readWorld(this.#world);
-    const until = world.view.at + Math.round(fastSpeedOf(world) * LOOK_SECONDS * SECOND);
+    if (reached !== null) patchRunState(this.#runId, { highlight: reached.note });
+    const state = readRunState(this.#runId);
+    const until = state.view.at + Math.round(fastSpeedOf(state) * LOOK_SECONDS * SECOND);
     const next = await this.#connection.call((coordinator, key) =>
-      coordinator.nextHighlight(key, until, world.highlight),
+      coordinator.nextHighlight(key, until, state.highlight),
     );
     if (this.#segments !== segments) return;
     this.#next = next;
-    this.#segments = layOut(world, reached, next, next?.note.at ?? until);
+    this.#segments = layOut(state, reached, next, next?.note.at ?? until);
   }
 }
 
@@ -68,17 +69,17 @@ function fastSpeedOf({ spec }: RunState): number {
 }
 
 function layOut(
-  world: RunState,
+  state: RunState,
   reached: Highlight | null,
   next: Highlight | null,
   to: Micros,
 ): readonly SpeedSegment[] {
-  const { at, network } = world.view;
+  const { at, network } = state.view;
   const trip = Math.max(TRIP_MIN, network.latencyMax);
   const read = reached === null ? at : Math.min(to, at + TRIPS_AFTER * trip);
   return [
     { to: read, speed: (read - at) / SECOND / (reached?.seconds ?? 1), speedChange: "slowed" },
-    { to: next === null ? to : to - trip, speed: fastSpeedOf(world), speedChange: "rushed" },
+    { to: next === null ? to : to - trip, speed: fastSpeedOf(state), speedChange: "rushed" },
     { to, speed: trip / SECOND / LEAD_IN_SECONDS, speedChange: "slowed" },
   ];
 }

@@ -2,8 +2,8 @@
  * A live player's connection to its engine. It sends calls in order and handles failures. Each run opens under a new
  * key and replaces the previous run only on success, so a bad link leaves the current run untouched.
  */
-import type { Coordinator, WorldId } from "../../../engine/index.ts";
-import { patchWorld, readWorld, type RunState } from "../store/worlds.ts";
+import type { Coordinator, RunId } from "../../../engine/index.ts";
+import { patchRunState, readRunState, type RunState } from "../store/run-state.ts";
 import type { LivePlayback } from "./controls.ts";
 import {
   type Connect,
@@ -14,25 +14,25 @@ import {
   withTimeout,
 } from "../engine/engine.ts";
 
-export type EngineCall<T> = (coordinator: Coordinator, key: WorldId) => Promise<T>;
+export type EngineCall<T> = (coordinator: Coordinator, key: RunId) => Promise<T>;
 
 /** A run on screen, with the engine that simulates it. */
 export interface ActiveRun {
   readonly engine: Engine | null;
-  readonly key: WorldId | null;
-  readonly world: Partial<RunState>;
+  readonly key: RunId | null;
+  readonly state: Partial<RunState>;
 }
 
 export class EngineConnection {
   engine: Engine | null = null;
   /** The coordinator's key for the current run, or null if there is none. */
-  key: WorldId | null = null;
+  key: RunId | null = null;
   pending = 0;
-  readonly #player: Pick<LivePlayback, "world" | "report">;
+  readonly #player: Pick<LivePlayback, "runId" | "report">;
   readonly #connect: Connect;
   #tail: Promise<unknown> = Promise.resolve();
 
-  constructor(player: Pick<LivePlayback, "world" | "report">, connect: Connect) {
+  constructor(player: Pick<LivePlayback, "runId" | "report">, connect: Connect) {
     this.#player = player;
     this.#connect = connect;
   }
@@ -65,11 +65,11 @@ export class EngineConnection {
   }
 
   /** Replaces the current run. @returns the previous one */
-  swap({ engine, key, world }: ActiveRun): ActiveRun {
-    const before = { engine: this.engine, key: this.key, world: readWorld(this.#player.world) };
+  swap({ engine, key, state }: ActiveRun): ActiveRun {
+    const before = { engine: this.engine, key: this.key, state: readRunState(this.#player.runId) };
     this.engine = engine;
     this.key = key;
-    patchWorld(this.#player.world, world);
+    patchRunState(this.#player.runId, state);
     return before;
   }
 
@@ -88,7 +88,7 @@ export class EngineConnection {
   fail(error: unknown): void {
     const kind = this.engine === null ? "engine-start" : "engine-failed";
     this.engine?.dispose();
-    this.swap({ engine: null, key: null, world: { status: "failed", playing: false, goal: null } });
+    this.swap({ engine: null, key: null, state: { status: "failed", playing: false, goal: null } });
     this.#player.report({ kind, detail: messageOf(error) });
   }
 

@@ -1,5 +1,5 @@
 /** What the sandbox's own views and pages can do in addition to `Playback`. */
-import type { Branches, DiskView, Micros, Recorded, RunSpec, WorldId } from "../../../engine/index.ts";
+import type { Branches, DiskView, Micros, Recorded, RunSpec, RunId } from "../../../engine/index.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import type { Playback } from "../playback.ts";
 import type { Mirror } from "../store/mirror.ts";
@@ -9,7 +9,7 @@ export type FrameListener = (view: Mirror, nowUs: Micros) => void;
 
 export interface LivePlayback extends Playback {
   /** The key of this run's state in the store. */
-  readonly world: WorldId;
+  readonly runId: RunId;
   /** Counts the requests for a run, story or link, so that slow loading can tell that a later request has replaced it. */
   readonly latestRequest: number;
   /** Starts a run. The previous one continues until the new one has opened. @returns whether it opened */

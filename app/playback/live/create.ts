@@ -1,5 +1,5 @@
 import registerProgram from "virtual:worker-program";
-import type { WorldId } from "../../../engine/index.ts";
+import type { RunId } from "../../../engine/index.ts";
 import { cacheEngines, startEngine } from "../engine/loader.ts";
 import { connectProgram } from "../engine/connect-program.ts";
 import type { Connect } from "../engine/engine.ts";
@@ -32,6 +32,6 @@ export const browser: Environment = {
   linkBase: () => location.href.split("#", 1)[0] ?? "",
 };
 
-export function createLivePlayback(world: WorldId, overrides: Partial<Environment> = {}): LivePlayback {
-  return new LivePlayer(world, { ...browser, ...overrides });
+export function createLivePlayback(runId: RunId, overrides: Partial<Environment> = {}): LivePlayback {
+  return new LivePlayer(runId, { ...browser, ...overrides });
 }

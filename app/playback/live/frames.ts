@@ -2,9 +2,9 @@
  * The live player's animation loop. Each frame advances the engine to match the wall clock, one call at a time, and
  * notifies the listeners. It is idle while the tab is hidden, or while paused with nothing to redraw.
  */
-import type { Micros, WorldId } from "../../../engine/index.ts";
+import type { Micros, RunId } from "../../../engine/index.ts";
 import type { Speed } from "../../shared/speed.ts";
-import { readWorld } from "../store/worlds.ts";
+import { readRunState } from "../store/run-state.ts";
 import type { AutoSpeed } from "./auto-speed.ts";
 import type { FrameListener } from "./controls.ts";
 import { frameDelay } from "./pace.ts";
@@ -17,7 +17,7 @@ export interface FrameSource {
 }
 
 interface FrameTarget {
-  readonly world: WorldId;
+  readonly runId: RunId;
   readonly autoSpeed: AutoSpeed;
   readonly isIdle: () => boolean;
   readonly advance: (to: Micros) => Promise<void>;
@@ -67,7 +67,7 @@ export class FrameLoop {
 
   /** Resets the target time to the run's current time. */
   setClock(): void {
-    this.#clockUs = readWorld(this.#paced.world).view.at;
+    this.#clockUs = readRunState(this.#paced.runId).view.at;
   }
 
   close(): void {
@@ -96,17 +96,17 @@ export class FrameLoop {
   #onFrameTime(nowMs: number): void {
     this.#frame = null;
     if (this.#screen.isHidden()) return;
-    const world = readWorld(this.#paced.world);
-    const going = world.playing && world.status === "open";
+    const state = readRunState(this.#paced.runId);
+    const going = state.playing && state.status === "open";
     if (going) {
       const dtMs = this.#lastFrameMs === null ? 0 : Math.min(nowMs - this.#lastFrameMs, FRAME_MS_MAX);
       this.#lastFrameMs = nowMs;
-      this.#pace(world.view.at, dtMs, world.speed);
-      this.#wake(frameDelay(world.view, world.speed));
+      this.#pace(state.view.at, dtMs, state.speed);
+      this.#wake(frameDelay(state.view, state.speed));
     }
     if (!this.#dirty) return;
     this.#dirty = false;
-    for (const listener of this.#listeners) listener(world.view, world.view.at);
+    for (const listener of this.#listeners) listener(state.view, state.view.at);
   }
 
   #pace(at: Micros, dtMs: number, speed: Speed): void {
@@ -126,7 +126,7 @@ export class FrameLoop {
 
   async #advance(target: Micros): Promise<void> {
     await this.#paced.advance(target);
-    const { at } = readWorld(this.#paced.world).view;
+    const { at } = readRunState(this.#paced.runId).view;
     // The engine ran out of its time budget, so the clock waits for it.
     if (at < target) this.#clockUs = at;
   }

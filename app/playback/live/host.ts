@@ -1,7 +1,7 @@
 /** The parts of the live player that the lazily loaded code for links and stories may use. */
 import type { Goal, Recorded, RunSpec, RunUpdate } from "../../../engine/index.ts";
 import type { SharedView } from "../../shared/link/link-body.ts";
-import type { LoadedStory } from "../store/worlds.ts";
+import type { LoadedStory } from "../store/run-state.ts";
 import type { ActiveRun, EngineCall, EngineConnection } from "./connection.ts";
 import type { LivePlayback } from "./controls.ts";
 

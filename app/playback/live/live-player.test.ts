@@ -16,7 +16,7 @@ import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
 import { EngineFailure } from "../engine/engine.ts";
 import { linkFragment } from "../link.ts";
-import { readWorld, worldsStore } from "../store/worlds.ts";
+import { readRunState, runsStore } from "../store/run-state.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
 import { startRun } from "./start.ts";
 
@@ -29,7 +29,7 @@ function n1(): ProcessId {
   return N1;
 }
 
-/** A coordinator whose worlds hold nothing but a clock; it notes what it was asked. */
+/** A coordinator whose runs hold nothing but a clock; it notes what it was asked. */
 class Scripted implements Coordinator {
   readonly asked: string[] = [];
   readonly at = new Map<string, number>();
@@ -46,9 +46,9 @@ class Scripted implements Coordinator {
   /** What a record does not fit with, once the run has come to it. */
   misfitAt = Number.POSITIVE_INFINITY;
 
-  #update(world: string, at: number): RunUpdate {
+  #update(runId: string, at: number): RunUpdate {
     if (this.failing !== null) throw this.failing;
-    this.at.set(world, at);
+    this.at.set(runId, at);
     const broken = { rule: "election-safety", event: 9, at: this.breaksAt, process: null, figures: {} };
     const violation = at >= this.breaksAt ? broken : null;
     const delta = {
@@ -72,96 +72,96 @@ class Scripted implements Coordinator {
       workers: true,
       branches: 0,
       brokeAt: null,
-      goal: this.goals.get(world) ?? null,
+      goal: this.goals.get(runId) ?? null,
     };
   }
-  #towards(world: string, goal: Goal): RunUpdate {
-    const at = Math.min(goal.at, this.#now(world) + this.reach);
+  #towards(runId: string, goal: Goal): RunUpdate {
+    const at = Math.min(goal.at, this.#now(runId) + this.reach);
     if (at >= this.misfitAt) throw new Error("a command does not fit");
-    if (at < goal.at) this.goals.set(world, goal);
-    else this.goals.delete(world);
-    return this.#update(world, at);
+    if (at < goal.at) this.goals.set(runId, goal);
+    else this.goals.delete(runId);
+    return this.#update(runId, at);
   }
   async nextHighlight() {
     return null;
   }
-  async setBreakpoints(world: string, labels: readonly string[]) {
-    this.asked.push(`breakpoints ${world} ${labels.join(" ")}`);
+  async setBreakpoints(runId: string, labels: readonly string[]) {
+    this.asked.push(`breakpoints ${runId} ${labels.join(" ")}`);
   }
-  #now(world: string): number {
-    return this.at.get(world) ?? 0;
+  #now(runId: string): number {
+    return this.at.get(runId) ?? 0;
   }
-  async open(world: string, _spec: RunSpec, _commands: unknown, goal: Goal | null) {
-    this.asked.push(`open ${world}`);
-    return goal === null ? this.#update(world, 0) : this.#towards(world, goal);
+  async open(runId: string, _spec: RunSpec, _commands: unknown, goal: Goal | null) {
+    this.asked.push(`open ${runId}`);
+    return goal === null ? this.#update(runId, 0) : this.#towards(runId, goal);
   }
-  async replay(world: string) {
-    this.asked.push(`replay ${world}`);
-    const goal = this.goals.get(world);
-    return goal === undefined ? this.#update(world, this.#now(world)) : this.#towards(world, goal);
+  async replay(runId: string) {
+    this.asked.push(`replay ${runId}`);
+    const goal = this.goals.get(runId);
+    return goal === undefined ? this.#update(runId, this.#now(runId)) : this.#towards(runId, goal);
   }
-  async advance(world: string, to: number) {
-    const from = this.#now(world);
+  async advance(runId: string, to: number) {
+    const from = this.#now(runId);
     this.asked.push(`advance ${to - from}`);
-    return this.#update(world, Math.min(to, from + this.reach));
+    return this.#update(runId, Math.min(to, from + this.reach));
   }
-  async dispatch(world: string) {
+  async dispatch(runId: string) {
     this.asked.push("dispatch");
     const refused = this.refuse ? ({ rule: "no-leader" } as const) : null;
-    return { refused, update: this.#update(world, this.#now(world)) };
+    return { refused, update: this.#update(runId, this.#now(runId)) };
   }
-  async step(world: string, kind: string) {
+  async step(runId: string, kind: string) {
     this.asked.push(`step ${kind}`);
-    return { found: true, update: this.#update(world, this.#now(world) + 1) };
+    return { found: true, update: this.#update(runId, this.#now(runId) + 1) };
   }
   async commandsOf() {
     this.asked.push("commandsOf");
     return [];
   }
-  async stepBack(world: string, kind: string) {
+  async stepBack(runId: string, kind: string) {
     this.asked.push(`back ${kind}`);
-    return this.#update(world, this.#now(world) - 1);
+    return this.#update(runId, this.#now(runId) - 1);
   }
-  async seek(world: string, at: number) {
+  async seek(runId: string, at: number) {
     this.asked.push(`seek ${at}`);
-    this.goals.delete(world);
-    return this.#update(world, at);
+    this.goals.delete(runId);
+    return this.#update(runId, at);
   }
-  async place(world: string, placement: "workers" | "inline") {
+  async place(runId: string, placement: "workers" | "inline") {
     this.asked.push(`place ${placement}`);
     this.placement = placement;
-    return this.#update(world, this.#now(world));
+    return this.#update(runId, this.#now(runId));
   }
-  async setBranches(world: string) {
-    return this.#update(world, this.#now(world));
+  async setBranches(runId: string) {
+    return this.#update(runId, this.#now(runId));
   }
-  async switchBranch(world: string, branch: number) {
+  async switchBranch(runId: string, branch: number) {
     this.asked.push(`branch ${branch}`);
-    return this.#update(world, this.#now(world));
+    return this.#update(runId, this.#now(runId));
   }
-  async recording(world: string) {
-    const at = this.#now(world);
+  async recording(runId: string) {
+    const at = this.#now(runId);
     return { spec: SPEC, commands: [], at, n: at, hash: this.hash };
   }
   async disks() {
     return [];
   }
-  async close(world: string) {
-    this.asked.push(`close ${world}`);
-    this.at.delete(world);
+  async close(runId: string) {
+    this.asked.push(`close ${runId}`);
+    this.at.delete(runId);
   }
 }
 
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A browser whose frames come when the test says so. */
-function setup(world: string, part: Partial<Environment> = {}) {
+function setup(runId: string, part: Partial<Environment> = {}) {
   const coordinator = new Scripted();
   let callback: ((nowMs: number) => void) | null = null;
   let nowMs = 1_000;
   const visibility = new Set<() => void>();
   const state = { hidden: false, disposed: 0 };
-  const player = new LivePlayer(world, {
+  const player = new LivePlayer(runId, {
     connect: async () => ({
       coordinator,
       name: "register" as const,
@@ -214,7 +214,7 @@ describe("stories and branches", () => {
     await player.restart(SPEC);
     expect(await player.openStory("crash-the-leader")).toBe(true);
     expect(coordinator.asked).toStrictEqual(["open story.1", "commandsOf", "open story.2", "close story.1"]);
-    expect(readWorld("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
+    expect(readRunState("story")).toMatchObject({ playing: true, spec: { seed: 7 }, view: { at: 0 } });
   });
 
   it("switching to another branch pauses playback", async () => {
@@ -223,7 +223,7 @@ describe("stories and branches", () => {
     player.play();
     await player.switchBranch(0);
     expect(coordinator.asked.at(-1)).toBe("branch 0");
-    expect(readWorld("futures").playing).toBe(false);
+    expect(readRunState("futures").playing).toBe(false);
   });
 });
 
@@ -237,7 +237,7 @@ describe("the frame loop", () => {
     player.setSpeed(1);
     await frame(10);
     expect(coordinator.asked).toStrictEqual(["open pace.1", "advance 1600", "advance 10000"]);
-    expect(readWorld("pace").view.at).toBe(11_600);
+    expect(readRunState("pace").view.at).toBe(11_600);
   });
 
   it("at a thousandth of real time, fractions of a microsecond are not lost", async () => {
@@ -247,7 +247,7 @@ describe("the frame loop", () => {
     player.play();
     await frame();
     for (let i = 0; i < 10; i += 1) await frame(1.5);
-    expect(readWorld("slow").view.at).toBe(15);
+    expect(readRunState("slow").view.at).toBe(15);
   });
 
   it("a frame that comes late counts for 100 ms", async () => {
@@ -257,7 +257,7 @@ describe("the frame loop", () => {
     player.play();
     await frame();
     await frame(60_000);
-    expect(readWorld("late").view.at).toBe(100_000);
+    expect(readRunState("late").view.at).toBe(100_000);
   });
 
   it("when the budget runs out, virtual time waits for the engine instead of piling up a debt", async () => {
@@ -280,11 +280,11 @@ describe("the frame loop", () => {
     player.play();
     await frame();
     await frame(16);
-    expect(readWorld("broken")).toMatchObject({ playing: false, view: { at: 1_600, violation: { event: 9 } } });
+    expect(readRunState("broken")).toMatchObject({ playing: false, view: { at: 1_600, violation: { event: 9 } } });
     player.play();
     await frame();
     await frame(16);
-    expect(readWorld("broken")).toMatchObject({ playing: true, view: { at: 3_200 } });
+    expect(readRunState("broken")).toMatchObject({ playing: true, view: { at: 3_200 } });
   });
 
   it("seeks back to an invariant violation after overshooting it", async () => {
@@ -296,7 +296,7 @@ describe("the frame loop", () => {
     await frame();
     await frame(90);
     expect(coordinator.asked).toStrictEqual(["open overshot.1", "advance 90000", "seek 10000"]);
-    expect(readWorld("overshot")).toMatchObject({ playing: false, view: { at: 10_000 } });
+    expect(readRunState("overshot")).toMatchObject({ playing: false, view: { at: 10_000 } });
   });
 
   it("paused and with nothing changed, it asks for no frame", async () => {
@@ -324,14 +324,14 @@ describe("the frame loop", () => {
     show(false);
     await frame(5_000);
     await frame(10);
-    expect(readWorld("hidden").view.at).toBe(1_000);
+    expect(readRunState("hidden").view.at).toBe(1_000);
   });
 
   it("calls its listeners once for each frame with a change, with the facts that the store holds", async () => {
     const { player, frame } = setup("draw");
     const drawn: number[] = [];
     const off = player.onFrame((view, nowUs) => {
-      expect(view).toBe(readWorld("draw").view);
+      expect(view).toBe(readRunState("draw").view);
       drawn.push(nowUs);
     });
     await player.restart(SPEC);
@@ -356,10 +356,10 @@ describe("maximum speed", () => {
     await settle();
     await frame();
     await frame();
-    expect(readWorld("max")).toMatchObject({ placement: "inline", view: { at: 10_000 } });
+    expect(readRunState("max")).toMatchObject({ placement: "inline", view: { at: 10_000 } });
     player.setSpeed(1);
     await settle();
-    expect(readWorld("max").placement).toBe("workers");
+    expect(readRunState("max").placement).toBe("workers");
     expect(coordinator.asked.filter((asked) => asked.startsWith("place"))).toStrictEqual([
       "place inline",
       "place workers",
@@ -388,11 +388,11 @@ describe("maximum speed", () => {
     player.setSpeed(1);
     await running;
     await settle();
-    const { at } = readWorld("slowed").view;
+    const { at } = readRunState("slowed").view;
     expect(at).toBe(5_000_000);
     await frame(16);
     await frame(16);
-    expect(readWorld("slowed").view.at).toBeGreaterThan(at);
+    expect(readRunState("slowed").view.at).toBeGreaterThan(at);
   });
 
   it("likewise where the engine came as far as it was asked to at the speed before", async () => {
@@ -405,9 +405,9 @@ describe("maximum speed", () => {
     player.setSpeed(0.01);
     await running;
     await settle();
-    expect(readWorld("slowed-there").view.at).toBe(1_000_000);
+    expect(readRunState("slowed-there").view.at).toBe(1_000_000);
     await frame(16);
-    expect(readWorld("slowed-there").view.at).toBe(1_000_160);
+    expect(readRunState("slowed-there").view.at).toBe(1_000_160);
   });
 });
 
@@ -417,7 +417,7 @@ describe("stepping, seeking and commands", () => {
     await player.restart(SPEC);
     player.play();
     await player.step("role");
-    expect(readWorld("step").playing).toBe(false);
+    expect(readRunState("step").playing).toBe(false);
     await player.stepBack("message");
     player.play();
     await frame();
@@ -431,7 +431,7 @@ describe("stepping, seeking and commands", () => {
     await Promise.all([1, 2, 3, 4.7, -5, 9.2].map((at) => player.seek(at)));
     expect(coordinator.asked).toStrictEqual(["open seek.1", "seek 9"]);
     await player.seek(4);
-    expect(readWorld("seek").view.at).toBe(4);
+    expect(readRunState("seek").view.at).toBe(4);
   });
 
   it("a refusal is answered and kept for the page, twice the same as two; a command that goes through clears it", async () => {
@@ -440,12 +440,12 @@ describe("stepping, seeking and commands", () => {
     coordinator.refuse = true;
     const command = { type: "crash", process: n1() } as const;
     expect(await player.dispatch(command)).toStrictEqual({ rule: "no-leader" });
-    expect(readWorld("refuse").refused).toMatchObject({ serial: 1, command });
+    expect(readRunState("refuse").refused).toMatchObject({ serial: 1, command });
     await player.dispatch(command);
-    expect(readWorld("refuse").refused?.serial).toBe(2);
+    expect(readRunState("refuse").refused?.serial).toBe(2);
     coordinator.refuse = false;
     expect(await player.dispatch(command)).toBeNull();
-    expect(readWorld("refuse").refused).toBeNull();
+    expect(readRunState("refuse").refused).toBeNull();
   });
 
   it("calls go one after another, in the order in which they were asked for", async () => {
@@ -470,14 +470,14 @@ describe("links", () => {
     if (!link.ok) throw new Error(link.problem.why);
     const other = setup("share-2");
     expect(await other.player.loadLink(`#${link.value}`)).toBeNull();
-    expect(readWorld("share-2")).toMatchObject({ status: "open", playing: false, view: { at: 77 }, problems: [] });
+    expect(readRunState("share-2")).toMatchObject({ status: "open", playing: false, view: { at: 77 }, problems: [] });
   });
 
   it("reports a hash mismatch, and keeps the run open", async () => {
     const { player, coordinator } = setup("diverge");
     coordinator.hash = "1111111111111111";
     expect(await player.loadLink(await linkOf({}))).toBeNull();
-    const { problems, status } = readWorld("diverge");
+    const { problems, status } = readRunState("diverge");
     expect(status).toBe("open");
     expect(problems).toMatchObject([{ kind: "diverged", n: 77, expected: HASH, actual: "1111111111111111" }]);
   });
@@ -489,8 +489,8 @@ describe("links", () => {
     await frame();
     expect(await player.loadLink("#s=1.AAAAAAAA")).toStrictEqual({ why: "damaged" });
     await frame(10);
-    expect(readWorld("bad-link")).toMatchObject({ playing: true, view: { at: 1_000 } });
-    expect(readWorld("bad-link").problems).toStrictEqual([{ kind: "link", link: { why: "damaged" }, kept: true }]);
+    expect(readRunState("bad-link")).toMatchObject({ playing: true, view: { at: 1_000 } });
+    expect(readRunState("bad-link").problems).toStrictEqual([{ kind: "link", link: { why: "damaged" }, kept: true }]);
     expect(coordinator.asked).toStrictEqual(["open bad-link.1", "advance 1000"]);
   });
 
@@ -501,7 +501,7 @@ describe("links", () => {
     expect(await player.loadLink(await linkOf({}))).toMatchObject({ why: "not-replayable" });
     coordinator.failing = null;
     await player.step("event");
-    expect(readWorld("no-replay")).toMatchObject({ status: "open", view: { at: 1 } });
+    expect(readRunState("no-replay")).toMatchObject({ status: "open", view: { at: 1 } });
   });
 });
 
@@ -517,7 +517,7 @@ describe("links, with the real engine", () => {
     const body = { v: ENGINE_VERSION, ...SPEC, commands: [], at: 0, n: 0, hash: HASH, ...part };
     return `#s=1.${deflateRawSync(JSON.stringify(body)).toString("base64url")}`;
   };
-  const said = (world: string) => readWorld(world).problems.filter(({ kind }) => kind !== "no-workers");
+  const said = (runId: string) => readRunState(runId).problems.filter(({ kind }) => kind !== "no-workers");
 
   it("a hash of another recipe is not compared", async () => {
     const { player } = setup("recipe", { connect });
@@ -531,7 +531,7 @@ describe("links, with the real engine", () => {
     const { player } = setup("older", { connect });
     const crash = { n: 999, at: 400_000, command: { type: "crash", process: N1 } };
     expect(await player.loadLink(forge({ v: 7, commands: [crash, crash], n: 1_000, at: 500_000 }))).toBeNull();
-    const { at, members } = readWorld("older").view;
+    const { at, members } = readRunState("older").view;
     expect([at, members.get(n1())?.liveness]).toStrictEqual([500_000, "crashed"]);
     expect(said("older")).toMatchObject([
       { kind: "retold", by: "older", leftOut: [{ why: { rule: "already-down" } }] },
@@ -564,10 +564,10 @@ describe("a link of a long run", () => {
     return made.ok ? made.value : "";
   };
 
-  const onItsWay = (world: string): Promise<void> =>
+  const onItsWay = (runId: string): Promise<void> =>
     new Promise((resolve) => {
-      const off = worldsStore.subscribe(() => {
-        if (readWorld(world).goal === null) return;
+      const off = runsStore.subscribe(() => {
+        if (readRunState(runId).goal === null) return;
         off();
         resolve();
       });
@@ -577,15 +577,15 @@ describe("a link of a long run", () => {
     const { player, coordinator } = setup("long");
     coordinator.reach = 20;
     const seen: (readonly [number, number | undefined])[] = [];
-    const off = worldsStore.subscribe(() => {
-      const { view, goal } = readWorld("long");
+    const off = runsStore.subscribe(() => {
+      const { view, goal } = readRunState("long");
       seen.push([view.at, goal?.at]);
     });
     expect(await player.loadLink(await link(), true)).toBeNull();
     off();
     expect(seen).toContainEqual([20, 50]);
     expect(seen).toContainEqual([40, 50]);
-    expect(readWorld("long")).toMatchObject({ goal: null, playing: true, view: { at: 50 }, problems: [] });
+    expect(readRunState("long")).toMatchObject({ goal: null, playing: true, view: { at: 50 }, problems: [] });
     expect(coordinator.asked).toStrictEqual(["open long.1", "replay long.1", "replay long.1"]);
   });
 
@@ -597,9 +597,9 @@ describe("a link of a long run", () => {
     await onItsWay("long-left");
     player.toggle();
     expect(await opening).toBeNull();
-    const world = readWorld("long-left");
-    expect(world).toMatchObject({ goal: null, playing: false, problems: [] });
-    expect(world.view.at).toBeLessThan(50);
+    const runId = readRunState("long-left");
+    expect(runId).toMatchObject({ goal: null, playing: false, problems: [] });
+    expect(runId.view.at).toBeLessThan(50);
   });
 
   it("restores the previous run if the link does not match its record", async () => {
@@ -611,9 +611,9 @@ describe("a link of a long run", () => {
     coordinator.reach = 20;
     coordinator.misfitAt = 50;
     expect(await player.loadLink(await link())).toMatchObject({ why: "not-replayable" });
-    const world = readWorld("long-misfit");
-    expect(world).toMatchObject({ goal: null, playing: true, spec: SPEC, view: { at: 1_000 } });
-    expect(world.problems).toMatchObject([{ kind: "link", kept: true }]);
+    const runId = readRunState("long-misfit");
+    expect(runId).toMatchObject({ goal: null, playing: true, spec: SPEC, view: { at: 1_000 } });
+    expect(runId.problems).toMatchObject([{ kind: "link", kept: true }]);
     expect(coordinator.asked.at(-1)).toBe("close long-misfit.2");
   });
 
@@ -624,7 +624,7 @@ describe("a link of a long run", () => {
     await onItsWay("long-other");
     expect(await player.restart(SPEC)).toBe(true);
     expect(await opening).toBeNull();
-    expect(readWorld("long-other")).toMatchObject({ goal: null, playing: false, spec: SPEC, view: { at: 0 } });
+    expect(readRunState("long-other")).toMatchObject({ goal: null, playing: false, spec: SPEC, view: { at: 0 } });
   });
 });
 
@@ -632,19 +632,19 @@ describe("starting from a URL", () => {
   it("plays a run configured by the URL parameters, and reports invalid values", async () => {
     const { player } = setup("address");
     await startRun(player, { search: "?members=3&speed=1&seed=x", hash: "#top" });
-    const world = readWorld("address");
-    expect(world).toMatchObject({ playing: true, speed: 1, spec: { seed: 7, config: { members: 3 } } });
-    expect(world.problems).toStrictEqual([{ kind: "parameter", name: "seed", value: "x" }]);
+    const runId = readRunState("address");
+    expect(runId).toMatchObject({ playing: true, speed: 1, spec: { seed: 7, config: { members: 3 } } });
+    expect(runId.problems).toStrictEqual([{ kind: "parameter", name: "seed", value: "x" }]);
   });
 
   it("opens a story by id; an unknown id is reported, and the default run plays", async () => {
     const { player } = setup("story-address");
     await startRun(player, { search: "?story=leader-dies&speed=10", hash: "" }, false);
-    expect(readWorld("story-address")).toMatchObject({ story: "leader-dies", playing: false, speed: 10 });
+    expect(readRunState("story-address")).toMatchObject({ story: "leader-dies", playing: false, speed: 10 });
 
     const lost = setup("no-story");
     await startRun(lost.player, { search: "?story=none", hash: "" });
-    const { playing, spec, problems } = readWorld("no-story");
+    const { playing, spec, problems } = readRunState("no-story");
     expect({ playing, seed: spec?.seed }).toStrictEqual({ playing: true, seed: 7 });
     expect(problems).toStrictEqual([{ kind: "parameter", name: "story", value: "none" }]);
   });
@@ -653,13 +653,13 @@ describe("starting from a URL", () => {
     const { player, coordinator } = setup("raft-story");
     await startRun(player, { search: "?story=figure-8", hash: "" });
     expect(coordinator.asked).toStrictEqual(["commandsOf", "open raft-story.1"]);
-    expect(readWorld("raft-story")).toMatchObject({ story: "figure-8", playing: true });
+    expect(readRunState("raft-story")).toMatchObject({ story: "figure-8", playing: true });
 
     const quicker = setup("quicker-than-story");
     const starting = startRun(quicker.player, { search: "?story=figure-8", hash: "" });
     await quicker.player.restart({ ...SPEC, seed: 5 });
     await starting;
-    expect(readWorld("quicker-than-story")).toMatchObject({ spec: { seed: 5 }, problems: [], story: undefined });
+    expect(readRunState("quicker-than-story")).toMatchObject({ spec: { seed: 5 }, problems: [], story: undefined });
   });
 
   it("a run requested before the URL is read takes precedence", async () => {
@@ -667,7 +667,7 @@ describe("starting from a URL", () => {
     const starting = startRun(player, { search: "?seed=9", hash: "" });
     await player.restart({ ...SPEC, seed: 5 });
     await starting;
-    expect(readWorld("quicker").spec?.seed).toBe(5);
+    expect(readRunState("quicker").spec?.seed).toBe(5);
   });
 
   it("a run requested while a story is being recorded takes precedence", async () => {
@@ -676,24 +676,24 @@ describe("starting from a URL", () => {
     const telling = player.openStory("figure-8");
     const opened = player.restart({ ...SPEC, seed: 5 });
     expect(await Promise.all([telling, opened])).toStrictEqual([false, true]);
-    expect(readWorld("restless").spec?.seed).toBe(5);
+    expect(readRunState("restless").spec?.seed).toBe(5);
   });
 
   it("a run without autoplay stays paused, unless the URL has autoplay=1", async () => {
     await startRun(setup("waits").player, { search: "", hash: "" }, false);
     await startRun(setup("plays").player, { search: "?autoplay=1", hash: "" }, false);
     await startRun(setup("asked").player, { search: "?autoplay=0", hash: "" });
-    expect(["waits", "plays", "asked"].map((id) => readWorld(id).playing)).toStrictEqual([false, true, false]);
+    expect(["waits", "plays", "asked"].map((id) => readRunState(id).playing)).toStrictEqual([false, true, false]);
   });
 
   it("a link wins over the parameters; one that cannot be opened gives way to them", async () => {
     const link = await encodeLink({ spec: SPEC, commands: [], at: 5, n: 5, hash: HASH });
     if (!link.ok) throw new Error(link.problem.why);
     await startRun(setup("linked").player, { search: "?seed=9", hash: `#${link.value}` });
-    expect(readWorld("linked")).toMatchObject({ playing: false, spec: { seed: 3 }, view: { at: 5 } });
+    expect(readRunState("linked")).toMatchObject({ playing: false, spec: { seed: 3 }, view: { at: 5 } });
     await startRun(setup("unlinked").player, { search: "?seed=9", hash: "#s=1.AAAAAAAA" });
-    const world = readWorld("unlinked");
-    expect(world).toMatchObject({ playing: true, spec: { seed: 9 }, problems: [{ kind: "link", kept: false }] });
+    const runId = readRunState("unlinked");
+    expect(runId).toMatchObject({ playing: true, spec: { seed: 9 }, problems: [{ kind: "link", kept: false }] });
   });
 });
 
@@ -714,13 +714,13 @@ describe("real failures", () => {
       },
     });
     expect(await player.restart(SPEC)).toBe(false);
-    expect(readWorld("no-engine")).toMatchObject({
+    expect(readRunState("no-engine")).toMatchObject({
       status: "failed",
       problems: [{ kind: "engine-start", detail: "EngineFailure: workers are forbidden" }],
     });
     broken = false;
     expect(await player.restart(SPEC)).toBe(true);
-    expect(readWorld("no-engine").status).toBe("open");
+    expect(readRunState("no-engine").status).toBe("open");
   });
 
   it("an engine that throws stops the run, is given up, and a restart gets a new one", async () => {
@@ -730,13 +730,13 @@ describe("real failures", () => {
     coordinator.failing = new Error("assertion");
     await frame();
     await frame();
-    expect(readWorld("throws")).toMatchObject({ status: "failed", playing: false });
-    expect(readWorld("throws").problems).toStrictEqual([{ kind: "engine-failed", detail: "Error: assertion" }]);
+    expect(readRunState("throws")).toMatchObject({ status: "failed", playing: false });
+    expect(readRunState("throws").problems).toStrictEqual([{ kind: "engine-failed", detail: "Error: assertion" }]);
     expect(state.disposed).toBe(1);
     expect(await player.dispatch({ type: "heal" })).toBeNull();
     coordinator.failing = null;
     expect(await player.restart(SPEC)).toBe(true);
-    expect(readWorld("throws").status).toBe("open");
+    expect(readRunState("throws").status).toBe("open");
   });
 
   it("a run whose program cannot be fetched leaves the running one alone", async () => {
@@ -751,7 +751,7 @@ describe("real failures", () => {
     player.play();
     expect(await player.restart({ ...SPEC, config: { ...DEFAULT_CONFIG, system: "etcd" } })).toBe(false);
     expect(await player.openStory("leader-dies")).toBe(false);
-    expect(readWorld("unfetched")).toMatchObject({
+    expect(readRunState("unfetched")).toMatchObject({
       status: "open",
       playing: true,
       spec: SPEC,
@@ -778,19 +778,19 @@ describe("real failures", () => {
     coordinator.step = () => new Promise<never>(() => undefined);
     const step = player.step("event");
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(readWorld("silent"), "slow is not broken").toMatchObject({ status: "open", problems: [] });
+    expect(readRunState("silent"), "slow is not broken").toMatchObject({ status: "open", problems: [] });
     await vi.advanceTimersByTimeAsync(60_000);
     await step;
-    expect(readWorld("silent")).toMatchObject({ status: "failed", problems: [{ kind: "engine-failed" }] });
+    expect(readRunState("silent")).toMatchObject({ status: "failed", problems: [{ kind: "engine-failed" }] });
   });
 
   it("reports the same problem only once until it is dismissed", async () => {
     const { player } = setup("twice");
     player.report({ kind: "parameter", name: "seed", value: "x" });
     player.report({ kind: "parameter", name: "seed", value: "x" });
-    const [problem] = readWorld("twice").problems;
-    expect(readWorld("twice").problems).toHaveLength(1);
+    const [problem] = readRunState("twice").problems;
+    expect(readRunState("twice").problems).toHaveLength(1);
     if (problem !== undefined) player.dismissProblem(problem);
-    expect(readWorld("twice").problems).toStrictEqual([]);
+    expect(readRunState("twice").problems).toStrictEqual([]);
   });
 });

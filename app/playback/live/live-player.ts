@@ -1,5 +1,5 @@
 /**
- * Plays a live run: turns the page's requests into engine calls, and writes the results to its "world", the store entry
+ * Plays a live run: turns the page's requests into engine calls, and writes the results to its entry in the store
  * for the player's current run. `FrameLoop` paces playback. The code for links and stories is loaded on first use.
  */
 import {
@@ -18,7 +18,7 @@ import {
   share,
   type SkippedFault,
   type StepKind,
-  type WorldId,
+  type RunId,
 } from "../../../engine/index.ts";
 import type { Replay, TimeSpan } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
@@ -27,7 +27,7 @@ import { type Connect, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../en
 import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
 import { originOf } from "../store/selectors.ts";
-import { forgetWorld, patchWorld, readWorld, worldsStore } from "../store/worlds.ts";
+import { forgetRunState, patchRunState, readRunState, runsStore } from "../store/run-state.ts";
 import { AutoSpeed } from "./auto-speed.ts";
 import { type EngineCall, EngineConnection } from "./connection.ts";
 import type { FrameListener } from "./controls.ts";
@@ -56,7 +56,7 @@ const RUN_TO_MS_MAX = 10_000;
 const ACTION_TIMES_MAX = 1_000;
 
 export class LivePlayer implements PlayerInternals {
-  readonly world: WorldId;
+  readonly runId: RunId;
   readonly #environment: Environment;
   readonly connection: EngineConnection;
   readonly #frames: FrameLoop;
@@ -68,18 +68,18 @@ export class LivePlayer implements PlayerInternals {
   #tab: string | undefined;
   #seekTo: Micros | null = null;
 
-  constructor(world: WorldId, environment: Environment) {
-    this.world = world;
+  constructor(runId: RunId, environment: Environment) {
+    this.runId = runId;
     this.#environment = environment;
     this.connection = new EngineConnection(this, environment.connect);
-    this.#autoSpeed = new AutoSpeed(world, this.connection);
+    this.#autoSpeed = new AutoSpeed(runId, this.connection);
     this.#frames = new FrameLoop(environment, {
       autoSpeed: this.#autoSpeed,
-      world,
+      runId,
       isIdle: () => this.connection.pending === 0,
       advance: (to) => this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS)),
     });
-    patchWorld(world, { status: "opening" });
+    patchRunState(runId, { status: "opening" });
   }
 
   get latestRequest(): number {
@@ -87,7 +87,7 @@ export class LivePlayer implements PlayerInternals {
   }
 
   position(): PlaybackPosition {
-    const state = readWorld(this.world);
+    const state = readRunState(this.runId);
     return {
       at: state.view.at,
       end: state.headAt,
@@ -98,19 +98,19 @@ export class LivePlayer implements PlayerInternals {
   }
 
   view(at = this.position().at): RunView {
-    return viewOf(readWorld(this.world).view, at);
+    return viewOf(readRunState(this.runId).view, at);
   }
 
   changeTimes(): Micros[] {
-    return changeTimesOf(readWorld(this.world).view);
+    return changeTimesOf(readRunState(this.runId).view);
   }
 
   topic(): Topic | null {
-    return topicOf(readWorld(this.world).view);
+    return topicOf(readRunState(this.runId).view);
   }
 
   info(): RunInfo {
-    const { story, speed, loadedStory, isEdited = false, spec, recordEndsAt } = readWorld(this.world);
+    const { story, speed, loadedStory, isEdited = false, spec, recordEndsAt } = readRunState(this.runId);
     const { end, origin } = this.position();
     return {
       view: { speed, tab: this.#tab, story },
@@ -124,7 +124,7 @@ export class LivePlayer implements PlayerInternals {
   }
 
   subscribe(listener: () => void): () => void {
-    return worldsStore.subscribe(listener);
+    return runsStore.subscribe(listener);
   }
 
   async restart(spec: RunSpec, commands: readonly Recorded[] = []): Promise<boolean> {
@@ -144,7 +144,7 @@ export class LivePlayer implements PlayerInternals {
     const { switchStory } = this.#environment;
     if (switchStory !== undefined && this.connection.key !== null) return await switchStory(id).then(() => true);
     this.#latestRequest += 1;
-    const request = { requestId: this.#latestRequest, speed: readWorld(this.world).speed };
+    const request = { requestId: this.#latestRequest, speed: readRunState(this.runId).speed };
     return await import("./open-story.ts").then(
       ({ openStory }) => openStory(this, request, id, branch),
       (error: unknown) => this.connection.notStarted(error),
@@ -156,25 +156,25 @@ export class LivePlayer implements PlayerInternals {
   }
 
   play(): void {
-    if (readWorld(this.world).playing) return;
-    patchWorld(this.world, { playing: true });
+    if (readRunState(this.runId).playing) return;
+    patchRunState(this.runId, { playing: true });
     this.#frames.play();
   }
 
   pause(): void {
-    if (readWorld(this.world).playing) patchWorld(this.world, { playing: false });
+    if (readRunState(this.runId).playing) patchRunState(this.runId, { playing: false });
   }
 
   toggle(): void {
-    const { playing, goal, view } = readWorld(this.world);
+    const { playing, goal, view } = readRunState(this.runId);
     if (goal !== null) void this.seek(view.at);
     else if (playing) this.pause();
     else this.play();
   }
 
   setSpeed(speed: Speed): void {
-    const before = readWorld(this.world).speed;
-    patchWorld(this.world, { speed });
+    const before = readRunState(this.runId).speed;
+    patchRunState(this.runId, { speed });
     this.#autoSpeed.forget();
     if (this.connection.key !== null && isFastSpeed(before) !== isFastSpeed(speed)) void this.#placeForSpeed();
   }
@@ -216,20 +216,20 @@ export class LivePlayer implements PlayerInternals {
 
   async dispatch(command: Command): Promise<CommandRefusal | null> {
     const answer = await this.connection.call((coordinator, key) =>
-      coordinator.dispatch(key, command, readWorld(this.world).loadedStory?.plot),
+      coordinator.dispatch(key, command, readRunState(this.runId).loadedStory?.plot),
     );
     if (answer === null) return null;
-    const { acted } = readWorld(this.world);
+    const { acted } = readRunState(this.runId);
     if (answer.refused === null)
-      patchWorld(this.world, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.update.delta.at] });
+      patchRunState(this.runId, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.update.delta.at] });
     this.show(answer.update);
     if (answer.refused === null) this.#autoSpeed.forget();
     if (answer.leftOut !== undefined) this.#reportSkipped(answer.leftOut);
     if (answer.refused !== null) {
       this.#refusals += 1;
-      patchWorld(this.world, { refused: { serial: this.#refusals, command, why: answer.refused } });
-    } else if (readWorld(this.world).refused !== null) {
-      patchWorld(this.world, { refused: null });
+      patchRunState(this.runId, { refused: { serial: this.#refusals, command, why: answer.refused } });
+    } else if (readRunState(this.runId).refused !== null) {
+      patchRunState(this.runId, { refused: null });
     }
     if (answer.refused === null) this.#environment.onDispatch?.(command);
     return answer.refused;
@@ -239,22 +239,24 @@ export class LivePlayer implements PlayerInternals {
   #reportSkipped(faults: readonly SkippedFault[]): void {
     if (share(this.#leftOut, faults) === this.#leftOut) return;
     this.#leftOut = faults;
-    patchWorld(this.world, { problems: readWorld(this.world).problems.filter(({ kind }) => kind !== "left-out") });
+    patchRunState(this.runId, {
+      problems: readRunState(this.runId).problems.filter(({ kind }) => kind !== "left-out"),
+    });
     if (faults.length > 0) this.report({ kind: "left-out", faults });
   }
 
   dismissRefusal(): void {
-    patchWorld(this.world, { refused: null });
+    patchRunState(this.runId, { refused: null });
   }
 
   dismissProblem(problem: Problem): void {
-    patchWorld(this.world, { problems: readWorld(this.world).problems.filter((other) => other !== problem) });
+    patchRunState(this.runId, { problems: readRunState(this.runId).problems.filter((other) => other !== problem) });
   }
 
   report(problem: Problem): void {
-    const { problems } = readWorld(this.world);
+    const { problems } = readRunState(this.runId);
     if (problems.some((other) => share(other, problem) === other)) return;
-    patchWorld(this.world, { problems: [...problems, problem] });
+    patchRunState(this.runId, { problems: [...problems, problem] });
   }
 
   async recording(): Promise<RunRecording | null> {
@@ -277,7 +279,7 @@ export class LivePlayer implements PlayerInternals {
 
   compare(branch: number | undefined): void {
     this.pause();
-    patchWorld(this.world, { compared: branch });
+    patchRunState(this.runId, { compared: branch });
   }
 
   async whatIf(change: Micros | string): Promise<void> {
@@ -299,7 +301,7 @@ export class LivePlayer implements PlayerInternals {
 
   async switchBranch(branch: number): Promise<void> {
     this.pause();
-    patchWorld(this.world, { isEdited: true });
+    patchRunState(this.runId, { isEdited: true });
     await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
     this.#reportSkipped([]);
   }
@@ -330,7 +332,7 @@ export class LivePlayer implements PlayerInternals {
       this.connection.key = null;
       return coordinator.close(key);
     });
-    forgetWorld(this.world);
+    forgetRunState(this.runId);
   }
 
   async open(
@@ -340,14 +342,14 @@ export class LivePlayer implements PlayerInternals {
     setting: RunMetadata = {},
   ): Promise<OpenedRun | Error> {
     this.#opened += 1;
-    const key = `${this.world}.${this.#opened}`;
+    const key = `${this.runId}.${this.#opened}`;
     return await this.connection.ask(programFor(spec), async (engine) => {
       const update = await engine.coordinator.open(key, spec, commands, goal, PROGRESS_INTERVAL_MS);
-      const { speed, playing, problems } = readWorld(this.world);
+      const { speed, playing, problems } = readRunState(this.runId);
       const before = this.connection.swap({
         engine,
         key,
-        world: {
+        state: {
           status: "open",
           spec,
           speed: setting.speed ?? speed,
@@ -367,14 +369,14 @@ export class LivePlayer implements PlayerInternals {
       this.show(update);
       this.#autoSpeed.forget();
       this.#frames.setClock();
-      if (isFastSpeed(readWorld(this.world).speed)) void this.#placeForSpeed();
+      if (isFastSpeed(readRunState(this.runId).speed)) void this.#placeForSpeed();
       return { update, before };
     });
   }
 
   async #placeForSpeed(): Promise<void> {
     await this.#move((coordinator, key) => {
-      const placement = isFastSpeed(readWorld(this.world).speed) ? "inline" : "workers";
+      const placement = isFastSpeed(readRunState(this.runId).speed) ? "inline" : "workers";
       return coordinator.place(key, placement);
     });
   }
@@ -394,12 +396,12 @@ export class LivePlayer implements PlayerInternals {
   show(update: RunUpdate): void {
     const { delta, furthest: ahead, ...facts } = update;
     // This may only become known later, because the first updates do not wait for the members' workers.
-    if (!facts.workers && readWorld(this.world).workers) this.#reportNoWorkers();
-    const { view, playing, furthest: known } = readWorld(this.world);
+    if (!facts.workers && readRunState(this.runId).workers) this.#reportNoWorkers();
+    const { view, playing, furthest: known } = readRunState(this.runId);
     const after = applyDelta(view, delta);
     const isAtHead = after.n >= facts.headN && after.at >= facts.headAt;
     const furthest = ahead === undefined ? (isAtHead ? after : known) : applyDelta(known, ahead);
-    patchWorld(this.world, { ...facts, view: after, furthest });
+    patchRunState(this.runId, { ...facts, view: after, furthest });
     if (facts.brokeAt !== null && playing) this.pause();
     // During playback the frame loop schedules its own redraws.
     this.#frames.invalidate(!playing);
@@ -411,7 +413,7 @@ export class LivePlayer implements PlayerInternals {
     this.pause();
     this.invalidate();
     // Going back would drop the unrecorded part, and the violation with it.
-    if (readWorld(this.world).recordEndsAt !== undefined) return;
+    if (readRunState(this.runId).recordEndsAt !== undefined) return;
     if (violation !== null && at - violation.at > OVERSHOT_MAX) void this.seek(violation.at);
   }
 

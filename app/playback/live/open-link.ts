@@ -11,13 +11,13 @@ import {
   replaysExactly,
   type RunUpdate,
   type SkippedCommand,
-  type WorldId,
+  type RunId,
 } from "../../../engine/index.ts";
 import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { EngineFailure, messageOf, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
-import { type LoadedStory, patchWorld, readWorld } from "../store/worlds.ts";
+import { type LoadedStory, patchRunState, readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
 
 /** A shared run whose commands this engine version can replay. */
@@ -42,7 +42,7 @@ export async function openLink(
   const run = decoded.ok && !replaysExactly(decoded.value.version) ? await reinterpret(player, decoded.value) : decoded;
   if (requestId !== player.latestRequest) return null;
   // Clear the errors of earlier links.
-  patchWorld(player.world, { problems: readWorld(player.world).problems.filter(({ kind }) => kind !== "link") });
+  patchRunState(player.runId, { problems: readRunState(player.runId).problems.filter(({ kind }) => kind !== "link") });
   const problem = run.ok ? await show(player, run.value, plays) : run.problem;
   if (problem !== null)
     player.report({ kind: "link", link: problem, kept: player.connection.key !== null, ...(file && { file }) });
@@ -94,10 +94,10 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   // Branches recorded by another engine version cannot be replayed.
   if (leftOut === undefined && (run.futures ?? run.name) !== undefined)
     await player.setBranches({ name: run.name, futures: run.futures });
-  patchWorld(player.world, { linkTab: { id: view.tab } });
+  patchRunState(player.runId, { linkTab: { id: view.tab } });
   if (leftOut !== undefined)
     player.report({ kind: "retold", by: version < ENGINE_VERSION ? "older" : "newer", leftOut });
-  const there = await replay(player, { ...opened.update, branches: readWorld(player.world).branches });
+  const there = await replay(player, { ...opened.update, branches: readRunState(player.runId).branches });
   if (there instanceof Error) {
     // Restore the previous run, which was kept open for this case.
     connection.retire(connection.swap(opened.before));
@@ -109,7 +109,7 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
   if (there?.delta.n !== n) return null;
   const comparable = replaysExactly(version) && recipe === HASH_RECIPE;
   if (comparable && there.hash !== hash) player.report({ kind: "diverged", n, expected: hash, actual: there.hash });
-  if (view.compared !== undefined && view.compared < readWorld(player.world).branches) player.compare(view.compared);
+  if (view.compared !== undefined && view.compared < readRunState(player.runId).branches) player.compare(view.compared);
   else if (plays) player.play();
   return null;
 }
@@ -117,7 +117,7 @@ async function show(player: PlayerInternals, run: Playable, plays: boolean): Pro
 /** Replays in steps until the run reaches its goal or is moved. Returns null if another run replaces it. */
 async function replay(player: PlayerInternals, opened: RunUpdate): Promise<RunUpdate | Error | null> {
   const { key } = player.connection;
-  const advanceReplay = async (coordinator: Coordinator, shown: WorldId): Promise<RunUpdate | Error | null> =>
+  const advanceReplay = async (coordinator: Coordinator, shown: RunId): Promise<RunUpdate | Error | null> =>
     shown === key ? await coordinator.replay(key, PROGRESS_INTERVAL_MS).catch((error: Error) => error) : null;
   let update = opened;
   while (update.goal !== null) {

@@ -1,7 +1,7 @@
 /** Opens a story in the sandbox: it computes the story's commands, starts the run and plays it. */
 import type { Speed } from "../../shared/speed.ts";
 import { programFor } from "../engine/engine.ts";
-import { readWorld } from "../store/worlds.ts";
+import { readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
 import { loadStory, storyNamed } from "./stories.ts";
 
@@ -40,7 +40,7 @@ export async function openStory(
     return false;
   // Skip the warm-up, in which the cluster elects its leader.
   if (startsAt > 0) await player.jump((coordinator, key) => coordinator.advance(key, startsAt, LEAD_BUDGET_MS));
-  const isChosen = speed === "auto" || readWorld(player.world).speed !== speed;
+  const isChosen = speed === "auto" || readRunState(player.runId).speed !== speed;
   if (spec.config.lab !== undefined && !isChosen) player.setSpeed(1);
   player.play();
   return true;

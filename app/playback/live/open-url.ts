@@ -2,7 +2,7 @@
 import type { RunSpec } from "../../../engine/index.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { type Parameters, readParameters } from "../../shared/url/parameters.ts";
-import { patchWorld, readWorld } from "../store/worlds.ts";
+import { patchRunState, readRunState } from "../store/run-state.ts";
 import type { LivePlayback } from "./controls.ts";
 import { FIRST_LOCK_STORY, FIRST_SPEC, SUBJECT_SPECS, SUBJECT_SPEEDS } from "./subjects.ts";
 
@@ -56,9 +56,9 @@ async function openNamedStory(player: LivePlayback, values: Parameters, plays: b
   if (player.latestRequest > 1) return true;
   if (!opened) return false;
   // A story that starts by disabling a Raft rule opens the panel that explains the rule.
-  const first = readWorld(player.world).loadedStory?.plot.steps[0]?.deed;
+  const first = readRunState(player.runId).loadedStory?.plot.steps[0]?.action;
   if (first?.do === "command" && first.command.type === "settings")
-    patchWorld(player.world, { linkTab: { id: "cases" } });
+    patchRunState(player.runId, { linkTab: { id: "cases" } });
   if (speed !== undefined) player.setSpeed(speed);
   if (!(autoplay ?? plays)) player.pause();
   return true;

@@ -2,14 +2,14 @@
 import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
 import { ALL_STORIES, declarationOf } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
-import type { LoadedStory } from "../store/worlds.ts";
+import type { LoadedStory } from "../store/run-state.ts";
 
 export function storyNamed(id: string | undefined): Story | undefined {
   return ALL_STORIES.find((story) => story.id === id);
 }
 
 export function loadStory(story: Story, branch?: string): LoadedStory {
-  return { plot: plotOf(story, branch), branchNames: Object.keys(story.futures), title: story.script?.title };
+  return { plot: plotOf(story, branch), branchNames: Object.keys(story.branches), title: story.script?.title };
 }
 
 /** The story's current steps with the link's spec, whose seed may be the one that an earlier release used. */
@@ -31,22 +31,22 @@ export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, com
     const index = rest.findIndex(matches);
     return index >= 0 && rest.splice(index, 1).length > 0;
   };
-  const isComplete = steps.every(({ when, deed }) => {
-    if (deed.do === "lose") return take(({ command }) => command.type === "drop");
-    if (deed.do === "keep") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
+  const isComplete = steps.every(({ when, action }) => {
+    if (action.do === "lose") return take(({ command }) => command.type === "drop");
+    if (action.do === "keep") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
     const isDue = (at: number): boolean => !("at" in when) || Math.abs(at - startsAt - when.at * SECOND) < 1;
-    if (deed.do === "command")
-      return take(({ at, command }) => isDue(at) && share(deed.command, command) === deed.command);
-    return take(({ at, command }) => isDue(at) && command.type === (deed.do === "to-leader" ? deed.type : "clock"));
+    if (action.do === "command")
+      return take(({ at, command }) => isDue(at) && share(action.command, command) === action.command);
+    return take(({ at, command }) => isDue(at) && command.type === (action.do === "to-leader" ? action.type : "clock"));
   });
   return isComplete && rest.length === 0;
 }
 
 /** Finds the branch whose steps all appear in the recorded commands, at their scheduled times. */
-function branchIn({ steps, futures: branches, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
+function branchIn({ steps, branches, startsAt }: Story, commands: readonly Recorded[]): string | undefined {
   const done = commands.map(({ at, command }) => ({
     when: { at: (at - startsAt) / SECOND },
-    deed: { do: "command", command },
+    action: { do: "command", command },
   }));
   const known: readonly unknown[] = [...steps, ...done];
   return Object.keys(branches).find((name) =>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { RunRecording } from "../../../engine/index.ts";
-import { worldIn, worldsStore } from "../store/worlds.ts";
+import { runStateIn, runsStore } from "../store/run-state.ts";
 import { usePlayer } from "./use.ts";
 
 /** The run's recording with its branches. It is read again when the run, branch count or compared branch changes. */
@@ -10,8 +10,8 @@ export function useRecording(): RunRecording | null {
   useEffect(() => {
     const read = (): void => void player.recording().then(setRun);
     read();
-    return worldsStore.subscribe((after, before) => {
-      const [now, was] = [worldIn(after, player.world), worldIn(before, player.world)];
+    return runsStore.subscribe((after, before) => {
+      const [now, was] = [runStateIn(after, player.runId), runStateIn(before, player.runId)];
       if (now.spec !== was.spec || now.branches !== was.branches || now.compared !== was.compared) read();
     });
   }, [player]);

@@ -1,9 +1,9 @@
 import { createContext, useContext, useState } from "react";
 import { useStore } from "zustand";
-import type { Micros, WorldId } from "../../../engine/index.ts";
+import type { Micros, RunId } from "../../../engine/index.ts";
 import { usePlayback } from "../use.ts";
 import type { Mirror } from "../store/mirror.ts";
-import { MAIN_WORLD, type RunState, worldIn, worldsStore } from "../store/worlds.ts";
+import { MAIN_RUN, type RunState, runStateIn, runsStore } from "../store/run-state.ts";
 import { hasStarted } from "../store/selectors.ts";
 import type { LivePlayback } from "./controls.ts";
 
@@ -11,7 +11,7 @@ import type { LivePlayback } from "./controls.ts";
 export const usePlayer = usePlayback as () => LivePlayback;
 
 /** The id of the run that the components inside it show. */
-export const WorldContext = createContext<WorldId>(MAIN_WORLD);
+export const RunIdContext = createContext<RunId>(MAIN_RUN);
 
 /** Returns a function that pauses the run and seeks to a time. */
 export function usePauseAt(): (at: Micros) => void {
@@ -22,18 +22,18 @@ export function usePauseAt(): (at: Micros) => void {
   };
 }
 
-export function useWorldId(): WorldId {
-  return useContext(WorldContext);
+export function useRunId(): RunId {
+  return useContext(RunIdContext);
 }
 
-export function useView<T>(selector: (view: Mirror) => T, world?: WorldId): T {
-  const current = useWorldId();
-  return useStore(worldsStore, (state) => selector(worldIn(state, world ?? current).view));
+export function useView<T>(selector: (view: Mirror) => T, runId?: RunId): T {
+  const current = useRunId();
+  return useStore(runsStore, (state) => selector(runStateIn(state, runId ?? current).view));
 }
 
-export function useWorld<T>(selector: (world: RunState) => T, world?: WorldId): T {
-  const current = useWorldId();
-  return useStore(worldsStore, (state) => selector(worldIn(state, world ?? current)));
+export function useRunState<T>(selector: (runId: RunState) => T, runId?: RunId): T {
+  const current = useRunId();
+  return useStore(runsStore, (state) => selector(runStateIn(state, runId ?? current)));
 }
 
 /** Like `hasStarted`, but it stays true after the user seeks back to before the first leader. */

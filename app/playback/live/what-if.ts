@@ -1,6 +1,6 @@
 /** Creates a "What if" branch of the current run, and opens the comparison. Loaded on first use. */
 import { type Coordinator, divergenceOf, FILE_LIMITS, type Micros, type RunRecording } from "../../../engine/index.ts";
-import { patchWorld, readWorld } from "../store/worlds.ts";
+import { patchRunState, readRunState } from "../store/run-state.ts";
 import type { PlayerInternals } from "./host.ts";
 
 type FullCoordinator = Required<Coordinator>;
@@ -9,7 +9,7 @@ export async function whatIf(player: PlayerInternals, change: Micros | string): 
   const { key } = player.connection;
   const run = await player.recording();
   if (run === null) return;
-  const { headAt, recordEndsAt: at = headAt, story } = readWorld(player.world);
+  const { headAt, recordEndsAt: at = headAt, story } = readRunState(player.runId);
   const made = await player
     .compute(async (engine) => {
       const commands = await (typeof change === "string"
@@ -23,7 +23,7 @@ export async function whatIf(player: PlayerInternals, change: Micros | string): 
   if (made === null || key !== player.connection.key) return;
   const known = others.findIndex(({ commands }) => divergenceOf(commands, made.commands) === null);
   if (known < 0) await player.setBranches({ name, futures: [...others, { commands: made.commands, n: made.n, at }] });
-  patchWorld(player.world, { compared: known < 0 ? others.length : known });
+  patchRunState(player.runId, { compared: known < 0 ? others.length : known });
 }
 
 async function without(engine: FullCoordinator, { spec, commands }: RunRecording, at: Micros) {

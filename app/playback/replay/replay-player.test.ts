@@ -58,7 +58,7 @@ describe("a user action", () => {
     told.pass(5);
     expect(told.state.at).toBe(at);
     await Promise.all(both);
-    expect(told.state.replay.userActions.map((deed) => deed.at)).toEqual([at + 1, at + 2]);
+    expect(told.state.replay.userActions.map((action) => action.at)).toEqual([at + 1, at + 2]);
     expect(title(told)).toBe("You crashed n2.");
   });
 
@@ -94,7 +94,7 @@ it("a card names the number of seconds that its scene does", () => {
   );
   told.enterScene(told.state.replay, 3);
   const { replay: shown, at, chapter, scene } = told.state;
-  expect(chapter.scenes[scene]?.words[0]).toContain("5 seconds");
+  expect(chapter.scenes[scene]?.text[0]).toContain("5 seconds");
   expect(programsAt(shown, at).flatMap((program) => cardText(EN, program, shown, at))).toContain(
     "Lease expires in 5 s.",
   );

@@ -74,7 +74,7 @@ export class ReplayPlayer implements ReplayPlayback {
   }
 
   get plot(): Plot {
-    return plotOf(this.story, this.story.script.scenes[this.state.chapter.first]?.future);
+    return plotOf(this.story, this.story.script.scenes[this.state.chapter.first]?.branch);
   }
 
   position(): PlaybackPosition {
@@ -187,8 +187,8 @@ export class ReplayPlayer implements ReplayPlayback {
 
   async open(index: number): Promise<void> {
     const { script } = this.story;
-    const { future } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
-    const replay = future === undefined ? this.#shipped : await this.#request(plotOf(this.story, future), "chapter");
+    const { branch } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
+    const replay = branch === undefined ? this.#shipped : await this.#request(plotOf(this.story, branch), "chapter");
     if (replay !== null) this.enterScene(replay, index);
   }
 
@@ -220,7 +220,7 @@ export class ReplayPlayer implements ReplayPlayback {
     const scene = openTurn(chapter);
     if (scene?.turn.isWrong !== true) return;
     const answers = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
-    const isShipped = answers.length === 0 && this.story.script.scenes[chapter.first]?.future === undefined;
+    const isShipped = answers.length === 0 && this.story.script.scenes[chapter.first]?.branch === undefined;
     const next = isShipped ? this.#shipped : await this.#request(this.plot, answers);
     if (next !== null) this.enterScene(next, scene.index ?? chapter.first);
   }

@@ -65,7 +65,7 @@ export function sceneIndex({ chapter, scene }: ReplayState): number {
 /** The text under a scene's title in embeds and talks: the requested hint, else the caption, else the full text. */
 export function captionOf(state: ReplayState): Localized | undefined {
   const scene = state.chapter.scenes[state.scene];
-  return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.words);
+  return state.isHinted && isAsking(state) ? scene?.turn?.hint : (scene?.caption ?? scene?.text);
 }
 
 /** A playing scene starts at its beginning. A paused one shows the frame in which its text is true. */

@@ -43,7 +43,7 @@ export async function replayAtStop(
   own: readonly RecordedAction[] = [],
 ): Promise<Replay> {
   const { script } = story;
-  const replay = await recordReplay(plotOf(story, script.scenes[chapterOf(script, stop.index)[0] ?? 0]?.future), own);
+  const replay = await recordReplay(plotOf(story, script.scenes[chapterOf(script, stop.index)[0] ?? 0]?.branch), own);
   const open = layOut(script, stop.index, replay).scenes.find((scene) => scene.turn?.doneBy === null);
   if (open?.turn === undefined || (open.index === stop.index ? !stop.outcome : (open.index ?? 0) > stop.index))
     return replay;

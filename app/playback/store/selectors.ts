@@ -14,7 +14,7 @@ import {
 } from "../../../engine/index.ts";
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
-import type { RunState } from "./worlds.ts";
+import type { RunState } from "./run-state.ts";
 
 export const memberIds = (view: Mirror): readonly ProcessId[] => view.memberIds;
 export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
@@ -70,11 +70,11 @@ export const leaderId = (view: Mirror): ProcessId | null => {
 };
 
 /** Whether the run is playing, or replaying to a link's position. */
-export const playingOf = (world: RunState): boolean => world.playing || world.goal !== null;
+export const playingOf = (state: RunState): boolean => state.playing || state.goal !== null;
 /** The last refused command, or else the position that a link is replaying to. Any command ends such a replay. */
-export const refusalOrGoalOf = (world: RunState): RunState["refused"] | RunState["goal"] => world.refused ?? world.goal;
+export const refusalOrGoalOf = (state: RunState): RunState["refused"] | RunState["goal"] => state.refused ?? state.goal;
 /** Whether the playhead is before the furthest point simulated. */
-export const inPast = (world: RunState): boolean => world.view.n < world.headN || world.view.at < world.headAt;
+export const inPast = (state: RunState): boolean => state.view.n < state.headN || state.view.at < state.headAt;
 
 /** The simulated time that the page's clocks show as 0: the story's start. Commands and links do not use it. */
 export const originOf = ({ loadedStory }: RunState): Micros => loadedStory?.plot.startsAt ?? 0;

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import { everLed, memberIds } from "../../playback/store/selectors.ts";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
@@ -22,7 +22,7 @@ const LINGER_MS = 500;
 /** The stage's canvas layers, and the tooltip of the hovered message. */
 export function Canvases({ layout }: { readonly layout: StageLayout }) {
   const language = useLanguage();
-  const world = useWorldId();
+  const runId = useRunId();
   const player = usePlayer();
   const palette = usePalette();
   const members = useView(memberIds);
@@ -39,7 +39,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
     const wide = prepareCanvas(traffic.current, layout.width, layout.height);
     if (context === null || wide === null) return undefined;
     context.translate(-box.x, -box.y);
-    const interaction = interactionOf(world);
+    const interaction = interactionOf(runId);
     let drawn: Drawn | null = null;
     let wasIdle = true;
     let seen = 0;
@@ -72,7 +72,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
       off();
       offAttention();
     };
-  }, [layout, box, palette, language, player, world]);
+  }, [layout, box, palette, language, player, runId]);
 
   useEffect(() => {
     if (tails.current === null || !logged) return undefined;

@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { Flight, MessageId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/live/use.ts";
+import { useView, useRunState } from "../../playback/live/use.ts";
 import { PopoverAt } from "../../shared/ui/popover.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { arrivalText, flightTitle } from "./flight-labels.ts";
@@ -43,7 +43,7 @@ const SHOWN_FIELDS: ReadonlySet<string> = new Set(["term", "count"]);
 
 function FlightFields({ flight }: { readonly flight: Flight }) {
   const language = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const { text, seconds } = language;
   const rows: (readonly [string, string])[] = [];
   if (flight.term > 0) rows.push([text("flight.term"), String(flight.term)]);

@@ -1,8 +1,8 @@
 /** UI state shared by the stage and the panels: the hovered or opened message, the open menu and the write target. */
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { MessageId, ProcessId, WorldId } from "../../../engine/index.ts";
-import { useWorldId } from "../../playback/live/use.ts";
+import type { MessageId, ProcessId, RunId } from "../../../engine/index.ts";
+import { useRunId } from "../../playback/live/use.ts";
 
 /** A position in the window, in CSS pixels. */
 interface At {
@@ -20,10 +20,10 @@ export interface StageInteraction {
   readonly writeFocusCount: number;
 }
 
-const stores = new Map<WorldId, StoreApi<StageInteraction>>();
+const stores = new Map<RunId, StoreApi<StageInteraction>>();
 
-export function interactionOf(world: WorldId): StoreApi<StageInteraction> {
-  const known = stores.get(world);
+export function interactionOf(runId: RunId): StoreApi<StageInteraction> {
+  const known = stores.get(runId);
   if (known !== undefined) return known;
   const made = createStore<StageInteraction>(() => ({
     pointedAt: null,
@@ -32,10 +32,10 @@ export function interactionOf(world: WorldId): StoreApi<StageInteraction> {
     writeThrough: null,
     writeFocusCount: 0,
   }));
-  stores.set(world, made);
+  stores.set(runId, made);
   return made;
 }
 
 export function useInteraction<T>(selector: (interaction: StageInteraction) => T): T {
-  return useStore(interactionOf(useWorldId()), selector);
+  return useStore(interactionOf(useRunId()), selector);
 }

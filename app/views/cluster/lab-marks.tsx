@@ -8,7 +8,7 @@ import type { Language } from "../../i18n/language.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
-import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import {
   holderOf,
   letterOf,
@@ -100,7 +100,7 @@ const Mark = memo(function Mark({
 }) {
   const { text, find } = useLanguage();
   const player = usePlayer();
-  const interaction = interactionOf(useWorldId());
+  const interaction = interactionOf(useRunId());
   const { client, lockStatus, watches, place: queued } = row;
   const level = useLevel<SVGRectElement>(row.holds === true ? queued : null);
   const place = client === null ? undefined : layout.places.get(client.id);

@@ -6,9 +6,9 @@ import { useEffect, useMemo } from "react";
 import { lockNamed } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useRunState, useRunId } from "../../playback/live/use.ts";
 import { letterOf } from "../../playback/store/lock-facts.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type LockSummary, lockSummarySelector } from "./lock-summary.ts";
 import css from "./stage.module.css";
@@ -19,7 +19,7 @@ const FENCE_STORY = "pause-fenced-write";
 
 export default function LockHeadline() {
   const player = usePlayer();
-  const summary = useWorld(useMemo(() => lockSummarySelector(), []));
+  const summary = useRunState(useMemo(() => lockSummarySelector(), []));
   const over = summary?.verdict.is === "over";
   useEffect(() => {
     if (over) player.pause();
@@ -34,7 +34,7 @@ export default function LockHeadline() {
 
 function LockVerdict() {
   const language = useLanguage();
-  const summary = useWorld(useMemo(() => lockSummarySelector(), []));
+  const summary = useRunState(useMemo(() => lockSummarySelector(), []));
   return summary === null ? null : (
     <div role="status" className={css["verdict"]} data-verdict={wentWrong(summary) ? "overlap" : summary.verdict.is}>
       <h2>{verdictText(language, summary)}</h2>
@@ -88,14 +88,14 @@ function detailText({ text, find, seconds }: Language, summary: LockSummary): st
 function Next({ hadOverlap, fenced }: { readonly hadOverlap: boolean; readonly fenced: boolean }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const world = useWorldId();
+  const runId = useRunId();
   const again = async (): Promise<void> => {
-    await player.seek(readWorld(world).view.lab?.startsAt ?? 0);
+    await player.seek(readRunState(runId).view.lab?.startsAt ?? 0);
     player.play();
   };
   const remedy = (): string => {
-    const { spec, view } = readWorld(world);
-    const savedBy = spec.config.lab && lockNamed(spec.config.lab.system).savedBy;
+    const { spec, view } = readRunState(runId);
+    const savedBy = spec.config.lab && lockNamed(spec.config.lab.system).fixedBy;
     return savedBy?.[view.lab?.overlaps.at(-1)?.why ?? ""] ?? FENCE_STORY;
   };
   const saved = hadOverlap && !fenced;

@@ -13,21 +13,21 @@ function lab(holder: string | null, knows = true): LabView {
   });
 }
 
-const world = (at: number, shown: LabView, playing = true) =>
+const state = (at: number, shown: LabView, playing = true) =>
   ({ view: { ...EMPTY_MIRROR, at, lab: shown }, playing, speed: 1 }) as const;
 
 it("while time runs, a lock that changes hands goes from one holder to the next", () => {
   const say = lockSummarySelector();
-  expect(say(world(0, lab("c1")))?.verdict).toEqual({ is: "holds", id: "c1" });
-  expect(say(world(10_000, lab(null)))?.verdict).toEqual({ is: "holds", id: "c1" });
-  expect(say(world(20_000, lab("c2", false)))?.verdict).toEqual({ is: "holds", id: "c1" });
-  expect(say(world(30_000, lab("c2")))?.verdict).toEqual({ is: "holds", id: "c2" });
+  expect(say(state(0, lab("c1")))?.verdict).toEqual({ is: "holds", id: "c1" });
+  expect(say(state(10_000, lab(null)))?.verdict).toEqual({ is: "holds", id: "c1" });
+  expect(say(state(20_000, lab("c2", false)))?.verdict).toEqual({ is: "holds", id: "c1" });
+  expect(say(state(30_000, lab("c2")))?.verdict).toEqual({ is: "holds", id: "c2" });
 });
 
 it("reports only lasting states during playback, and every state when stepping", () => {
   const say = lockSummarySelector();
-  say(world(0, lab("c1")));
-  say(world(10_000, lab(null)));
-  expect(say(world(400_000, lab(null)))?.verdict).toEqual({ is: "free" });
-  expect(say(world(400_010, lab("c2", false), false))?.verdict).toEqual({ is: "unaware", id: "c2" });
+  say(state(0, lab("c1")));
+  say(state(10_000, lab(null)));
+  expect(say(state(400_000, lab(null)))?.verdict).toEqual({ is: "free" });
+  expect(say(state(400_010, lab("c2", false), false))?.verdict).toEqual({ is: "unaware", id: "c2" });
 });

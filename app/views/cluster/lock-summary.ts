@@ -1,7 +1,7 @@
 /** Derives the facts for a lock run's headline, which `lock-headline.tsx` renders. */
 import { type LabView, type Micros, share } from "../../../engine/index.ts";
 import { type LockVerdictKind, verdictOf, waitingCount } from "../../playback/store/lock-facts.ts";
-import type { RunState } from "../../playback/store/worlds.ts";
+import type { RunState } from "../../playback/store/run-state.ts";
 
 export interface LockSummary {
   readonly verdict: LockVerdictKind;
@@ -25,7 +25,7 @@ const FASTEST = 10;
  * Returns the same object while the summary is unchanged, because the view changes with every message. During playback
  * it skips states that are too brief to read. Stepping or slow motion shows them all.
  */
-export function lockSummarySelector(): (world: Pick<RunState, "view" | "playing" | "speed">) => LockSummary | null {
+export function lockSummarySelector(): (state: Pick<RunState, "view" | "playing" | "speed">) => LockSummary | null {
   let last: LockSummary | null = null;
   let since: Micros | null = null;
   return ({ view: { lab, at }, playing, speed }) => {

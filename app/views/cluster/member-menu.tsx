@@ -1,6 +1,6 @@
 import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf, memberIds } from "../../playback/store/selectors.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
@@ -139,7 +139,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
 function useSlowEntries(id: ProcessId): MenuEntry[] {
   const text = useText();
   const player = usePlayer();
-  const disk = useWorld(({ spec }) => spec.config.disk);
+  const disk = useRunState(({ spec }) => spec.config.disk);
   const network = useView((view) => view.network);
   const { disks, links } = useView(({ slow }) => slow);
   const primaryId = useView(leaderOrPrimary);

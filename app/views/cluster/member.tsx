@@ -10,7 +10,7 @@ import {
   votersCount,
 } from "../../playback/store/selectors.ts";
 import { majority } from "../../playback/store/conf.ts";
-import { useView, useWorld } from "../../playback/live/use.ts";
+import { useView, useRunState } from "../../playback/live/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import { displayRole, memberName, roleLabel, shorten } from "./labels.ts";
@@ -46,7 +46,7 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
   const liveness = useView(livenessOf(id));
   const value = useView((view) => view.members.get(id)?.value ?? null);
   // Only the Raft sandbox's register has a single value to show.
-  const plain = useWorld((world) => subjectOf(world) !== "raft");
+  const plain = useRunState((state) => subjectOf(state) !== "raft");
   const panic = useView((view) => view.members.get(id)?.panic ?? null);
   const primaryId = useView((view) => server === "primary" && leaderOrPrimary(view) === id);
   const stand = useView(confPlaceOf(id));

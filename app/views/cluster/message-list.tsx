@@ -1,6 +1,6 @@
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { useView, useRunState, useRunId } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
 import { FlightActions } from "./flight-actions.tsx";
 import { arrivalText, flightName } from "./flight-labels.ts";
@@ -13,10 +13,10 @@ const LISTED = 40;
 /** Lists the messages in flight, as an alternative to the canvas for keyboards and screen readers. */
 export default function MessageList() {
   const language = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const { text } = language;
   const flights = useView((view) => view.flights);
-  const interaction = interactionOf(useWorldId());
+  const interaction = interactionOf(useRunId());
   const listed = [...flights.values()].slice(0, LISTED);
   const point = (flight: Flight | null) => () => interaction.setState({ pointedAt: flight?.id ?? null });
   return (

@@ -1,7 +1,7 @@
 /** Connects the gesture recogniser to the stage: DOM events in, and menus, drawn paths and commands out. */
 import { isProcessId, type MessageId, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { Point, StageLayout } from "./geometry.ts";
 import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
@@ -56,11 +56,11 @@ export default class StagePointer implements PointerHandlers {
     const message = this.#messageAt(onStage, device === "mouse" ? undefined : FINGER_REACH);
     if (message === null) return;
     this.#player.pause();
-    interactionOf(this.#player.world).setState({ opened: { message, ...inWindow }, pointedAt: message });
+    interactionOf(this.#player.runId).setState({ opened: { message, ...inWindow }, pointedAt: message });
   }
 
   hold(member: ProcessId, { inWindow }: Contact): void {
-    interactionOf(this.#player.world).setState({ menu: { member, ...inWindow, byKey: false }, pointedAt: null });
+    interactionOf(this.#player.runId).setState({ menu: { member, ...inWindow, byKey: false }, pointedAt: null });
   }
 
   draw(path: readonly Point[] | null): void {
@@ -73,18 +73,18 @@ export default class StagePointer implements PointerHandlers {
   }
 
   #meaningOf(path: readonly Point[]): Gesture {
-    const { memberIds, cuts } = readWorld(this.#player.world).view;
+    const { memberIds, cuts } = readRunState(this.#player.runId).view;
     return gestureOf(path, memberIds, this.#layout.places, cuts);
   }
 
   #messageAt(point: Point, reach?: number): MessageId | null {
-    const { view } = readWorld(this.#player.world);
+    const { view } = readRunState(this.#player.runId);
     return flightAt(point, view, view.at, this.#layout, reach);
   }
 
   /** An opened message stays highlighted. */
   #pointAt(message: MessageId | null): void {
-    const interaction = interactionOf(this.#player.world);
+    const interaction = interactionOf(this.#player.runId);
     const { opened, pointedAt } = interaction.getState();
     if (opened === null && pointedAt !== message) interaction.setState({ pointedAt: message });
   }

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from "react";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { everLed, memberIds } from "../../playback/store/selectors.ts";
-import { useView, useWorldId } from "../../playback/live/use.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { useView, useRunId } from "../../playback/live/use.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { flightName } from "./flight-labels.ts";
 
 const EVERY_MS = 3_000;
@@ -15,14 +15,14 @@ const LISTED = 6;
 export default function StageSummary({ restartHint }: { readonly restartHint: string }) {
   const language = useLanguage();
   const { text, list } = language;
-  const world = useWorldId();
+  const runId = useRunId();
   const ids = useView(memberIds);
   const [summary, setSummary] = useState("");
   const before = useRef("");
 
   useEffect(() => {
     const announce = (): void => {
-      const { view } = readWorld(world);
+      const { view } = readRunState(runId);
       const flights = [...view.flights.values()];
       const items = flights
         .slice(0, LISTED)
@@ -59,7 +59,7 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
     announce();
     const timer = window.setInterval(announce, EVERY_MS);
     return () => window.clearInterval(timer);
-  }, [world, language, text, list, ids]);
+  }, [runId, language, text, list, ids]);
 
   return (
     <div className="heard">

@@ -16,10 +16,10 @@ import {
 } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState, useRunId } from "../../playback/live/use.ts";
 import { clientIds, hasStarted, inPast, memberIds } from "../../playback/store/selectors.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
@@ -67,7 +67,7 @@ const caughtBy = (meaning: Gesture, id: string): boolean =>
 
 export function Stage({ onWrite }: Props) {
   const { text, list } = useLanguage();
-  const world = useWorldId();
+  const runId = useRunId();
   const player = usePlayer();
   const members = useView(memberIds);
   const clients = useView(clientIds);
@@ -79,7 +79,7 @@ export function Stage({ onWrite }: Props) {
   const hints = useId();
   const menu = useInteraction((interaction) => interaction.menu);
   const opened = useInteraction((interaction) => interaction.opened);
-  const interaction = interactionOf(world);
+  const interaction = interactionOf(runId);
 
   const extension = useContext(StageExtension);
   const sides = useView(sidesOf);
@@ -100,7 +100,7 @@ export function Stage({ onWrite }: Props) {
     () => ({
       toggle: (id) => {
         if (swallowsClick()) return;
-        const liveness = readWorld(world).view.members.get(id)?.liveness;
+        const liveness = readRunState(runId).view.members.get(id)?.liveness;
         const down = isDown(liveness);
         void player.dispatch({ type: down ? "restart" : "crash", process: id });
       },
@@ -109,7 +109,7 @@ export function Stage({ onWrite }: Props) {
       crashHint: `${hints}-crash`,
       restartHint: `${hints}-restart`,
     }),
-    [world, player, interaction, hints, swallowsClick],
+    [runId, player, interaction, hints, swallowsClick],
   );
 
   const closeMenu = useCallback(() => interaction.setState({ menu: null }), [interaction]);
@@ -241,9 +241,9 @@ const Unstarted = lazyPanel(() => import("./recovery/unstarted.tsx"));
 function ClusterHeadline({ children }: { readonly children: ReactNode }) {
   const language = useLanguage();
   const head = useView(useMemo(() => headlineSelector(), []));
-  const past = useWorld(inPast);
+  const past = useRunState(inPast);
   const { status } = head;
-  const news = useWorld(({ view, playing, speed }) =>
+  const news = useRunState(({ view, playing, speed }) =>
     status.is === "leads"
       ? statusText(language, view, status.leader, !playing || speed === "auto" || Number(speed) < 0.1)
       : null,

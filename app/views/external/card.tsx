@@ -2,7 +2,7 @@
 import type { CSSProperties } from "react";
 import { MS, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useInheritedFault } from "./gateway-status.ts";
@@ -65,7 +65,7 @@ export function Card({ externalClient, view, style }: Props & { readonly style: 
 function Faults({ externalClient: { id, name, isCut, isSlow }, view: { memberIds } }: Props) {
   const strings = useExternalStrings();
   const player = usePlayer();
-  const usual = useWorld(({ spec }) => spec.config.network);
+  const usual = useRunState(({ spec }) => spec.config.network);
   const outward = memberIds.map((to) => ({ from: id, to }));
   const links = [...outward, ...memberIds.map((from) => ({ from, to: id }))];
   const quality = isSlow ? usual : { ...usual, latencyMin: SLOW, latencyMax: SLOW };

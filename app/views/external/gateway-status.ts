@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { GatewayStatus } from "../../../engine/gateway/protocol.ts";
 import type { ProcessId, RunSpec } from "../../../engine/index.ts";
-import { useWorld } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 
 export interface GatewayState extends GatewayStatus {
   /** Identifies the run that clients connect to. */
@@ -18,12 +18,12 @@ export const gatewayStore = create<GatewayState>(() => ({
 
 /** Null if the current run is not attached to the gateway. */
 export function useGateway(): GatewayStatus["state"] | null {
-  const spec = useWorld((world) => world.spec);
+  const spec = useRunState((state) => state.spec);
   return gatewayStore((state) => (state.spec === spec ? state.state : null));
 }
 
 /** Whether the process in this slot suffers a fault that was there before it connected. */
 export function useInheritedFault(slot: ProcessId): boolean {
-  const spec = useWorld((world) => world.spec);
+  const spec = useRunState((state) => state.spec);
   return gatewayStore((state) => state.spec === spec && state.inherited.includes(slot));
 }

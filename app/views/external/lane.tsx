@@ -1,7 +1,7 @@
 /** The locks of external clients over time, one row per client. A lease's fill drains until its next renewal. */
 import type { ClaimView, Micros } from "../../../engine/index.ts";
 import type { TimeSpan } from "../../../engine/replay.ts";
-import { useWorld } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { layoutLane } from "../../shared/draw/lanes.ts";
 import { useThrottled } from "../../shared/ui/throttle.ts";
 import type { LaneProps } from "../panels/own-lane.ts";
@@ -10,7 +10,7 @@ import css from "./outside.module.css";
 const ROWS_MAX = 3;
 
 export function LocksLane({ x, end }: LaneProps) {
-  const claims = useThrottled(useWorld(({ furthest }) => furthest.etcd?.claims));
+  const claims = useThrottled(useRunState(({ furthest }) => furthest.etcd?.claims));
   const held = [...(claims?.values() ?? [])].filter(({ heldAt }) => heldAt !== null);
   const rows = [...new Set(held.map(({ client }) => client).reverse())].slice(0, ROWS_MAX).sort();
   const over = (from: Micros, to: Micros) => ({ left: x(from), width: Math.max(2, x(to) - x(from)) });

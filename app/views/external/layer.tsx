@@ -1,7 +1,7 @@
 /** The external clients' area of the stage, and their connections to the cluster. */
 import { useMemo } from "react";
 import { isDown } from "../../../engine/index.ts";
-import { useView, useWorld } from "../../playback/live/use.ts";
+import { useView, useRunState } from "../../playback/live/use.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
@@ -21,7 +21,7 @@ export function ExternalClientsLayer({ layout }: { readonly layout: StageLayout 
   const strings = useExternalStrings();
   const view = useThrottledView();
   const gateway = useGateway();
-  const clock = useWorld(({ playing, speed }) => (playing ? (speed === 1 ? "real" : "other") : "still"));
+  const clock = useRunState(({ playing, speed }) => (playing ? (speed === 1 ? "real" : "other") : "still"));
   const externalClients = externalClientsOf(view);
   const narrow = isNarrow(layout);
   const area = areaOf(layout);
@@ -68,7 +68,7 @@ export function ExternalClientsLayer({ layout }: { readonly layout: StageLayout 
 
 function ConnectHint() {
   const strings = useExternalStrings();
-  const ports = useWorld(({ spec }) => spec.config.etcd?.outside?.ports) ?? [];
+  const ports = useRunState(({ spec }) => spec.config.etcd?.outside?.ports) ?? [];
   const endpoints = ports.map((port) => `127.0.0.1:${port}`);
   return (
     <>
@@ -117,7 +117,7 @@ function Headline() {
   const { list, seconds } = useLanguage();
   const view = useThrottledView();
   const gateway = useGateway();
-  const recordEndsAt = useWorld((world) => world.recordEndsAt);
+  const recordEndsAt = useRunState((state) => state.recordEndsAt);
   const externalClients = externalClientsOf(view);
   const isClosed = gateway !== null && gateway !== "open";
   const hasLostLock = externalClients.some(({ claims }) => claims[0]?.state === "lost");

@@ -2,7 +2,7 @@
 import { Fragment } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useWorld } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { externalClientsOf } from "./clients.ts";
 import { ExternalIcon } from "./card.tsx";
@@ -12,7 +12,7 @@ import { useExternalStrings } from "./messages.ts";
 export function ExternalRequestsPanel() {
   const strings = useExternalStrings();
   const { list, number, seconds } = useLanguage();
-  const recordEndsAt = useWorld((world) => world.recordEndsAt);
+  const recordEndsAt = useRunState((state) => state.recordEndsAt);
   const externalClients = externalClientsOf(useThrottledView()).filter(({ asked }) => asked.length > 0);
   return externalClients.length === 0 ? null : (
     <div className={css["asked"]}>

@@ -13,7 +13,7 @@ import {
 } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Check, Range, TextField } from "../../shared/ui/field.tsx";
 import { Select } from "../../shared/ui/select.tsx";
@@ -37,7 +37,7 @@ function describeTiming(
 
 /** The Cluster panel: the current members and settings, and the form that starts a new run. */
 export default function ClusterPanel() {
-  const spec = useWorld((world) => world.spec);
+  const spec = useRunState((state) => state.spec);
   return (
     <div className={css["pad"]}>
       <MembersSection />
@@ -95,7 +95,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
-  const placement = useWorld((world) => world.placement);
+  const placement = useRunState((state) => state.placement);
   // A new run keeps the current pre-vote and check-quorum settings. Reads and rules return to their defaults.
   const preVote = useView((view) => view.settings.preVote);
   const checkQuorum = useView((view) => view.settings.checkQuorum);

@@ -1,7 +1,7 @@
 import { memo } from "react";
 import { type Note, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePauseAt, useView, useWorld } from "../../playback/live/use.ts";
+import { usePauseAt, useView, useRunState } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { noteKey, NoteLine } from "./note-line.tsx";
@@ -28,7 +28,7 @@ export default function EventsPanel() {
 
 const EventRow = memo(function EventRow({ note }: { readonly note: Note }) {
   const { text, number } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   const time = number((note.at - origin) / SECOND, 3);
   return (

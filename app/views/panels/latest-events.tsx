@@ -2,7 +2,7 @@ import { Suspense, useMemo } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf, playingOf } from "../../playback/store/selectors.ts";
-import { useView, useWorld } from "../../playback/live/use.ts";
+import { useView, useRunState } from "../../playback/live/use.ts";
 import { useThrottled } from "../../shared/ui/throttle.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
@@ -18,18 +18,18 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 /** The line under the stage that shows the latest event and its reason, followed by the previous one. */
 export default function LatestEvents() {
   const { text, number } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const notes = useThrottled(
     useView((view) => view.notes),
     READABLE_MS,
   );
-  const playing = useWorld(playingOf);
+  const playing = useRunState(playingOf);
   const violation = useView((view) => view.violation);
   // During playback the line shows new events instead. The invariants indicator stays red.
   const shown = playing ? null : violation;
   const inLab = useView((view) => view.lab !== null);
   const isRaftStarting = useView(({ lab, leaderships }) => lab === null && leaderships.length === 0);
-  const highlight = useWorld((world) => world.highlight);
+  const highlight = useRunState((state) => state.highlight);
   const lines = useMemo(() => {
     const latest = latestNotes(notes, 2, inLab);
     // The event that Auto speed slowed down for stays until the next one.

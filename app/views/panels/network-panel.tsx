@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { type LinkQuality, type Micros, MS, type ProcessId } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Range } from "../../shared/ui/field.tsx";
@@ -117,7 +117,7 @@ function SlowSection() {
 function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const usual = useWorld(({ spec }) => spec.config.disk);
+  const usual = useRunState(({ spec }) => spec.config.disk);
   const disks = useView(({ slow }) => slow.disks);
   const [chosen, setChosen] = useState<string | null>(null);
   const id = members.find((member) => member === (chosen ?? disks[0]?.id)) ?? members[0];

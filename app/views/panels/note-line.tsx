@@ -1,9 +1,9 @@
 import { Fragment, memo, type ReactNode } from "react";
-import { clientName, type Note, type ProcessId, type WorldId } from "../../../engine/index.ts";
+import { clientName, type Note, type ProcessId, type RunId } from "../../../engine/index.ts";
 import type { Language, SentencePart } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useView, useWorldId } from "../../playback/live/use.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { useView, useRunId } from "../../playback/live/use.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 
 const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
 
@@ -20,7 +20,7 @@ function noteParts(language: Language, note: Note, inLab: boolean) {
 /** One event note as a sentence, with its reason. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {
   const inLab = useView((view) => view.lab !== null);
-  return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useWorldId()), inLab)} strong={NAMES} />;
+  return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useRunId()), inLab)} strong={NAMES} />;
 });
 
 /** The latest notable events, newest first. Lock runs leave out Raft's commits. */
@@ -53,8 +53,8 @@ function Sentence({
 }
 
 /** Replaces the process ids of external clients in a note with their program names. */
-export function withProgramNames<Some extends Note>(note: Some, world: WorldId): Some {
-  const programs = readWorld(world).furthest.etcd?.programs;
+export function withProgramNames<Some extends Note>(note: Some, runId: RunId): Some {
+  const programs = readRunState(runId).furthest.etcd?.programs;
   if (programs === undefined) return note;
   const named = <Id,>(id: Id) => programs.get(id as ProcessId)?.name ?? id;
   const ends = Object.entries(note.figures).map(([key, id]) => [key, key === "from" || key === "to" ? named(id) : id]);

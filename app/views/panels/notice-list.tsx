@@ -3,9 +3,9 @@ import { type ReactNode, useEffect } from "react";
 import { type Goal, mainCommand, SECOND, type SkippedCommand, type SkippedFault } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { originOf, stepKey } from "../../playback/store/selectors.ts";
-import type { RefusedCommand } from "../../playback/store/worlds.ts";
+import type { RefusedCommand } from "../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
@@ -33,7 +33,7 @@ export default function NoticeList({ shown }: { readonly shown: RefusedCommand |
 /** Progress is measured in events, because they determine how long the replay takes. */
 function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const { text, seconds } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const player = usePlayer();
   const { n, at } = useView((view) => view);
   const words = text("replay.to", { time: seconds(goal.at - origin, 0) });
@@ -150,7 +150,7 @@ function describeLinkProblem({ text, number }: Pick<Language, "text" | "number">
 /** Says which faults of the story will not be injected, and why. */
 function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFault[] }) {
   const language = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const inLab = useView(({ lab }) => lab !== null);
   const lines = new Set(faults.map((skipped) => lineOf(language, { ...skipped, at: skipped.at - origin }, inLab)));
   return (
@@ -188,7 +188,7 @@ interface ReinterpretedProps {
 /** Warns that a link from another engine version may end differently, and lists the commands that were skipped. */
 function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
   const language = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   return (
     <>
       {language.text(`problem.retold.${by}`)}

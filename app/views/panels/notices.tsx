@@ -1,6 +1,6 @@
 import { Suspense } from "react";
 import { refusalOrGoalOf } from "../../playback/store/selectors.ts";
-import { useWorld } from "../../playback/live/use.ts";
+import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import css from "./panels.module.css";
 
@@ -8,8 +8,8 @@ const NoticeList = lazyPanel(() => import("./notice-list.tsx"));
 
 /** The live regions for refused commands, a long replay's progress, and problems outside the simulation. */
 export function Notices() {
-  const notice = useWorld(refusalOrGoalOf);
-  const problems = useWorld((world) => world.problems);
+  const notice = useRunState(refusalOrGoalOf);
+  const problems = useRunState((state) => state.problems);
   return (
     <div className={css["notices"]}>
       <div role="status">

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import type { RuleStory, StoryId, StoryVariant } from "../../../engine/index.ts";
 import { STORIES } from "../../../engine/stories.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "./rules.module.css";
 
@@ -23,7 +23,7 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
   const { text } = useLanguage();
   const player = usePlayer();
   const title = text(`story.${story.id}`);
-  const isOpen = useWorld((world) => world.story === story.id);
+  const isOpen = useRunState((state) => state.story === story.id);
   const shown = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
     if (isOpen) shown.current?.scrollIntoView({ block: "nearest" });

@@ -1,12 +1,12 @@
 import { invariantsOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { useView, useWorld } from "../../playback/live/use.ts";
+import { useView, useRunState } from "../../playback/live/use.ts";
 import css from "./rules.module.css";
 
 /** A one-line indicator of whether all invariants hold, and how many rules are disabled. */
 export function RulesLight() {
   const text = useText();
-  const count = useWorld(({ spec }) => invariantsOf(spec.config).length);
+  const count = useRunState(({ spec }) => invariantsOf(spec.config).length);
   const broken = useView(({ violation }) => (violation === null ? undefined : ""));
   const off = useView(({ settings }) => settings.broken.length);
   return (

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { type InvariantName, invariantsOf, RULES, type ViolationView } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePauseAt, useView, useWorld } from "../../playback/live/use.ts";
+import { usePauseAt, useView, useRunState } from "../../playback/live/use.ts";
 import { originOf } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import css from "./rules.module.css";
@@ -15,7 +15,7 @@ export default function RulesPanel() {
   const language = useLanguage();
   const { text } = language;
   const violation = useView((view) => view.violation);
-  const config = useWorld(({ spec }) => spec.config);
+  const config = useRunState(({ spec }) => spec.config);
   const kept = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
     <section className={css["rules"]} aria-label={text("rules.heading")}>
@@ -68,7 +68,7 @@ function Broken({ violation }: { readonly violation: ViolationView }) {
 
 function ViolationJump({ violation }: { readonly violation: ViolationView }) {
   const { text, seconds } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   return (
     <Button onClick={() => pauseAt(violation.at)}>

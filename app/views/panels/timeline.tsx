@@ -13,9 +13,9 @@ import {
 import { type LeadershipInterval, type Micros, MS, type PrimarySpan, type RunScene } from "../../../engine/index.ts";
 import "../../shared/ui/css.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState, useRunId } from "../../playback/live/use.ts";
 import { inPast, leaderKind, originOf } from "../../playback/store/selectors.ts";
-import { readWorld } from "../../playback/store/worlds.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
 import { throttle } from "../../shared/ui/throttle.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
@@ -42,25 +42,25 @@ const RIGHT = 24;
 export default function Timeline({ Branches }: { readonly Branches: ComponentType<TimelineRowProps> }) {
   const language = useLanguage();
   const { text, seconds } = language;
-  const world = useWorldId();
+  const runId = useRunId();
   const player = usePlayer();
   const [box, size] = useSize();
   const head = useRef<HTMLDivElement>(null);
   const slider = useRef<HTMLDivElement>(null);
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   // A story's warm-up is shown only if the user has stepped back into it.
-  const from = useWorld(({ view }) => (view.at < origin ? 0 : origin));
+  const from = useRunState(({ view }) => (view.at < origin ? 0 : origin));
   // The lanes need only a rough time. The playhead moves outside React, and covers anything drawn ahead of it.
-  const span = useWorld((state) => spanFor(state.headAt - from));
+  const span = useRunState((state) => spanFor(state.headAt - from));
   const step = span / COARSE;
-  const end = useWorld((state) =>
+  const end = useRunState((state) =>
     state.playing && !inPast(state) ? Math.ceil(state.headAt / step) * step : state.headAt,
   );
-  const past = useWorld(inPast);
+  const past = useRunState(inPast);
   const inLab = useView((view) => view.lab !== null);
   const own = useContext(OwnLane);
   const kind = useView(leaderKind);
-  const forked = useWorld((state) => state.branches > 0);
+  const forked = useRunState((state) => state.branches > 0);
   const { scale } = usePalette();
   const left = LEFT * scale;
   const right = RIGHT * scale;
@@ -69,7 +69,7 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
 
   useEffect(() => {
     const announce = throttle(ANNOUNCE_MS, (now: number) => {
-      const { headAt } = readWorld(world);
+      const { headAt } = readRunState(runId);
       if (slider.current === null) return;
       const [position, positionMax] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
       const value = text("timeline.value", { at: seconds(now - origin), head: seconds(headAt - origin) });
@@ -83,7 +83,7 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
     const off = player.onFrame((_view, now) => {
       const at = Math.round(Math.min(x(now), width));
       announce.call(now);
-      const step = readWorld(world).playing ? HEAD_STEP : 1;
+      const step = readRunState(runId).playing ? HEAD_STEP : 1;
       if (head.current === null || Math.abs(at - drawn) < step) return;
       drawn = at;
       head.current.style.transform = `translateX(${at}px)`;
@@ -92,11 +92,11 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
       off();
       announce.cancel();
     };
-  }, [player, world, x, width, text, seconds, origin, from]);
+  }, [player, runId, x, width, text, seconds, origin, from]);
 
   const seek = (at: number): void => {
     player.pause();
-    void player.seek(Math.min(readWorld(world).headAt, Math.max(from, Math.round(at))));
+    void player.seek(Math.min(readRunState(runId).headAt, Math.max(from, Math.round(at))));
   };
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.type === "pointerdown") {
@@ -109,7 +109,7 @@ export default function Timeline({ Branches }: { readonly Branches: ComponentTyp
     seek(x.invert(event.clientX - box.left));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const { view, headAt } = readWorld(world);
+    const { view, headAt } = readRunState(runId);
     const step = event.shiftKey ? 100 * MS : 10 * MS;
     const to: Readonly<Record<string, number>> = {
       ArrowRight: view.at + step,
@@ -184,9 +184,9 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
   const language = useLanguage();
   const { text } = language;
   const own = useContext(OwnLane);
-  const world = useWorldId();
-  const elected = useWorld(({ furthest }) => furthest.leaderships);
-  const primaries = useWorld(({ furthest: view }) =>
+  const runId = useRunId();
+  const elected = useRunState(({ furthest }) => furthest.leaderships);
+  const primaries = useRunState(({ furthest: view }) =>
     leaderKind(view) === "primary" ? (view.lab?.primaries ?? null) : null,
   );
   const alone = useView((view) => leaderKind(view) === "none");
@@ -194,19 +194,19 @@ const Lanes = memo(function Lanes({ width, span, from, end, scale, x }: LanesPro
     () => (primaries === null ? elected : primaries.map(primaryInterval)),
     [elected, primaries],
   );
-  const origin = useWorld(originOf);
-  const faults = useWorld(({ furthest }) => furthest.faults);
-  const landmarks = useWorld(({ furthest }) => furthest.landmarks);
-  const held = useWorld(({ furthest }) => furthest.lab?.held);
-  const broken = useWorld(({ furthest }) => furthest.violation);
-  const members = useWorld(({ furthest }) => furthest.memberIds);
+  const origin = useRunState(originOf);
+  const faults = useRunState(({ furthest }) => furthest.faults);
+  const landmarks = useRunState(({ furthest }) => furthest.landmarks);
+  const held = useRunState(({ furthest }) => furthest.lab?.held);
+  const broken = useRunState(({ furthest }) => furthest.violation);
+  const members = useRunState(({ furthest }) => furthest.memberIds);
   const forks = alone ? [] : forksOf(faults, members, end).filter((fork) => x(fork.to) - x(fork.from) > 2);
   const bands = bandsOf(leaderships, end, (span / width) * 3)
     .flatMap((band) => piecesOf(band, forks))
     .filter(({ to }) => to > from);
   const ticks = ticksFor(span, width, 90 * scale);
   const digits = span <= 5_000_000 ? 1 : 0;
-  const marks = marksOf(language, [...faults.map((note) => withProgramNames(note, world)), ...landmarks], held).filter(
+  const marks = marksOf(language, [...faults.map((note) => withProgramNames(note, runId)), ...landmarks], held).filter(
     ({ at }) => at >= from,
   );
   // Elections go in the leader lane, so that they leave room for the faults' labels.

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { inPast, originOf, playingOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -20,12 +20,12 @@ const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/
 export function Transport() {
   const { text } = useLanguage();
   const player = usePlayer();
-  const playing = useWorld(playingOf);
-  const speed = useWorld((world) => world.speed);
-  const open = useWorld((world) => world.status === "open");
-  const speedChange = useWorld((world) => (world.playing ? world.speedChange : null));
-  const past = useWorld(inPast);
-  const seed = useWorld((world) => world.spec.seed);
+  const playing = useRunState(playingOf);
+  const speed = useRunState((state) => state.speed);
+  const open = useRunState((state) => state.status === "open");
+  const speedChange = useRunState((state) => (state.playing ? state.speedChange : null));
+  const past = useRunState(inPast);
+  const seed = useRunState((state) => state.spec.seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
   const [kind, setKind] = useState<StepKind>("event");
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
@@ -104,7 +104,7 @@ function speedNamed(value: string): Speed {
 function PresentButton() {
   const { text } = useLanguage();
   const player = usePlayer();
-  const head = useWorld((world) => world.headAt);
+  const head = useRunState((state) => state.headAt);
   return (
     <button type="button" className={css["present"]} onClick={() => void player.seek(head)}>
       {text("transport.present")}
@@ -117,7 +117,7 @@ const READABLE_MS = 110;
 
 function Clock() {
   const language = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const player = usePlayer();
   const shown = useRef<HTMLOutputElement>(null);
   useEffect(() => {

@@ -1,7 +1,7 @@
 import { type FormEvent, Suspense, useEffect, useRef, useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer, useView, useWorldId } from "../../playback/live/use.ts";
+import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { clientIds, leaderId, memberIds } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -27,11 +27,11 @@ const severalLead = ({ members }: Mirror): boolean =>
 /** The form that writes or reads the register through a client, with each request's progress below. */
 export default function WritePanel() {
   const text = useText();
-  const world = useWorldId();
+  const runId = useRunId();
   const player = usePlayer();
   const members = useView(memberIds);
   const clients = useView(clientIds);
-  const interaction = interactionOf(world);
+  const interaction = interactionOf(runId);
   const through = useInteraction((state) => state.writeThrough);
   const leader = useView(leaderId);
   const rivals = useView(severalLead);

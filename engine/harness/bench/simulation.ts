@@ -1,12 +1,12 @@
 /** Measures simulation speed (virtual time per real time) for five members and a client in one thread. */
 import { present } from "../../base/assert.ts";
 import { MS, SECOND } from "../../base/units.ts";
-import { build, worldConfig } from "../../scenario/build.ts";
+import { build, simulatorConfig } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { Run } from "../../scenario/run.ts";
 import type { Command } from "../../sim/command.ts";
 import { InlineHost } from "../../sim/host.ts";
-import { World } from "../../sim/world.ts";
+import { Simulator } from "../../sim/simulator.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
 import type { TimingProfile } from "../../systems/contract/config.ts";
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
@@ -35,28 +35,28 @@ const BURST = 50;
 const FRAME_MS = 1_000 / 60;
 
 export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measurement> {
-  const world = recorded ? recordedWorld(timing) : bareWorld(timing);
-  await world.runTo(5 * SECOND);
+  const sim = recorded ? recordedSimulator(timing) : bareSimulator(timing);
+  await sim.runTo(5 * SECOND);
   for (let written = 0; written < entries; written += BURST) {
-    for (let i = 0; i < BURST; i += 1) world.write(`fill ${written + i}`);
+    for (let i = 0; i < BURST; i += 1) sim.write(`fill ${written + i}`);
     // The client writes sequentially, so each burst needs time to complete.
     // oxlint-disable-next-line no-await-in-loop
-    await world.runTo(world.now() + BURST * 150 * MS);
+    await sim.runTo(sim.now() + BURST * 150 * MS);
   }
   let writes = 0;
   const step = writesPerS === 0 ? 100 * MS : SECOND / writesPerS;
   const slice = async (): Promise<{ readonly rate: number; readonly events: number }> => {
-    const [spent, from, n] = [stopwatch(), world.now(), world.events()];
+    const [spent, from, n] = [stopwatch(), sim.now(), sim.events()];
     while (spent() < SLICE_MS) {
       for (let i = 0; i < 100; i += 1) {
-        if (writesPerS > 0) world.write(`value ${(writes += 1)}`);
+        if (writesPerS > 0) sim.write(`value ${(writes += 1)}`);
         // oxlint-disable-next-line no-await-in-loop
-        await world.runTo(world.now() + step);
+        await sim.runTo(sim.now() + step);
       }
     }
     const ms = spent();
-    const simulated = (world.now() - from) / SECOND;
-    return { rate: simulated / (ms / 1_000), events: (world.events() - n) / simulated };
+    const simulated = (sim.now() - from) / SECOND;
+    return { rate: simulated / (ms / 1_000), events: (sim.events() - n) / simulated };
   };
   await slice();
   await slice();
@@ -68,23 +68,23 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   return { value: median(rates), note: `${events} events per simulated second; ${spread(rates)}` };
 }
 
-function bareWorld(timing: TimingProfile): Simulated {
+function bareSimulator(timing: TimingProfile): Simulated {
   const config = { ...DEFAULT_CONFIG, timing };
-  const world = new World(worldConfig({ seed: SEED, config }), null);
+  const sim = new Simulator(simulatorConfig({ seed: SEED, config }), null);
   const host = new InlineHost(build);
   const client = present(clientIds(config)[0], "a client");
   return {
-    runTo: (at) => world.runHere(host, at),
-    now: () => world.now,
-    events: () => world.n,
+    runTo: (at) => sim.runHere(host, at),
+    now: () => sim.now,
+    events: () => sim.n,
     write: (value) => {
-      const refusal = world.command({ type: "write", client, member: null, value }, host);
+      const refusal = sim.command({ type: "write", client, member: null, value }, host);
       if (refusal !== null) throw new Error(refusal.rule);
     },
   };
 }
 
-function recordedWorld(timing: TimingProfile): Simulated {
+function recordedSimulator(timing: TimingProfile): Simulated {
   const config = { ...DEFAULT_CONFIG, timing };
   const run = new Run({ seed: SEED, config });
   const client = present(clientIds(config)[0], "a client");

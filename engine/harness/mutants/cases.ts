@@ -5,19 +5,19 @@ import { type Micros, MS, SECOND } from "../../base/units.ts";
 import { Checks } from "../../check/checks.ts";
 import type { Violation } from "../../check/violation.ts";
 import type { Message } from "../../raft/types.ts";
-import { build, worldConfig } from "../../scenario/build.ts";
+import { build, simulatorConfig } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
 import type { Command, MembershipStep, MessageId, ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { InlineHost } from "../../sim/host.ts";
-import { World } from "../../sim/world.ts";
+import { Simulator } from "../../sim/simulator.ts";
 
 const id = (name: string): ProcessId => name as ProcessId;
 
 class RaftScenario {
   readonly checks = new Checks();
   readonly #host = new InlineHost(build);
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly members: readonly ProcessId[];
   readonly #leaders = new Set<ProcessId>();
   #values = 0;
@@ -28,7 +28,7 @@ class RaftScenario {
   constructor(seed: number, config: Partial<RunConfig>) {
     const spec = { seed, config: { ...DEFAULT_CONFIG, members: 3, clients: 2, checkQuorum: false, ...config } };
     this.members = Array.from({ length: spec.config.members }, (_, i) => id(`n${i + 1}`));
-    this.#world = new World(worldConfig(spec), (event) => {
+    this.#sim = new Simulator(simulatorConfig(spec), (event) => {
       this.checks.add(event);
       this.#watch(event);
     });
@@ -48,14 +48,14 @@ class RaftScenario {
   }
 
   run(span: Micros): this {
-    const end = this.#world.now + span;
-    while (!this.hasViolation && this.#world.nextAt <= end) this.#world.runRoundHere(this.#host);
-    if (!this.hasViolation) this.#world.idleUntil(end);
+    const end = this.#sim.now + span;
+    while (!this.hasViolation && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
+    if (!this.hasViolation) this.#sim.idleUntil(end);
     return this;
   }
 
   do(...commands: readonly Command[]): this {
-    if (!this.hasViolation) for (const command of commands) this.#world.command(command, this.#host);
+    if (!this.hasViolation) for (const command of commands) this.#sim.command(command, this.#host);
     return this;
   }
 
@@ -76,9 +76,9 @@ class RaftScenario {
   /** Runs until a message of this type is in flight, and holds back a copy of it. */
   holdCopyOf(type: string): MessageId {
     this.#watched = type;
-    while (this.#seen === 0 && this.#world.now < 60 * SECOND && !this.hasViolation) this.run(MS);
+    while (this.#seen === 0 && this.#sim.now < 60 * SECOND && !this.hasViolation) this.run(MS);
     this.do({ type: "duplicate", message: this.#seen });
-    const copy = this.#world.messages;
+    const copy = this.#sim.messages;
     this.do({ type: "hold", message: copy });
     return copy;
   }

@@ -106,7 +106,7 @@ const CASES = {
     const since = cluster.events.findLast(({ event }) => event.type === "role-changed" && "role" in event)?.at ?? 0;
     return firstMismatch(
       ["error of the pending read", messageOf(cluster.answer(read)), "etcdserver: leader changed"],
-      ["the read fails within 1 s of the election", cluster.world.now - since < 1 * SECOND, true],
+      ["the read fails within 1 s of the election", cluster.sim.now - since < 1 * SECOND, true],
     );
   },
 

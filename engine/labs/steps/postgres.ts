@@ -43,7 +43,7 @@ export const SQL_PROGRAM = {
     sentAt: here.mono,
     told: null,
   }),
-  knows: ({ identity, token, told }) => ({ name: identity, token, told }),
+  variables: ({ identity, token, told }) => ({ name: identity, token, told }),
   gaveUp: "close",
 } as const satisfies Partial<SqlProgram>;
 

@@ -50,12 +50,12 @@ export const A_WITH_N1_ALONE: readonly StoryStep[] = [
 ];
 
 export function doing(when: number, action: StoryAction): StoryStep {
-  return { when: { at: when }, deed: action };
+  return { when: { at: when }, action };
 }
 
 /** Crashes or pauses the client just before it first runs this step at or after `from`. */
 export function before(step: string, client: ProcessId, from: number, type: "crash" | "pause"): StoryStep {
-  return { when: { step, client, from }, deed: { do: "command", command: { type, process: client } } };
+  return { when: { step, client, from }, action: { do: "command", command: { type, process: client } } };
 }
 
 export function labOf(

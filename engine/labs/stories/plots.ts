@@ -7,7 +7,8 @@ import type { LabStory, StoryStep } from "../story.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
 import { call, etcdctlClient } from "./terminal.ts";
 
-export const lostAnswer = (words: string) => doing(0, { do: "lose", message: { from: A, words, answer: true } });
+export const lostAnswer = (words: string) =>
+  doing(0, { do: "lose", message: { from: A, request: words, answer: true } });
 
 /** A program and its parameters. `name` is the suffix of its story ids. */
 interface ProgramPreset {
@@ -28,10 +29,10 @@ export function presetOf(
 
 /** The fault has no visible effect: B gets the lock when A is done. */
 const NO_EFFECT: LabStory["expect"] = [
-  { says: "stops", client: A, within: [40, 40.3] },
-  { says: "believes", client: B, within: [40, 41.4] },
-  { says: "holders", clients: [A, B] },
-  { says: "no-overlap" },
+  { type: "stops", client: A, within: [40, 40.3] },
+  { type: "believes", client: B, within: [40, 41.4] },
+  { type: "holders", clients: [A, B] },
+  { type: "no-overlap" },
 ];
 
 function harmless(
@@ -53,11 +54,11 @@ export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [numb
     steps: [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })],
     endsAt: 25,
     expect: [
-      { says: "believes", client: B, within: taken },
-      { says: "overlap", clients: [A, B], from: taken, to: [20, 20.3], why: "lease-ended" },
-      { says: "refused", client: A, count: 1 },
-      { says: "lost-updates", count: 0 },
-      { says: "value-of", client: B },
+      { type: "believes", client: B, within: taken },
+      { type: "overlap", clients: [A, B], from: taken, to: [20, 20.3], why: "lease-ended" },
+      { type: "refused", client: A, count: 1 },
+      { type: "lost-updates", count: 0 },
+      { type: "value-of", client: B },
     ],
   };
 }
@@ -76,9 +77,9 @@ export function holderCutOff(
     steps: A_WITH_N1_ALONE,
     endsAt: 50,
     expect: [
-      { says: "stops", client: A, within: stops },
-      { says: "believes", client: B, within: taken },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: stops },
+      { type: "believes", client: B, within: taken },
+      { type: "no-overlap" },
     ],
   };
 }
@@ -88,11 +89,11 @@ export const leaderDies = (one: ProgramPreset): LabStory =>
     one,
     "leader-dies",
     [doing(9, { do: "to-leader", type: "crash" })],
-    [{ says: "new-leader", within: [10, 13] }, ...NO_EFFECT],
+    [{ type: "new-leader", within: [10, 13] }, ...NO_EFFECT],
   );
 
 export const renewalLost = (one: ProgramPreset): LabStory =>
-  harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, words: one.renewal } })]);
+  harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, request: one.renewal } })]);
 
 export const clockJumps = (one: ProgramPreset): LabStory =>
   harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
@@ -116,10 +117,10 @@ export function holderEnds({ name, system, variant, servers, params, poll }: Hol
     steps: [],
     endsAt: 10,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
-      { says: "believes", client: B, within: [2.9, 3.3 + poll] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [0, 0.4 + poll] },
+      { type: "believes", client: A, within: [0, 0.3] },
+      { type: "believes", client: B, within: [2.9, 3.3 + poll] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [0, 0.4 + poll] },
     ],
   };
 }
@@ -142,11 +143,11 @@ export function outlivesPowerCut(id: string, lab: LabConfig): LabStory {
     steps: powerCut(lab),
     endsAt: 50,
     expect: [
-      { says: "stops", client: A, within: [40, 40.4] },
-      { says: "believes", client: B, within: [40, 41] },
-      { says: "holders", clients: [A, B] },
-      { says: "notifications", client: B, count: 1 },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: [40, 40.4] },
+      { type: "believes", client: B, within: [40, 41] },
+      { type: "holders", clients: [A, B] },
+      { type: "notifications", client: B, count: 1 },
+      { type: "no-overlap" },
     ],
   };
 }
@@ -160,9 +161,9 @@ export function foreignKey(id: string, lab: LabConfig): LabStory {
     steps: [],
     endsAt: 60,
     expect: [
-      { says: "never-believes", client: B },
-      { says: "never-believes", client: C },
-      { says: "holders", clients: [A] },
+      { type: "never-believes", client: B },
+      { type: "never-believes", client: C },
+      { type: "holders", clients: [A] },
     ],
   };
 }

@@ -53,9 +53,9 @@ export function pauseCases(lock: string, why: string): LabStory[] {
       A_PAUSES,
       25,
       [
-        { says: "overlap", clients: [A, B], from: [10, 10.6], to: [20, 20.1], why },
-        { says: "lost-updates", count: fenced ? 0 : 1 },
-        { says: "value-of", client: fenced ? B : A },
+        { type: "overlap", clients: [A, B], from: [10, 10.6], to: [20, 20.1], why },
+        { type: "lost-updates", count: fenced ? 0 : 1 },
+        { type: "value-of", client: fenced ? B : A },
       ],
     ),
   );
@@ -66,14 +66,14 @@ export function sessionCases(lock: string): LabStory[] {
   const lab = (servers: number) => sqlLab(`${lock}-published`, A_HOLDS_B_WAITS, { servers, synchronous: servers > 1 });
   return [
     sqlCase(`${lock}-holder-dies`, lab(1), [crash(3, A)], 8, [
-      { says: "believes", client: B, within: [3, 3.1] },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [3, 3.1] },
+      { type: "no-overlap" },
     ]),
     sqlCase(`${lock}-failover`, lab(3), [crash(9, N1)], 20, [
-      { says: "overlap", clients: [A, B], from: [11, 13], why: "forgotten" },
+      { type: "overlap", clients: [A, B], from: [11, 13], why: "forgotten" },
     ]),
     sqlCase(`${lock}-power-cut`, lab(1), [crash(9, N1), at(10, { type: "restart", process: N1 })], 20, [
-      { says: "overlap", clients: [A, B], from: [10, 10.6], why: "forgotten" },
+      { type: "overlap", clients: [A, B], from: [10, 10.6], why: "forgotten" },
     ]),
   ];
 }

@@ -4,12 +4,12 @@ import type { Micros } from "../../base/units.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
-import type { LossReason, TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { LossReason, TraceEvent, SimulatorEvent } from "../../sim/events.ts";
 import type { DescribeData } from "../../systems/contract/describe.ts";
 import type { Flight } from "../../trace/view.ts";
 import { describeMessage, describeSegment } from "./describe.ts";
 
-type Sent = WorldEvent & { readonly type: "sent" };
+type Sent = SimulatorEvent & { readonly type: "sent" };
 
 export interface Travelling {
   readonly from: ProcessId;

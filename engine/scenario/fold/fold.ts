@@ -147,7 +147,7 @@ export class Fold {
     if (event.type === "disk") return this.#conditions.add(traced, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
-    this.#members.addWorld(traced, member, event);
+    this.#members.addRunState(traced, member, event);
     this.#members.add(traced, member, event);
   }
 

@@ -2,7 +2,7 @@
 import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent, WorldEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent, SimulatorEvent } from "../../sim/events.ts";
 import { type Ballot, type ConfView, type MemberView, newMember } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
@@ -141,7 +141,7 @@ export class MemberViews {
   }
 
   /** Handles the simulator's lifecycle and disk events for a member. */
-  addWorld(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
+  addRunState(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "booted":
         member.incarnation = traced.incarnation;
@@ -267,7 +267,7 @@ export class MemberViews {
     }
   }
 
-  #wentDown(traced: TraceEvent, member: MemberDraft, event: WorldEvent & { type: "crashed" | "panicked" }): void {
+  #wentDown(traced: TraceEvent, member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
     this.#leaderships.end(member.id, traced.at);
     if (member.role !== "follower") this.roles += 1;
     member.role = "follower";

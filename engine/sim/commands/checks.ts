@@ -32,16 +32,14 @@ export function machine(process: ProcessId, { core }: SimContext): CommandRefusa
   return unless(core.processes.get(process)?.spec.kind === "member", { rule: "unknown-process", process });
 }
 
-export function member(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return known(process, world) ?? unless(machine(process, world) === null, { rule: "not-a-member", process });
+export function member(process: ProcessId, sim: SimContext): CommandRefusal | null {
+  return known(process, sim) ?? unless(machine(process, sim) === null, { rule: "not-a-member", process });
 }
 
-export function memberIsUp(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return (
-    member(process, world) ?? unless(!isDown(world.core.processOf(process).state), { rule: "member-down", process })
-  );
+export function memberIsUp(process: ProcessId, sim: SimContext): CommandRefusal | null {
+  return member(process, sim) ?? unless(!isDown(sim.core.processOf(process).state), { rule: "member-down", process });
 }
 
-export function up(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return known(process, world) ?? unless(isUp(world.core.processOf(process)), { rule: "already-down", process });
+export function up(process: ProcessId, sim: SimContext): CommandRefusal | null {
+  return known(process, sim) ?? unless(isUp(sim.core.processOf(process)), { rule: "already-down", process });
 }

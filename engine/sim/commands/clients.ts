@@ -29,40 +29,40 @@ export const CONSOLE_ARGS_MAX = 10_000;
 
 export const CLIENTS = {
   write: {
-    check: ({ client, member, value }, world) =>
-      clientIsReady(client, member, world) ??
+    check: ({ client, member, value }, sim) =>
+      clientIsReady(client, member, sim) ??
       valid(value.length > 0, "value", "empty") ??
       valid(value.length <= VALUE_LENGTH_MAX, "value", "too-long"),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   read: {
-    check: ({ client, member }, world) => clientIsReady(client, member, world),
+    check: ({ client, member }, sim) => clientIsReady(client, member, sim),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   console: {
-    check: ({ client, input }, world) => clientIsReady(client, null, world) ?? withinSizeLimits(input),
+    check: ({ client, input }, sim) => clientIsReady(client, null, sim) ?? withinSizeLimits(input),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   "hold-back": {
-    check: ({ client }, world) => clientIsReady(client, null, world),
+    check: ({ client }, sim) => clientIsReady(client, null, sim),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   "step-client": {
-    check: ({ client }, world) => clientIsReady(client, null, world),
+    check: ({ client }, sim) => clientIsReady(client, null, sim),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
   fence: {
-    check: ({ process }, world) => clientIsReady(process, null, world),
+    check: ({ process }, sim) => clientIsReady(process, null, sim),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
   },
 } as const satisfies Partial<Handlers>;
 
 /** @param at the member that the request must go to, or null for any */
-function clientIsReady(process: ProcessId, at: ProcessId | null, world: SimContext): CommandRefusal | null {
-  const proc = world.core.processes.get(process);
+function clientIsReady(process: ProcessId, at: ProcessId | null, sim: SimContext): CommandRefusal | null {
+  const proc = sim.core.processes.get(process);
   if (proc === undefined) return { rule: "unknown-process", process };
   if (proc.spec.kind !== "client") return { rule: "not-a-client", process };
-  const problem = at === null ? null : memberIsUp(at, world);
+  const problem = at === null ? null : memberIsUp(at, sim);
   return problem ?? unless(proc.state === "running", { rule: "already-down", process });
 }
 

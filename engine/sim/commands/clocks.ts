@@ -14,8 +14,8 @@ export const DRIFT_PPM_MAX = 500_000;
 
 export const CLOCKS = {
   clock: {
-    check: ({ process, driftPpm, jumpUs }, world) =>
-      known(process, world) ??
+    check: ({ process, driftPpm, jumpUs }, sim) =>
+      known(process, sim) ??
       within("driftPpm", driftPpm, -DRIFT_PPM_MAX, DRIFT_PPM_MAX) ??
       within("jumpUs", jumpUs, -HOUR, HOUR),
     carryOut({ process, driftPpm, jumpUs }, { core, machines }) {

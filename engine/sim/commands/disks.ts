@@ -19,8 +19,8 @@ declare module "../command.ts" {
 
 export const DISKS = {
   disk: {
-    check: ({ process, quality: { fsyncMin, fsyncMax } }, world) =>
-      member(process, world) ??
+    check: ({ process, quality: { fsyncMin, fsyncMax } }, sim) =>
+      member(process, sim) ??
       within("fsyncMin", fsyncMin, 1, FSYNC_MAX) ??
       within("fsyncMax", fsyncMax, fsyncMin, FSYNC_MAX),
     carryOut({ process, quality }, { core, machines }) {
@@ -33,7 +33,7 @@ export const DISKS = {
       active.toSorted((a, b) => b.quality.fsyncMax - a.quality.fsyncMax)[0] ?? { type: "disk", process, quality },
   },
   wipe: {
-    check: ({ process }, world) => memberIsDown(process, world),
+    check: ({ process }, sim) => memberIsDown(process, sim),
     carryOut({ process }, { core }) {
       const proc = core.processOf(process);
       proc.disk.wipe();
@@ -42,10 +42,10 @@ export const DISKS = {
     notes: { wiped: "harm" },
   },
   corrupt: {
-    check({ process, back }, world) {
-      const bytes = world.core.processes.get(process)?.disk.read().at(-1)?.bytes.length ?? 0;
+    check({ process, back }, sim) {
+      const bytes = sim.core.processes.get(process)?.disk.read().at(-1)?.bytes.length ?? 0;
       return (
-        memberIsDown(process, world) ??
+        memberIsDown(process, sim) ??
         within("back", back, 1, Number.MAX_SAFE_INTEGER) ??
         unless(back <= bytes, { rule: "disk-too-short", process, bytes })
       );
@@ -62,8 +62,6 @@ export const DISKS = {
   },
 } as const satisfies Partial<Handlers>;
 
-function memberIsDown(process: ProcessId, world: SimContext): CommandRefusal | null {
-  return (
-    member(process, world) ?? unless(isDown(world.core.processOf(process).state), { rule: "must-be-down", process })
-  );
+function memberIsDown(process: ProcessId, sim: SimContext): CommandRefusal | null {
+  return member(process, sim) ?? unless(isDown(sim.core.processOf(process).state), { rule: "must-be-down", process });
 }

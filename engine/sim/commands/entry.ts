@@ -12,9 +12,9 @@ import type { CommandGenerator, RandomFault } from "./random-fault.ts";
 /** The part of a command that a simulation runs. */
 export interface CommandHandler<Given> {
   /** Returns why the command is invalid in the current state, or null. Must have no side effects. */
-  check(command: Given, world: SimContext): CommandRefusal | null;
+  check(command: Given, sim: SimContext): CommandRefusal | null;
   /** Executes the command. Called only after `check` has returned null. */
-  carryOut(command: Given, world: SimContext): void;
+  carryOut(command: Given, sim: SimContext): void;
   /**
    * For a lasting fault on one process: returns the command that puts all the `active` faults of this type into effect,
    * or that repairs the process if there are none. Scenarios use it to stack faults and to end them.

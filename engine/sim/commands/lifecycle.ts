@@ -22,7 +22,7 @@ declare module "../command.ts" {
 
 export const LIFECYCLE = {
   crash: {
-    check: ({ process }, world) => up(process, world),
+    check: ({ process }, sim) => up(process, sim),
     carryOut({ process }, { core, machines }) {
       const proc = core.processOf(process);
       core.emit(proc, { type: "crashed", lostBytes: machines.goDown(proc, "crashed") });
@@ -31,15 +31,13 @@ export const LIFECYCLE = {
     notes: { crashed: "harm" },
   },
   restart: {
-    check: ({ process }, world) =>
-      known(process, world) ??
-      unless(isDown(world.core.processOf(process).state), { rule: "already-running", process }),
+    check: ({ process }, sim) =>
+      known(process, sim) ?? unless(isDown(sim.core.processOf(process).state), { rule: "already-running", process }),
     carryOut: ({ process }, { core, machines }) => machines.restart(core.processOf(process)),
   },
   pause: {
-    check: ({ process }, world) =>
-      up(process, world) ??
-      unless(world.core.processOf(process).state !== "paused", { rule: "already-paused", process }),
+    check: ({ process }, sim) =>
+      up(process, sim) ?? unless(sim.core.processOf(process).state !== "paused", { rule: "already-paused", process }),
     carryOut({ process }, { core }) {
       const proc = core.processOf(process);
       proc.state = "paused";
@@ -50,26 +48,25 @@ export const LIFECYCLE = {
     notes: { paused: "harm" },
   },
   resume: {
-    check: ({ process }, world) =>
-      known(process, world) ??
-      unless(world.core.processOf(process).state === "paused", { rule: "not-paused", process }),
+    check: ({ process }, sim) =>
+      known(process, sim) ?? unless(sim.core.processOf(process).state === "paused", { rule: "not-paused", process }),
     carryOut: ({ process }, { core, machines }) => machines.resume(core.processOf(process)),
     notes: { resumed: "fault" },
   },
   spawn: {
-    check: ({ process }, world) =>
-      machine(process, world) ??
-      unless(world.core.processOf(process).state === "absent", { rule: "already-present", process }),
+    check: ({ process }, sim) =>
+      machine(process, sim) ??
+      unless(sim.core.processOf(process).state === "absent", { rule: "already-present", process }),
     carryOut: ({ process }, { core, machines }) => machines.spawn(core.processOf(process)),
     notes: { spawned: "fault" },
   },
   retire: {
-    check: ({ process }, world) => member(process, world),
+    check: ({ process }, sim) => member(process, sim),
     carryOut: ({ process }, { core, machines }) => machines.retire(core.processOf(process)),
     notes: { retired: "harm" },
   },
   panic: {
-    check: ({ process }, world) => up(process, world),
+    check: ({ process }, sim) => up(process, sim),
     carryOut: (command, { core, machines }) => machines.panic(core.processOf(command.process), command),
     notes: { panicked: "harm" },
   },

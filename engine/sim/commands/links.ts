@@ -23,8 +23,8 @@ declare module "../command.ts" {
 
 export const LINKS = {
   partition: {
-    check: ({ groups }, world) =>
-      each(groups.flat(), (id) => known(id, world)) ??
+    check: ({ groups }, sim) =>
+      each(groups.flat(), (id) => known(id, sim)) ??
       namedOnce("groups", groups.flat()) ??
       valid(groups.length >= 2 && groups.every((group) => group.length > 0), "groups", "too-few"),
     carryOut({ groups }, { traffic }) {
@@ -33,20 +33,20 @@ export const LINKS = {
     },
   },
   cut: {
-    check: ({ links }, world) =>
-      exist(links, world) ??
+    check: ({ links }, sim) =>
+      exist(links, sim) ??
       unless(
-        links.some((link) => !world.traffic.network.isCut(link)),
+        links.some((link) => !sim.traffic.network.isCut(link)),
         { rule: "links-already-cut" },
       ),
     carryOut: ({ links }, { traffic }) => traffic.cut(links),
   },
   mend: {
-    check: ({ links }, world) => exist(links, world) ?? anyCut(links, world),
+    check: ({ links }, sim) => exist(links, sim) ?? anyCut(links, sim),
     carryOut: ({ links }, { traffic }) => traffic.mend(links),
   },
   heal: {
-    check: (_, world) => anyCut([...world.traffic.network.all()], world),
+    check: (_, sim) => anyCut([...sim.traffic.network.all()], sim),
     carryOut: (_, { traffic }) => traffic.mend(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
   },
   network: {
@@ -57,7 +57,7 @@ export const LINKS = {
     },
   },
   link: {
-    check: ({ link, quality }, world) => exist([link], world) ?? validQuality(quality),
+    check: ({ link, quality }, sim) => exist([link], sim) ?? validQuality(quality),
     carryOut({ link, quality }, { core, traffic }) {
       traffic.network.link(link.from, link.to).quality = quality;
       core.emit(null, { type: "link", link, quality });

@@ -22,11 +22,11 @@ export type MembershipTransition = (typeof TRANSITIONS)[number];
 
 export const MEMBERS = {
   transfer: {
-    check: ({ to }, world) => memberIsUp(to, world),
+    check: ({ to }, sim) => memberIsUp(to, sim),
     carryOut: (command, { machines }) => machines.ask(command.to, command),
   },
   snapshot: {
-    check: ({ process }, world) => memberIsUp(process, world),
+    check: ({ process }, sim) => memberIsUp(process, sim),
     carryOut: (command, { machines }) => machines.ask(command.process, command),
   },
   settings: {
@@ -42,9 +42,9 @@ export const MEMBERS = {
     },
   },
   membership: {
-    check({ member, steps }, world) {
+    check({ member, steps }, sim) {
       const ids = steps.map(({ id }) => id);
-      return memberIsUp(member, world) ?? each(ids, (id) => machine(id, world)) ?? namedOnce("steps", ids);
+      return memberIsUp(member, sim) ?? each(ids, (id) => machine(id, sim)) ?? namedOnce("steps", ids);
     },
     carryOut: (command, { machines }) => machines.ask(command.member, command),
   },

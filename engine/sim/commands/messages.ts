@@ -21,8 +21,8 @@ declare module "../command.ts" {
 
 export const MESSAGES = {
   hold: {
-    check: ({ message }, world) =>
-      interceptable(message, world) ?? unless(!world.traffic.held.has(message), { rule: "message-is-held", message }),
+    check: ({ message }, sim) =>
+      interceptable(message, sim) ?? unless(!sim.traffic.held.has(message), { rule: "message-is-held", message }),
     carryOut({ message }, { core, traffic }) {
       const event = traffic.message(message);
       traffic.held.set(message, { ...event });
@@ -32,27 +32,27 @@ export const MESSAGES = {
     },
   },
   release: {
-    check: ({ message }, world) =>
-      interceptable(message, world) ?? unless(world.traffic.held.has(message), { rule: "message-not-held", message }),
-    carryOut({ message }, world) {
-      const { traffic } = world;
+    check: ({ message }, sim) =>
+      interceptable(message, sim) ?? unless(sim.traffic.held.has(message), { rule: "message-not-held", message }),
+    carryOut({ message }, sim) {
+      const { traffic } = sim;
       const event = traffic.message(message);
       traffic.held.delete(message);
       if (event.kind === "segment") traffic.connections.released(event);
-      else traffic.release(event, arrival(event, world));
+      else traffic.release(event, arrival(event, sim));
     },
   },
   drop: {
-    check: ({ message }, world) => interceptable(message, world),
+    check: ({ message }, sim) => interceptable(message, sim),
     carryOut: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
   },
   duplicate: {
-    check: ({ message }, world) =>
-      interceptable(message, world) ??
-      unless(world.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
-    carryOut({ message }, world) {
-      const event = world.traffic.message(message);
-      world.traffic.datagram(event.from as SimProcess, event.target, event.body, arrival(event, world), null, message);
+    check: ({ message }, sim) =>
+      interceptable(message, sim) ??
+      unless(sim.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
+    carryOut({ message }, sim) {
+      const event = sim.traffic.message(message);
+      sim.traffic.datagram(event.from as SimProcess, event.target, event.body, arrival(event, sim), null, message);
     },
   },
 } as const satisfies Partial<Handlers>;

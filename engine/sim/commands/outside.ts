@@ -52,10 +52,10 @@ export function outsideInput() {
 
 export const OUTSIDE = {
   outside: {
-    check: ({ client, input }, world) =>
-      up(client, world) ??
-      unless(machine(client, world) !== null, { rule: "not-a-client", process: client }) ??
-      (input.do === "open" ? machine(input.to, world) : null),
+    check: ({ client, input }, sim) =>
+      up(client, sim) ??
+      unless(machine(client, sim) !== null, { rule: "not-a-client", process: client }) ??
+      (input.do === "open" ? machine(input.to, sim) : null),
     carryOut: (command, { machines }) => machines.ask(command.client, command),
   },
 } as const satisfies Partial<Handlers>;

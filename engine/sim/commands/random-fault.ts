@@ -19,7 +19,7 @@ export interface CommandGenerator {
   readonly always?: true;
   /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
   readonly clusterOnly?: true;
-  readonly commands: (fuzz: RandomFault, world: RandomFaultContext) => readonly Command[];
+  readonly commands: (fuzz: RandomFault, sim: RandomFaultContext) => readonly Command[];
 }
 
 export interface RandomFault {

@@ -55,7 +55,7 @@ function ofProgress({ clients, believed }: LabView): StoryEnding | null {
   const failed = clients.find(({ state }) => state === "failed");
   if (failed !== undefined) return { is: "fails", who: clientName(failed.id) };
   const rivals = clients.filter(
-    ({ liveness, program }) => liveness === "running" && declarationOf(program)?.looksAt === undefined,
+    ({ liveness, program }) => liveness === "running" && declarationOf(program)?.observes === undefined,
   );
   const waiter = rivals.find(({ state }) => waits(state));
   if (waiter !== undefined && rivals.every(({ state }) => state !== "working"))

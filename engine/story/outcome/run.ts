@@ -29,8 +29,8 @@ export function outcomeOf(story: Story): RunOutcome {
     endsAt: inMicros(story.endsAt),
   } as const;
   if (script === undefined) return { ...about, ...(lab === undefined ? ofRule(story) : ofLab(story, lab)) };
-  const solvedChapters = script.scenes.flatMap(({ offer }, i) =>
-    i === 0 || offer !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
+  const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
+    i === 0 || chapter !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
   );
   const { replay } = present(solvedChapters[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));

@@ -90,7 +90,7 @@ export class ProgramsRecorder {
   }
 
   #load({ id, program }: LabClientView): ProgramTracks {
-    const sees = declarationOf(program)?.sees ?? null;
+    const sees = declarationOf(program)?.observedVariable ?? null;
     const tracks: ProgramTracks = { id, sees, samples: [], knows: [], notifiedAt: [], wire: new Map() };
     this.#programs.set(id, tracks);
     return tracks;

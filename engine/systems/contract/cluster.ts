@@ -4,7 +4,7 @@ import type { NodeId } from "../../raft/types.ts";
 import type { ReplicaConfig } from "../../replica/replica.ts";
 import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../../sim/command.ts";
 import type { ProcessSpec } from "../../sim/process.ts";
-import type { WorldConfig } from "../../sim/world.ts";
+import type { SimulatorConfig } from "../../sim/simulator.ts";
 import { type ClusterConfig, TIMINGS } from "./config.ts";
 
 /** etcd's defaults (10,000, with 5,000 kept) suit a server. A lower value lets the user see compaction sooner. */
@@ -41,6 +41,10 @@ export function replicaConfig(config: ClusterConfig): ReplicaConfig {
   };
 }
 
-export function worldOf(seed: number, config: ClusterConfig, processes: readonly ProcessSpec[]): WorldConfig {
+export function simulatorConfigOf(
+  seed: number,
+  config: ClusterConfig,
+  processes: readonly ProcessSpec[],
+): SimulatorConfig {
   return { seed, processes, settings: startSettings(config), network: config.network, disk: config.disk };
 }

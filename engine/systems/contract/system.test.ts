@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, expectTypeOf, it } from "vitest";
-import { LAB_PROGRAMS } from "../../labs/world.ts";
+import { LAB_PROGRAMS } from "../../labs/processes.ts";
 import type { SimCore } from "../../sim/core.ts";
 import type { Out } from "../../sim/process.ts";
 import { BACKING_SYSTEMS } from "../all/about.ts";

@@ -1,4 +1,4 @@
-/** Whole etcd clusters in a world, spoken to as a client's connections do. */
+/** Tests whole simulated etcd clusters through client connections. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
 import { eventsOf, id, lease, N1, N2, N3, PLAIN, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
@@ -67,9 +67,9 @@ describe("without a leader", () => {
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
     expect(cluster.call(N1, "KV/Range", { key: "a", serializable: true })).toMatchObject({ count: 1 });
-    const before = cluster.world.now;
+    const before = cluster.sim.now;
     expect(cluster.call(N1, "KV/Range", { key: "a" })).toEqual(failure("request timed out"));
-    expect(cluster.world.now - before).toBeGreaterThan(6.9 * SECOND);
+    expect(cluster.sim.now - before).toBeGreaterThan(6.9 * SECOND);
     // The log takes nothing without a leader: what ends is the server's own time limit.
     expect(cluster.call(N1, "KV/Put", { key: "a" })).toEqual({ code: 4, message: "context deadline exceeded" });
     const demanding = { token: null, hasLeader: true };
@@ -294,7 +294,7 @@ describe("the size of the database", () => {
     cluster.pass(200 * MS);
     const before = sizeOf(cluster);
     // Just behind a commit, so that the next one is not over yet.
-    cluster.pass(100 * MS - (cluster.world.now % (100 * MS)) + 1 * MS);
+    cluster.pass(100 * MS - (cluster.sim.now % (100 * MS)) + 1 * MS);
     cluster.call(N1, "KV/Put", { key: "a", value: "x".repeat(100_000) });
     expect(sizeOf(cluster)).toBe(before);
     expect(cluster.call(N1, "KV/Range", { key: "a" })).toMatchObject({ count: 1 });

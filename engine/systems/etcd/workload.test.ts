@@ -2,26 +2,26 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
-import { worldConfig } from "../../scenario/build.ts";
+import { simulatorConfig } from "../../scenario/build.ts";
 import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { InlineHost } from "../../sim/host.ts";
-import { World, type WorldConfig } from "../../sim/world.ts";
+import { Simulator, type SimulatorConfig } from "../../sim/simulator.ts";
 import { TraceHash } from "../../trace/hash.ts";
 import { FakeEtcd, FakeStore, NO_BUGS } from "./check/fake-etcd.ts";
 
 const END = 6 * SECOND;
 
-const config = ((): WorldConfig => {
-  const world = worldConfig({ seed: 11, config: { ...DEFAULT_CONFIG, members: 1, clients: 3 } });
-  const [member] = world.processes;
+const config = ((): SimulatorConfig => {
+  const sim = simulatorConfig({ seed: 11, config: { ...DEFAULT_CONFIG, members: 1, clients: 3 } });
+  const [member] = sim.processes;
   const workload: WorkloadConfig = {
     client: workloadClient(etcdClientConfig(member === undefined ? [] : [member.id]), 1 * SECOND),
     keys: 3,
     thinkMax: 20_000,
     watches: 2,
   };
-  const processes = world.processes.map((spec) => (spec.kind === "client" ? { ...spec, config: workload } : spec));
-  return { ...world, processes };
+  const processes = sim.processes.map((spec) => (spec.kind === "client" ? { ...spec, config: workload } : spec));
+  return { ...sim, processes };
 })();
 
 function hostOf(): InlineHost {
@@ -34,26 +34,26 @@ function hostOf(): InlineHost {
 it("a client restored from a checkpoint behaves like one that never stopped", () => {
   const hash = new TraceHash();
   let answers = 0;
-  const world = new World(config, (event) => {
+  const sim = new Simulator(config, (event) => {
     hash.add(event);
     if (event.event.type === "operation-answered") answers += 1;
   });
   const host = hostOf();
-  world.runHere(host, END / 2);
+  sim.runHere(host, END / 2);
   const middle = {
-    world: world.state(),
+    sim: sim.state(),
     hash: hash.state(),
-    processes: world.living().map(({ id }) => structuredClone(host.get(id).checkpoint())),
+    processes: sim.living().map(({ id }) => structuredClone(host.get(id).checkpoint())),
   };
-  world.runHere(host, END);
+  sim.runHere(host, END);
 
   const laterHash = new TraceHash(middle.hash);
-  const later = new World(config, (event) => laterHash.add(event), middle.world);
+  const later = new Simulator(config, (event) => laterHash.add(event), middle.sim);
   const laterHost = hostOf();
   later.living().forEach((spec, i) => laterHost.restore(spec, middle.processes[i], later.outOf(spec.id)));
   later.runHere(laterHost, END);
 
   expect(answers).toBeGreaterThan(100);
-  expect(later.n).toBe(world.n);
+  expect(later.n).toBe(sim.n);
   expect(laterHash.digits()).toBe(hash.digits());
 });

@@ -21,7 +21,7 @@ describe("a client that is cut off", () => {
   it("while it waits is granted the lock, until TCP stops sending the answer again", () => {
     expect(
       brokenIn(sqlLab(ADVISORY, [who(0), who(1), who(2)]), [cutOff(3, B)], 940, [
-        { says: "believes", client: C, within: [930, 931] },
+        { type: "believes", client: C, within: [930, 931] },
       ]),
     ).toEqual([]);
   });
@@ -34,8 +34,8 @@ describe("a client that is cut off", () => {
       ]);
       const outcome =
         pool === "none"
-          ? ({ says: "believes", client: B, within: [11, 11.1] } as const)
-          : ({ says: "never-believes", client: B } as const);
+          ? ({ type: "believes", client: B, within: [11, 11.1] } as const)
+          : ({ type: "never-believes", client: B } as const);
       expect(brokenIn(sqlLab(ADVISORY, [holder, who(1)], { pool }), [cutOff(1, A)], 20, [outcome])).toEqual([]);
     },
   );
@@ -44,7 +44,7 @@ describe("a client that is cut off", () => {
 it("a query that the pool has no session for ends after 120 s", () => {
   const lab = sqlLab(ADVISORY, [psql([0, "BEGIN"]), psql([1, "SELECT 1"])], { pool: "transaction", poolSize: 1 });
   expect(
-    brokenIn(lab, [], 125, [{ says: "knows", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
+    brokenIn(lab, [], 125, [{ type: "knows", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
   ).toEqual([]);
 });
 
@@ -64,8 +64,8 @@ it("an old primary is rewound, and its lost commit does not come back when it le
   ];
   expect(
     brokenIn(sqlLab(ADVISORY, clients, { servers: 3 }), steps, 22, [
-      { says: "knows", client: A, name: "1", value: "UPDATE 1" },
-      { says: "knows", client: C, name: "1", value: "job|0, new|0" },
+      { type: "knows", client: A, name: "1", value: "UPDATE 1" },
+      { type: "knows", client: C, name: "1", value: "job|0, new|0" },
     ]),
   ).toEqual([]);
 });

@@ -57,7 +57,7 @@ export function createChecker(
       return {
         result(at) {
           const mismatch = checkExpectation(property.expectation, lab.history(at), startsAt, lab.facts);
-          return mismatch === null ? "holds" : { rule: property.expectation.says, at, figures: { mismatch } };
+          return mismatch === null ? "holds" : { rule: property.expectation.type, at, figures: { mismatch } };
         },
       };
     default:

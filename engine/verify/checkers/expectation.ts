@@ -20,12 +20,12 @@ export function checkExpectation(
   const holdsOf = (client: ProcessId): readonly Hold[] => view.believed.filter((hold) => hold.client === client);
   const mismatch = (what: unknown): string => `${JSON.stringify(expectation)}: ${JSON.stringify(what)}`;
   const client = (id: ProcessId | undefined) => view.clients.find((one) => one.id === id);
-  switch (expectation.says) {
+  switch (expectation.type) {
     case "believes":
     case "stops": {
       const holds = holdsOf(expectation.client);
       const hold = holds[expectation.nth ?? 0];
-      const at = expectation.says === "believes" ? hold?.from : hold?.to;
+      const at = expectation.type === "believes" ? hold?.from : hold?.to;
       return isIn(at ?? null, expectation.within)
         ? null
         : mismatch(holds.map(({ from, to }) => [seconds(from), seconds(to)]));

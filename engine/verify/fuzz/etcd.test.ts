@@ -11,10 +11,10 @@ function fakeRegistry(mistakes: BugRates): SystemRegistry {
   return {
     ...ALL_SYSTEMS,
     build: (spec, env) => (spec.kind === "client" ? ALL_SYSTEMS.build(spec, env) : new FakeEtcd(mistakes, store, env)),
-    world(spec) {
-      const world = ALL_SYSTEMS.world(spec);
-      const processes = world.processes.map((one) => ({ ...one, present: one.kind === "client" || one.id === "n1" }));
-      return { ...world, processes };
+    sim(spec) {
+      const sim = ALL_SYSTEMS.sim(spec);
+      const processes = sim.processes.map((one) => ({ ...one, present: one.kind === "client" || one.id === "n1" }));
+      return { ...sim, processes };
     },
   };
 }

@@ -15,7 +15,9 @@ import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
 import { drawGenerator, generatorContext, GENERATORS } from "./generators.ts";
 
-export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(({ promises }) => promises !== undefined);
+export const FUZZED_PROGRAMS: readonly DeclaredProgram[] = DECLARED.filter(
+  ({ guarantees }) => guarantees !== undefined,
+);
 
 const LAB_GENERATORS = GENERATORS.filter(({ clusterOnly }) => !clusterOnly);
 const LAST_START = 25 * SECOND;
@@ -50,7 +52,7 @@ function progressBound({ clients, params }: LabConfig): Micros {
 }
 
 function propertiesOf(
-  { promises = [], lacks = [], lock }: DeclaredProgram,
+  { guarantees = [], lacks = [], lock }: DeclaredProgram,
   lab: LabConfig,
   faults: readonly Fault[],
 ): Property[] {
@@ -61,14 +63,14 @@ function propertiesOf(
     check({ is: "no-exception" }, !lacks.includes("no-exception")),
     check({ is: "progress", within: progressBound(lab) }, !lacks.includes("progress")),
   ];
-  if (lock.prize === "version") return [...common, check({ is: "count" }, promises.includes("count"))];
-  const isFair = promises.includes("fairness");
-  const hasTokens = promises.includes("fencing");
+  if (lock.goal === "version") return [...common, check({ is: "count" }, guarantees.includes("count"))];
+  const isFair = guarantees.includes("fairness");
+  const hasTokens = guarantees.includes("fencing");
   const isFenced = hasTokens && lab.fenced;
   const distortsTime = faults.some(({ action }) => ["pause", "clock"].includes(mainCommand(action).type));
   return [
     ...common,
-    check({ is: "exclusion" }, promises.includes("exclusion") && lab.params.ownDeadline && !distortsTime),
+    check({ is: "exclusion" }, guarantees.includes("exclusion") && lab.params.ownDeadline && !distortsTime),
     check({ is: "fairness" }, isFair),
     check({ is: "safe-release" }, !lacks.includes("safe-release")),
     // A fence stops a former owner. It cannot stop a client that jumps the queue with a newer token.
@@ -113,7 +115,7 @@ function randomFault({ id, lock }: DeclaredProgram, lab: LabConfig, rng: Rng): F
   const usual = generatorContext(rng, labRunConfig(lab));
   // Generators aim at members. Swapping the two lists aims them at clients.
   const victims = kind < 4 ? { clients } : { members: clients, clients: usual.members };
-  const context = { ...usual, ...victims, driftPpm: lock.campaign?.driftPpm ?? ([0, 0] as const), jumpMax: 5 };
+  const context = { ...usual, ...victims, driftPpm: lock.fuzz?.driftPpm ?? ([0, 0] as const), jumpMax: 5 };
   const generator = drawGenerator(rng, LAB_GENERATORS);
   const commands = generator.commands(context, { stateOf: () => "running", messages: 0 });
   return { label: generator.name, trigger, action: { do: "commands", commands }, duration };
@@ -124,19 +126,19 @@ function draw([min, max]: Between, rng: Rng): number {
 }
 
 function randomLab(
-  { lock, variant, params, fields, promises = [], campaign, ...own }: DeclaredProgram,
+  { lock, variant, params, fields, guarantees = [], fuzz, ...own }: DeclaredProgram,
   rng: Rng,
 ): LabConfig {
-  const setup = own.campaignSetups?.[rng.below(own.campaignSetups.length)] ?? own.setup;
-  const counts = promises.includes("exclusion");
-  const ttl = draw(lock.campaign?.ttlSeconds ?? [2, 6], rng) * SECOND;
+  const setup = own.fuzzSetups?.[rng.below(own.fuzzSetups.length)] ?? own.setup;
+  const counts = guarantees.includes("exclusion");
+  const ttl = draw(lock.fuzz?.ttlSeconds ?? [2, 6], rng) * SECOND;
   const renews = params.beatFirst !== null || (fields.includes("renews") && rng.below(2) === 0);
   const clients = Array.from({ length: rng.between(2, 4) }, () => ({ startAt: rng.below(3 * SECOND) }));
   return {
     system: lock.id,
     variant,
     lock: "lock",
-    servers: draw(own.campaignServers ?? lock.campaign?.servers ?? [lock.servers, lock.servers], rng),
+    servers: draw(own.fuzzServers ?? lock.fuzz?.servers ?? [lock.servers, lock.servers], rng),
     fenced: rng.below(2) === 0,
     params: {
       ...DEFAULT_PARAMS,
@@ -149,7 +151,7 @@ function randomLab(
       retry: 200 * MS,
       ownDeadline: counts,
       ...(params.options !== undefined && { options: params.options }),
-      ...campaign,
+      ...fuzz,
     },
     clients,
     stepTime: 100,

@@ -49,24 +49,24 @@ export class Nemesis implements DynamicFaultSource {
     return Math.min(this.#nextRequest, this.#phaseEnds, this.#nextFault);
   }
 
-  next(world: RandomFaultContext): Fault {
+  next(sim: RandomFaultContext): Fault {
     const at = this.nextAt;
     const [label, commands] =
       at === this.#nextRequest
         ? this.#request(at)
         : at === this.#phaseEnds
           ? this.#nextPhase(at)
-          : this.#fault(at, world);
+          : this.#fault(at, sim);
     const fault = commandsAt(at, ...commands.filter(({ type }) => !this.#excluded.includes(type)));
     // Without the last repairs and the requests after them, any cluster would fail to recover.
     return { label, ...fault, ...(this.#context.isOver && { pinned: true }) };
   }
 
-  #fault(at: Micros, world: RandomFaultContext): Labelled {
+  #fault(at: Micros, sim: RandomFaultContext): Labelled {
     const { rng } = this.#context;
     this.#nextFault = at + 1 + rng.below(2 * this.#faultEvery);
     const generator = drawGenerator(rng, this.#generators);
-    return [generator.name, generator.commands(this.#context, world)];
+    return [generator.name, generator.commands(this.#context, sim)];
   }
 
   #request(at: Micros): Labelled {

@@ -80,7 +80,7 @@ export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
       ? [
           {
             count: i + 1,
-            hasMark: step.phrase.says === "crashes",
+            hasMark: step.phrase.kind === "crashes",
             spot,
             places: placesFor(ctx, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
           },

@@ -49,12 +49,12 @@ export class Narrator {
 
   phrase(phrase: AnswerPhrase): string {
     const { find } = this.#language;
-    if (phrase.says === "event") return this.event(phrase.event);
-    if (phrase.says === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
-    if (phrase.says === "rule") return this.#rule(phrase.note);
-    if (phrase.says === "breach") return describeViolation(this.#language, phrase.violation);
+    if (phrase.kind === "event") return this.event(phrase.event);
+    if (phrase.kind === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
+    if (phrase.kind === "rule") return this.#rule(phrase.note);
+    if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
-    return (this.strings.says[phrase.says] as (figures: object) => string)({
+    return (this.strings.says[phrase.kind] as (figures: object) => string)({
       ...phrase,
       ...("rules" in phrase && {
         rules: phrase.rules

@@ -8,7 +8,7 @@ import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { createLivePlayback } from "../../../playback/live/create.ts";
 import { openParameters } from "../../../playback/live/open-url.ts";
 import { verdictOf } from "../../../playback/store/lock-facts.ts";
-import { readWorld } from "../../../playback/store/worlds.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { describeViolation } from "../../../views/panels/violation.ts";
 import { STORY_MESSAGES } from "../../../views/story/messages.ts";
@@ -23,7 +23,7 @@ import { LiveView } from "./view.tsx";
 /** Replaces the whole embed by another story, with its own title. */
 type SwitchStory = (story: string) => Promise<void>;
 
-let worlds = 0;
+let runs = 0;
 
 /** @returns null if the options name an unknown story */
 export async function liveContent(options: EmbedOptions, switchStory: SwitchStory): Promise<EmbedContent | null> {
@@ -44,8 +44,8 @@ class LiveContent implements EmbedContent {
 
   constructor(subject: EmbedRun, switchStory: SwitchStory) {
     const { coordinator, lastError, dispose } = engine;
-    worlds += 1;
-    this.playback = createLivePlayback(`frame-${worlds}`, {
+    runs += 1;
+    this.playback = createLivePlayback(`frame-${runs}`, {
       connect: async (name) => ({ name, coordinator, lastError, dispose, inPageBecause: null }),
       onDispatch: reportAction,
       switchStory,
@@ -54,7 +54,7 @@ class LiveContent implements EmbedContent {
     const overlap = subject.outcome && firstOverlap(subject.outcome);
     if (typeof overlap === "number") this.#marks.set("overlap", overlap);
     if (subject.outcome !== null) this.#marks.set("verdict", subject.outcome.endsAt);
-    this.view = <LiveView key={this.playback.world} player={this.playback} subject={subject} show={this} />;
+    this.view = <LiveView key={this.playback.runId} player={this.playback} subject={subject} show={this} />;
     this.#unsubscribe = this.playback.subscribe(() => this.#stopAtMarks());
   }
 
@@ -74,7 +74,7 @@ class LiveContent implements EmbedContent {
   }
 
   status(): ContentStatus {
-    const [{ view, status, problems, isEdited }, lang] = [readWorld(this.playback.world), currentLang()];
+    const [{ view, status, problems, isEdited }, lang] = [readRunState(this.playback.runId), currentLang()];
     const isOver =
       (view.lab !== null && verdictOf(view.lab).is === "over") ||
       this.#at >= (this.#marks.get("verdict") ?? Number.POSITIVE_INFINITY);

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from "react";
 import { lanesOfCase } from "../../../features/export/case.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
-import { useWorld, WorldContext } from "../../../playback/live/use.ts";
+import { useRunState, RunIdContext } from "../../../playback/live/use.ts";
 import { resolvedTheme } from "../../../shared/ui/theme.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
@@ -28,13 +28,13 @@ interface Props {
 
 export function LiveView({ player, subject, show }: Props) {
   const { started, options } = useFrame();
-  const playing = useWorld((world) => world.playing, player.world);
-  const replays = useWorld((world) => world.goal !== null, player.world);
+  const playing = useRunState((state) => state.playing, player.runId);
+  const replays = useRunState((state) => state.goal !== null, player.runId);
   const transport = useShows("transport") && started && options.act !== "none";
   const named = ["story", "sandbox", "seed", "members", "timing"] as const;
   const query = named.flatMap((name) => (name in options ? `${name}=${options[name]}` : [])).join("&");
   return (
-    <WorldContext value={player.world}>
+    <RunIdContext value={player.runId}>
       <PlaybackProvider playback={player}>
         <Card>
           <StageViewport grows>
@@ -47,7 +47,7 @@ export function LiveView({ player, subject, show }: Props) {
           </div>
         </Card>
       </PlaybackProvider>
-    </WorldContext>
+    </RunIdContext>
   );
 }
 
@@ -68,13 +68,13 @@ function Poster({ subject }: Pick<Props, "subject">) {
 
 function Caption({ subject, show }: Omit<Props, "player">) {
   const embedStrings = useEmbedStrings();
-  const isEdited = useWorld((world) => world.isEdited);
+  const isEdited = useRunState((state) => state.isEdited);
   const { about } = describeRun(subject, useStoryStrings(), isEdited);
-  const hasDisabledRules = useWorld(({ view }) => view.settings.broken.length > 0);
-  const narrated = useWorld(({ speed }) => speed === "auto");
-  const verdict = useWorld(() => show.status().verdict);
-  const why = useWorld(({ playing }) => (playing ? null : show.status().stopped));
-  const broken = useWorld(() => show.status().violation);
+  const hasDisabledRules = useRunState(({ view }) => view.settings.broken.length > 0);
+  const narrated = useRunState(({ speed }) => speed === "auto");
+  const verdict = useRunState(() => show.status().verdict);
+  const why = useRunState(({ playing }) => (playing ? null : show.status().stopped));
+  const broken = useRunState(() => show.status().violation);
   return (
     <div className={css["about"]}>
       <Suspense>

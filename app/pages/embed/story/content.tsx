@@ -54,13 +54,13 @@ export class StoryContent implements EmbedContent {
     const { scenes } = state.chapter;
     const scene = scenes[state.scene];
     const [title, caption] =
-      scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.words, lang)];
+      scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.text, lang)];
     const violatedIn = scenes.findLast(({ from }) => from <= (state.replay.broken?.at ?? -1));
     return {
       step: { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption },
       stopped: whyStopped(state) ?? (isWaiting ? "scene" : null),
       verdict: isFinished(state) ? `${title} ${caption}` : null,
-      violation: violatedIn === undefined ? null : localize(violatedIn.words, lang),
+      violation: violatedIn === undefined ? null : localize(violatedIn.text, lang),
       failed: state.failed ? "engine-failed" : null,
     };
   }

@@ -62,7 +62,7 @@ function Caption() {
   const currentCaption = useReplayState(captionOf);
   return (
     <div className={css["caption"]}>
-      {scenes.map(({ title, words, caption = words }, i) => (
+      {scenes.map(({ title, text, caption = text }, i) => (
         <p key={i} data-title={of(title)} data-words={of(caption)} />
       ))}
       {scenes.map(({ title, turn }, i) => turn && <p key={i} data-title={of(title)} data-words={of(turn.hint)} />)}
@@ -125,8 +125,8 @@ function NextAction() {
   const [asks, isWrong] = [useReplayState(isAsking), useReplayState(isAnsweredWrongly)];
   const [finished, failed] = [useReplayState(isFinished), useReplayState((state) => state.failed)];
   const all = player.story.script.scenes;
-  const offered = all.findIndex(({ offer }, index) => offer !== undefined && index > first);
-  const [offer, left] = [all[offered]?.offer, waits ? undefined : missed[0]];
+  const offered = all.findIndex(({ chapter }, index) => chapter !== undefined && index > first);
+  const [offer, left] = [all[offered]?.chapter, waits ? undefined : missed[0]];
   const button = (label: string, act: () => unknown) => (
     <button type="button" onClick={act}>
       {label}

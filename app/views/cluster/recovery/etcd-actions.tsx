@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../engine/console.ts";
 import { NEWEST, type ProcessId } from "../../../../engine/index.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -24,7 +24,7 @@ export function Recover({
 }: Typing & { readonly survivor: ProcessId | null; readonly forGood: boolean }) {
   const text = useText();
   const [bump, setBump] = useState(false);
-  const release = useWorld(({ spec }) => spec.config.etcd?.release ?? NEWEST);
+  const release = useRunState(({ spec }) => spec.config.etcd?.release ?? NEWEST);
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
   const folder = useView(({ recovery }) => `restored-${recovery.restoreCount + 1}.etcd`);
   if (useView(foldersOf).includes(folder)) return null;

@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { type Command, type MembershipStep, type ProcessId, share } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
 import { leaderId } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -13,7 +13,7 @@ import css from "./ways-out.module.css";
 export function RecoveryActions({ onTab }: { readonly onTab: (tab: string) => void }) {
   const text = useText();
   const player = usePlayer();
-  const size = useWorld(({ spec }) => spec.config.members);
+  const size = useRunState(({ spec }) => spec.config.members);
   const problems = useView(useMemo(() => problemsSelector(size), [size]));
   const client = useView(({ etcd }) => etcd?.console?.id ?? null);
   const busy = useView(({ etcd }) => etcd?.console?.busy === true);

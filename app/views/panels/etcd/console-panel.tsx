@@ -24,7 +24,7 @@ import {
 import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
-import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { memberIds, playingOf } from "../../../playback/store/selectors.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
 import { Button } from "../../../shared/ui/button.tsx";
@@ -118,7 +118,7 @@ interface PromptProps {
 function Prompt({ console, field }: PromptProps) {
   const text = useText();
   const { busy, waiting, isOpen } = console.view;
-  const release = useWorld(({ spec }) => spec.config.etcd?.release);
+  const release = useRunState(({ spec }) => spec.config.etcd?.release);
   useFullSpeed(waiting);
   const [typed, setTyped] = useState("");
   const [history, setHistory] = useState<ShellHistory>(EMPTY_HISTORY);
@@ -224,7 +224,7 @@ function Prompt({ console, field }: PromptProps) {
 /** Runs a long queue of lines at maximum speed, and then restores the previous speed. */
 function useFullSpeed(waiting: number): void {
   const player = usePlayer();
-  const speed = useWorld((world) => world.speed);
+  const speed = useRunState((state) => state.speed);
   const before = useRef<Speed | null>(null);
   useEffect(() => {
     if (waiting >= MANY && before.current === null && !isFastSpeed(speed)) {
@@ -258,7 +258,7 @@ function Endpoint({ console }: { readonly console: ConsoleControls }) {
 function PausedNotice() {
   const text = useText();
   const player = usePlayer();
-  const playing = useWorld(playingOf);
+  const playing = useRunState(playingOf);
   if (playing) return null;
   return (
     <p className={css["still"]}>

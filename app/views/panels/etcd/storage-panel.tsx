@@ -4,7 +4,7 @@ import { type DiskFileView, type DiskView, isDown, NEWEST, type ProcessId, share
 import { FILLED_BYTES_MAX, fillLine } from "../../../../engine/console.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { memberIds } from "../../../playback/store/selectors.ts";
-import { usePlayer, useView, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { throttle } from "../../../shared/ui/throttle.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -80,7 +80,7 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
 /** Shows the etcd release and its storage quota, with a button that fills a small quota. */
 function QuotaLine() {
   const { text, number } = useLanguage();
-  const { release = NEWEST, quotaBytes } = useWorld(({ spec }) => spec.config.etcd) ?? {};
+  const { release = NEWEST, quotaBytes } = useRunState(({ spec }) => spec.config.etcd) ?? {};
   const console = useConsole();
   if (quotaBytes === undefined) return <p className={css["quiet"]}>{text("storage.quota.default", { release })}</p>;
   return (

@@ -1,13 +1,13 @@
 /** Links to the comparisons of the current case, or else of its lock. They open in a new tab, to keep the run. */
 import { COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView, useWorld } from "../../../playback/live/use.ts";
+import { useView, useRunState } from "../../../playback/live/use.ts";
 import { currentTheme } from "../../../shared/ui/theme.ts";
 import css from "./lab.module.css";
 
 export default function ComparePanel() {
   const { text, find, lang } = useLanguage();
-  const currentStory = useWorld(({ story }) => story ?? "");
+  const currentStory = useRunState(({ story }) => story ?? "");
   const lock = useView(({ lab }) => lab?.lab);
   const ofCase = COMPARISONS.filter(({ stories }) => stories.includes(currentStory));
   const ofLock = COMPARISONS.filter(({ stories }) =>

@@ -30,7 +30,7 @@ import {
 } from "../../../../engine/lab-stories.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
@@ -41,7 +41,7 @@ import css from "./lab.module.css";
 import { programName, variantName } from "./names.ts";
 
 export default function SetupPanel() {
-  const spec = useWorld((world) => world.spec);
+  const spec = useRunState((state) => state.spec);
   // The key resets the form for each new run.
   return spec.config.lab === undefined ? null : (
     <>

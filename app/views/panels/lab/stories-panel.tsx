@@ -2,7 +2,7 @@
 import type { MouseEvent } from "react";
 import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { setRunQuery } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 
@@ -49,7 +49,7 @@ export default function StoriesPanel() {
 function Stories({ ids }: { readonly ids: readonly string[] }) {
   const { find } = useLanguage();
   const player = usePlayer();
-  const currentStory = useWorld((world) => world.story);
+  const currentStory = useRunState((state) => state.story);
   const open = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

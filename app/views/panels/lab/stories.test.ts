@@ -49,7 +49,7 @@ describe("what a story is made of", () => {
     for (const { id, lab, steps } of LAB_STORIES) {
       expect([id, v.safeParse(ConfigSchema, labRunConfig(lab)).issues]).toEqual([id, undefined]);
       const refused = steps.filter(
-        ({ deed }) => deed.do === "command" && !v.safeParse(CommandSchema, deed.command).success,
+        ({ action }) => action.do === "command" && !v.safeParse(CommandSchema, action.command).success,
       );
       expect([id, refused]).toEqual([id, []]);
     }

@@ -1,9 +1,9 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { LabView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
-import { readWorld } from "../../../playback/store/worlds.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
 import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
@@ -22,16 +22,16 @@ function sameHolds(a: LabView, b: LabView): boolean {
 /** A Gantt chart of the clients that thought they held the lock, and those that did. */
 export const Gantt = memo(function Gantt(lab: GanttFacts) {
   const { text, seconds } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const player = usePlayer();
   const palette = usePalette();
   const [box, size] = useSize();
   const canvas = useRef<HTMLCanvasElement>(null);
   const [pointed, setPointed] = useState<number | null>(null);
-  const span = useWorld((state) => Math.max(10_000_000, spanFor(state.headAt - origin)));
+  const span = useRunState((state) => Math.max(10_000_000, spanFor(state.headAt - origin)));
   const width = size?.width ?? 0;
   const range = useMemo(() => ({ from: origin, to: origin + span }), [origin, span]);
-  const lanes = useWorld(({ furthest }) => lanesOf(furthest.lab ?? lab).length);
+  const lanes = useRunState(({ furthest }) => lanesOf(furthest.lab ?? lab).length);
   const height = ganttHeight(lanes, ROOM, palette.scale);
 
   useEffect(() => {
@@ -41,7 +41,7 @@ export const Gantt = memo(function Gantt(lab: GanttFacts) {
     let drawn: LabView | null = null;
     let drawnX = "";
     return player.onFrame((_view, now) => {
-      const { furthest } = readWorld(player.world);
+      const { furthest } = readRunState(player.runId);
       if (furthest.lab === null) return;
       const x = [now, furthest.at].map((at) => Math.round((at / (range.to - range.from)) * width)).join();
       if (x === drawnX && drawn !== null && sameHolds(furthest.lab, drawn)) return;

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import type { Micros } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { useWorld } from "../../../playback/live/use.ts";
+import { useRunState } from "../../../playback/live/use.ts";
 import { prepareCanvas } from "../../../shared/ui/canvas.ts";
 import { usePalette } from "../../../shared/ui/palette.ts";
 import css from "../timeline.module.css";
@@ -22,8 +22,8 @@ export function LockLane({ width, end, x }: Props) {
   const text = useText();
   const palette = usePalette();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const believed = useWorld(({ furthest }) => furthest.lab?.believed);
-  const held = useWorld(({ furthest }) => furthest.lab?.held);
+  const believed = useRunState(({ furthest }) => furthest.lab?.believed);
+  const held = useRunState(({ furthest }) => furthest.lab?.held);
   const row = ROW * palette.scale;
   useEffect(() => {
     const context = canvas.current && prepareCanvas(canvas.current, width, 2 * row);

@@ -3,7 +3,7 @@ import { memo } from "react";
 import { type LabView, serversNamed } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView, useWorld } from "../../../playback/live/use.ts";
+import { useView, useRunState } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
 import { useThrottled } from "../../../shared/ui/throttle.ts";
@@ -35,7 +35,7 @@ export default function LockPanel() {
 
 function StoryDescription() {
   const { find } = useLanguage();
-  const story = useWorld(writtenStory);
+  const story = useRunState(writtenStory);
   const title = find(`labstory.${story}`);
   // A link may name a story that no longer exists.
   return title === null ? null : (
@@ -66,7 +66,7 @@ const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
 
 const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
   const { text, find } = useLanguage();
-  const { lab } = useWorld((world) => world.spec).config;
+  const { lab } = useRunState((state) => state.spec).config;
   const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
   return (
     <section role="group" aria-label={text("lock.queue")}>

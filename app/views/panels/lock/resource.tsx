@@ -1,7 +1,7 @@
 import { memo } from "react";
 import { type ResourceView, type ResourceWrite, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePauseAt, usePlayer, useWorld } from "../../../playback/live/use.ts";
+import { usePauseAt, usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import { Check } from "../../../shared/ui/field.tsx";
@@ -54,7 +54,7 @@ export const Resource = memo(function Resource({ resource }: { readonly resource
 
 const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) {
   const { text, number } = useLanguage();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const pauseAt = usePauseAt();
   const { client, value, token, at, taken, greatest, lostUpdate } = write;
   const outcome = !taken

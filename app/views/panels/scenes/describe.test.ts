@@ -23,7 +23,7 @@ function plot(spec: RunSpec, endsAt: number, ...deeds: readonly (readonly [numbe
     spec,
     startsAt: 0,
     endsAt,
-    steps: deeds.map(([at, command]) => ({ when: { at }, deed: { do: "command", command } })),
+    steps: deeds.map(([at, command]) => ({ when: { at }, action: { do: "command", command } })),
   };
 }
 const story = (name: string) => ALL_STORIES.find((one) => one.id === name) as Plot;
@@ -78,14 +78,14 @@ describe("a run that nobody scripted", () => {
     const { scenes } = endOf(run);
     expect(scenes.length).toBeGreaterThan(3);
     for (const [i, scene] of scenes.entries()) {
-      const { title, words, says = [], like = [] } = told(scene, run);
+      const { title, words, claims = [], like = [] } = told(scene, run);
       const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
       expect(chinese.title).toMatch(/\p{Script=Han}/u);
       expect(title + words + chinese.title + chinese.words).not.toMatch(/undefined|null|NaN|–|\{/);
       expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
       // A film has one picture of an instant: after the last deed in it.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
-      expect([title, says.filter((fact) => !holdsAt(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
+      expect([title, claims.filter((fact) => !holdsAt(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
     }
   });
 

@@ -12,7 +12,7 @@ export const OF_ACTIONS: SceneDescribers = {
     withQuorum(scene, faults, {
       title: faults.crashed(scene.name, scene.own),
       words: faults.memoryLost,
-      says: [{ is: "down", who: scene.who }],
+      claims: [{ is: "down", who: scene.who }],
       like: isServer(scene) ? ["crash-the-leader"] : ["lease"],
       whatIf: faults.noCrash(scene.name),
     }),
@@ -20,20 +20,20 @@ export const OF_ACTIONS: SceneDescribers = {
     withQuorum(scene, faults, {
       title: faults.paused(scene.name, scene.own),
       words: faults.timePasses,
-      says: [{ is: "frozen", who: scene.who }],
+      claims: [{ is: "frozen", who: scene.who }],
       like: isServer(scene) ? ["stale-read"] : ["pause-open-write"],
       whatIf: faults.noPause(scene.name),
     }),
   restarted: (scene, { faults }) =>
     withQuorum(scene, faults, {
       title: faults.restarted(scene.name, scene.own),
-      says: [{ is: "runs", who: scene.who }],
+      claims: [{ is: "runs", who: scene.who }],
     }),
   resumed: (scene, { faults }) =>
     withQuorum(scene, faults, {
       title: faults.resumed(scene.name, scene.own),
       words: faults.continues,
-      says: [{ is: "runs", who: scene.who }],
+      claims: [{ is: "runs", who: scene.who }],
     }),
   "cut-off": (scene, { faults }) =>
     withQuorum(scene, faults, {
@@ -66,7 +66,7 @@ export const OF_ACTIONS: SceneDescribers = {
 
 function withQuorum(scene: SceneContext, faults: Faults, sceneText: SceneText): SceneText {
   const [words, ...facts] = quorumStatus(scene, faults) ?? [sceneText.words];
-  return { ...sceneText, words, says: [...(sceneText.says ?? []), ...facts] };
+  return { ...sceneText, words, claims: [...(sceneText.claims ?? []), ...facts] };
 }
 
 function quorumStatus({ quorum }: SceneContext, faults: Faults): readonly [string, ...Fact[]] | null {

@@ -22,7 +22,7 @@ export const OF_CALLS: SceneDescribers = {
   "write-done": ({ name, figures: { value } }, { calls, why }) => ({
     title: calls.committed(value),
     words: calls.acknowledged(name),
-    says: [{ is: "not", fact: { is: "copies", count: 0, entry: String(value) } }],
+    claims: [{ is: "not", fact: { is: "copies", count: 0, entry: String(value) } }],
     like: ["one-put"],
     why: why.cause,
   }),
@@ -44,7 +44,7 @@ export const OF_CALLS: SceneDescribers = {
   "call-proposed": ({ name, who, figures: { member, index } }, { calls }) => ({
     title: member === who ? calls.appended(name) : calls.forwarded(member, name),
     words: calls.uncommitted(name, index),
-    says: [{ is: "leads", who }],
+    claims: [{ is: "leads", who }],
   }),
   "call-committed"({ who, figures: { disks, label } }, { calls, why }) {
     const ids = String(disks).split(" ");
@@ -52,7 +52,7 @@ export const OF_CALLS: SceneDescribers = {
       title: calls.onDisks(ids.length),
       words: calls.copies(ids),
       // The leader gives a lease its id, so a grant's entry says more than its request.
-      says: String(label).startsWith("grant") ? [] : [{ is: "committed", who, entry: String(label) }],
+      claims: String(label).startsWith("grant") ? [] : [{ is: "committed", who, entry: String(label) }],
       why: why.cause,
     };
   },

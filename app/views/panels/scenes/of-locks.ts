@@ -7,7 +7,7 @@ export const OF_LOCKS: SceneDescribers = {
   "lock-taken": ({ name, who, figures: { token } }, { locks, why }) => ({
     title: locks.taken(name),
     words: token === null ? undefined : locks.token(token),
-    says: [
+    claims: [
       { is: "holds", who },
       { is: "believes", who },
     ],
@@ -16,7 +16,7 @@ export const OF_LOCKS: SceneDescribers = {
   }),
   "lock-believed": ({ name, who }, { locks, why }) => ({
     title: locks.believes(name),
-    says: [{ is: "believes", who }],
+    claims: [{ is: "believes", who }],
     why: why.cause,
   }),
   "lock-overlap"({ name, who, language, figures }, { locks, why }) {
@@ -24,14 +24,14 @@ export const OF_LOCKS: SceneDescribers = {
     return {
       title: locks.overlap(name, other),
       words: language.find(`lock.why.${figures["why"]}`) ?? undefined,
-      says: [{ is: "overlap" }, { is: "believes", who }],
+      claims: [{ is: "overlap" }, { is: "believes", who }],
       like: ["pause-open-write", "fencing-token"],
       why: why.cause,
     };
   },
   "lock-let-go": ({ name, who }, { locks }) => ({
     title: locks.stopsClaiming(name),
-    says: [{ is: "not", fact: { is: "believes", who } }],
+    claims: [{ is: "not", fact: { is: "believes", who } }],
   }),
   "lock-expired": (scene, { locks }) => ({
     ...loss(scene, locks),
@@ -43,19 +43,19 @@ export const OF_LOCKS: SceneDescribers = {
   }),
   "resource-written": ({ name, who }, { locks }) => ({
     title: locks.writes(name),
-    says: [{ is: "wrote", who }],
+    claims: [{ is: "wrote", who }],
   }),
   "update-lost": ({ name, who }, { locks, why }) => ({
     title: locks.updateLost(name),
     words: locks.overwrites,
-    says: [{ is: "wrote", who }, { is: "lost-update" }],
+    claims: [{ is: "wrote", who }, { is: "lost-update" }],
     like: ["fencing-token", "pause-open-write"],
     why: why.cause,
   }),
   "resource-refuses": ({ name, who, figures: { token, greatest } }, { locks, why }) => ({
     title: locks.refused(name),
     words: token === null || greatest === null ? undefined : locks.staleToken(name, token, greatest),
-    says: [{ is: "refused", who }],
+    claims: [{ is: "refused", who }],
     like: ["fencing-token"],
     why: why.cause,
   }),
@@ -72,7 +72,7 @@ function loss(
   if (believes === 0) return { words: locks.notRenewed, like: ["lease"] };
   return {
     words: locks.stillBelieves(name),
-    says: [{ is: "believes", who }],
+    claims: [{ is: "believes", who }],
     like: ["pause-open-write", "lease"],
   };
 }

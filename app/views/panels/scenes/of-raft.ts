@@ -14,42 +14,42 @@ export const OF_RAFT: SceneDescribers = {
   "asks-again": ({ name, who }, { raft, why }) => ({
     title: raft.asksAgain(name),
     words: raft.lastFailed,
-    says: [{ is: "asks", who }],
+    claims: [{ is: "asks", who }],
     like: ["split-vote", "vote-refused"],
     why: why.plain,
   }),
   "asks-in-vain": ({ name, who, quorum }, { raft, why }) => ({
     title: raft.noQuorum(name),
     words: raft.tooFewVotes(quorum?.needs, quorum?.together),
-    says: [{ is: "asks", who }],
+    claims: [{ is: "asks", who }],
     like: ["minority", "pre-vote"],
     why: why.plain,
   }),
   "vote-refused": ({ name, who, figures }, { raft, why }) => ({
     title: raft.refuses(name, figures["for"]),
     words: raft.logBehind(figures["for"]),
-    says: [{ is: "refuses-vote", who, rule: "log-up-to-date" }],
+    claims: [{ is: "refuses-vote", who, rule: "log-up-to-date" }],
     like: ["vote-refused"],
     why: why.plain,
   }),
   "became-leader": ({ name, who, figures: { term } }, { raft, why }) => ({
     title: raft.leads(name),
     words: raft.elected(term),
-    says: [{ is: "leads", who, term: Number(term) }],
+    claims: [{ is: "leads", who, term: Number(term) }],
     like: [term === 1 ? "first-election" : "crash-the-leader"],
     why: why.who(name),
   }),
   "stepped-down": ({ name, who, reason, figures: { rule } }, { raft, why }) => ({
     title: raft.stepsDown(name),
     words: rule === "quorum-inactive" ? raft.quorumInactive : raft.reason(reason()),
-    says: [{ is: "not", fact: { is: "leads", who } }],
+    claims: [{ is: "not", fact: { is: "leads", who } }],
     like: ["minority"],
     why: why.plain,
   }),
   "higher-term": ({ name, who, figures: { from, term } }, { raft, why }) => ({
     title: raft.stepsDown(name),
     words: raft.higherTerm(term, from),
-    says: [{ is: "not", fact: { is: "leads", who } }],
+    claims: [{ is: "not", fact: { is: "leads", who } }],
     like: ["pre-vote", "minority"],
     why: why.plain,
   }),
@@ -74,7 +74,7 @@ function campaign(
         : raft.reason(reason());
   return {
     words: quorum === null || quorum.all === 1 ? cause : raft.needs(cause, quorum.needs, quorum.all),
-    says: [{ is: "asks", who }],
+    claims: [{ is: "asks", who }],
     like: ["first-election", "split-vote", "vote-refused"],
     why: why.who(name),
   };

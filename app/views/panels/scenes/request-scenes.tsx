@@ -4,7 +4,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { isOver, requestScenes } from "../../../playback/store/request-scenes.ts";
-import { readWorld } from "../../../playback/store/worlds.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import { SceneList } from "./scene-list.tsx";
 import { MESSAGES } from "./messages.ts";
 import css from "./scenes.module.css";
@@ -37,15 +37,15 @@ export function RequestScenes() {
 
 /** Replays an interval in slow motion, then restores the speed unless the user has changed it. */
 async function watchSlowly(player: LivePlayback, from: Micros, to: Micros): Promise<void> {
-  const { speed, spec } = readWorld(player.world);
+  const { speed, spec } = readRunState(player.runId);
   player.pause();
   await player.seek(from);
   document.querySelector("main")?.scrollIntoView({ block: "nearest" });
   player.setSpeed(SLOW);
   player.play();
   const off = player.onFrame(({ at }) => {
-    if (readWorld(player.world).spec === spec && at >= from && at <= to + spec.config.network.latencyMax) return;
+    if (readRunState(player.runId).spec === spec && at >= from && at <= to + spec.config.network.latencyMax) return;
     off();
-    if (readWorld(player.world).speed === SLOW) player.setSpeed(speed);
+    if (readRunState(player.runId).speed === SLOW) player.setSpeed(speed);
   });
 }

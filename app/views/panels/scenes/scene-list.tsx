@@ -1,7 +1,7 @@
 import type { KeyboardEvent, ReactNode } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePauseAt, useWorld } from "../../../playback/live/use.ts";
+import { usePauseAt, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import css from "./scenes.module.css";
 import { useSceneText } from "./use-scenes.ts";
@@ -19,7 +19,7 @@ interface Props {
 export function SceneList({ label, scenes, present, children }: Props) {
   const { seconds } = useLanguage();
   const pauseAt = usePauseAt();
-  const origin = useWorld(originOf);
+  const origin = useRunState(originOf);
   const describeScene = useSceneText();
   return (
     <ol className={css["scenes"]} aria-label={label}>

@@ -8,7 +8,7 @@ export interface SceneText {
   readonly title: string;
   readonly words?: string | undefined;
   /** The facts that the text states. Tests check each against a replay of the same run. */
-  readonly says?: readonly Fact[];
+  readonly claims?: readonly Fact[];
   /** Ids of related stories. */
   readonly like?: readonly string[];
   /** Label of the button that explains the scene's causes. */

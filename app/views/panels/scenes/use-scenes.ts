@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { useView, useWorld, useWorldId } from "../../../playback/live/use.ts";
+import { useView, useRunState, useRunId } from "../../../playback/live/use.ts";
 import { useThrottled } from "../../../shared/ui/throttle.ts";
 import { withProgramNames } from "../note-line.tsx";
 import { type DescribedScene, describeScene } from "./describe.ts";
@@ -12,7 +12,7 @@ const READABLE_MS = 150;
 /** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {
   const shown = useView(({ scenes }) => scenes);
-  const known = useWorld(({ furthest }) => furthest.scenes);
+  const known = useRunState(({ furthest }) => furthest.scenes);
   const scenes = useMemo(() => {
     const present = shown.at(-1)?.n ?? 0;
     return { shown, all: [...shown, ...known.filter(({ n }) => n > present)] };
@@ -22,11 +22,11 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
 
 export function useSceneText(): (scene: RunScene) => DescribedScene {
   const language = useLanguage();
-  const world = useWorldId();
-  const acted = useWorld((world) => world.acted);
+  const runId = useRunId();
+  const acted = useRunState((state) => state.acted);
   const inLab = useView(({ lab }) => lab !== null);
   return useCallback(
-    (scene) => describeScene(withProgramNames(scene, world), language, acted.includes(scene.at), inLab),
-    [world, language, acted, inLab],
+    (scene) => describeScene(withProgramNames(scene, runId), language, acted.includes(scene.at), inLab),
+    [runId, language, acted, inLab],
   );
 }

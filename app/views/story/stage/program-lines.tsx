@@ -78,6 +78,6 @@ function ownLines(
   const here = state === "done" ? lines.length : (passed.findLast((line) => line >= 0) ?? -1);
   return lines.map((line, i) => ({
     mark: i < here ? "✓" : i === here && step !== null ? "→" : "·",
-    text: strings.of(line.words),
+    text: strings.of(line.text),
   }));
 }

@@ -8,7 +8,7 @@ import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Env, ProcessInput } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { watchBytes } from "../../../systems/etcd/core/api/flow.ts";
@@ -37,7 +37,7 @@ export interface OpenStream {
 }
 
 export class EtcdCluster {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly #host: InlineHost;
   readonly #members: readonly ProcessId[];
   #calls = 0;
@@ -60,14 +60,14 @@ export class EtcdCluster {
       etcd,
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
-    const world = ALL_SYSTEMS.world({ seed: 1, config });
+    const sim = ALL_SYSTEMS.sim({ seed: 1, config });
     const received = (input: ProcessInput): void => this.#received(input);
     this.#host = new InlineHost((spec, env: Env) =>
       spec.id === PROBE ? new Probe(received) : ALL_SYSTEMS.build(spec, env),
     );
-    this.#members = world.processes.filter(({ kind, present }) => kind === "member" && present).map(({ id }) => id);
-    this.world = new World(
-      { ...world, processes: [...world.processes, { id: PROBE, kind: "client", present: true, config: null }] },
+    this.#members = sim.processes.filter(({ kind, present }) => kind === "member" && present).map(({ id }) => id);
+    this.sim = new Simulator(
+      { ...sim, processes: [...sim.processes, { id: PROBE, kind: "client", present: true, config: null }] },
       null,
     );
     this.#connect();
@@ -86,7 +86,7 @@ export class EtcdCluster {
   #dial(): void {
     this.#connections += 1;
     this.#connection = `${PROBE}/${this.#connections}`;
-    this.world.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
+    this.sim.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
   }
 
   #received(input: ProcessInput): void {
@@ -115,21 +115,21 @@ export class EtcdCluster {
   }
 
   #send(frame: ClientFrame): void {
-    this.world.outOf(PROBE).transmit(this.#connection, frame);
+    this.sim.outOf(PROBE).transmit(this.#connection, frame);
   }
 
   /** Runs until `condition` is true. Returns false on timeout. */
   until(condition: () => boolean, limit: Micros = RESPONSE_TIMEOUT): boolean {
-    const end = this.world.now + limit;
+    const end = this.sim.now + limit;
     while (!condition()) {
-      if (this.world.nextAt > end) return false;
-      this.world.runRoundHere(this.#host);
+      if (this.sim.nextAt > end) return false;
+      this.sim.runRoundHere(this.#host);
     }
     return true;
   }
 
   pass(span: Micros): void {
-    this.world.runHere(this.#host, this.world.now + span);
+    this.sim.runHere(this.#host, this.sim.now + span);
   }
 
   // ── calls ──
@@ -207,8 +207,8 @@ export class EtcdCluster {
     this.#connect();
   }
 
-  #command(command: Parameters<World["command"]>[0]): void {
-    const refusal = this.world.command(command, this.#host);
+  #command(command: Parameters<Simulator["command"]>[0]): void {
+    const refusal = this.sim.command(command, this.#host);
     if (refusal !== null) throw new Error(`${command.type}: ${refusal.rule}`);
   }
 }

@@ -10,7 +10,7 @@ import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Process, ProcessInput } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import { watchBytes } from "../../../systems/etcd/core/api/flow.ts";
 import type { LeaseId } from "../../../systems/etcd/core/api/ids.ts";
 import * as m from "../../../systems/etcd/core/api/messages.ts";
@@ -56,7 +56,7 @@ export interface ProbeStream {
 }
 
 export class ProbedCluster {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly events: TraceEvent[] = [];
   readonly #host: InlineHost;
   readonly #ids: readonly ProcessId[];
@@ -77,13 +77,13 @@ export class ProbedCluster {
       members,
       ...given,
     } as const;
-    const world = ALL_SYSTEMS.world({ seed: 1, config });
-    this.#ids = world.processes.filter(({ present }) => present).map(({ id: process }) => process);
+    const sim = ALL_SYSTEMS.sim({ seed: 1, config });
+    this.#ids = sim.processes.filter(({ present }) => present).map(({ id: process }) => process);
     this.#host = new InlineHost((spec, env) =>
       spec.id === PROBE ? new Probe((input) => this.#receive(input)) : ALL_SYSTEMS.build(spec, env),
     );
-    const processes = [...world.processes, { id: PROBE, kind: "client", present: true, config: null } as const];
-    this.world = new World({ ...world, processes }, (event) => void this.events.push({ ...event }));
+    const processes = [...sim.processes, { id: PROBE, kind: "client", present: true, config: null } as const];
+    this.sim = new Simulator({ ...sim, processes }, (event) => void this.events.push({ ...event }));
     this.until(() => this.leader !== null);
     for (const member of this.#ids) this.dial(member);
   }
@@ -92,7 +92,7 @@ export class ProbedCluster {
     this.#dials += 1;
     const connection = `${PROBE}/${this.#dials}`;
     this.#connections.set(member, connection);
-    this.world.outOf(PROBE).open(connection, member);
+    this.sim.outOf(PROBE).open(connection, member);
     this.until(() => this.#open.has(connection));
   }
 
@@ -121,7 +121,7 @@ export class ProbedCluster {
   }
 
   send(member: ProcessId, frame: ClientFrame): void {
-    this.world.outOf(PROBE).transmit(this.#connections.get(member) as string, frame);
+    this.sim.outOf(PROBE).transmit(this.#connections.get(member) as string, frame);
   }
 
   start(member: ProcessId, method: UnaryMethod, given: object = {}, metadata: GrpcMetadata = PLAIN): number {
@@ -163,20 +163,20 @@ export class ProbedCluster {
   }
 
   order(command: Command): void {
-    const refused = this.world.command(command, this.#host);
+    const refused = this.sim.command(command, this.#host);
     assert(refused === null, `the command is carried out: ${JSON.stringify(refused)}`);
   }
 
   until(condition: () => boolean, limit = 60 * SECOND): void {
-    const end = this.world.now + limit;
+    const end = this.sim.now + limit;
     while (!condition()) {
-      if (this.world.nextAt > end) throw new Error("timed out waiting for the condition");
-      this.world.runRoundHere(this.#host);
+      if (this.sim.nextAt > end) throw new Error("timed out waiting for the condition");
+      this.sim.runRoundHere(this.#host);
     }
   }
 
   pass(span: number): void {
-    this.world.runHere(this.#host, this.world.now + span);
+    this.sim.runHere(this.#host, this.sim.now + span);
   }
 
   /** The member that most recently became leader. */

@@ -8,10 +8,10 @@ import { releaseOf } from "../../../node/release.ts";
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
 import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
-import type { WorldEvent } from "../../../sim/events.ts";
+import type { SimulatorEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { ProcessSpec } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import type { EtcdOptions } from "../../../systems/etcd/about.ts";
 import type { Bytes } from "../../../systems/etcd/core/api/bytes.ts";
 import { Console, type ConsoleConfig, type ConsoleEvent } from "../../../systems/etcd/core/ctl/console.ts";
@@ -27,7 +27,7 @@ const STEP: Micros = 5 * MS;
 export class SimulatedEnvironment implements SessionEnvironment {
   names: SessionEnvironment["names"];
   readonly consoles: number;
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #host: InlineHost;
   /** Set if a simulated process threw, which is a bug in Lockstep. */
   #panic: string | null = null;
@@ -64,14 +64,14 @@ export class SimulatedEnvironment implements SessionEnvironment {
         ["ep:dead", address(2379, 0)],
       ]),
     };
-    const world = renamed(ALL_SYSTEMS.world({ seed: 1, config: runConfig(head) }));
+    const sim = renamed(ALL_SYSTEMS.sim({ seed: 1, config: runConfig(head) }));
     const desks = Array.from(
       { length: consoles + 1 },
       (_, i): ProcessSpec => ({ id: idOf(i), kind: "client", config: console, present: true }),
     );
-    const processes = [...world.processes.filter(({ kind }) => kind === "member"), ...desks];
-    this.#world = new World({ ...world, processes }, ({ process, event }) => {
-      if (process !== null) this.#receive(process, event as ConsoleEvent | WorldEvent);
+    const processes = [...sim.processes.filter(({ kind }) => kind === "member"), ...desks];
+    this.#sim = new Simulator({ ...sim, processes }, ({ process, event }) => {
+      if (process !== null) this.#receive(process, event as ConsoleEvent | SimulatorEvent);
     });
     this.#host = new InlineHost((spec, env) =>
       spec.kind === "client" ? new Console(spec.config as ConsoleConfig, env) : ALL_SYSTEMS.build(spec, env),
@@ -80,7 +80,7 @@ export class SimulatedEnvironment implements SessionEnvironment {
 
   /** Virtual time. */
   get now(): Micros {
-    return this.#world.now;
+    return this.#sim.now;
   }
 
   run(console: number, args: readonly string[], stdin: Bytes | null, tool: Tool = "etcdctl"): void {
@@ -120,10 +120,10 @@ export class SimulatedEnvironment implements SessionEnvironment {
   }
 
   until(condition: () => boolean, limit: Micros): Promise<boolean> {
-    const end = this.#world.now + limit;
+    const end = this.#sim.now + limit;
     while (!condition()) {
-      if (this.#world.now >= end) return Promise.resolve(false);
-      this.#world.runHere(this.#host, Math.min(end, this.#world.now + STEP));
+      if (this.#sim.now >= end) return Promise.resolve(false);
+      this.#sim.runHere(this.#host, Math.min(end, this.#sim.now + STEP));
       if (this.#panic !== null) throw new Error(this.#panic);
     }
     return Promise.resolve(true);
@@ -199,11 +199,11 @@ export class SimulatedEnvironment implements SessionEnvironment {
   }
 
   #do(command: Command): void {
-    const refusal = this.#world.command(command, this.#host);
+    const refusal = this.#sim.command(command, this.#host);
     if (refusal !== null) throw new Error(`${command.type} is refused: ${JSON.stringify(refusal)}`);
   }
 
-  #receive(process: ProcessId, event: ConsoleEvent | WorldEvent): void {
+  #receive(process: ProcessId, event: ConsoleEvent | SimulatorEvent): void {
     const printed = this.#printed.get(process) ?? { stdout: "", stderr: "", code: null };
     if (event.type === "console-output" && (event.said === undefined || !this.#inSession.has(process)))
       this.#printed.set(process, { ...printed, [event.stream]: printed[event.stream] + event.text });

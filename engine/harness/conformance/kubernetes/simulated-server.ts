@@ -2,11 +2,11 @@
 import { SECOND } from "../../../base/units.ts";
 import { clusterOf, serverIds } from "../../../labs/config.ts";
 import { A, labOf } from "../../../labs/stories/parts.ts";
-import { LAB_REGISTRY, serverSpecs } from "../../../labs/world.ts";
+import { LAB_REGISTRY, serverSpecs } from "../../../labs/processes.ts";
 import { labRunConfig } from "../../../scenario/labs.ts";
 import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Env, Process, ProcessFactory } from "../../../sim/process.ts";
-import { worldOf } from "../../../systems/contract/cluster.ts";
+import { simulatorConfigOf } from "../../../systems/contract/cluster.ts";
 import type { ApiFrame, ApiRequest, ApiResponse } from "../../../systems/kubernetes/core/api.ts";
 import { Simulation } from "../../../verify/simulation.ts";
 import { Placeholders } from "./recording.ts";
@@ -15,14 +15,14 @@ const LAB = labOf("kube-lease", "published", []);
 
 export function simulatedResponses(requests: readonly ApiRequest[]): readonly ApiResponse[] {
   const responses: ApiResponse[] = [];
-  const world = worldOf(1, clusterOf(LAB), [
+  const sim = simulatorConfigOf(1, clusterOf(LAB), [
     ...serverSpecs(LAB),
     { id: A, kind: "client", present: true, config: null },
   ]);
   const build: ProcessFactory = (spec, env) =>
     spec.id === A ? requestClient(requests, responses, env) : LAB_REGISTRY.build(spec, env);
   const spec = { seed: 1, config: labRunConfig(LAB) };
-  const simulation = new Simulation({ ...ALL_SYSTEMS, build, world: () => world }, { spec, faults: [] });
+  const simulation = new Simulation({ ...ALL_SYSTEMS, build, sim: () => sim }, { spec, faults: [] });
   simulation.runUntil(LAB.warmUp + requests.length * SECOND, () => responses.length === requests.length);
   return responses;
 }

@@ -93,7 +93,7 @@ async function onServer(
     main.port,
     [
       "ALTER DATABASE postgres SET log_statement = 'all'",
-      ...preparing({ prepared: lock.prepared ?? [], locks: [LOCK] }),
+      ...preparing({ prepared: lock.initStatements ?? [], locks: [LOCK] }),
     ].join(";"),
   );
   const from = cluster.log().length;
@@ -115,7 +115,7 @@ async function onServer(
         PGDATABASE: "postgres",
       });
       clients.push(client);
-      if (lock.prize !== "version") client.child.stdin.write("item\n");
+      if (lock.goal !== "version") client.child.stdin.write("item\n");
       await comes(`${ME} works or waits`, () => client.printed !== "" || logged(BLOCKED));
     }
     if (PROGRAMS[id]?.threads["heartbeat"] !== undefined) await comes("a heartbeat", () => logged(BEAT));
@@ -124,7 +124,7 @@ async function onServer(
       client.child.stdin.end();
       await comes("a good end", () => client.code === 0 && client.printed !== "");
     }
-    if (lock.prize === "version") return { counter: await askOnce(main.port, "SELECT value FROM counters") };
+    if (lock.goal === "version") return { counter: await askOnce(main.port, "SELECT value FROM counters") };
     return { overlap, tokens: clients.map(({ printed }) => printed.replaceAll(/\D/g, "")) };
   } finally {
     for (const { child } of clients) child.kill();

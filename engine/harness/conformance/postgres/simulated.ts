@@ -4,7 +4,7 @@ import { MS, SECOND } from "../../../base/units.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Out, Process, ProcessInput, ProcessSpec } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import { datagram } from "../../../systems/postgres/core/failover-manager.ts";
 import {
   type PgClientMessage,
@@ -29,7 +29,7 @@ const [MAIN, REPLICA, CLIENTS] = ["main", "replica", "clients"] as [ProcessId, P
 const STEP_TAKES = SECOND;
 
 export class SimulatedPostgres {
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #host: InlineHost;
   readonly #normaliser = new PostgresNormaliser();
   /** Open connections by name. A name can be reused. */
@@ -59,7 +59,7 @@ export class SimulatedPostgres {
     this.#host = new InlineHost(({ id, config }, env) =>
       id === CLIENTS ? clients : new PostgresServer(config as ServerConfig, env),
     );
-    this.#world = new World(
+    this.#sim = new Simulator(
       {
         seed: 1,
         processes: [server(MAIN), server(REPLICA), { id: CLIENTS, kind: "client", present: true, config: null }],
@@ -90,7 +90,7 @@ export class SimulatedPostgres {
   }
 
   get #out(): Out {
-    return this.#world.outOf(CLIENTS);
+    return this.#sim.outOf(CLIENTS);
   }
 
   #do(step: PostgresStep): void {
@@ -140,10 +140,10 @@ export class SimulatedPostgres {
   }
 
   #command(command: Command): void {
-    this.#world.command(command, this.#host);
+    this.#sim.command(command, this.#host);
   }
 
   #settle(): void {
-    this.#world.runHere(this.#host, this.#world.now + STEP_TAKES);
+    this.#sim.runHere(this.#host, this.#sim.now + STEP_TAKES);
   }
 }

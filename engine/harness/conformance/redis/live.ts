@@ -15,7 +15,7 @@ import { REAL_REDIS } from "./installed.ts";
 import { RealRedisConnection, startServer } from "./real-server.ts";
 import { recordTrace } from "./recorder.ts";
 import type { RedisStep } from "./step.ts";
-import { TraceWorld } from "./trace-world.ts";
+import { TraceTestbed } from "./trace-testbed.ts";
 import { ClientIds, readablePush } from "./trace.ts";
 
 const OPTIONS = ["--notify-keyspace-events", "KEA"];
@@ -56,7 +56,7 @@ async function compare(installed: Installed, program: readonly RedisStep[]): Pro
   const server = await ServerProcess.make();
   try {
     await startServer(server, installed, OPTIONS);
-    const both = new SideBySide(server.port, new TraceWorld(OPTIONS, [], installed.release));
+    const both = new SideBySide(server.port, new TraceTestbed(OPTIONS, [], installed.release));
     for (const [i, step] of program.entries()) {
       const difference = await both.runStep(step);
       if (difference !== null)
@@ -83,12 +83,12 @@ interface Client {
 
 class SideBySide {
   readonly #port: number;
-  readonly #simulation: TraceWorld;
+  readonly #simulation: TraceTestbed;
   readonly #clients = new Map<string, Client>();
   readonly #ids = new ClientIds();
   readonly #began = Date.now();
 
-  constructor(port: number, simulation: TraceWorld) {
+  constructor(port: number, simulation: TraceTestbed) {
     this.#port = port;
     this.#simulation = simulation;
   }

@@ -6,7 +6,7 @@
 import { MS } from "../../../base/units.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
 import type { Suite } from "../suite.ts";
-import { TraceWorld } from "./trace-world.ts";
+import { TraceTestbed } from "./trace-testbed.ts";
 import { linesOf, releasesIn } from "../trace-lines.ts";
 import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
 
@@ -27,57 +27,57 @@ function replay(lines: readonly RedisLine[], release: string): readonly string[]
   const ids = new ClientIds();
   const first = lines[0]?.op === "case" ? lines[0] : null;
   const nodes = [...new Set(lines.flatMap((line) => (line.op === "node" ? [line.node] : [])))];
-  const world = new TraceWorld(first?.conf ?? [], nodes, release);
+  const testbed = new TraceTestbed(first?.conf ?? [], nodes, release);
   const differences: string[] = [];
   for (const line of lines) {
-    const difference = replayLine(world, ids, line);
+    const difference = replayLine(testbed, ids, line);
     if (difference !== null) differences.push(`line ${line.i}: ${difference} (as ${release})`);
   }
   return differences;
 }
 
-function replayLine(world: TraceWorld, ids: ClientIds, line: RedisLine): string | null {
+function replayLine(testbed: TraceTestbed, ids: ClientIds, line: RedisLine): string | null {
   switch (line.op) {
     case "case":
     case "note":
       return null;
     case "open":
-      world.open(line.conn, line.node ?? "main");
+      testbed.open(line.conn, line.node ?? "main");
       return null;
     case "cmd": {
-      const reply = world.command(line.conn, ids.filled(line.args).map(toBytes));
+      const reply = testbed.command(line.conn, ids.filled(line.args).map(toBytes));
       ids.noteReply(line.conn, line.args, reply);
       const got = reply === null ? null : readable(reply);
       if (got !== null && matches(line.reply, got)) return null;
       return `${line.conn}> ${line.args.join(" ")}\n  expected ${JSON.stringify(line.reply)}\n  got      ${got === null ? "a closed connection" : JSON.stringify(got)}`;
     }
     case "sleep":
-      world.sleep(line.ms);
+      testbed.sleep(line.ms);
       return null;
     case "push": {
-      const push = world.nextPush(line.conn, PUSH_WITHIN);
+      const push = testbed.nextPush(line.conn, PUSH_WITHIN);
       const got = push === null ? null : readablePush(push);
       if (JSON.stringify(got) === JSON.stringify(line.message)) return null;
       return `${line.conn} is sent\n  expected ${JSON.stringify(line.message)}\n  got      ${JSON.stringify(got)}`;
     }
     case "nopush": {
-      const got = world.nextPush(line.conn, 0);
+      const got = testbed.nextPush(line.conn, 0);
       return got === null ? null : `${line.conn} is sent ${JSON.stringify(got)}, and nothing was expected`;
     }
     case "close":
-      world.close(line.conn);
+      testbed.close(line.conn);
       return null;
     case "node":
-      world.node(line.node, line.replicaof);
+      testbed.node(line.node, line.replicaof);
       return null;
     case "cut":
-      world.cut(line.node);
+      testbed.cut(line.node);
       return null;
     case "kill":
-      world.kill(line.node);
+      testbed.kill(line.node);
       return null;
     case "restart":
-      world.restart(line.node);
+      testbed.restart(line.node);
       return null;
   }
 }

@@ -9,7 +9,7 @@ import { Replica } from "../../../replica/replica.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { ConnectionId, Env, Process, ProcessInput, ProcessSpec } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import type { ToClient, ToServer, ZkCall, ZkCredentials } from "../../../systems/zookeeper/core/api.ts";
 import { NEWEST } from "../../../systems/zookeeper/core/releases.ts";
 import { DEFAULT_ZOOKEEPER } from "../../../systems/zookeeper/core/server.ts";
@@ -100,7 +100,7 @@ class ClientProcess implements Process {
 export class Ensemble {
   readonly #members: readonly ProcessId[];
   readonly #clients: readonly ProcessId[];
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #host: InlineHost;
 
   /**
@@ -127,7 +127,7 @@ export class Ensemble {
         : new ClientProcess(env),
     );
     const latency = { latencyMin: MS / 2, latencyMax: MS / 2 };
-    this.#world = new World(
+    this.#sim = new Simulator(
       {
         seed: 1,
         processes: [
@@ -144,11 +144,11 @@ export class Ensemble {
   }
 
   get now(): Micros {
-    return this.#world.now;
+    return this.#sim.now;
   }
 
   run(span: Micros): void {
-    this.#world.runHere(this.#host, this.#world.now + span);
+    this.#sim.runHere(this.#host, this.#sim.now + span);
   }
 
   settle(): void {
@@ -157,8 +157,8 @@ export class Ensemble {
 
   /** Crashes all members and restarts them from their disks. */
   restart(): void {
-    for (const process of this.#members) this.#world.command({ type: "crash", process }, this.#host);
-    for (const process of this.#members) this.#world.command({ type: "restart", process }, this.#host);
+    for (const process of this.#members) this.#sim.command({ type: "crash", process }, this.#host);
+    for (const process of this.#members) this.#sim.command({ type: "restart", process }, this.#host);
     this.run(SECOND);
   }
 

@@ -36,7 +36,7 @@ function terminalProgram({ id, system }: TerminalProgram): AnyProgram {
     id,
     threads: { main: "wait" },
     begin: (params, { mono }) => ({ ...NEW_LOCALS, params, startedAt: mono, done: [], revision: 0 }),
-    knows: ({ done }) => Object.fromEntries(done.map((result, i) => [String(i + 1), result])),
+    variables: ({ done }) => Object.fromEntries(done.map((result, i) => [String(i + 1), result])),
     steps: {
       wait: {
         act: (l) => ({ do: "sleep", until: l.startedAt + (nextOrder(l)?.at ?? 0) }),

@@ -6,13 +6,13 @@ export const LOCK = {
   id: "etcd-election",
   system: "etcd",
   rank: 40,
-  prize: "lead",
+  goal: "lead",
   servers: 3,
   params: { lock: "leader", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { promises: [] },
-    mended: { promises: ["fairness", "fencing"] },
-    observer: { fields: [], looksAt: "mended", sees: "leader" },
+    published: { guarantees: [] },
+    mended: { guarantees: ["fairness", "fencing"] },
+    observer: { fields: [], observes: "mended", observedVariable: "leader" },
   },
 } as const satisfies Lock;

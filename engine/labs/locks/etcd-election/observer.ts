@@ -22,7 +22,7 @@ export const OBSERVER: Program<Observer, EtcdRequest> = {
   id: "etcd-election-observer",
   threads: { main: "read" },
   begin: (params) => ({ ...NEW_LOCALS, params, key: null, leader: null, readAt: 0, watch: 0, seen: 0 }),
-  knows: (l) => ({ leader: l.leader, key: l.key, seen: String(l.seen) }),
+  variables: (l) => ({ leader: l.leader, key: l.key, seen: String(l.seen) }),
   steps: {
     read: {
       act: ({ params }) => calling("KV/Range", leaderRequest(params.lock)),

@@ -58,7 +58,7 @@ export const COMMON: Program<FairLocals, EtcdRequest> = {
     renewal: null,
     guard: null,
   }),
-  knows: (l) => ({
+  variables: (l) => ({
     lease: l.lease === NO_LEASE ? null : l.lease,
     key: l.identity,
     revision: l.revision === 0 ? null : String(l.revision),

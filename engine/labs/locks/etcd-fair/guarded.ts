@@ -29,6 +29,6 @@ const GUARDED_WRITE: FairStep = {
 
 export const GUARDED = variantOf(FIXED, {
   id: "etcd-fair-guarded",
-  knows: (l) => ({ ...FIXED.knows(l), guard: l.guard }),
+  variables: (l) => ({ ...FIXED.variables(l), guard: l.guard }),
   steps: { write: GUARDED_WRITE },
 });

@@ -10,12 +10,12 @@ export const LOCK = {
   fields: ["ttl", "work", "renews", "beatFirst", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
     // If the response to its put is lost, its token stays 0.
-    published: { promises: ["fencing"], lacks: ["token-order"] },
-    mended: { params: { ownDeadline: true }, promises: ["fairness", "fencing", "exclusion"] },
+    published: { guarantees: ["fencing"], lacks: ["token-order"] },
+    mended: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
     // The guarded and noting programs write to etcd itself, where a write can block beyond their deadline.
-    guarded: { params: { ownDeadline: true }, promises: ["fairness", "fencing"] },
-    herd: { params: { ownDeadline: true }, promises: ["fairness", "fencing", "exclusion"] },
-    "published-noting": { promises: ["fencing"], lacks: ["token-order"] },
-    "mended-noting": { params: { ownDeadline: true }, promises: ["fairness", "fencing"] },
+    guarded: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
+    herd: { params: { ownDeadline: true }, guarantees: ["fairness", "fencing", "exclusion"] },
+    "published-noting": { guarantees: ["fencing"], lacks: ["token-order"] },
+    "mended-noting": { params: { ownDeadline: true }, guarantees: ["fairness", "fencing"] },
   },
 } as const satisfies Lock;

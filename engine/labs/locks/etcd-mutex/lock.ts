@@ -10,7 +10,7 @@ export const LOCK = {
   params: { lock: "lock", ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    "3.4": { release: "3.4.23", promises: ["fencing"] },
-    "3.5": { promises: ["fairness", "fencing"] },
+    "3.4": { release: "3.4.23", guarantees: ["fencing"] },
+    "3.5": { guarantees: ["fairness", "fencing"] },
   },
 } as const satisfies Lock;

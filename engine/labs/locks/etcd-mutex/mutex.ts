@@ -136,7 +136,7 @@ export const MUTEX: Program<Mutex, EtcdRequest> = {
     beats: mono,
     error: null,
   }),
-  knows: (l) => ({
+  variables: (l) => ({
     lease: l.lease === NO_LEASE ? null : leaseHex(l.lease),
     key: l.identity,
     revision: l.revision === 0 ? null : String(l.revision),

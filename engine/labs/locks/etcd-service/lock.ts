@@ -7,5 +7,5 @@ import { LOCK as MUTEX } from "../etcd-mutex/lock.ts";
 export const LOCK = {
   ...MUTEX,
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "twice"],
-  variants: { service: { promises: ["fairness"] } },
+  variants: { service: { guarantees: ["fairness"] } },
 } as const satisfies Lock;

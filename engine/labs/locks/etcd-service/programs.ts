@@ -34,7 +34,7 @@ const program: Program<Service, EtcdRequest> = {
     beats: mono,
     error: null,
   }),
-  knows: (l) => ({
+  variables: (l) => ({
     lease: l.lease === NO_LEASE ? null : leaseHex(l.lease),
     key: l.key === "" ? null : l.key,
     revision: l.revision === 0 ? null : String(l.revision),

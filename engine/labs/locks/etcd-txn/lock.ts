@@ -10,11 +10,11 @@ export const LOCK = {
   params: { lock: "lock", ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1 * SECOND },
   fields: ["ttl", "work", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { promises: ["fairness", "fencing"], lacks: ["no-exception"] },
+    published: { guarantees: ["fairness", "fencing"], lacks: ["no-exception"] },
     retry: {
       fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "ownDeadline", "twice"],
-      promises: ["fairness", "fencing", "exclusion"],
+      guarantees: ["fairness", "fencing", "exclusion"],
     },
-    watch: { promises: ["fairness", "fencing", "exclusion"] },
+    watch: { guarantees: ["fairness", "fencing", "exclusion"] },
   },
 } as const satisfies Lock;

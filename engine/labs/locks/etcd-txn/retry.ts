@@ -78,7 +78,7 @@ export const RETRY: Program<Txn, EtcdRequest> = {
     holder: null,
     watch: 0,
   }),
-  knows: (l) => ({ lease: l.lease === NO_LEASE ? null : l.lease, holder: l.holder, token: l.token }),
+  variables: (l) => ({ lease: l.lease === NO_LEASE ? null : l.lease, holder: l.holder, token: l.token }),
   steps: {
     begin: {
       act: () => ({ do: "decide" }),

@@ -23,7 +23,7 @@ export const FOLLOWER: Program<Follower, EtcdRequest> = {
   id: "etcd-uses-follower",
   threads: { main: "read" },
   begin: (params) => ({ ...NEW_LOCALS, params, known: {}, lost: null, revision: 0, watch: 0, changes: 0 }),
-  knows: (l) => ({
+  variables: (l) => ({
     known: Object.entries(l.known)
       .map(([name, value]) => `${name}=${value}`)
       .join(" "),

@@ -9,7 +9,7 @@ export const LOCK = {
   system: "etcd",
   rank: 50,
   excludes: false,
-  prize: "listing",
+  goal: "listing",
   servers: 3,
   params: {
     lock: "/services/web",
@@ -22,7 +22,7 @@ export const LOCK = {
   variants: {
     published: {},
     mended: {},
-    follower: { fields: [], looksAt: "publisher", sees: "known", params: CONFIGURATION },
+    follower: { fields: [], observes: "publisher", observedVariable: "known", params: CONFIGURATION },
     publisher: { fields: ["work", "rounds"], params: CONFIGURATION },
   },
 } as const satisfies Lock;

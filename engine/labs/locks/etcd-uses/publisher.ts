@@ -19,7 +19,7 @@ export const PUBLISHER: Program<Publisher, EtcdRequest> = {
   id: "etcd-uses-publisher",
   threads: { main: "put" },
   begin: (params, { mono }) => ({ ...NEW_LOCALS, params, version: 1, next: mono + params.work, revision: 0 }),
-  knows: (l) => ({ version: `v${l.version}`, revision: l.revision === 0 ? null : String(l.revision) }),
+  variables: (l) => ({ version: `v${l.version}`, revision: l.revision === 0 ? null : String(l.revision) }),
   steps: {
     put: {
       act: ({ params, version }) =>

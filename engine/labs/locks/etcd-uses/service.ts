@@ -29,7 +29,7 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
     until: mono + params.work,
     beats: mono,
   }),
-  knows: (l) => ({
+  variables: (l) => ({
     key: l.identity,
     lease: l.lease === NO_LEASE ? null : leaseHex(l.lease),
     registered: l.registered === 0 ? null : String(l.registered),

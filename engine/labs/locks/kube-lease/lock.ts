@@ -8,7 +8,7 @@ const campaign = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
 export const LOCK = {
   id: "kube-lease",
   system: "kubernetes",
-  prize: "lead",
+  goal: "lead",
   servers: 3,
   params: { lock: "leader", ttl: 15 * SECOND, retry: 2 * SECOND, work: 60 * SECOND },
   fields: ["ttl", "work", "retry"],
@@ -17,9 +17,9 @@ export const LOCK = {
     releaseOnCancel: { kind: "switch", usual: false },
   },
   variants: {
-    published: { promises: ["exclusion"], campaign },
-    "carries-on": { promises: [], campaign },
-    fenced: { promises: ["exclusion", "fencing"], campaign },
+    published: { guarantees: ["exclusion"], fuzz: campaign },
+    "carries-on": { guarantees: [], fuzz: campaign },
+    fenced: { guarantees: ["exclusion", "fencing"], fuzz: campaign },
   },
-  campaign: { ttlSeconds: [5, 7], driftPpm: [-500_000, 500_000] },
+  fuzz: { ttlSeconds: [5, 7], driftPpm: [-500_000, 500_000] },
 } as const satisfies Lock;

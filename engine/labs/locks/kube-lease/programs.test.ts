@@ -18,14 +18,14 @@ describe("a candidate", () => {
     ["pause", "when its health check fails", [46, 60]],
   ] as const)("whose API server meets a %s goes to another %s", (type, _, within) => {
     expect(
-      told(lab, [at(2, { type, process: N2 })], within[1], { says: "believes", client: B, within }).problems,
+      told(lab, [at(2, { type, process: N2 })], within[1], { type: "believes", client: B, within }).problems,
     ).toEqual([]);
   });
 
   it("that comes back after a crash waits out its own old Lease", () => {
     const steps = [at(1, { type: "crash", process: A }), at(2, { type: "restart", process: A })];
     expect(
-      told(leaseLab("published", [who(0)]), steps, 22, { says: "believes", client: A, nth: 1, within: [17, 22] })
+      told(leaseLab("published", [who(0)]), steps, 22, { type: "believes", client: A, nth: 1, within: [17, 22] })
         .problems,
     ).toEqual([]);
   });

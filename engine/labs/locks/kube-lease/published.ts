@@ -133,7 +133,7 @@ export const PUBLISHED: Program<Elector, ApiRequest> = {
   id: "kube-lease-published",
   threads: { main: "try", renew: "round" },
   begin: newElector,
-  knows: ({ identity, lease, error }) => ({
+  variables: ({ identity, lease, error }) => ({
     identity,
     holderIdentity: lease?.spec.holderIdentity || null,
     resourceVersion: lease?.metadata.resourceVersion ?? null,

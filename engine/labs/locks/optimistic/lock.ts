@@ -7,11 +7,11 @@ export const LOCK = {
   system: "etcd",
   rank: 100,
   excludes: false,
-  prize: "version",
+  goal: "version",
   servers: 3,
   params: { lock: "counter", work: 1 * SECOND },
   fields: ["work", "rounds"],
   variants: {
-    published: { promises: [] },
+    published: { guarantees: [] },
   },
 } as const satisfies Lock;

@@ -19,7 +19,7 @@ const program: Program<Optimistic, EtcdRequest> = {
   id: "optimistic-published",
   threads: { main: "read" },
   begin: (params) => ({ ...NEW_LOCALS, state: "acquiring", params, version: 0, value: 0, attempts: 0, done: 0 }),
-  knows: (l) => ({ version: String(l.version), value: String(l.value), attempts: String(l.attempts) }),
+  variables: (l) => ({ version: String(l.version), value: String(l.value), attempts: String(l.attempts) }),
   steps: {
     read: {
       act: ({ params }) => calling("KV/Range", { key: params.lock }),

@@ -8,30 +8,30 @@ export const LOCK = {
   system: "postgres",
   rank: 92,
   servers: 1,
-  prepared: [
+  initStatements: [
     "CREATE TABLE jobs (name text PRIMARY KEY, token bigint NOT NULL DEFAULT 0)",
     "INSERT INTO jobs VALUES ($1)",
   ],
   params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
   fields: ["work", "retry", "limit"],
   options: { tryLock: { kind: "switch", usual: false } },
-  campaign: { servers: [1, 3] },
-  savedBy: {
+  fuzz: { servers: [1, 3] },
+  fixedBy: {
     "same-session": "pg-pool-xact",
     "session-ended": "pg-advisory-pause-fenced",
     forgotten: "pg-advisory-restart-mended",
   },
   variants: {
     // Behind a transaction pool its unlock can reach another session, and the lock is then never released.
-    published: { promises: [], lacks: ["progress"], campaignSetups: withEachPool({ keepalives: true }) },
-    xact: { promises: [], campaignSetups: withEachPool({}) },
+    published: { guarantees: [], lacks: ["progress"], fuzzSetups: withEachPool({ keepalives: true }) },
+    xact: { guarantees: [], fuzzSetups: withEachPool({}) },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       params: { ownDeadline: true },
       setup: { options: { synchronous: true } },
-      promises: ["fencing"],
-      campaign: { ownDeadline: true },
-      campaignSetups: withEachPool({ synchronous: true }),
+      guarantees: ["fencing"],
+      fuzz: { ownDeadline: true },
+      fuzzSetups: withEachPool({ synchronous: true }),
     },
   },
 } as const satisfies Lock;

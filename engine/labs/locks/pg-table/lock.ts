@@ -10,26 +10,26 @@ export const LOCK = {
   system: "postgres",
   rank: 93,
   servers: 1,
-  prepared: [
+  initStatements: [
     "CREATE TABLE locks (name text PRIMARY KEY, owner text, until timestamptz NOT NULL, token bigint DEFAULT 1)",
   ],
   params: { lock: "job", ttl: 10 * SECOND, beatEvery: 3 * SECOND, retry: 500 * MS },
   fields: ["ttl", "work", "retry", "limit"],
-  campaign: { servers: [1, 3] },
-  savedBy: {
+  fuzz: { servers: [1, 3] },
+  fixedBy: {
     expired: "pg-table-pause-fenced",
     deleted: "pg-table-late-mended",
     overwritten: "pg-table-clock-mended",
     forgotten: "pg-table-synchronous",
   },
   variants: {
-    published: { promises: [], lacks: ["safe-release"] },
+    published: { guarantees: [], lacks: ["safe-release"] },
     mended: {
       fields: ["ttl", "work", "retry", "beatEvery", "limit", "ownDeadline"],
       params: { ownDeadline: true },
       setup: { options: { synchronous: true } },
-      promises: ["fencing", "exclusion"],
-      campaignSetups: withEachPool({ synchronous: true }),
+      guarantees: ["fencing", "exclusion"],
+      fuzzSetups: withEachPool({ synchronous: true }),
     },
   },
 } as const satisfies Lock;

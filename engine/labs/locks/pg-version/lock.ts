@@ -11,9 +11,9 @@ export const LOCK = {
   system: "postgres",
   rank: 101,
   excludes: false,
-  prize: "version",
+  goal: "version",
   servers: 1,
-  prepared: [
+  initStatements: [
     "CREATE TABLE counters (name text PRIMARY KEY, value int DEFAULT 0, version int DEFAULT 0, writer text)",
     "CREATE TABLE done (id text PRIMARY KEY)",
     "INSERT INTO counters VALUES ($1)",
@@ -21,8 +21,8 @@ export const LOCK = {
   params: { lock: "counter", work: 1 * SECOND, retry: 500 * MS },
   fields: ["work", "retry", "rounds"],
   variants: {
-    published: { promises: [], campaign },
-    unchecked: { promises: [], campaign },
-    mended: { promises: ["count"], campaign, campaignSetups: withEachPool({}) },
+    published: { guarantees: [], fuzz: campaign },
+    unchecked: { guarantees: [], fuzz: campaign },
+    mended: { guarantees: ["count"], fuzz: campaign, fuzzSetups: withEachPool({}) },
   },
 } as const satisfies Lock;

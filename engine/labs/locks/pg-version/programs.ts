@@ -80,7 +80,7 @@ const PUBLISHED: Program<Locals, PostgresRequest> = {
     attempts: 0,
     added: 0,
   }),
-  knows: (l) => ({
+  variables: (l) => ({
     version: String(l.version),
     value: String(l.value),
     attempts: String(l.attempts),

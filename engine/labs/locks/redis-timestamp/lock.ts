@@ -10,10 +10,10 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { promises: [], lacks: ["safe-release"] },
-    mended: { promises: [] },
-    "if-live": { promises: [], lacks: ["safe-release"] },
-    observer: { fields: ["retry"], looksAt: "mended" },
+    published: { guarantees: [], lacks: ["safe-release"] },
+    mended: { guarantees: [] },
+    "if-live": { guarantees: [], lacks: ["safe-release"] },
+    observer: { fields: ["retry"], observes: "mended" },
   },
-  campaign: { servers: [1, 3] },
+  fuzz: { servers: [1, 3] },
 } as const satisfies Lock;

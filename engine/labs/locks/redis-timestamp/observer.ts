@@ -35,7 +35,7 @@ export const OBSERVER: Program<Observer, RedisRequest> = {
     told: null,
     counts: { acquired: 0, released: 0, expired: 0 },
   }),
-  knows: ({ seen, told, counts }) => ({
+  variables: ({ seen, told, counts }) => ({
     shown: seen,
     told,
     ...Object.fromEntries(Object.entries(counts).map(([what, count]) => [what, String(count)])),

@@ -64,7 +64,7 @@ export const PUBLISHED: Program<Timestamp, RedisRequest> = {
     shown: null,
     tried: mono,
   }),
-  knows: (l) => ({ mine: l.mine, shown: l.shown }),
+  variables: (l) => ({ mine: l.mine, shown: l.shown }),
   steps: {
     stamp: {
       act: () => ({ do: "decide" }),

@@ -10,8 +10,8 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS, beatEvery: 3 * SECOND },
   fields: ["ttl", "work", "retry", "renews", "beatEvery", "limit", "replicas", "ownDeadline", "twice"],
   variants: {
-    published: { promises: [] },
-    counted: { promises: [] },
+    published: { guarantees: [] },
+    counted: { guarantees: [] },
   },
-  campaign: { servers: [1, 3] },
+  fuzz: { servers: [1, 3] },
 } as const satisfies Lock;

@@ -14,7 +14,7 @@ describe.each([
   it(`is taken, renewed and given back by ${commands.join(", ")}`, () => {
     const sent: (string | undefined)[] = [];
     const { problems } = runLabStory(
-      { ...story, expect: [{ says: "loses", client: A, within: [3.5, 3.6] }] },
+      { ...story, expect: [{ type: "loses", client: A, within: [3.5, 3.6] }] },
       (traced) => {
         const { event } = traced;
         if (event.type === "redis-command") sent.push(event.args[0]);
@@ -24,13 +24,13 @@ describe.each([
   });
   it("ends at its expiry, also when the server is paused and cannot delete the key", () => {
     const steps = [at(1, { type: "pause", process: N1 })];
-    expect(runLabStory({ ...story, steps, expect: [{ says: "loses", client: A, within: [3, 3.1] }] }).problems).toEqual(
+    expect(runLabStory({ ...story, steps, expect: [{ type: "loses", client: A, within: [3, 3.1] }] }).problems).toEqual(
       [],
     );
   });
   it("is known to be lost at the next renewal", () => {
     const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
-    expect(runLabStory({ ...story, steps, expect: [{ says: "stops", client: A, within: [2, 2.1] }] }).problems).toEqual(
+    expect(runLabStory({ ...story, steps, expect: [{ type: "stops", client: A, within: [2, 2.1] }] }).problems).toEqual(
       [],
     );
   });

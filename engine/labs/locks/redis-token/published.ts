@@ -72,7 +72,7 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
     number: null,
     released: null,
   }),
-  knows: (l) => ({ token: l.mine === "" ? null : l.mine, number: l.number, released: l.released }),
+  variables: (l) => ({ token: l.mine === "" ? null : l.mine, number: l.number, released: l.released }),
   steps: {
     begin: {
       act: () => ({ do: "decide" }),

@@ -23,11 +23,11 @@ export const LOCK = {
   fields: ["ttl", "work", "limit"],
   options: COMMON,
   variants: {
-    watchdog: { promises: [] },
-    "lease-time": { promises: [], params: { ttl: 10 * SECOND } },
-    fair: { promises: [], options: OPTIONS, campaign: { options: { fairLockWaitTimeout: 2 * SECOND } } },
+    watchdog: { guarantees: [] },
+    "lease-time": { guarantees: [], params: { ttl: 10 * SECOND } },
+    fair: { guarantees: [], options: OPTIONS, fuzz: { options: { fairLockWaitTimeout: 2 * SECOND } } },
     // The fencing counter is only as durable as the server that stores it.
-    fenced: { promises: ["fencing"], campaignServers: [1, 1], campaignSetups: [{ durable: true }] },
+    fenced: { guarantees: ["fencing"], fuzzServers: [1, 1], fuzzSetups: [{ durable: true }] },
   },
-  campaign: { servers: [1, 3] },
+  fuzz: { servers: [1, 3] },
 } as const satisfies Lock;

@@ -17,12 +17,12 @@ describe("Redisson", () => {
   it("renews at the new primary after a failover, and its waiter is woken there", () => {
     const lab = redissonLab("watchdog", [who(0), who(1)], { ttl: seconds(9), work: seconds(14) }, { servers: 3 });
     expect(
-      told(lab, crash, 15, { says: "woken", client: B, within: [14, 14.1] }, { says: "no-overlap" }).problems,
+      told(lab, crash, 15, { type: "woken", client: B, within: [14, 14.1] }, { type: "no-overlap" }).problems,
     ).toEqual([]);
   });
 
   it("throws when its retries are used up and no server is there", () => {
-    const thrown = { says: "knows", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
+    const thrown = { type: "knows", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
     expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
   });
 

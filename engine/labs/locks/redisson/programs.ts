@@ -35,7 +35,7 @@ function programOf(variant: string, differs: Partial<RedissonLockKind>, further:
     driver: ({ servers }, env) => new RedissonDriver(servers, env),
     threads: { main: "acquire", ...(kind.hasWatchdog && { watchdog: "beat-sleep" }) },
     begin: newLocker,
-    knows: ({ identity, entries, token, exception }) => ({
+    variables: ({ identity, entries, token, exception }) => ({
       field: identity,
       holdCount: String(entries),
       token,

@@ -11,6 +11,6 @@ export const LOCK = {
   params: { lock: "lock", ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS },
   fields: ["ttl", "work", "retry", "limit", "ownDeadline", "twice"],
   variants: {
-    published: { promises: [] },
+    published: { guarantees: [] },
   },
 } as const satisfies Lock;

@@ -13,13 +13,13 @@ function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
 
 describe("Redlock with two of five servers silent", () => {
   it("asks in parallel, and so loses one timeout of 50 ms", () => {
-    expect(broken(10 * SECOND, [{ says: "believes", client: A, within: [1.05, 1.06] }])).toEqual([]);
+    expect(broken(10 * SECOND, [{ type: "believes", client: A, within: [1.05, 1.06] }])).toEqual([]);
   });
   it("does not take a majority for the lock when no validity is left", () => {
     expect(
       broken(50 * MS, [
-        { says: "learned", client: A, name: "granted", value: "3/5", within: [1, 1.1] },
-        { says: "never-believes", client: A },
+        { type: "learned", client: A, name: "granted", value: "3/5", within: [1, 1.1] },
+        { type: "never-believes", client: A },
       ]),
     ).toEqual([]);
   });

@@ -37,7 +37,7 @@ const program: Program<Redlock, RedisRequest> = {
   threads: { main: "begin" },
   gaveUp: "give-back",
   begin: (params, { mono }) => ({ ...NEW_LOCALS, ...NO_WORK, params, mine: "", startedAt: mono, granted: 0 }),
-  knows: (l) => ({ token: l.mine === "" ? null : l.mine, granted: `${l.granted}/${l.params.servers}` }),
+  variables: (l) => ({ token: l.mine === "" ? null : l.mine, granted: `${l.granted}/${l.params.servers}` }),
   steps: {
     begin: {
       act: () => ({ do: "decide" }),

@@ -133,7 +133,7 @@ export const COMMON: Program<ZkLocals, ZkRequest> = {
     wokenBy: null,
     renewed: mono,
   }),
-  knows: (l) => ({ node: l.node, watches: l.watches, woken: l.wokenBy }),
+  variables: (l) => ({ node: l.node, watches: l.watches, woken: l.wokenBy }),
   steps: {
     root: makeRoot("PERSISTENT"),
     expired: {

@@ -88,7 +88,7 @@ export const LIFECYCLE_METADATA = {
   },
 } as const satisfies Partial<MetadataTable>;
 
-function restartSome({ rng, members, clients }: RandomFault, world: RandomFaultContext): readonly Command[] {
-  const down = [...members, ...clients].filter((id) => isDown(world.stateOf(id)));
+function restartSome({ rng, members, clients }: RandomFault, sim: RandomFaultContext): readonly Command[] {
+  const down = [...members, ...clients].filter((id) => isDown(sim.stateOf(id)));
   return down.length === 0 ? [] : [{ type: "restart", process: pick(rng, down) }];
 }

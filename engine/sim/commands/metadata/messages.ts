@@ -29,7 +29,7 @@ export const MESSAGES_METADATA = {
       drop: {
         weight: 2,
         clusterOnly: true,
-        commands: (fuzz, world) => [{ type: "drop", message: recent(fuzz, world) }],
+        commands: (fuzz, sim) => [{ type: "drop", message: recent(fuzz, sim) }],
       },
     },
     words: { "command.drop": ["Drop a message", "丢弃消息"] },
@@ -40,19 +40,19 @@ export const MESSAGES_METADATA = {
       duplicate: {
         weight: 2,
         clusterOnly: true,
-        commands: (fuzz, world) => [{ type: "duplicate", message: recent(fuzz, world) }],
+        commands: (fuzz, sim) => [{ type: "duplicate", message: recent(fuzz, sim) }],
       },
     },
     words: { "command.duplicate": ["Duplicate a message", "复制消息"] },
   },
 } as const satisfies Partial<MetadataTable>;
 
-function recent({ rng }: RandomFault, world: RandomFaultContext): MessageId {
-  return Math.max(1, world.messages - rng.below(10));
+function recent({ rng }: RandomFault, sim: RandomFaultContext): MessageId {
+  return Math.max(1, sim.messages - rng.below(10));
 }
 
-function holdSome(fuzz: RandomFault, world: RandomFaultContext): readonly Command[] {
-  const message = recent(fuzz, world);
+function holdSome(fuzz: RandomFault, sim: RandomFaultContext): readonly Command[] {
+  const message = recent(fuzz, sim);
   fuzz.held.push(message);
   return [{ type: "hold", message }];
 }

@@ -21,41 +21,41 @@ export const LEASE_AND_LEADER: ScriptedStory = {
   endsAt: 28,
   id: "lease-and-leader",
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["Leader dead,\nlease alive.", "领导者没了，\n租约还在。"],
-    titleSays: [all(LEADER_STOPPED, { is: "key", key: "worker", value: "up" })],
-    term: ["Leases and leader changes", "租约与领导者切换"],
+    titleClaims: [all(LEADER_STOPPED, { is: "key", key: "worker", value: "up" })],
+    topic: ["Leases and leader changes", "租约与领导者切换"],
     poster: 6,
     speed: 0.5,
     scenes: [
       {
         when: { is: "typed", text: "grant" },
         title: ["A key with ten seconds to live.", "一个只能活十秒的键。"],
-        words: [
+        text: [
           "A lease is a countdown that etcd keeps. This key is attached to one with a TTL of 10 seconds. When the lease expires, the key is deleted.",
           "租约是 etcd 维护的一个倒计时。这个键绑定了一个 10 秒的租约。租约到期，键就跟着消失。",
         ],
-        says: [{ is: "lease-set", by: "grant", seconds: 10 }, KEY_EXISTS],
+        claims: [{ is: "lease-set", by: "grant", seconds: 10 }, KEY_EXISTS],
         show: "servers",
       },
       {
         when: { is: "typed", text: "keep-alive" },
         title: ["A renewal resets the TTL.", "续约会重置倒计时。"],
-        words: [
+        text: [
           "Only the leader counts, in its memory. Renewals do not go into the log, so no follower knows how much time is left.",
           "只有领导者在自己的内存里计时。续约不写日志，所以跟随者都不知道还剩多少时间。",
         ],
-        says: [{ is: "lease-set", by: "keep-alive", seconds: 10 }, always(KEY_EXISTS)],
+        claims: [{ is: "lease-set", by: "keep-alive", seconds: 10 }, always(KEY_EXISTS)],
         show: "servers",
       },
       {
         when: 7,
         title: ["Stop the leader.", "让领导者停下来。"],
-        words: [
+        text: [
           "Nobody will renew again. Will the key expire early, on time, or late?",
           "不会再有人续约了。这个键会提前消失、准时消失，还是推迟消失？",
         ],
-        says: [always(LED), always(KEY_EXISTS)],
+        claims: [always(LED), always(KEY_EXISTS)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 10,
@@ -63,31 +63,31 @@ export const LEASE_AND_LEADER: ScriptedStory = {
       {
         when: { is: "leaderless" },
         title: ["Without a leader, nothing expires.", "没有领导者，什么都不会过期。"],
-        words: [
+        text: [
           "Revoking a lease is a write like any other. It needs a leader and a quorum. The other two hold an election.",
           "让租约过期也是一次写入，同样需要领导者和多数派。另外两台开始选举。",
         ],
-        says: [{ is: "asks" }, always(LEADERLESS), always(LEADER_STOPPED), always(QUORUM), always(KEY_EXISTS)],
+        claims: [{ is: "asks" }, always(LEADERLESS), always(LEADER_STOPPED), always(QUORUM), always(KEY_EXISTS)],
         show: "servers",
       },
       {
         when: { is: "lease-set", by: "leader-change", seconds: 11 },
         title: ["{leader} restarts the countdown.", "{leader} 重新开始计时。"],
-        words: [
+        text: [
           "It cannot know what was left. So it gives the full 10 seconds, plus one election timeout: 11 in all.",
           "它不知道还剩多少，于是给足 10 秒，再加一个选举超时，一共 11 秒。",
         ],
-        says: [always(LED), always(KEY_EXISTS)],
+        claims: [always(LED), always(KEY_EXISTS)],
         show: "servers",
       },
       {
         when: { is: "key", key: "worker", value: null },
         title: ["The key expires late.", "这个键推迟消失了。"],
-        words: [
+        text: [
           "A leader change extends a lease. So a crashed client’s key, or its lock, can stay well past its TTL.",
           "领导者切换会让租约变长。所以客户端死掉之后，它的键或它的锁可能会多留好一阵。",
         ],
-        says: [{ is: "key", key: "worker", value: null, revision: 3 }],
+        claims: [{ is: "key", key: "worker", value: null, revision: 3 }],
         show: "servers",
       },
     ],

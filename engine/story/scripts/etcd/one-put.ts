@@ -13,31 +13,31 @@ export const ONE_PUT: ScriptedStory = {
   endsAt: 0.13,
   id: "one-put",
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["One put,\nthree disks.", "一次 put，\n三块磁盘。"],
-    titleSays: [{ is: "reached", stage: "durable", count: 3 }],
-    term: ["The write path in etcd", "etcd 的写入路径"],
+    titleClaims: [{ is: "reached", stage: "durable", count: 3 }],
+    topic: ["The write path in etcd", "etcd 的写入路径"],
     poster: 0.065,
     speed: 0.005,
     scenes: [
       {
         when: { is: "typed", text: "put" },
         title: ["You ask any server.", "请求可以发给任何一台。"],
-        words: [
+        text: [
           "etcd is a key-value store, replicated on three servers. etcdctl connects to n3 and calls its API. Then it waits.",
           "etcd 是一个键值存储，数据放在三台服务器上。etcdctl 连上 n3，调用它的 API，然后等待。",
         ],
-        says: [{ is: "reached", stage: "received", who: N3 }, never({ is: "printed", lines: ["OK"] })],
+        claims: [{ is: "reached", stage: "received", who: N3 }, never({ is: "printed", lines: ["OK"] })],
         show: "servers",
       },
       {
         when: { is: "reached", stage: "forwarded" },
         title: ["n3 forwards it to the leader.", "n3 把它转给领导者。"],
-        words: [
+        text: [
           "n3 does not touch its store. It hands the put to Raft, where only the leader decides the order of writes.",
           "n3 不会直接改自己的存储。它把 put 交给 Raft，而写入的顺序只由领导者决定。",
         ],
-        says: [
+        claims: [
           { is: "reached", stage: "forwarded", who: N3 },
           always(leads(N1)),
           never({ is: "reached", stage: "applied" }),
@@ -47,11 +47,11 @@ export const ONE_PUT: ScriptedStory = {
       {
         when: { is: "reached", stage: "proposed" },
         title: ["n1 appends it to its log.", "n1 把它写进日志。"],
-        words: [
+        text: [
           "It sends the entry to both followers. Meanwhile its own disk stores it, in the write-ahead log (WAL).",
           "它把条目发给两个跟随者，同时写入自己磁盘上的预写日志（WAL）。",
         ],
-        says: [
+        claims: [
           { is: "reached", stage: "durable", who: N1 },
           { is: "sent", kind: "append", to: N2 },
           { is: "sent", kind: "append", to: N3 },
@@ -62,11 +62,11 @@ export const ONE_PUT: ScriptedStory = {
       {
         when: { is: "reached", stage: "durable", count: 2 },
         title: ["First the disk, then the answer.", "先落盘，再回复。"],
-        words: [
+        text: [
           "Each follower waits until its disk has the entry. Only then does it acknowledge it. No store has the key yet.",
           "每个跟随者都要等条目落盘，才回复“已存下”。此时还没有哪个存储里有这个键。",
         ],
-        says: [
+        claims: [
           all({ is: "reached", stage: "durable", count: 3 }, { is: "sent", kind: "append-ok" }),
           never({ is: "reached", stage: "applied" }),
         ],
@@ -75,11 +75,11 @@ export const ONE_PUT: ScriptedStory = {
       {
         when: { is: "reached", stage: "committed" },
         title: ["Two of three confirm it: committed.", "三台中两台确认，即为提交。"],
-        words: [
+        text: [
           "The first answer is enough. n1 applies the put to its store, as revision 2, and tells the others to do the same.",
           "收到第一个回复就够了。n1 把 put 应用到自己的存储，记为 revision 2，并通知另外两台照做。",
         ],
-        says: [
+        claims: [
           { is: "reached", stage: "applied", who: N1 },
           { is: "key", key: "shop/open", value: "yes", revision: 2 },
           { is: "acknowledged", who: N1, entry: "put shop/open=yes", count: 2 },
@@ -90,11 +90,11 @@ export const ONE_PUT: ScriptedStory = {
       {
         when: { is: "reached", stage: "answered" },
         title: ["n3 says OK.", "n3 回复 OK。"],
-        words: [
+        text: [
           "It answers once its own store has the key. Any one server can be lost from here on, and the key stays.",
           "等自己的存储里有了这个键，它才回复。从此以后，任何一台服务器丢了，这个键都还在。",
         ],
-        says: [
+        claims: [
           all(
             { is: "reached", stage: "applied", who: N3 },
             { is: "reached", stage: "answered", who: N3 },

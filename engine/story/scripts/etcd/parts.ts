@@ -5,7 +5,7 @@ import { at, C1, cluster, type StoryCommand } from "../../../scenario/stories/st
 export const ETCD = {
   spec: cluster(5, { system: "etcd", timing: "etcd", preVote: true, clients: 0, etcd: { console: true } }),
   startsAt: 4 * SECOND,
-  futures: {},
+  branches: {},
 };
 
 export function etcdctl(ms: number, words: string): StoryCommand {

@@ -23,41 +23,41 @@ export const REVISIONS: ScriptedStory = {
   endsAt: 3.3,
   id: "revisions",
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["What was it\nyesterday?", "昨天它是多少？"],
-    titleSays: [],
-    term: ["Revisions, transactions and compaction", "revision、事务与压缩"],
+    titleClaims: [],
+    topic: ["Revisions, transactions and compaction", "revision、事务与压缩"],
     poster: 2.4,
     speed: 0.06,
     scenes: [
       {
         when: { is: "typed", text: "put price 10" },
         title: ["Every change gets a number.", "每次修改都有一个编号。"],
-        words: [
+        text: [
           "The number is the revision: one counter for the whole store. An empty store is at 1, so this put is revision 2.",
           "这个编号叫 revision，整个存储共用一个计数器。空的存储是 1，所以这次 put 是 revision 2。",
         ],
-        says: [{ is: "key", key: "price", value: "10", revision: 2 }],
+        claims: [{ is: "key", key: "price", value: "10", revision: 2 }],
         show: "servers",
       },
       {
         when: { is: "typed", text: "put price 12" },
         title: ["A put overwrites nothing.", "put 不会覆盖任何东西。"],
-        words: [
+        text: [
           "The new price is revision 3. The old one stays beside it. This is called MVCC: many versions of one key.",
           "新价格是 revision 3，旧价格仍留在旁边。这就是 MVCC：一个键有多个版本。",
         ],
-        says: [{ is: "key", key: "price", value: "12", revision: 3 }],
+        claims: [{ is: "key", key: "price", value: "12", revision: 3 }],
         show: "servers",
       },
       {
         when: { is: "typed", text: "--rev=2" },
         title: ["So you can read the past.", "所以可以读到过去。"],
-        words: [
+        text: [
           "Ask for revision 2, and the price is 10 again. A read changes nothing, and gets no number.",
           "指定 revision 2，读到的价格又是 10。读不改变任何东西，也不占用编号。",
         ],
-        says: [
+        claims: [
           { is: "printed", lines: ["price", "10"] },
           always({ is: "key", key: "price", value: "12", revision: 3 }),
         ],
@@ -66,11 +66,11 @@ export const REVISIONS: ScriptedStory = {
       {
         when: { is: "typed", text: "txn" },
         title: ["A transaction: if, then.", "事务：先判断，再执行。"],
-        words: [
+        text: [
           "If the price was last changed at revision 3, lower it and start a sale. Both changes share revision 4. Nobody can see one without the other.",
           "如果价格最后一次修改是在 revision 3，就降价并开始促销。两处修改共用 revision 4，谁也不会只看到其中一处。",
         ],
-        says: [
+        claims: [
           all({ is: "printed", lines: ["SUCCESS"] }, LOWERED, ON_SALE),
           never(all(LOWERED, not(ON_SALE))),
           never(all(ON_SALE, not(LOWERED))),
@@ -80,21 +80,21 @@ export const REVISIONS: ScriptedStory = {
       {
         when: { is: "typed", text: "del" },
         title: ["A delete is a change too.", "删除也是一次修改。"],
-        words: [
+        text: [
           "It leaves a mark at revision 5, a tombstone. At revision 4 the sale is still on.",
           "它在 revision 5 留下一个标记，叫作墓碑。在 revision 4 上，促销依然存在。",
         ],
-        says: [{ is: "key", key: "sale", value: null, revision: 5 }],
+        claims: [{ is: "key", key: "sale", value: null, revision: 5 }],
         show: "servers",
       },
       {
         when: { is: "typed", text: "compact" },
         title: ["Compaction discards history.", "压缩之后，过去就没了。"],
-        words: [
+        text: [
           "History would fill the disk. Compacting at 4 drops the older prices. The same read gets an error, and the current price stays.",
           "历史会把磁盘占满。在 revision 4 压缩，更早的价格就被丢掉了。同样的读会报错，当前的价格不受影响。",
         ],
-        says: [
+        claims: [
           all({ is: "compacted", revision: 4 }, { is: "printed", lines: ["required revision has been compacted"] }),
           always(LOWERED),
         ],

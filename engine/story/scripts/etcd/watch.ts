@@ -22,21 +22,21 @@ export const WATCH: ScriptedStory = {
   endsAt: 1.9,
   id: "watch",
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["Late events,\nbut none missed.", "事件会迟到，\n但不会漏掉。"],
-    titleSays: [{ is: "watched", revisions: [3, 5, 6] }],
-    term: ["Watches and key prefixes", "前缀、监听与配置订阅"],
+    titleClaims: [{ is: "watched", revisions: [3, 5, 6] }],
+    topic: ["Watches and key prefixes", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
     scenes: [
       {
         when: { is: "typed", text: "put" },
         title: ["Settings live under one prefix.", "配置放在同一个前缀下。"],
-        words: [
+        text: [
           "etcd has no folders. Keys are sorted, so all that begin with app/ are adjacent. The key “other” is not among them.",
           "etcd 没有目录。键是有序的，所以 app/ 开头的键都排在一起。“other”不在其中。",
         ],
-        says: [
+        claims: [
           all(
             { is: "key", key: "app/mode", value: "day", revision: 2 },
             { is: "key", key: "app/size", value: "8", revision: 3 },
@@ -48,11 +48,11 @@ export const WATCH: ScriptedStory = {
       {
         when: { is: "reaches", who: N3, count: 1 },
         title: ["n3 misses two changes.", "n3 错过了两次修改。"],
-        words: [
+        text: [
           "It is isolated. n1 and n2 are a quorum, and continue: revision 5 changes the mode, revision 6 deletes the size.",
           "它被隔离了。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
         ],
-        says: [
+        claims: [
           all(
             { is: "reaches", who: N3, count: 1 },
             { is: "key", key: "app/mode", value: "night", revision: 5 },
@@ -66,11 +66,11 @@ export const WATCH: ScriptedStory = {
       {
         when: { is: "typed", text: "watch" },
         title: ["A watch can begin in the past.", "监听可以从过去开始。"],
-        words: [
+        text: [
           "Suppose your client last saw revision 2. It asks n3 for all changes under app/ from 3 on. It gets 3, but not 4: that is another key.",
           "假设你的客户端上次看到的是 revision 2。它向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
         ],
-        says: [
+        claims: [
           all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),
           never({ is: "watched", revisions: [3, 4] }),
         ],
@@ -79,21 +79,21 @@ export const WATCH: ScriptedStory = {
       {
         when: 1.35,
         title: ["Silence is not “nothing changed”.", "没有通知，不等于没有变化。"],
-        words: [
+        text: [
           "n3 cannot report changes that it does not have. The mode is already “night”, and the watcher does not know.",
           "n3 自己都没有的东西，自然无法通知。mode 已经是“night”了，监听的一方却还不知道。",
         ],
-        says: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
+        claims: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
         show: "servers",
       },
       {
         when: { is: "connected" },
         title: ["n3 is back, and catches up.", "n3 回来了，追上了进度。"],
-        words: [
+        text: [
           "The leader sends it the missing entries. The watcher need not ask again.",
           "领导者把缺的条目发给它。监听的一方不用重新请求。",
         ],
-        says: [
+        claims: [
           { is: "sent", kind: "append", to: N3 },
           { is: "watched", revisions: [3, 5, 6] },
           always({ is: "typed", text: "watch" }),
@@ -103,11 +103,11 @@ export const WATCH: ScriptedStory = {
       {
         when: { is: "printed", lines: ["DELETE"] },
         title: ["Every change, once, in order.", "不漏，不重，不乱序。"],
-        words: [
+        text: [
           "Revisions 5 and 6 arrive. That is how clients follow their configuration. Only if that history was compacted must they read it all again.",
           "revision 5 和 6 都到了。客户端就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
         ],
-        says: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
+        claims: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
         show: "servers",
         until: 1.85,
       },

@@ -19,22 +19,22 @@ const QUEUED = all({ is: "watches", who: B, whom: A }, { is: "watches", who: C, 
 export const FAIR_LOCK: ScriptedStory = {
   id: "fair-lock",
   ...labPlot(LAB, 11),
-  futures: {},
+  branches: {},
   script: {
-    part: "lock",
+    category: "lock",
     title: ["Wait for the one\nbefore you", "只等前面那一个"],
-    titleSays: [],
-    term: ["Fair lock by revision", "公平锁、revision"],
+    titleClaims: [],
+    topic: ["Fair lock by revision", "公平锁、revision"],
     poster: 2,
     speed: 1,
     staging: {
       lines: [
-        { words: ["prepare", "准备"], steps: ["begin", "grant"] },
-        { words: ["renew", "续约"], steps: [] },
-        { words: ["put", "写入"], steps: ["put"] },
-        { words: ["check", "判断"], steps: ["read"] },
-        { words: ["work", "干活"], steps: ["work"] },
-        { words: ["release", "释放"], steps: ["stop-heartbeat"] },
+        { text: ["prepare", "准备"], steps: ["begin", "grant"] },
+        { text: ["renew", "续约"], steps: [] },
+        { text: ["put", "写入"], steps: ["put"] },
+        { text: ["check", "判断"], steps: ["read"] },
+        { text: ["work", "干活"], steps: ["work"] },
+        { text: ["release", "释放"], steps: ["stop-heartbeat"] },
       ],
       order: ["revision", "revision"],
     },
@@ -42,55 +42,55 @@ export const FAIR_LOCK: ScriptedStory = {
       {
         when: atStep(A, "grant"),
         title: ["Prepare: a key and a lease.", "准备：一个键，一份租约。"],
-        words: [
+        text: [
           "Three clients want one lock. Each picks a unique key under the lock’s prefix, and asks etcd for a lease.",
           "三个客户端要同一把锁。它们各自以锁名为前缀起一个独有的键名，再向 etcd 申请租约。",
         ],
-        says: [atStep(B, "grant"), atStep(C, "grant"), always({ is: "free" })],
+        claims: [atStep(B, "grant"), atStep(C, "grant"), always({ is: "free" })],
         show: "lock",
         pace: [{ to: atStep(A, "put"), seconds: 8 }],
       },
       {
         when: atStep(A, "put"),
         title: ["Renew: from the very start.", "续约：一开始就要做。"],
-        words: [
+        text: [
           "A timer in the background keeps the lease alive. Waiters need that too, or they lose their place.",
           "后台的定时任务负责续约。排队的客户端也得续，否则会丢掉自己的位置。",
         ],
-        says: [called(A, "keep-alive")],
+        claims: [called(A, "keep-alive")],
         show: "lock",
         pace: [{ to: holds(A), seconds: 8 }],
       },
       {
         when: holds(A),
         title: ["Put: take a number.", "写入：取一个号。"],
-        words: [
+        text: [
           "Each writes its key. etcd numbers every change with a revision: A’s is 2, B’s 3, C’s 4. That is the queue.",
           "各自写入自己的键。etcd 给每次修改编一个 revision：A 是 2，B 是 3，C 是 4。队列就这样排好了。",
         ],
-        says: [all(...[A, B, C].map((one, i): Fact => ({ is: "numbered", who: one, order: i + 2 })))],
+        claims: [all(...[A, B, C].map((one, i): Fact => ({ is: "numbered", who: one, order: i + 2 })))],
         show: "lock",
         pace: [{ to: called(A, "get"), seconds: 8 }],
       },
       {
         when: called(A, "get"),
         title: ["Check: is my revision lowest?", "判断：我的 revision 最小吗？"],
-        words: [
+        text: [
           "Each reads all the keys. A’s is the oldest, so A has the lock. The others watch just the key before their own.",
           "各自读出所有的键。A 的 revision 最小，锁归 A。其余的只监听排在自己前面的那个键。",
         ],
-        says: [all(believes(A), holds(A), QUEUED)],
+        claims: [all(believes(A), holds(A), QUEUED)],
         show: "lock",
         pace: [{ to: QUEUED, seconds: 9 }],
       },
       {
         when: QUEUED,
         title: ["Work: the others sleep.", "干活：其他客户端安静等待。"],
-        words: [
+        text: [
           "A writes the file. B and C do not keep asking for the lock. They only renew.",
           "A 写文件。B 和 C 不用反复抢锁，只管续约。",
         ],
-        says: [
+        claims: [
           all(wrote(A), called(B, "keep-alive", 2)),
           always(holds(A)),
           never(called(B, "get", 2)),
@@ -101,33 +101,33 @@ export const FAIR_LOCK: ScriptedStory = {
       {
         when: atStep(A, "give-back"),
         title: ["Release: one wakes up.", "释放：只唤醒一个。"],
-        words: [
+        text: [
           "A revokes its lease, which deletes its key. etcd notifies B. C keeps sleeping.",
           "A 撤销租约，它的键随之删除。etcd 通知 B，C 不受打扰。",
         ],
-        says: [all(not(holds(A)), { is: "woken", who: B, count: 1 }), always({ is: "woken", who: C, count: 0 })],
+        claims: [all(not(holds(A)), { is: "woken", who: B, count: 1 }), always({ is: "woken", who: C, count: 0 })],
         show: "lock",
         pace: [{ to: atStep(B, "read"), seconds: 7 }],
       },
       {
         when: atStep(B, "read"),
         title: ["B re-checks before it starts.", "B 先再看一眼，才开始干活。"],
-        words: [
+        text: [
           "A key is also deleted when a waiter crashes. So being woken proves nothing. B reads the queue, and is first.",
           "排队的客户端宕机，它的键同样会消失，所以被唤醒不等于轮到自己。B 重新读取队列，确认自己排第一。",
         ],
-        says: [all(called(B, "get", 2), believes(B), holds(B))],
+        claims: [all(called(B, "get", 2), believes(B), holds(B))],
         show: "lock",
         pace: [{ to: believes(B), seconds: 6 }],
       },
       {
         when: believes(C),
         title: ["First come, first served.", "先来后到。"],
-        words: [
+        text: [
           "A, B, C: nobody was overtaken. etcd’s own Lock works this way, so you need not write it yourself.",
           "A、B、C，没有谁被插队。etcd 自带的 Lock 就是这个原理，不必自己实现。",
         ],
-        says: [{ is: "served", order: [A, B, C] }, NEVER_TWO],
+        claims: [{ is: "served", order: [A, B, C] }, NEVER_TWO],
         show: "lock",
         until: 9,
       },

@@ -15,7 +15,7 @@ const LAB = labOf("etcd-fair", "mended", [who(0, { writes: [1.5 * SECOND] }), wh
   ownDeadline: true,
 });
 const STEPS = [
-  doing(1, { do: "keep", message: { from: A, words: "resource-write" }, until: 9 }),
+  doing(1, { do: "keep", message: { from: A, request: "resource-write" }, until: 9 }),
   at(2.5, { type: "crash", process: A }),
 ];
 const ON_ITS_WAY: Fact = { is: "writing", who: A };
@@ -23,92 +23,92 @@ const ON_ITS_WAY: Fact = { is: "writing", who: A };
 export const FENCING_TOKEN: ScriptedStory = {
   id: "fencing-token",
   ...labPlot(LAB, 11, STEPS),
-  futures: { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...STEPS] },
+  branches: { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...STEPS] },
   script: {
-    part: "lock",
+    category: "lock",
     title: ["The write that\ncame too late", "迟到的写入"],
-    titleSays: [all(down(A), wrote(A), { is: "lost-update" })],
-    term: ["Fencing tokens", "fencing token"],
+    titleClaims: [all(down(A), wrote(A), { is: "lost-update" })],
+    topic: ["Fencing tokens", "fencing token"],
     poster: 8,
     speed: 1,
     scenes: [
       {
         when: believes(A),
         title: ["A has the lock, and is careful.", "A 持有锁，而且很小心。"],
-        words: [
+        text: [
           "Before each write it checks that its lease has not expired. Is that enough?",
           "每次写入之前，它都先确认租约没有过期。这样够了吗？",
         ],
-        says: [all(holds(A), waits(B)), atStep(A, "check"), always(holds(A))],
+        claims: [all(holds(A), waits(B)), atStep(A, "check"), always(holds(A))],
         show: "lock",
       },
       {
         when: ON_ITS_WAY,
         title: ["Its write gets stuck on the way.", "写入堵在了路上。"],
-        words: [
+        text: [
           "A sends it in good time, and then crashes. But a network can delay a message for seconds.",
           "A 及时发出了写入，随后宕机。可是消息可能在网络里耽搁好几秒。",
         ],
-        says: [holds(A), down(A), always(ON_ITS_WAY)],
+        claims: [holds(A), down(A), always(ON_ITS_WAY)],
         show: "lock",
       },
       {
         when: expired(A),
         title: ["The lock goes to B.", "锁交给了 B。"],
-        words: [
+        text: [
           "A’s lease expires, and B writes the file. The lock has done its job: there were never two holders.",
           "A 的租约过期，B 写了文件。锁没有失职：从未出现过两个持有者。",
         ],
-        says: [all(holds(B), wrote(B)), NEVER_TWO],
+        claims: [all(holds(B), wrote(B)), NEVER_TWO],
         show: "lock",
         pace: [{ to: wrote(B), seconds: 7 }],
       },
       {
         when: wrote(A),
         title: ["Then A’s write arrives.", "这时，A 的写入到了。"],
-        words: [
+        text: [
           "The file knows nothing of locks, and accepts it. B’s update is lost. No check inside A could have stopped that.",
           "文件不知道锁的存在，照单全收。B 的更新丢了。A 自己再怎么检查也拦不住。",
         ],
-        says: [{ is: "lost-update" }, always(down(A)), NEVER_TWO],
+        claims: [{ is: "lost-update" }, always(down(A)), NEVER_TWO],
         show: "lock",
       },
       {
-        offer: {
+        chapter: {
           label: ["Let the file check", "让文件来把关"],
-          term: ["The same run, with a fencing token", "同一次运行，加上 fencing token"],
+          topic: ["The same run, with a fencing token", "同一次运行，加上 fencing token"],
           heading: ["The storage has\nthe last word.", "最后一关，\n由文件来把。"],
-          headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
+          headingClaims: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
-        future: "fence",
+        branch: "fence",
         when: believes(A),
         title: ["Each holder gets a number.", "每个持有者都领到一个编号。"],
-        words: [
+        text: [
           "It comes with the lock, and only ever goes up. A has 2, and puts it on its write. That is a fencing token.",
           "编号随锁一起发放，只增不减。A 是 2 号，写入时一并带上。这就是 fencing token。",
         ],
-        says: [all({ is: "token", who: A, token: "2" }, ON_ITS_WAY)],
+        claims: [all({ is: "token", who: A, token: "2" }, ON_ITS_WAY)],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["The file remembers the highest.", "文件记住见过的最大编号。"],
-        words: [
+        text: [
           "B writes with 3. From now on the file accepts nothing lower.",
           "B 带着 3 号写入。从此，更小的编号文件一概不收。",
         ],
-        says: [all({ is: "token", who: B, token: "3" }, wrote(B)), never(wrote(A))],
+        claims: [all({ is: "token", who: B, token: "3" }, wrote(B)), never(wrote(A))],
         show: "lock",
         pace: [{ to: wrote(B), seconds: 3 }],
       },
       {
         when: { is: "refused", who: A },
         title: ["A’s write is refused.", "A 的写入被拒绝。"],
-        words: [
+        text: [
           "2 is less than 3, so B’s update stays. This needs no clock, only storage that compares two numbers as it writes.",
           "2 小于 3，B 的更新保住了。这不依赖任何时钟，只要存储端在写入的同时比较两个数。",
         ],
-        says: [always(wrote(B)), NO_LOST_UPDATE],
+        claims: [always(wrote(B)), NO_LOST_UPDATE],
         show: "lock",
         pace: [{ to: 9.01, seconds: 7 }],
       },

@@ -19,13 +19,13 @@ const SILENCED = all(believes(A), { is: "any", facts: [CUT_OFF, { is: "frozen", 
 export const JOB_ELECTION: ScriptedStory = {
   id: "job-election",
   ...labPlot(candidates(false), 10),
-  futures: {},
+  branches: {},
   reruns: { deadline: labPlot(candidates(true), 10, [at(2, cut(A, SERVERS))]) },
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["One job,\ntwo leaders", "一个任务，\n两个主"],
-    titleSays: [OVERLAP],
-    term: ["Leader election for applications", "应用选主"],
+    titleClaims: [OVERLAP],
+    topic: ["Leader election for applications", "应用选主"],
     poster: 2,
     speed: 1,
     staging: { victim: A },
@@ -33,28 +33,28 @@ export const JOB_ELECTION: ScriptedStory = {
       {
         when: believes(A),
         title: ["One instance should run the job.", "任务只该由一个实例来跑。"],
-        words: [
+        text: [
           "It writes a report every 3 seconds. To be elected, a client puts a key with a lease into etcd. The oldest key wins: A’s.",
           "任务每 3 秒写一次报表。参选的客户端向 etcd 写入一个带租约的键，最早的键当选，也就是 A。",
         ],
-        says: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 }), always(holds(A))],
+        claims: [all(holds(A), wrote(A), { is: "lease", who: A, seconds: 5 }), always(holds(A))],
         show: "lock",
       },
       {
         when: waits(B),
         title: ["B is on standby.", "B 随时待命。"],
-        words: [
+        text: [
           "It watches A’s key. Servers vote for their leader, but clients only queue. This election is a lock by another name.",
           "它监听 A 的键。这和服务器选领导者不同，没有人投票：选主其实就是一把锁。",
         ],
-        says: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B }), always(holds(A)), never(believes(B))],
+        claims: [all({ is: "watches", who: B, whom: A }, { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: 3.5,
         title: ["Make both think they are in charge.", "让两个客户端都认为自己是主。"],
-        words: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
-        says: [always(believes(A)), always(holds(A))],
+        text: ["Do something to A. Not every fault will do.", "对 A 做点什么。不是每种故障都管用。"],
+        claims: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: SILENCED,
@@ -69,48 +69,48 @@ export const JOB_ELECTION: ScriptedStory = {
       {
         when: SILENCED,
         title: ["etcd hears nothing from A.", "etcd 收不到 A 的消息了。"],
-        words: [
+        text: [
           "No renewal arrives, and the lease runs down. To the servers, this is just what a crash looks like.",
           "续约不再送达，租约一点点耗尽。在服务器看来，这和宕机没有两样。",
         ],
-        says: [always(SILENCED), holds(A), expired(A)],
+        claims: [always(SILENCED), holds(A), expired(A)],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["B is elected. A has not heard.", "B 当选了，A 却不知道。"],
-        words: [
+        text: [
           "etcd knows only one leader at any time. But it cannot stop the old one, so the job can run twice.",
           "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
         ],
-        says: [always(holds(B)), always(onlyThinks(A))],
+        claims: [always(holds(B)), always(onlyThinks(A))],
         show: "lock",
       },
       {
-        offer: {
+        chapter: {
           label: ["Let A step down in time", "让 A 及时退位"],
-          term: ["A local deadline", "自己记一个截止时间"],
+          topic: ["A local deadline", "自己记一个截止时间"],
           heading: ["No answer?\nStep down.", "没有答复，\n就主动退位"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "deadline",
+        branch: "deadline",
         when: CUT_OFF,
         title: ["A counts the seconds itself.", "A 自己计时。"],
-        words: [
+        text: [
           "It is isolated. Its lease lasts 5 seconds, and it counts them from when it sent the last acknowledged renewal.",
           "它被隔离了。租约是 5 秒，它从最后一次得到答复的续约发出时算起。",
         ],
-        says: [{ is: "lease", who: A, seconds: 5 }, always(CUT_OFF), always(runs(A))],
+        claims: [{ is: "lease", who: A, seconds: 5 }, always(CUT_OFF), always(runs(A))],
         show: "lock",
       },
       {
         when: not(believes(A)),
         title: ["A stops before B starts.", "A 先停下，B 才开始。"],
-        words: [
+        text: [
           "For a moment nobody runs the job, and never both. A paused client cannot stop itself, though. Against that, writes still need a fencing token.",
           "有一小会儿没人跑任务，但从未同时跑。不过停顿的客户端没法叫停自己，所以写入仍然需要 fencing token。",
         ],
-        says: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
+        claims: [all(not(believes(A)), not(believes(B))), believes(B), always(runs(A)), never(believes(A)), NEVER_TWO],
         show: "lock",
         pace: [{ to: believes(B), seconds: 5 }],
       },

@@ -14,7 +14,7 @@ const DEAD: Fact = { is: "down", who: A };
 export const LEASE: ScriptedStory = {
   id: "lease",
   ...labPlot(lab(10 * SECOND, 3 * SECOND), 19, [at(7, { type: "crash", process: A })]),
-  futures: {},
+  branches: {},
   reruns: {
     short: labPlot(lab(2 * SECOND, 600 * MS), 6, [
       at(2, { type: "pause", process: A }),
@@ -22,10 +22,10 @@ export const LEASE: ScriptedStory = {
     ]),
   },
   script: {
-    part: "lock",
+    category: "lock",
     title: ["Dead, and\nstill the holder", "已经宕机，\n却还占着锁"],
-    titleSays: [all(down(A), holds(A))],
-    term: ["Leases and TTL", "租约与 TTL"],
+    titleClaims: [all(down(A), holds(A))],
+    topic: ["Leases and TTL", "租约与 TTL"],
     poster: 11,
     speed: 1,
     staging: { victim: A },
@@ -33,21 +33,21 @@ export const LEASE: ScriptedStory = {
       {
         when: believes(A),
         title: ["The lock has a time limit.", "锁是有期限的。"],
-        words: [
+        text: [
           "A gets it for 10 seconds. That is a lease. The green level in its card is the remaining time to live (TTL).",
           "A 可以用 10 秒，这就是租约。卡片里的绿色水位是剩余的时间。",
         ],
-        says: [{ is: "lease", who: A, seconds: 10 }, always(holds(A))],
+        claims: [{ is: "lease", who: A, seconds: 10 }, always(holds(A))],
         show: "lock",
       },
       {
         when: called(A, "keep-alive"),
         title: ["A keeps renewing.", "A 不断续约。"],
-        words: [
+        text: [
           "Every 3 seconds it tells the servers that it is alive. Each time, the 10 seconds start again.",
           "它每 3 秒告诉服务器自己还活着。每说一次，10 秒就重新算起。",
         ],
-        says: [
+        claims: [
           { is: "renewed", who: A },
           { is: "repeats", who: A, word: "keep-alive", seconds: 3 },
           always(holds(A)),
@@ -59,59 +59,59 @@ export const LEASE: ScriptedStory = {
       {
         when: DEAD,
         title: ["A crashes, and the lock stays A’s.", "A 宕机了，锁却还是 A 的。"],
-        words: [
+        text: [
           "It had no chance to release the lock. Without a lease, B would wait forever.",
           "它来不及释放锁。要是没有租约，B 就得永远等下去。",
         ],
-        says: [{ is: "left", who: A, seconds: 9 }, always(DEAD), always(holds(A)), always(waits(B))],
+        claims: [{ is: "left", who: A, seconds: 9 }, always(DEAD), always(holds(A)), always(waits(B))],
         show: "lock",
       },
       {
         when: 11,
         title: ["The servers can only wait.", "服务器只能等。"],
-        words: [
+        text: [
           "They hear nothing from A. Is it dead, slow or isolated? From outside, all three look the same.",
           "它们收不到 A 的消息。是宕机、变慢，还是断网？从外面看，三者没有区别。",
         ],
-        says: [always(DEAD), always(holds(A)), never(called(A, "keep-alive", 3))],
+        claims: [always(DEAD), always(holds(A)), never(called(A, "keep-alive", 3))],
         show: "lock",
       },
       {
         when: expired(A),
         title: ["The lease expires. B takes over.", "租约到期，B 接手。"],
-        words: [
+        text: [
           "The servers free the lock by themselves. But for some 9 seconds, no work was done.",
           "服务器自行释放了锁。但有大约 9 秒，谁也没在干活。",
         ],
-        says: [all(expired(A), holds(B), wrote(B)), { is: "idled", seconds: 9 }, NEVER_TWO],
+        claims: [all(expired(A), holds(B), wrote(B)), { is: "idled", seconds: 9 }, NEVER_TWO],
         show: "lock",
         pace: [{ to: believes(B), seconds: 3 }],
       },
       {
-        offer: {
+        chapter: {
           label: ["Why not a short lease?", "租约短一点不行吗？"],
-          term: ["2 seconds instead of 10", "把 10 秒改成 2 秒"],
+          topic: ["2 seconds instead of 10", "把 10 秒改成 2 秒"],
           heading: ["Alive, and\nno longer the holder", "明明活着，\n锁却没了"],
-          headingSays: [all(runs(A), expired(A))],
+          headingClaims: [all(runs(A), expired(A))],
         },
-        future: "short",
+        branch: "short",
         when: believes(A),
         title: ["This time, 2 seconds.", "这次只给 2 秒。"],
-        words: [
+        text: [
           "A crash would now cost little. But A does not crash. It only pauses for 3 seconds.",
           "这样宕机的代价就小了。可 A 并没有宕机，只是停顿了 3 秒。",
         ],
-        says: [{ is: "lease", who: A, seconds: 2 }, all(frozen(A), expired(A)), never(DEAD)],
+        claims: [{ is: "lease", who: A, seconds: 2 }, all(frozen(A), expired(A)), never(DEAD)],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["A short pause costs A the lock.", "一次小停顿，A 就丢了锁。"],
-        words: [
+        text: [
           "Now both think they have it. A long lease means long waits; a short one, more false alarms. No TTL replaces fencing.",
           "现在两个客户端都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
         ],
-        says: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }, never(DEAD)],
+        claims: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }, never(DEAD)],
         show: "lock",
         pace: [{ to: 5, seconds: 9 }],
       },

@@ -21,7 +21,7 @@ import { VERSION_COLUMN } from "./version-column.ts";
 function told(story: ScriptedStory, ...commands: Command[]) {
   const own = commands.map((command, i) => ({ at: (4 + 2 * i) * SECOND, command }));
   const { waits, missed, scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story, own));
-  return { waits, missed, said: scenes.flatMap(({ title, words }) => [title[0], words[0]]).join(" ") };
+  return { waits, missed, said: scenes.flatMap(({ title, text }) => [title[0], text[0]]).join(" ") };
 }
 
 describe("a reader", () => {

@@ -17,7 +17,7 @@ const NO_PRIMARY = not({ is: "primary" });
 export const REDIS_LOCK: ScriptedStory = {
   id: "redis-lock",
   ...labPlot(TWO, 10, [at(0, cut(N1, [N2]))]),
-  futures: {},
+  branches: {},
   reruns: {
     redlock: labPlot(FIVE, 5, [
       at(0, cut(A, [N4, N5])),
@@ -26,32 +26,32 @@ export const REDIS_LOCK: ScriptedStory = {
     ]),
   },
   script: {
-    part: "lock",
+    category: "lock",
     title: ["The server\nthat forgot", "健忘的服务器"],
-    titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
-    term: ["Redis locks: SET NX and Redlock", "Redis 锁：SET NX 与 Redlock"],
+    titleClaims: [all({ is: "primary", who: N2 }, onlyThinks(A))],
+    topic: ["Redis locks: SET NX and Redlock", "Redis 锁：SET NX 与 Redlock"],
     poster: 2,
     speed: 1,
     scenes: [
       {
         when: called(A, "SET"),
         title: ["One command takes the lock.", "一条命令就能加锁。"],
-        words: [
+        text: [
           "SET NX PX creates a key for 30 seconds, unless it exists. Its value is a random token, so that A never deletes another client’s lock.",
           "SET NX PX：键不存在才创建，30 秒后过期。值是一个随机 token，这样 A 就不会误删别人的锁。",
         ],
-        says: [all(believes(A), holds(A), { is: "lease", who: A, seconds: 30 })],
+        claims: [all(believes(A), holds(A), { is: "lease", who: A, seconds: 30 })],
         show: "lock",
         pace: [{ to: believes(A), seconds: 5 }],
       },
       {
         when: waits(B),
         title: ["The replica has not heard of it.", "副本还不知道这件事。"],
-        words: [
+        text: [
           "Redis answers without waiting for its replica. Here their link is down, so only n1 has the key. It refuses B.",
           "Redis 不等副本确认就答复。此刻主从之间的连接断了，只有 n1 存有这个键。它拒绝了 B。",
         ],
-        says: [
+        claims: [
           always({ is: "kept", who: A, on: [N1] }),
           always({ is: "unreachable", who: N2, from: N1 }),
           never(believes(B)),
@@ -61,8 +61,8 @@ export const REDIS_LOCK: ScriptedStory = {
       {
         when: 3,
         title: ["Make B get the lock too.", "让 B 也拿到锁。"],
-        words: ["Leave A alone. One fault is enough.", "不用动 A，一个故障就够了。"],
-        says: [
+        text: ["Leave A alone. One fault is enough.", "不用动 A，一个故障就够了。"],
+        claims: [
           always({ is: "kept", who: A, on: [N1] }),
           always({ is: "primary", who: N1 }),
           always({ is: "unreachable", who: N2, from: N1 }),
@@ -79,38 +79,38 @@ export const REDIS_LOCK: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["The replica takes over.", "副本接任主节点。"],
-        words: [
+        text: [
           "A sentinel notices that n1 is silent, and promotes n2. As far as n2 knows, the lock is free.",
           "哨兵发现 n1 没有响应，把 n2 提升为主节点。在 n2 看来，锁无人持有。",
         ],
-        says: [all({ is: "primary", who: N2 }, { is: "free" }), never(runs(N1))],
+        claims: [all({ is: "primary", who: N2 }, { is: "free" }), never(runs(N1))],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["Two holders, and no lease expired.", "租约没过期，却有了两个持有者。"],
-        words: [
+        text: [
           "Both were told yes. etcd and ZooKeeper answer only once a majority has the lock on disk, so their next leader knows it.",
           "两个客户端都被告知加锁成功。etcd 和 ZooKeeper 要等多数派落盘才答复，所以新的领导者一定知道这把锁。",
         ],
-        says: [holds(B), always(OVERLAP), never(expired(A))],
+        claims: [holds(B), always(OVERLAP), never(expired(A))],
         show: "lock",
       },
       {
-        offer: {
+        chapter: {
           label: ["Would five servers help?", "五台服务器行不行？"],
-          term: ["Redlock", "Redlock"],
+          topic: ["Redlock", "Redlock"],
           heading: ["Five servers.\nOne forgets.", "五台服务器，\n一台忘了"],
-          headingSays: [all(runs(N3), { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A))],
+          headingClaims: [all(runs(N3), { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A))],
         },
-        future: "redlock",
+        branch: "redlock",
         when: called(A, "SET"),
         title: ["Redlock asks five servers.", "Redlock 向五台服务器加锁。"],
-        words: [
+        text: [
           "They are independent. A client that gets three has the lock. A cannot reach n4 and n5, and gets just three.",
           "它们互不复制，拿到三台就算持有锁。A 连不上 n4 和 n5，正好拿到三台。",
         ],
-        says: [
+        claims: [
           all(
             believes(A),
             { is: "kept", who: A, on: [N1, N2, N3] },
@@ -124,21 +124,24 @@ export const REDIS_LOCK: ScriptedStory = {
       {
         when: { is: "down", who: N3 },
         title: ["n3 restarts, empty.", "n3 重启，数据没了。"],
-        words: [
+        text: [
           "It had the key only in memory. A is down to two servers, and does not know.",
           "这个键只在它的内存里。A 只剩两台，自己却不知道。",
         ],
-        says: [all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A)), always(believes(A))],
+        claims: [
+          all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A)),
+          always(believes(A)),
+        ],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["B gets three as well.", "B 也拿到了三台。"],
-        words: [
+        text: [
           "A majority works only if servers remember. They must fsync every write to disk, or stay down until all their locks have expired.",
           "服务器不忘事，多数派才管用。要么每次写入都落盘，要么等所有的锁过期之后再重启。",
         ],
-        says: [all({ is: "overlap" }, { is: "kept", who: B, on: [N3, N4, N5] }), always(OVERLAP)],
+        claims: [all({ is: "overlap" }, { is: "kept", who: B, on: [N3, N4, N5] }), always(OVERLAP)],
         show: "lock",
       },
     ],

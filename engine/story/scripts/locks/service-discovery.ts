@@ -21,13 +21,13 @@ const CUT_OFF: Fact = { is: "unreachable", who: A };
 export const SERVICE_DISCOVERY: ScriptedStory = {
   id: "service-discovery",
   ...services("published"),
-  futures: {},
+  branches: {},
   reruns: { mended: services("mended") },
   script: {
-    part: "etcd",
+    category: "etcd",
     title: ["Healthy, but\nnot registered", "服务正常，\n却没有注册"],
-    titleSays: [all(runs(A), onlyThinks(A), sees(C, B))],
-    term: ["Service discovery", "服务发现"],
+    titleClaims: [all(runs(A), onlyThinks(A), sees(C, B))],
+    topic: ["Service discovery", "服务发现"],
     poster: 12,
     speed: 1,
     staging: { victim: A },
@@ -35,82 +35,88 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
       {
         when: called(A, "put"),
         title: ["A service registers its address.", "服务注册自己的地址。"],
-        words: [
+        text: [
           "A serves a web shop. It writes its address under /services/shop/, with a lease of 5 seconds, and keeps renewing it.",
           "A 是商店服务的一个实例。它把地址写到 /services/shop/ 下，带上 5 秒的租约，并不断续约。",
         ],
-        says: [all(holds(A), { is: "lease", who: A, seconds: 5 })],
+        claims: [all(holds(A), { is: "lease", who: A, seconds: 5 })],
         show: "lock",
         pace: [{ to: believes(A), seconds: 4 }],
       },
       {
         when: called(C, "get"),
         title: ["A caller looks it up.", "调用方来查地址。"],
-        words: [
+        text: [
           "C reads everything under that prefix, and finds A. Then it watches the prefix for changes.",
           "C 读取这个前缀下所有的键，找到了 A，然后监听这个前缀。",
         ],
-        says: [all(sees(C, A), called(C, "watch"))],
+        claims: [all(sees(C, A), called(C, "watch"))],
         show: "lock",
         pace: [{ to: waits(C), seconds: 4 }],
       },
       {
         when: called(B, "put"),
         title: ["A second instance starts.", "第二个实例启动了。"],
-        words: [
+        text: [
           "B registers, and etcd tells C at once. Configuration spreads the same way: one writes, and every watcher is notified.",
           "B 一注册，etcd 立刻通知 C。配置订阅也是这样：一方写入，所有监听者都收到通知。",
         ],
-        says: [all(sees(C, A, B), { is: "woken", who: C, count: 1 }, not(called(C, "get", 2)))],
+        claims: [all(sees(C, A, B), { is: "woken", who: C, count: 1 }, not(called(C, "get", 2)))],
         show: "lock",
         pace: [{ to: sees(C, A, B), seconds: 4 }],
       },
       {
         when: CUT_OFF,
         title: ["A is isolated, and drops out.", "A 被隔离，从列表中消失。"],
-        words: [
+        text: [
           "Its renewals do not arrive, so its lease expires and its key is deleted. C is left with B. So far, all is as intended.",
           "续约送不到，租约过期，键被删除。C 的列表里只剩 B。到这里，一切都符合预期。",
         ],
-        says: [all(expired(A), sees(C, B)), always(CUT_OFF)],
+        claims: [all(expired(A), sees(C, B)), always(CUT_OFF)],
         show: "lock",
       },
       {
         when: not(CUT_OFF),
         title: ["The network is back. A is not.", "网络恢复了，A 却没回来。"],
-        words: [
+        text: [
           "It renews a lease that no longer exists, and never reads the answer. A is healthy, and nobody will find it.",
           "它还在给一份已经不存在的租约续约，而且从不看答复。A 运行正常，却再也没人找得到它。",
         ],
-        says: [called(A, "keep-alive", 4), always(onlyThinks(A)), always(runs(A)), always(sees(C, B)), never(CUT_OFF)],
+        claims: [
+          called(A, "keep-alive", 4),
+          always(onlyThinks(A)),
+          always(runs(A)),
+          always(sees(C, B)),
+          never(CUT_OFF),
+        ],
         show: "lock",
         until: 14,
       },
       {
-        offer: {
+        chapter: {
           label: ["Let A read the answer", "让 A 查看答复"],
-          term: ["Register again", "重新注册"],
+          topic: ["Register again", "重新注册"],
           heading: ["Lost your lease?\nRegister again.", "租约没了，\n就重新注册"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "mended",
+        branch: "mended",
         when: expired(A),
         title: ["The same outage.", "同样的故障。"],
-        words: [
+        text: [
           "A is off the list again. But this A reads what etcd answers to each renewal.",
           "A 又从列表中消失了。但这一次，它会查看每次续约的答复。",
         ],
-        says: [all(CUT_OFF, onlyThinks(A), sees(C, B)), never(holds(A))],
+        claims: [all(CUT_OFF, onlyThinks(A), sees(C, B)), never(holds(A))],
         show: "lock",
       },
       {
         when: not(believes(A)),
         title: ["A learns that its lease is gone.", "A 得知租约已经没了。"],
-        words: [
+        text: [
           "It takes a new one, and writes its key again. C sees both. Registering is a loop, not a step at start-up.",
           "它申请新租约，重新写入键。C 又看到了两个实例。注册是一个循环，不是启动时做一次就完。",
         ],
-        says: [all({ is: "knows", who: A, name: "registered", value: "2" }, sees(C, A, B)), always(runs(A))],
+        claims: [all({ is: "knows", who: A, name: "registered", value: "2" }, sees(C, A, B)), always(runs(A))],
         show: "lock",
         pace: [{ to: sees(C, A, B), seconds: 5 }],
       },

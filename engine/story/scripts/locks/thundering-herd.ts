@@ -29,13 +29,13 @@ const ALL_SERVED: Fact = { is: "served", order: FIFTY };
 export const THUNDERING_HERD: ScriptedStory = {
   id: "thundering-herd",
   ...fifty("herd"),
-  futures: {},
+  branches: {},
   reruns: { neighbour: fifty("mended") },
   script: {
-    part: "lock",
+    category: "lock",
     title: ["All wake up.\nOne may go.", "叫醒一群，\n只放行一个"],
-    titleSays: [all({ is: "woken", count: 49 }, believes(B))],
-    term: ["Herd effect in ZooKeeper", "ZooKeeper 的惊群效应"],
+    titleClaims: [all({ is: "woken", count: 49 }, believes(B))],
+    topic: ["Herd effect in ZooKeeper", "ZooKeeper 的惊群效应"],
     poster: 1.76,
     speed: 0.25,
     staging: { order: ["No.", "序号"] },
@@ -43,11 +43,11 @@ export const THUNDERING_HERD: ScriptedStory = {
       {
         when: 0,
         title: ["Fifty clients take a number.", "五十个客户端各取一个号。"],
-        words: [
+        text: [
           "Each creates a node under the lock’s name, and ZooKeeper numbers them. A node lasts only as long as its client’s session.",
           "各自在锁的路径下创建一个临时顺序节点，由 ZooKeeper 编号。会话结束，节点就消失。",
         ],
-        says: [
+        claims: [
           all({ is: "in-line", count: 50 }, { is: "numbered", who: A, order: 0 }, { is: "numbered", who: B, order: 1 }),
         ],
         show: "lock",
@@ -55,11 +55,11 @@ export const THUNDERING_HERD: ScriptedStory = {
       {
         when: believes(A),
         title: ["The lowest number has the lock.", "号最小的持有锁。"],
-        words: [
+        text: [
           "That is A. The other 49 do the obvious thing: they watch the whole list for changes.",
           "也就是 A。其余 49 个用了最直接的办法：监听整个列表，一有变化就通知自己。",
         ],
-        says: [
+        claims: [
           all(holds(A), ...FIFTY.slice(1).map((one): Fact => ({ is: "watches", who: one, whom: "all" }))),
           always(holds(A)),
         ],
@@ -68,50 +68,50 @@ export const THUNDERING_HERD: ScriptedStory = {
       {
         when: not(believes(A)),
         title: ["A leaves, and all 49 wake up.", "A 一走，49 个全醒了。"],
-        words: [
+        text: [
           "Each reads the whole list again. B finds that it is first. The other 48 go back to sleep.",
           "每个都把整个列表重读一遍。B 发现自己排第一，其余 48 个接着等。",
         ],
-        says: [all(woken(49), believes(B), ...FIFTY.slice(2).map((one) => waits(one)))],
+        claims: [all(woken(49), believes(B), ...FIFTY.slice(2).map((one) => waits(one)))],
         show: "lock",
         pace: [{ to: believes(B), seconds: 5 }],
       },
       {
         when: B_LEAVES,
         title: ["And again, at every handover.", "每次交接，都要再来一遍。"],
-        words: [
+        text: [
           "48 wake up, then 47, then 46. The servers answer them all, and each time only one answer matters.",
           "先是 48 个，然后 47 个、46 个。服务器要一一答复，可每次只有一个答复有用。",
         ],
-        says: [woken(49 + 48), woken(49 + 48 + 47), woken(49 + 48 + 47 + 46)],
+        claims: [woken(49 + 48), woken(49 + 48 + 47), woken(49 + 48 + 47 + 46)],
         show: "lock",
         pace: [{ to: ALL_SERVED, seconds: 9.5 }],
       },
       {
         when: ALL_SERVED,
         title: ["1,225 wake-ups for 49 handovers.", "49 次交接，1,225 次唤醒。"],
-        words: [
+        text: [
           "The lock was correct throughout, only wasteful. Twice the clients would make four times the wake-ups. That is the herd effect.",
           "锁始终没有出错，只是太浪费。客户端多一倍，唤醒就是四倍。这就是惊群效应。",
         ],
-        says: [always(woken(1_225)), NEVER_TWO],
+        claims: [always(woken(1_225)), NEVER_TWO],
         show: "lock",
       },
       {
-        offer: {
+        chapter: {
           label: ["Watch only the predecessor", "只监听前一个"],
-          term: ["ZooKeeper’s own recipe", "ZooKeeper 官方的做法"],
+          topic: ["ZooKeeper’s own recipe", "ZooKeeper 官方的做法"],
           heading: ["One leaves.\nOne wakes up.", "走一个，\n醒一个"],
-          headingSays: [all({ is: "woken", count: 1 }, believes(B))],
+          headingClaims: [all({ is: "woken", count: 1 }, believes(B))],
         },
-        future: "neighbour",
+        branch: "neighbour",
         when: believes(A),
         title: ["Each watches a single node.", "每个客户端只监听一个节点。"],
-        words: [
+        text: [
           "B watches A’s, C watches B’s, and so on. When A leaves, only B wakes up.",
           "B 监听 A 的，C 监听 B 的，依此类推。A 离开时，只有 B 被唤醒。",
         ],
-        says: [
+        claims: [
           { is: "watches", who: B, whom: A },
           { is: "watches", who: C, whom: B },
           all(believes(B), woken(1)),
@@ -122,11 +122,11 @@ export const THUNDERING_HERD: ScriptedStory = {
       {
         when: B_LEAVES,
         title: ["49 wake-ups in all.", "总共只有 49 次唤醒。"],
-        words: [
+        text: [
           "The same fifty get the lock in the same order, and nobody is woken needlessly.",
           "还是这五十个，还是这个顺序，没有谁被白白叫醒。",
         ],
-        says: [all(ALL_SERVED, woken(49)), NEVER_TWO],
+        claims: [all(ALL_SERVED, woken(49)), NEVER_TWO],
         show: "lock",
         pace: [{ to: ALL_SERVED, seconds: 9 }],
         until: 5.3,

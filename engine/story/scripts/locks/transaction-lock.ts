@@ -17,94 +17,97 @@ const LAB = labOf("etcd-txn", "retry", [who(0.008), who(0), who(3.4)], {
 export const TRANSACTION_LOCK: ScriptedStory = {
   id: "transaction-lock",
   ...labPlot(LAB, 11),
-  futures: {},
+  branches: {},
   script: {
-    part: "lock",
+    category: "lock",
     title: ["No queue:\nthe quickest wins", "不排队，\n谁快归谁"],
-    titleSays: [],
-    term: ["Lock by etcd transaction", "etcd 事务锁"],
+    titleClaims: [],
+    topic: ["Lock by etcd transaction", "etcd 事务锁"],
     poster: 5,
     speed: 1,
     staging: {
       lines: [
-        { words: ["get a lease", "申请租约"], steps: ["grant"] },
-        { words: ["create, or retry", "创建，不成就重试"], steps: ["txn"] },
-        { words: ["work, release", "干活，释放"], steps: ["work"] },
+        { text: ["get a lease", "申请租约"], steps: ["grant"] },
+        { text: ["create, or retry", "创建，不成就重试"], steps: ["txn"] },
+        { text: ["work, release", "干活，释放"], steps: ["work"] },
       ],
     },
     scenes: [
       {
         when: atStep(A, "grant"),
         title: ["The lock is a single key.", "锁就是一个键。"],
-        words: [
+        text: [
           "Whoever creates it has the lock. If A and B first checked and then wrote, both could find it missing, and both would write.",
           "谁创建了它，锁就归谁。如果 A 和 B 先查再写，就可能都发现键不存在，于是都去写。",
         ],
-        says: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
+        claims: [all(atStep(A, "grant"), atStep(B, "grant")), always({ is: "free" })],
         show: "lock",
         pace: [{ to: called(A, "txn"), seconds: 9 }],
       },
       {
         when: called(A, "txn"),
         title: ["So they check and write atomically.", "所以，查和写要一步完成。"],
-        words: [
+        text: [
           "Each sends a transaction: “If the key does not exist, create it with my lease. Otherwise tell me whose it is.”",
           "各自发送一个事务：“如果键不存在，就带上我的租约创建它；否则告诉我它是谁的。”",
         ],
-        says: [called(B, "txn"), always({ is: "free" })],
+        claims: [called(B, "txn"), always({ is: "free" })],
         show: "lock",
         pace: [{ to: holds(A), seconds: 9 }],
       },
       {
         when: holds(A),
         title: ["Only one can win.", "赢家只有一个。"],
-        words: [
+        text: [
           "etcd runs transactions one after the other. A’s creates the key. B’s comes a moment later, and finds it there.",
           "etcd 逐个执行事务。A 的事务创建了键；B 的晚了一瞬，发现键已经存在。",
         ],
-        says: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A }), never(believes(B))],
+        claims: [all(believes(A), waits(B), { is: "knows", who: B, name: "holder", value: A }), never(believes(B))],
         show: "lock",
         pace: [{ to: waits(B), seconds: 7 }],
       },
       {
         when: 1,
         title: ["B has to keep trying.", "B 只能不断重试。"],
-        words: [
+        text: [
           "It sleeps for 2 seconds and asks again. Nothing in etcd says that B is waiting.",
           "它休眠 2 秒，再问一次。etcd 里没有任何记录表明 B 在等。",
         ],
-        says: [all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B)), always({ is: "in-line", count: 1 })],
+        claims: [
+          all({ is: "repeats", who: B, word: "txn", seconds: 2 }, waits(B)),
+          always({ is: "in-line", count: 1 }),
+        ],
         show: "lock",
       },
       {
         when: { is: "free" },
         title: ["A is done, and B is asleep.", "A 用完了，B 还在休眠。"],
-        words: [
+        text: [
           "A revokes its lease, which deletes the key. The lock is free, but nobody tells B.",
           "A 撤销租约，键随之删除。锁空出来了，却没有人通知 B。",
         ],
-        says: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
+        claims: [all(done(A), atStep(B, "pause")), always({ is: "free" }), always({ is: "woken", count: 0 })],
         show: "lock",
       },
       {
         when: called(C, "txn"),
         title: ["C arrives and takes it.", "C 刚来就把锁拿走了。"],
-        words: [
+        text: [
           "B has waited from the start, C not at all. With enough newcomers, B might never get its turn.",
           "B 从一开始就在等，C 一点没等。如果不断有新来的，B 可能永远轮不上。",
         ],
-        says: [all(holds(C), waits(B)), never(called(C, "txn", 2))],
+        claims: [all(holds(C), waits(B)), never(called(C, "txn", 2))],
         show: "lock",
         pace: [{ to: believes(C), seconds: 4 }],
       },
       {
         when: believes(B),
         title: ["One at a time, but not fair.", "互斥做到了，公平没有。"],
-        words: [
+        text: [
           "B gets the lock at its fifth try. Use this lock when contention is low, or when a loser can simply skip the job.",
           "B 试到第五次才拿到锁。竞争不多，或者没抢到就可以不做时，用这种锁正合适。",
         ],
-        says: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],
+        claims: [all({ is: "served", order: [A, C, B] }, called(B, "txn", 5)), never(called(B, "txn", 6)), NEVER_TWO],
         show: "lock",
       },
     ],

@@ -12,17 +12,17 @@ const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
 export const TWO_OWNERS: ScriptedStory = {
   ...caseNamed("pause-open-write"),
   script: {
-    part: "lock",
+    category: "lock",
     title: ["Two clients.\nOne lock.\nBoth think\nthey have it.", "两个客户端，一把锁，\n都认为锁在自己手里。"],
-    titleSays: [OVERLAP],
-    term: ["Lease expiry and fencing tokens", "租约过期与 fencing token"],
+    titleClaims: [OVERLAP],
+    topic: ["Lease expiry and fencing tokens", "租约过期与 fencing token"],
     poster: 17.3,
     speed: 1,
     scenes: [
       {
         when: { is: "believes", who: A },
         title: ["A gets the lock. B waits.", "A 拿到锁，B 排队等待。"],
-        words: [
+        text: [
           "Three servers keep it. In case its holder crashes, it expires after 15 seconds unless renewed.",
           "锁由三台服务器保管。为防持有者宕机，租约只有 15 秒，不续约就会过期。",
         ],
@@ -30,13 +30,13 @@ export const TWO_OWNERS: ScriptedStory = {
           "Point at the green level: it is the time that A has left. Without an expiry, a dead holder would block everybody forever.",
           "指一下绿色的水位：那是 A 剩下的时间。如果锁不会过期，持有者一死，所有人就得永远等下去。",
         ],
-        says: [always(holds(A)), { is: "lease", who: A, seconds: 15 }, { is: "next", who: B }, never(believes(B))],
+        claims: [always(holds(A)), { is: "lease", who: A, seconds: 15 }, { is: "next", who: B }, never(believes(B))],
         show: "lock",
       },
       {
         when: { is: "frozen", who: A },
         title: ["A pauses just before it writes.", "A 正要写入，整个进程停顿了。"],
-        words: [
+        text: [
           "A long garbage collection can do that. Paused, it cannot renew.",
           "比如一次很长的 GC。续约线程也停了，没法续约。",
         ],
@@ -44,25 +44,25 @@ export const TWO_OWNERS: ScriptedStory = {
           "Ask the room: how could the servers tell a paused client from a dead one? They cannot.",
           "问问听众：服务器怎么区分停顿的客户端和已经死掉的客户端？分不清。",
         ],
-        says: [always(frozen(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
+        claims: [always(frozen(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
         show: "lock",
       },
       {
         when: { is: "expired", who: A },
         title: ["The lease expires. B is next.", "租约过期，轮到 B。"],
-        words: ["B gets the lock and writes the file. A has not noticed a thing.", "B 拿到锁，写了文件。A 毫不知情。"],
+        text: ["B gets the lock and writes the file. A has not noticed a thing.", "B 拿到锁，写了文件。A 毫不知情。"],
         note: [
           "Read both cards aloud: they say the same. Nothing here has a bug.",
           "把两张卡片都念一遍：说的是同一句话。这里没有任何 bug。",
         ],
-        says: [all(holds(B), wrote(B), OVERLAP), always(frozen(A)), always(believes(A))],
+        claims: [all(holds(B), wrote(B), OVERLAP), always(frozen(A)), always(believes(A))],
         show: "lock",
         pace: [{ to: { is: "wrote", who: B }, seconds: 5 }],
       },
       {
         when: { is: "runs", who: A },
         title: ["A resumes, and writes.", "A 恢复运行，照样写入。"],
-        words: [
+        text: [
           "It checked the lock before the pause, so it just continues. B’s update is lost.",
           "它在停顿前已经检查过锁，于是接着执行下一行。B 的更新丢了。",
         ],
@@ -70,7 +70,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "Somebody will say: check the lock again before writing. The pause can come right after that check, too.",
           "会有人说：写之前再检查一次锁。可停顿同样可能发生在那次检查之后。",
         ],
-        says: [{ is: "before", who: A, step: "write" }, { is: "wrote", who: A }, { is: "lost-update" }],
+        claims: [{ is: "before", who: A, step: "write" }, { is: "wrote", who: A }, { is: "lost-update" }],
         show: "lock",
         pace: [
           { to: A_DOUBTS, seconds: 3 },
@@ -79,16 +79,16 @@ export const TWO_OWNERS: ScriptedStory = {
         until: 21.5,
       },
       {
-        offer: {
+        chapter: {
           label: ["Make the file refuse A", "让文件拒绝过期的写入"],
-          term: ["Add a fencing token", "加上 fencing token"],
+          topic: ["Add a fencing token", "加上 fencing token"],
           heading: ["No lock can stop\u00a0A.\nThe\u00a0file\u00a0can.", "锁拦不住 A，\n文件可以。"],
-          headingSays: [{ is: "refused", who: A }, NO_LOST_UPDATE],
+          headingClaims: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         },
-        future: "fence",
+        branch: "fence",
         when: { is: "believes", who: B },
         title: ["Again, with a fencing token.", "再来一次，这次带上 fencing token。"],
-        words: [
+        text: [
           "The servers give each holder a higher number, a token, to send with its writes. The file’s storage has seen B’s 3, so it refuses A’s 2.",
           "服务器给每个持锁者发一个递增的编号，写入时一并带上。存储端见过 B 的 3 号，就拒绝 A 的 2 号。",
         ],
@@ -96,7 +96,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "The lock is unchanged. Only the storage can refuse a late write, so the fix belongs there.",
           "锁没有任何改动。只有存储端能拒绝迟到的写入，所以办法要落在存储端。",
         ],
-        says: [
+        claims: [
           { is: "token", who: A, token: "2" },
           { is: "token", who: B, token: "3" },
           {
@@ -117,19 +117,19 @@ export const TWO_OWNERS: ScriptedStory = {
         until: 21.5,
       },
       {
-        offer: {
+        chapter: {
           label: ["Who decided that B was next?", "是谁决定轮到 B 的？"],
-          term: ["Three servers and Raft", "三台服务器与 Raft"],
+          topic: ["Three servers and Raft", "三台服务器与 Raft"],
           heading: ["Who decided that\nB was next?", "是谁决定\n轮到 B 的？"],
-          headingSays: [expired(A), holds(B)],
+          headingClaims: [expired(A), holds(B)],
         },
         when: { is: "listed", who: B, what: "joins", count: 1 },
         title: ["Three servers replicate one log.", "三台服务器维护同一份日志。"],
-        words: [
+        text: [
           "A asked first, B second. The leader appends that to its log and replicates it. Once it hears that two of three have its new entry, that is committed. This is Raft.",
           "A 先申请，B 后申请。领导者按顺序记下，再发给另外两台。它得知三台中有两台存下这条新记录，记录才算数。这就是 Raft。",
         ],
-        says: [
+        claims: [
           {
             is: "all",
             facts: [
@@ -145,19 +145,19 @@ export const TWO_OWNERS: ScriptedStory = {
       {
         when: { is: "listed", who: A, what: "expires", count: 1 },
         title: ["The leader revokes A’s lease.", "领导者撤销 A 的租约。"],
-        words: [
+        text: [
           "A has not renewed. The revocation is a log entry too. Once it commits, B is first.",
           "A 没有续约。这同样是一条记录；记录一旦提交，B 就排在第一位。",
         ],
-        says: [{ is: "expired", who: A }, { is: "holds", who: B }, always(frozen(A))],
+        claims: [{ is: "expired", who: A }, { is: "holds", who: B }, always(frozen(A))],
         show: "servers",
         pace: [{ to: { is: "holds", who: B }, seconds: 6 }],
       },
       {
         when: 16.4,
         title: ["Crash the leader.", "让领导者宕机。"],
-        words: ["Is the lock still B’s then?", "那时锁还在 B 手里吗？"],
-        says: [always(holds(B)), always(LED)],
+        text: ["Is the lock still B’s then?", "那时锁还在 B 手里吗？"],
+        claims: [always(holds(B)), always(LED)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 17.5,

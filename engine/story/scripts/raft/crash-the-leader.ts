@@ -10,62 +10,62 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   startsAt: 0,
   steps: [],
   endsAt: 1.3,
-  futures: {},
+  branches: {},
   script: {
-    part: "raft",
+    category: "raft",
     title: ["What if the leader crashes?", "领导者宕机了会怎样？"],
-    titleSays: [],
-    term: ["Leader failover", "领导者故障转移"],
+    titleClaims: [],
+    topic: ["Leader failover", "领导者故障转移"],
     poster: 0.32,
     speed: 0.05,
     scenes: [
       {
         when: 0.32,
         title: ["{leader} leads.", "{leader} 是领导者。"],
-        words: [
+        text: [
           "It sends regular heartbeats. Each one resets a follower’s election timer, the ring around it.",
           "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就会重置。",
         ],
-        says: [always(LED), { is: "sent", kind: "heartbeat" }],
+        claims: [always(LED), { is: "sent", kind: "heartbeat" }],
         show: "servers",
       },
       {
         when: 0.5,
         title: ["Stop the leader.", "让领导者停下来。"],
-        words: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
-        says: [always(LED)],
+        text: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
+        claims: [always(LED)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
       },
       {
         when: { is: "leaderless" },
         title: ["Who takes over?", "谁来接手？"],
-        words: [
+        text: [
           "The followers get no warning. Heartbeats just stop, and their timers run down. Each timeout is random.",
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
-        says: [always(LEADERLESS), always(QUORUM)],
+        claims: [always(LEADERLESS), always(QUORUM)],
         show: "servers",
       },
       {
         when: { is: "asks" },
         title: ["One timer fires first.", "总有一个计时器先到期。"],
-        words: [
+        text: [
           "{asker} begins a new term, a new round of voting, and asks for votes. Each server has one vote per term.",
           "{asker} 开启新的任期，向大家拉票。每个任期里，每台服务器只有一票。",
         ],
-        says: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
+        claims: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
         show: "servers",
         pace: [{ to: LED, seconds: 10 }],
       },
       {
         when: LED,
         title: ["Three votes of five are a quorum.", "五票中的三票就是多数派。"],
-        words: [
+        text: [
           "{leader} leads term {term}. Two servers cannot both get three, so no term has two leaders.",
           "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",
         ],
-        says: [{ is: "elected", votes: 3 }, always(LED)],
+        claims: [{ is: "elected", votes: 3 }, always(LED)],
         show: "servers",
       },
     ],

@@ -9,18 +9,18 @@ import { copies, down, leads, runs } from "../facts.ts";
 export const FIGURE_8: ScriptedStory = {
   ...caseNamed("figure-8"),
   script: {
-    part: "raft",
+    category: "raft",
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
-    titleSays: [all({ is: "applied", who: N3, entry: "x" }, { is: "applied", who: N2, entry: "y" })],
-    term: ["Commit rule (Figure 8 of the Raft paper)", "提交规则（Raft 论文图 8）"],
+    titleClaims: [all({ is: "applied", who: N3, entry: "x" }, { is: "applied", who: N2, entry: "y" })],
+    topic: ["Commit rule (Figure 8 of the Raft paper)", "提交规则（Raft 论文图 8）"],
     poster: 1.28,
     speed: 0.05,
     scenes: [
       {
         when: 0.26,
         title: ["One rule of Raft is off. A write, x, reaches only n1.", "关掉 Raft 的一条规则。写入 x 只到达了 n1。"],
-        words: ["It leads term 1, but it is isolated. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
-        says: [
+        text: ["It leads term 1, but it is isolated. Then it crashes.", "它是任期 1 的领导者，但已被隔离，随后宕机。"],
+        claims: [
           { is: "leads", who: N1, term: 1 },
           { is: "leaderless" },
           {
@@ -37,11 +37,11 @@ export const FIGURE_8: ScriptedStory = {
       {
         when: { is: "leads", who: N2, term: 2 },
         title: ["Another, y, reaches only n2.", "另一个写入 y 只到达了 n2。"],
-        words: [
+        text: [
           "It leads term 2 and appends y at the index where n1 has x. It crashes too.",
           "它是任期 2 的领导者，把 y 写在 n1 存放 x 的位置上，随后也宕机了。",
         ],
-        says: [
+        claims: [
           {
             is: "all",
             facts: [
@@ -57,11 +57,11 @@ export const FIGURE_8: ScriptedStory = {
       {
         when: { is: "leads", who: N1 },
         title: ["n1 is back, and replicates x to n3.", "n1 回来了，把 x 复制给 n3。"],
-        words: [
+        text: [
           "Two of three have it, so n1 marks it committed, meaning permanent. The missing rule forbids that for an older term’s entry.",
           "三台中有两台存下，n1 就宣布 x 已提交。被关掉的那条规则，正是禁止这样提交旧任期的条目。",
         ],
-        says: [
+        claims: [
           { is: "copies", entry: "x", term: 1, count: 2 },
           { is: "committed", who: N1, entry: "x" },
           always(runs(N1)),
@@ -73,22 +73,22 @@ export const FIGURE_8: ScriptedStory = {
       {
         when: { is: "down", who: N1 },
         title: ["n1 crashes. n2 is back, and wins.", "n1 宕机，n2 回来并当选。"],
-        words: [
+        text: [
           "n3 votes for it: n2’s last entry, y, is from a newer term than x.",
           "n3 投了它一票：n2 的最后一个条目 y，任期比 x 的大。",
         ],
-        says: [{ is: "leads", who: N2, term: 5 }, { is: "copies", entry: "y", term: 2, count: 1 }, always(down(N1))],
+        claims: [{ is: "leads", who: N2, term: 5 }, { is: "copies", entry: "y", term: 2, count: 1 }, always(down(N1))],
         show: "servers",
         pace: [{ from: { is: "asks", who: N2, term: 5 }, to: { is: "leads", who: N2 }, seconds: 8 }],
       },
       {
         when: { is: "applied", who: N2, entry: "y" },
         title: ["Two values committed at one index.", "同一索引提交了两个值。"],
-        words: [
+        text: [
           "n3 reports that index as committed, and has x there. n2 has never received x, and applies y.",
           "n3 报告这个位置已提交，指的是 x。n2 从未见过 x，于是应用了 y。",
         ],
-        says: [
+        claims: [
           {
             is: "all",
             facts: [
@@ -103,20 +103,20 @@ export const FIGURE_8: ScriptedStory = {
         until: 1.4,
       },
       {
-        offer: {
+        chapter: {
           label: ["Replay with the rule on", "打开规则，再来一次"],
-          term: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
+          topic: ["§5.4.2 of the Raft paper", "Raft 论文 §5.4.2"],
           heading: ["Count replicas only for\nthe current term.", "只对本任期的条目\n数副本。"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "kept",
+        branch: "kept",
         when: { is: "leads", who: N1, term: 4 },
         title: ["n1 adds an entry of its own term.", "n1 先追加一个本任期的条目。"],
-        words: [
+        text: [
           "It is a no-op. Only when two of three have that entry is x, before it, committed too.",
           "这是个空条目。等三台中有两台存下它，排在前面的 x 才随之提交。",
         ],
-        says: [
+        claims: [
           { is: "copies", entry: "", term: 4, count: 2 },
           { is: "committed", who: N1, entry: "x" },
           never(all({ is: "committed", who: N1, entry: "x" }, { is: "copies", entry: "", term: 4, count: 1 })),
@@ -127,11 +127,11 @@ export const FIGURE_8: ScriptedStory = {
       {
         when: { is: "down", who: N1 },
         title: ["This time n2 cannot win.", "这一次，n2 无法当选。"],
-        words: [
+        text: [
           "n3’s log ends in term 4, n2’s in term 2. So n3 refuses its vote, and x stays.",
           "n3 的日志止于任期 4，n2 的止于任期 2。于是 n3 拒绝投票，x 保住了。",
         ],
-        says: [
+        claims: [
           { is: "refuses-vote", who: N3, rule: "log-up-to-date" },
           { is: "copies", entry: "y", term: 2, count: 1 },
           { is: "applied", who: N3, entry: "x" },

@@ -11,43 +11,43 @@ export const FIRST_ELECTION: ScriptedStory = {
   startsAt: 0,
   steps: [],
   endsAt: 0.4,
-  futures: {},
+  branches: {},
   script: {
-    part: "raft",
+    category: "raft",
     title: ["Nobody leads yet.", "还没有领导者。"],
-    titleSays: [],
-    term: ["Leader election and roles", "领导者选举与三种角色"],
+    titleClaims: [],
+    topic: ["Leader election and roles", "领导者选举与三种角色"],
     poster: 0.14,
     speed: 0.02,
     scenes: [
       {
         when: 0,
         title: ["Five servers, all followers.", "五台服务器，都是跟随者。"],
-        words: [
+        text: [
           "They must agree on every write, so they elect a leader. Elections are numbered by terms, and this is term 0.",
           "每次写入它们都要达成一致，所以得有一台来领导。没有谁被事先指定。选举按任期计数，现在是任期 0。",
         ],
-        says: [always({ is: "roles", role: "follower", count: 5, term: 0 })],
+        claims: [always({ is: "roles", role: "follower", count: 5, term: 0 })],
         show: "servers",
       },
       {
         when: 0.05,
         title: ["Each waits for a random time.", "各自随机等一段时间。"],
-        words: [
+        text: [
           "The ring around a server is its election timeout, drawn between 100 and 500 ms. With no leader, all five run down.",
           "服务器的外圈是它的计时器，时长在 100 到 500 毫秒之间随机选取。没有领导者发话，五个计时器都在往下走。",
         ],
-        says: [always({ is: "timers", fromMs: 100, toMs: 500 }), always({ is: "roles", role: "follower", count: 5 })],
+        claims: [always({ is: "timers", fromMs: 100, toMs: 500 }), always({ is: "roles", role: "follower", count: 5 })],
         show: "servers",
       },
       {
         when: { is: "asks", who: N5 },
         title: ["n5 becomes a candidate.", "n5 成为候选者。"],
-        words: [
+        text: [
           "Its timer fired first. It begins term 1, votes for itself, and asks the other four for their votes.",
           "它的计时器最先到期。它开启任期 1，先投自己一票，再向另外四台拉票。",
         ],
-        says: [
+        claims: [
           all({ is: "roles", role: "candidate", count: 1, term: 1 }, { is: "votes", who: N5, count: 1 }),
           { is: "sent", kind: "vote-request", from: N5 },
         ],
@@ -57,11 +57,11 @@ export const FIRST_ELECTION: ScriptedStory = {
       {
         when: { is: "sent", kind: "vote-granted" },
         title: ["Each server has one vote per term.", "每个任期，每台只有一票。"],
-        words: [
+        text: [
           "n5 is the first to ask, so they say yes. Each writes its vote to disk before it answers: even a crash cannot make it vote twice.",
           "n5 最先来问，所以大家都同意。回复之前，每台都先把这一票写入磁盘：就算宕机重启，也不会再投一次。",
         ],
-        says: [
+        claims: [
           { is: "roles", role: "follower", count: 4, term: 1 },
           { is: "votes", who: N5, count: 2 },
         ],
@@ -71,21 +71,21 @@ export const FIRST_ELECTION: ScriptedStory = {
       {
         when: { is: "leads", who: N5 },
         title: ["Three of five make it the leader.", "五票得三票，当选领导者。"],
-        words: [
+        text: [
           "That is a majority, or quorum, so n5 does not wait for the rest. Only two votes are left, so nobody else can win this term.",
           "三票就是多数派，n5 不必再等。剩下的只有两票，这个任期不可能再有别人当选。",
         ],
-        says: [{ is: "elected", votes: 3 }, always({ is: "roles", role: "leader", count: 1, term: 1 })],
+        claims: [{ is: "elected", votes: 3 }, always({ is: "roles", role: "leader", count: 1, term: 1 })],
         show: "servers",
       },
       {
         when: 0.2,
         title: ["Heartbeats prevent new elections.", "心跳阻止新的选举。"],
-        words: [
+        text: [
           "The leader sends them regularly. Each resets a follower’s election timer, so it never fires.",
           "领导者不停地发送心跳。每收到一次，跟随者的计时器就会重置。只要心跳不断，就不会有新的选举。",
         ],
-        says: [
+        claims: [
           all({ is: "sent", kind: "heartbeat", from: N5 }, { is: "roles", role: "follower", count: 4, term: 1 }),
           always(leads(N5)),
           never({ is: "asks" }),

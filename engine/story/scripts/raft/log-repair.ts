@@ -33,7 +33,7 @@ export const LOG_REPAIR: ScriptedStory = {
     restart(1_000, N1),
   ]),
   endsAt: 1.2,
-  futures: {
+  branches: {
     "far-behind": stepsOf([
       crash(260, N3),
       ...["a", "b", "c", "d", "e"].map((value, i) => write(270 + 100 * i, value, N1)),
@@ -41,24 +41,24 @@ export const LOG_REPAIR: ScriptedStory = {
     ]),
   },
   script: {
-    part: "raft",
+    category: "raft",
     title: ["The leader’s log wins.", "以领导者的日志为准。"],
-    titleSays: [
+    titleClaims: [
       copies("b", 1),
       all({ is: "call", does: "write", value: "b", outcome: "unknown" }, { is: "same-logs" }, copies("b", 0)),
     ],
-    term: ["Log repair and snapshots", "日志修复与快照"],
+    topic: ["Log repair and snapshots", "日志修复与快照"],
     poster: 1.07,
     speed: 0.02,
     scenes: [
       {
         when: 0.35,
         title: ["n1 writes “b”, and crashes.", "n1 写下“b”，随即宕机。"],
-        words: [
+        text: [
           "It was the leader, but isolated. So “b” is in its own log and in no other. The client never gets an OK.",
           "它是领导者，但已被隔离。所以“b”只在它自己的日志里。客户端始终没有收到成功的回复。",
         ],
-        says: [
+        claims: [
           all({ is: "leads", who: N1 }, { is: "reaches", who: N1, count: 1 }),
           all(
             { is: "down", who: N1 },
@@ -73,11 +73,11 @@ export const LOG_REPAIR: ScriptedStory = {
       {
         when: { is: "asks", who: N2 },
         title: ["The others go on without it.", "其他两台继续前进。"],
-        words: [
+        text: [
           "n2 leads and commits “c”. Then it transfers leadership to n3. Where n1 has “b”, they have an entry of term 2.",
           "n2 当选并提交了“c”，随后把领导权交给 n3。在 n1 存放“b”的位置上，它们存的是任期 2 的条目。",
         ],
-        says: [
+        claims: [
           all({ is: "leads", who: N2 }, { is: "call", does: "write", value: "c", outcome: "done" }),
           all(
             { is: "leads", who: N3 },
@@ -91,21 +91,21 @@ export const LOG_REPAIR: ScriptedStory = {
       {
         when: { is: "runs", who: N1 },
         title: ["n1 is back, with “b” on its disk.", "n1 回来了，磁盘上还有“b”。"],
-        words: [
+        text: [
           "The leader sends new entries, and identifies the previous one by index and term. The follower must have that exact entry.",
           "领导者发来新条目时，会注明前一个条目的位置和任期。跟随者必须正好有那个条目才行。",
         ],
-        says: [always(copies("b", 1)), always(runs(N1)), { is: "sent", kind: "append", from: N3, to: N1 }],
+        claims: [always(copies("b", 1)), always(runs(N1)), { is: "sent", kind: "append", from: N3, to: N1 }],
         show: "servers",
       },
       {
         when: { is: "sent", kind: "append-refused", from: N1 },
         title: ["The logs do not match.", "日志不匹配。"],
-        words: [
+        text: [
           "n1 refuses, and says where its log ends. The leader goes back to the last entry that both share, “a”, and sends all that follows.",
           "n1 拒绝了，并告知自己的日志止于何处。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
         ],
-        says: [
+        claims: [
           { is: "copies", entry: "a", count: 3, index: 2 },
           { is: "copies", entry: "c", count: 3 },
           always(leads(N3)),
@@ -116,38 +116,38 @@ export const LOG_REPAIR: ScriptedStory = {
       {
         when: { is: "copies", entry: "b", count: 0 },
         title: ["“b” is overwritten.", "“b”被覆盖了。"],
-        words: [
+        text: [
           "All three logs match again. Only an uncommitted entry can be removed this way.",
           "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
         ],
-        says: [always({ is: "same-logs" }), never(confirmed("b"))],
+        claims: [always({ is: "same-logs" }), never(confirmed("b"))],
         show: "servers",
       },
       {
-        offer: {
+        chapter: {
           label: ["What if it missed too much?", "如果落后太多呢？"],
-          term: ["Snapshots", "快照"],
+          topic: ["Snapshots", "快照"],
           heading: ["Too far behind\nfor the log.", "落后太多，\n日志补不上了。"],
-          headingSays: [{ is: "sent", kind: "snapshot" }],
+          headingClaims: [{ is: "sent", kind: "snapshot" }],
         },
-        future: "far-behind",
+        branch: "far-behind",
         when: 0.26,
         title: ["n3 is down for five writes.", "n3 宕机期间，错过了五次写入。"],
-        words: [
+        text: [
           "A log cannot grow forever. The others save their state as a snapshot, and discard the oldest entries.",
           "日志不能无限增长。另外两台把当前状态存成快照，再丢掉最旧的条目。",
         ],
-        says: [always(down(N3)), all(...["a", "b", "c", "d", "e"].map((value) => confirmed(value)), copies("a", 0))],
+        claims: [always(down(N3)), all(...["a", "b", "c", "d", "e"].map((value) => confirmed(value)), copies("a", 0))],
         show: "servers",
       },
       {
         when: { is: "runs", who: N3 },
         title: ["It gets the snapshot instead.", "那就直接发快照。"],
-        words: [
+        text: [
           "The entries that n3 needs are gone. So the leader sends their result: the value is “e”.",
           "n3 需要的条目已经不在了。于是领导者直接发送结果：当前的值是“e”。",
         ],
-        says: [
+        claims: [
           { is: "sent", kind: "snapshot", to: N3 },
           all({ is: "applied", who: N3, entry: "e" }, { is: "copies", entry: "e", count: 2 }),
         ],

@@ -17,23 +17,23 @@ export const MINORITY: ScriptedStory = {
     write(900, "c", N2, C2),
   ]),
   endsAt: 1.1, // cut off for longer, the two would bring back a higher term, and with it an election
-  futures: {},
+  branches: {},
   script: {
-    part: "raft",
+    category: "raft",
     title: ["Two of five\ncannot commit.", "五台中的两台\n无法提交。"],
-    titleSays: [all({ is: "reaches", who: N5, count: 2 }, copies("b", 2)), never(confirmed("b"))],
-    term: ["Quorum and network partitions", "多数派与网络分区"],
+    titleClaims: [all({ is: "reaches", who: N5, count: 2 }, copies("b", 2)), never(confirmed("b"))],
+    topic: ["Quorum and network partitions", "多数派与网络分区"],
     poster: 0.76,
     speed: 0.03,
     scenes: [
       {
         when: 0.42,
         title: ["A client writes “a”.", "客户端写入“a”。"],
-        words: [
+        text: [
           "The leader, n5, appends it to its log, the list of all writes. It replicates it to each follower. So far “a” is uncommitted.",
           "领导者 n5 把它追加到日志里，日志就是所有写入的清单。它给每个跟随者发一份副本。此时“a”还不算数。",
         ],
-        says: [
+        claims: [
           all(copies("a", 1), { is: "call", does: "write", value: "a", outcome: "pending" }),
           always(leads(N5)),
           never({ is: "committed", who: N5, entry: "a" }),
@@ -44,11 +44,11 @@ export const MINORITY: ScriptedStory = {
       {
         when: { is: "committed", who: N5, entry: "a" },
         title: ["Three of five confirm it: committed.", "五台中三台确认，即为提交。"],
-        words: [
+        text: [
           "n5 does not wait for the last two answers. An entry of the leader’s own term is permanent once a majority, a quorum, has it on disk. Only then does the client get an OK.",
           "n5 不等最后两个回复。领导者本任期的条目，多数派写入磁盘后就永远算数。这时客户端才会收到成功的回复。",
         ],
-        says: [
+        claims: [
           all({ is: "committed", who: N5, entry: "a" }, { is: "acknowledged", who: N5, entry: "a", count: 3 }),
           confirmed("a"),
         ],
@@ -59,11 +59,11 @@ export const MINORITY: ScriptedStory = {
       {
         when: { is: "reaches", who: N5, count: 2 },
         title: ["The network is partitioned.", "网络分区了。"],
-        words: [
+        text: [
           "n5 still thinks it leads, and accepts a write, “b”. It reaches only n1. Two copies are too few, so that client waits.",
           "n5 还以为自己是领导者，收下了写入“b”。可它只联系得上 n1。两份副本不够，这个客户端只能等。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leads", who: N5 },
             { is: "reaches", who: N1, count: 2 },
@@ -79,11 +79,11 @@ export const MINORITY: ScriptedStory = {
       {
         when: { is: "asks", who: N2 },
         title: ["The other three elect n2.", "另外三台选出了 n2。"],
-        words: [
+        text: [
           "For a moment, two servers call themselves leader. That does no harm: only one side can have a quorum.",
           "有那么一会儿，两台服务器都自称领导者。这并无害处：多数派只可能在一边。",
         ],
-        says: [
+        claims: [
           all({ is: "leads", who: N5 }, { is: "leads", who: N2 }, { is: "reaches", who: N2, count: 3 }),
           never({ is: "committed", who: N5, entry: "b" }),
         ],
@@ -93,29 +93,29 @@ export const MINORITY: ScriptedStory = {
       {
         when: 0.92,
         title: ["Their side carries on.", "这一边照常工作。"],
-        words: [
+        text: [
           "Another client writes “c”, and three copies commit it. n5 has noticed that it has lost quorum, and has stepped down.",
           "另一个客户端写入“c”，三份副本让它得以提交。n5 发现多数派不再回应，已经退位。",
         ],
-        says: [all(copies("c", 3), confirmed("c")), never(leads(N5))],
+        claims: [all(copies("c", 3), confirmed("c")), never(leads(N5))],
         show: "servers",
       },
       {
         when: 1,
         title: ["Heal the partition.", "把两边接回去。"],
-        words: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
-        says: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
+        text: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
+        claims: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
         show: "servers",
         turn: { until: { is: "connected" }, hint: ["Click “Reconnect”.", "点击“恢复网络”。"], solve: { type: "heal" } },
       },
       {
         when: { is: "connected" },
         title: ["The majority’s log wins.", "以多数派的日志为准。"],
-        words: [
+        text: [
           "n1 and n5 hear from n2, and follow it. They drop “b” and adopt its entries.",
           "n1 和 n5 收到了 n2 的消息，转而跟随它。它们丢掉“b”，换上 n2 的条目。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leads", who: N2, term: 2 },
             { is: "copies", entry: "b", count: 0 },
@@ -128,11 +128,11 @@ export const MINORITY: ScriptedStory = {
       {
         when: { is: "copies", entry: "c", count: 5 },
         title: ["No acknowledged write was lost.", "已确认的写入没有丢失。"],
-        words: [
+        text: [
           "No client was told that “b” was written. That is what a quorum is for: two sides can never both commit.",
           "从来没有人被告知“b”已写入。这就是多数派的用处：两边不可能各自做出决定。",
         ],
-        says: [always(copies("b", 0)), never(confirmed("b"))],
+        claims: [always(copies("b", 0)), never(confirmed("b"))],
         show: "servers",
       },
     ],

@@ -11,21 +11,21 @@ export const PRE_VOTE: ScriptedStory = {
   endsAt: 1.7,
   id: "pre-vote",
   script: {
-    part: "raft",
+    category: "raft",
     title: ["A server rejoins,\nand disrupts.", "归来的服务器\n打断了领导者。"],
-    titleSays: [isolated(N3), all(CONNECTED, { is: "follows", who: N1, term: 7 })],
-    term: ["PreVote", "预投票（PreVote）"],
+    titleClaims: [isolated(N3), all(CONNECTED, { is: "follows", who: N1, term: 7 })],
+    topic: ["PreVote", "预投票（PreVote）"],
     poster: 1.3,
     speed: 0.05,
     scenes: [
       {
         when: 0.3,
         title: ["n3 is isolated.", "n3 被隔离了。"],
-        words: [
+        text: [
           "n1 leads term 1, and with n2 it has a quorum. n3 hears no heartbeats. It cannot tell that from a dead leader.",
           "n1 是任期 1 的领导者，加上 n2 就是多数派。n3 收不到心跳，它分不清是网络断了还是领导者宕机了。",
         ],
-        says: [
+        claims: [
           always({ is: "leads", who: N1, term: 1 }),
           always({ is: "reaches", who: N1, count: 2 }),
           always(isolated(N3)),
@@ -35,11 +35,11 @@ export const PRE_VOTE: ScriptedStory = {
       {
         when: { is: "asks", who: N3 },
         title: ["It starts one election after another.", "它一次又一次地发起选举。"],
-        words: [
+        text: [
           "Nobody hears it, so it never wins. But each try raises its term: 2, 3, 4, 5, 6.",
           "没人听得到，它自然赢不了。但每试一次，任期就加一：2、3、4、5、6。",
         ],
-        says: [
+        claims: [
           { is: "asks", who: N3, term: 2 },
           { is: "asks", who: N3, term: 6 },
           always(isolated(N3)),
@@ -50,40 +50,40 @@ export const PRE_VOTE: ScriptedStory = {
       {
         when: { is: "connected" },
         title: ["It comes back with term 7.", "它带着任期 7 回来了。"],
-        words: [
+        text: [
           "Raft has a strict rule: a server that sees a higher term adopts it, and becomes a follower.",
           "Raft 有一条硬规则：谁看到更高的任期，就采用这个任期，并变成跟随者。",
         ],
-        says: [{ is: "asks", who: N3, term: 7 }, { is: "follows", who: N1, term: 7 }, always(CONNECTED)],
+        claims: [{ is: "asks", who: N3, term: 7 }, { is: "follows", who: N1, term: 7 }, always(CONNECTED)],
         show: "servers",
         pace: [{ from: { is: "asks", who: N3, term: 7 }, to: { is: "follows", who: N1 }, seconds: 6 }],
       },
       {
         when: { is: "follows", who: N1 },
         title: ["A healthy leader steps down.", "好好的领导者退位了。"],
-        words: [
+        text: [
           "Nothing was wrong with n1. No data is lost, but nobody can write until the election is over.",
           "n1 没有任何问题。数据不会丢，但选举结束之前谁也写不了。",
         ],
-        says: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }, always(runs(N1)), always(QUORUM)],
+        claims: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }, always(runs(N1)), always(QUORUM)],
         show: "servers",
         pace: [{ to: { is: "leads", who: N3 }, seconds: 6 }],
       },
       {
-        offer: {
+        chapter: {
           label: ["Replay with PreVote", "打开预投票，再来一次"],
-          term: ["etcd’s default since 3.5", "etcd 从 3.5 起默认开启"],
+          topic: ["etcd’s default since 3.5", "etcd 从 3.5 起默认开启"],
           heading: ["Ask before\nyou disturb.", "先问一声，\n再发起选举。"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "kept",
+        branch: "kept",
         when: 0.45,
         title: ["n3 asks first: “Would you vote?”", "n3 先问一句：“会投我吗？”"],
-        words: [
+        text: [
           "This pre-vote changes no term. Only if a majority said yes would it begin a real election. Nobody answers, so it stays in term 1.",
           "这次试探不改变任期。只有多数派答应了，它才会正式发起选举。没人回答，所以它停留在任期 1。",
         ],
-        says: [
+        claims: [
           all(
             { is: "roles", role: "pre-candidate", count: 1, term: 1 },
             { is: "asks", who: N3 },
@@ -98,11 +98,11 @@ export const PRE_VOTE: ScriptedStory = {
       {
         when: { is: "connected" },
         title: ["It comes back, and just follows.", "它回来了，安静地跟随。"],
-        words: [
+        text: [
           "One heartbeat tells it who leads. n1 never stopped leading term 1.",
           "一次心跳就让它知道谁是领导者。n1 一直是任期 1 的领导者。",
         ],
-        says: [{ is: "follows", who: N3, term: 1 }, always({ is: "leads", who: N1, term: 1 })],
+        claims: [{ is: "follows", who: N3, term: 1 }, always({ is: "leads", who: N1, term: 1 })],
         show: "servers",
         until: 1.65,
       },

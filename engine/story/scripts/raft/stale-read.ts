@@ -14,23 +14,23 @@ export const STALE_READ: ScriptedStory = {
   startsAt: 0,
   steps: stepsOf([breakRule(0, "read-without-quorum", { checkQuorum: false }), ...ACTIONS]),
   endsAt: 1.3,
-  futures: { kept: stepsOf([...ACTIONS, read(1_100, N2, C2)]) },
+  branches: { kept: stepsOf([...ACTIONS, read(1_100, N2, C2)]) },
   script: {
-    part: "raft",
+    category: "raft",
     title: ["An old leader,\nan old value.", "旧的领导者，\n旧的值。"],
-    titleSays: [all({ is: "call", does: "read", value: "old", outcome: "done" }, confirmed("new"))],
-    term: ["Stale reads and ReadIndex", "过期读与 ReadIndex"],
+    titleClaims: [all({ is: "call", does: "read", value: "old", outcome: "done" }, confirmed("new"))],
+    topic: ["Stale reads and ReadIndex", "过期读与 ReadIndex"],
     poster: 0.97,
     speed: 0.03,
     scenes: [
       {
         when: 0.32,
         title: ["The value is “old”.", "当前的值是“old”。"],
-        words: [
+        text: [
           "n1 leads, and all three servers apply the write. One rule is off here: the leader answers reads from its own memory.",
           "n1 是领导者，三台服务器都应用了这次写入。这里关掉了一条规则：领导者直接用自己内存里的值回答读请求。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leads", who: N1 },
             { is: "applied", who: N1, entry: "old" },
@@ -44,21 +44,21 @@ export const STALE_READ: ScriptedStory = {
       {
         when: { is: "reaches", who: N1, count: 1 },
         title: ["n1 is isolated, and replaced.", "n1 被隔离，也被取代了。"],
-        words: [
+        text: [
           "The other two elect n2. Nobody can tell n1, so it still thinks it leads.",
           "另外两台选出了 n2。没人能通知 n1，它还以为自己是领导者。",
         ],
-        says: [leads(N2), always(leads(N1)), always(isolated(N1))],
+        claims: [leads(N2), always(leads(N1)), always(isolated(N1))],
         show: "servers",
       },
       {
         when: 0.81,
         title: ["The client writes “new”.", "客户端写入“new”。"],
-        words: [
+        text: [
           "n2 and n3 store it, and the client gets an OK. From here on, no read should give “old”.",
           "n2 和 n3 存下了它，客户端收到成功的回复。从这一刻起，任何读都不该再返回“old”。",
         ],
-        says: [
+        claims: [
           all({ is: "copies", entry: "new", count: 2 }, { is: "call", does: "write", value: "new", outcome: "done" }),
           never({ is: "applied", who: N1, entry: "new" }),
         ],
@@ -67,11 +67,11 @@ export const STALE_READ: ScriptedStory = {
       {
         when: { is: "call", does: "read", outcome: "pending" },
         title: ["It asks n1, and reads “old”.", "它去问 n1，读到了“old”。"],
-        words: [
+        text: [
           "The client can still reach n1. The answer comes at once, from a leader, and it is wrong: a stale read.",
           "客户端仍然连得上 n1。回答来得很快，出自一个领导者，却是错的。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leads", who: N1 },
             { is: "call", does: "read", outcome: "done", value: "old" },
@@ -83,30 +83,30 @@ export const STALE_READ: ScriptedStory = {
         until: 1.02,
       },
       {
-        offer: {
+        chapter: {
           label: ["Replay with the rule on", "打开规则，再来一次"],
-          term: ["ReadIndex: etcd’s default read", "ReadIndex：etcd 默认的读法"],
+          topic: ["ReadIndex: etcd’s default read", "ReadIndex：etcd 默认的读法"],
           heading: ["A read needs\na quorum too.", "读，也需要多数派。"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "kept",
+        branch: "kept",
         when: { is: "call", does: "read", outcome: "pending" },
         title: ["n1 checks: “Do I still lead?”", "n1 先确认：“我还是领导者吗？”"],
-        words: [
+        text: [
           "Before it answers, a quorum must acknowledge a heartbeat. No follower does, so the client gets no answer. That is better than a wrong one.",
           "回答之前，必须有多数派确认一次心跳。没人确认，客户端就得不到回答。这总比答错好。",
         ],
-        says: [always(leads(N1)), always(isolated(N1)), never({ is: "call", does: "read", outcome: "done" })],
+        claims: [always(leads(N1)), always(isolated(N1)), never({ is: "call", does: "read", outcome: "done" })],
         show: "servers",
       },
       {
         when: 1.1,
         title: ["n2 checks too, and may answer.", "n2 同样先确认，然后回答。"],
-        words: [
+        text: [
           "Another client asks n2. n3 confirms it, and the answer is “new”. The price is one round trip; nothing goes into the log.",
           "另一个客户端去问 n2。n3 确认之后，回答是“new”。代价只是一次往返，不用写日志。",
         ],
-        says: [
+        claims: [
           all(
             { is: "call", does: "read", outcome: "done", value: "new" },
             { is: "call", does: "read", outcome: "pending" },

@@ -14,33 +14,33 @@ export const VOTE_REFUSED: ScriptedStory = {
   startsAt: 0,
   steps: stepsOf(ACTIONS),
   endsAt: 0.9,
-  futures: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...ACTIONS]) },
+  branches: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...ACTIONS]) },
   script: {
-    part: "raft",
+    category: "raft",
     title: ["A stale log\ncannot win.", "日志落后，\n就不能当选。"],
-    titleSays: [{ is: "refuses-vote", who: N2, rule: "log-up-to-date" }],
-    term: ["Election restriction", "选举限制"],
+    titleClaims: [{ is: "refuses-vote", who: N2, rule: "log-up-to-date" }],
+    topic: ["Election restriction", "选举限制"],
     poster: 0.595,
     speed: 0.02,
     scenes: [
       {
         when: 0.29,
         title: ["n3 misses a write.", "n3 错过了一次写入。"],
-        words: [
+        text: [
           "It is isolated when a client writes x. n1 and n2 store x. Two of three are enough, so the client gets an OK.",
           "客户端写入 x 时，它正被隔离。n1 和 n2 存下了 x。三台中有两台就够了，于是客户端收到成功的回复。",
         ],
-        says: [all(copies("x", 2), confirmed("x")), always(isolated(N3))],
+        claims: [all(copies("x", 2), confirmed("x")), always(isolated(N3))],
         show: "servers",
       },
       {
         when: { is: "down", who: N1 },
         title: ["The leader crashes. n3 is back.", "领导者宕机，n3 回来了。"],
-        words: [
+        text: [
           "Two servers are left, and only n2 has x. The next leader’s log will become everybody’s.",
           "只剩两台，其中只有 n2 有 x。接下来谁当领导者，大家就以谁的日志为准。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leaderless" },
             { is: "reaches", who: N3, count: 2 },
@@ -57,22 +57,22 @@ export const VOTE_REFUSED: ScriptedStory = {
       {
         when: { is: "asks", who: N3 },
         title: ["The stale server asks first.", "不该当选的先来拉票了。"],
-        words: [
+        text: [
           "n3 does not know what it missed. Its vote request gives the term and index of its last log entry.",
           "n3 不知道自己错过了什么。它在请求里写明自己的日志止于哪个任期、哪个位置。",
         ],
-        says: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
+        claims: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
         show: "servers",
         pace: [{ to: { is: "refuses-vote", who: N2, rule: "log-up-to-date" }, seconds: 9 }],
       },
       {
         when: { is: "refuses-vote", who: N2, rule: "log-up-to-date" },
         title: ["n2 says no.", "n2 拒绝了。"],
-        words: [
+        text: [
           "It compares last entries: the newer term wins, then the longer log. Here the terms are equal, and n2’s log is longer.",
           "它比较双方的最后一个条目：先比任期，再比日志长度。这里任期相同，而 n2 的日志更长。",
         ],
-        says: [
+        claims: [
           { is: "sent", kind: "vote-refused", from: N2, to: N3 },
           { is: "copies", entry: "x", count: 2, term: 1, index: 2 },
           never(leads(N3)),
@@ -83,33 +83,33 @@ export const VOTE_REFUSED: ScriptedStory = {
       {
         when: { is: "asks", who: N2 },
         title: ["n2 wins, and x is safe.", "n2 当选，x 保住了。"],
-        words: [
+        text: [
           "A majority stored x, and a majority must vote. Any two majorities share a server, and that server refuses any candidate that lacks x.",
           "存下 x 的是多数派，当选也要多数派。任意两个多数派至少有一台重合，而这一台不会投给缺少 x 的候选者。",
         ],
-        says: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 }), never(leads(N3))],
+        claims: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 }), never(leads(N3))],
         show: "servers",
         pace: [{ to: { is: "copies", entry: "x", count: 3 }, seconds: 10 }],
         until: 0.84,
       },
       {
-        offer: {
+        chapter: {
           label: ["What if n2 said yes?", "如果 n2 同意了呢？"],
-          term: ["Without §5.4.1 of the Raft paper", "去掉 Raft 论文 §5.4.1 的规则"],
+          topic: ["Without §5.4.1 of the Raft paper", "去掉 Raft 论文 §5.4.1 的规则"],
           heading: ["An acknowledged\nwrite is lost.", "已确认的写入\n丢了。"],
-          headingSays: [
+          headingClaims: [
             all(leads(N3), confirmed("x"), { is: "copies", entry: "", count: 1, term: 2, index: 2 }),
             never(copies("x", 3)),
           ],
         },
-        future: "unchecked",
+        branch: "unchecked",
         when: { is: "asks", who: N3 },
         title: ["n3 wins without x.", "n3 没有 x，却当选了。"],
-        words: [
+        text: [
           "With the rule off, n2 does not compare logs. The client was told that x is written, and the new leader does not have it.",
           "关掉这条规则，n2 就不再比较日志。客户端已被告知 x 写入成功，新领导者却从没见过它。",
         ],
-        says: [
+        claims: [
           all(
             { is: "leads", who: N3 },
             { is: "call", does: "write", value: "x", outcome: "done" },

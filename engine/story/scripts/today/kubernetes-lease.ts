@@ -26,17 +26,17 @@ const CUT_OFF: Fact = { is: "unreachable", who: A };
 export const KUBERNETES_LEASE: ScriptedStory = {
   id: "kubernetes-lease",
   ...labPlot(leaseLab("published", [who(0), who(2.5)]), 33),
-  futures: {},
+  branches: {},
   reruns: {
     cutOff: plotOf(caseNamed("kube-cut-off")),
     fastClock: plotOf(caseNamed("kube-fast-clock")),
     fenced: plotOf(caseNamed("pause-kube-fenced")),
   },
   script: {
-    part: "today",
+    category: "today",
     title: ["Two pods,\nboth in charge", "两个 Pod，\n都认为自己是主"],
-    titleSays: [OVERLAP],
-    term: ["Kubernetes leader election (Lease, client-go)", "Kubernetes Lease、client-go 选主"],
+    titleClaims: [OVERLAP],
+    topic: ["Kubernetes leader election (Lease, client-go)", "Kubernetes Lease、client-go 选主"],
     poster: 3.5,
     speed: 1,
     staging: { victim: A },
@@ -44,28 +44,28 @@ export const KUBERNETES_LEASE: ScriptedStory = {
       {
         when: believes(A),
         title: ["Pod A writes its name into a Lease.", "Pod A 把名字写进 Lease。"],
-        words: [
+        text: [
           "That is a plain object, which the API server keeps in etcd. A updates it every 2 seconds, to show that it is alive.",
           "Lease 只是一个普通对象，由 API server 存在 etcd 里。A 每 2 秒更新一次，表示自己还活着。",
         ],
-        says: [all(holds(A), called(A, "POST"), called(A, "PUT", 2)), always(holds(A))],
+        claims: [all(holds(A), called(A, "POST"), called(A, "PUT", 2)), always(holds(A))],
         show: "lock",
       },
       {
         when: waits(B),
         title: ["B reads it, and counts.", "B 一边读，一边计时。"],
-        words: [
+        text: [
           "No server expires a Lease. B may take it once it has seen no change for 15 seconds, by its own clock.",
           "服务器不会让 Lease 过期。B 按自己的时钟，连续 15 秒没看到变化，就可以接手。",
         ],
-        says: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 }), always(holds(A)), never(believes(B))],
+        claims: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: 4.5,
         title: ["Make both think they are in charge.", "让两个 Pod 都认为自己是主。"],
-        words: ["Do something to A. Only one of the faults will do.", "对 A 做点什么。只有一种故障管用。"],
-        says: [always(believes(A)), always(holds(A))],
+        text: ["Do something to A. Only one of the faults will do.", "对 A 做点什么。只有一种故障管用。"],
+        claims: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: FROZEN,
@@ -78,76 +78,76 @@ export const KUBERNETES_LEASE: ScriptedStory = {
       {
         when: FROZEN,
         title: ["The Lease stops changing.", "Lease 不再变化。"],
-        words: [
+        text: [
           "B counts to 15, then writes its own name. It sends the resourceVersion that it read, so only one candidate can win.",
           "B 数满 15 秒，写上自己的名字。更新时带着读到的 resourceVersion，所以只有一个候选者能成功。",
         ],
-        says: [always(FROZEN), all(called(B, "PUT"), holds(B))],
+        claims: [always(FROZEN), all(called(B, "PUT"), holds(B))],
         show: "lock",
         pace: [{ from: called(B, "PUT"), to: believes(B), seconds: 4 }],
       },
       {
         when: believes(B),
         title: ["B is elected. A has not heard.", "B 当选了，A 却不知道。"],
-        words: [
+        text: [
           "When A resumes, it keeps working for up to 10 seconds while it tries to renew. client-go documents that it does not guarantee a single leader.",
           "A 恢复后会一边尝试续约，一边继续工作，最长 10 秒。client-go 自己也声明：不保证只有一个主。",
         ],
-        says: [always(holds(B)), always(onlyThinks(A))],
+        claims: [always(holds(B)), always(onlyThinks(A))],
         show: "lock",
       },
       {
-        offer: {
+        chapter: {
           label: ["And if A is only isolated?", "如果 A 只是被隔离呢？"],
-          term: ["RenewDeadline", "RenewDeadline"],
+          topic: ["RenewDeadline", "RenewDeadline"],
           heading: ["Three seconds\nto spare.", "三秒的余量"],
-          headingSays: [believes(B), NEVER_TWO],
+          headingClaims: [believes(B), NEVER_TWO],
         },
-        future: "cutOff",
+        branch: "cutOff",
         when: CUT_OFF,
         title: ["A exits before B starts.", "A 先退出，B 才开始。"],
-        words: [
+        text: [
           "A waits 2 seconds, tries to renew for 10, and gives up. B waits at least 15. That gap is all that keeps them apart.",
           "A 等 2 秒，尝试续约 10 秒，然后放弃；B 至少要等 15 秒。两者不重叠，全靠这点时间差。",
         ],
-        says: [all(holds(A), not(believes(A)), runs(A)), believes(B), always(CUT_OFF), NEVER_TWO],
+        claims: [all(holds(A), not(believes(A)), runs(A)), believes(B), always(CUT_OFF), NEVER_TWO],
         show: "lock",
         until: 24,
       },
       {
-        offer: {
+        chapter: {
           label: ["Let B’s clock run fast", "让 B 的时钟走快"],
-          term: ["Clock drift", "时钟漂移"],
+          topic: ["Clock drift", "时钟漂移"],
           heading: ["Fifteen seconds\nin ten.", "十秒数完\n十五秒"],
-          headingSays: [OVERLAP],
+          headingClaims: [OVERLAP],
         },
-        future: "fastClock",
+        branch: "fastClock",
         when: CUT_OFF,
         title: ["B starts before A exits.", "A 还没退出，B 就开始了。"],
-        words: [
+        text: [
           "A is isolated again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Only its rate matters.",
           "A 又被隔离，而 B 的时钟走快了 50%。时间没对准并不要紧，要紧的是走得快慢。",
         ],
-        says: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(frozen(A))],
+        claims: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(frozen(A))],
         show: "lock",
         pace: [{ from: believes(B), to: not(believes(A)), seconds: 4 }],
         until: 15,
       },
       {
-        offer: {
+        chapter: {
           label: ["What protects the file?", "怎样保护文件？"],
-          term: ["leaseTransitions as a fencing token", "用 leaseTransitions 作 fencing token"],
+          topic: ["leaseTransitions as a fencing token", "用 leaseTransitions 作 fencing token"],
           heading: ["The Lease counts\nits leaders.", "Lease 记着\n换过几次主"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "fenced",
+        branch: "fenced",
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
-        words: [
+        text: [
           "Each pod sends the Lease’s count with its writes. A paused with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
           "每个 Pod 写入时都带上这个计数。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现，而且删除 Lease 会让计数归零。",
         ],
-        says: [
+        claims: [
           { is: "token", who: A, token: "0" },
           { is: "token", who: B, token: "1" },
           all({ is: "refused", who: A }, wrote(B)),

@@ -17,31 +17,31 @@ const NO_PRIMARY = not({ is: "primary" });
 export const POSTGRES_LOCK_TABLE: ScriptedStory = {
   id: "postgres-lock-table",
   ...labPlot(lab(false), 10, [LAGGING]),
-  futures: {},
+  branches: {},
   reruns: { synchronous: labPlot(lab(true), 15, [LAGGING, at(3, { type: "heal" }), crash(6, N1)]) },
   script: {
-    part: "today",
+    category: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],
-    titleSays: [all({ is: "primary", who: N2 }, onlyThinks(A))],
-    term: ["PostgreSQL lock table and failover", "锁表、PostgreSQL 主从切换"],
+    titleClaims: [all({ is: "primary", who: N2 }, onlyThinks(A))],
+    topic: ["PostgreSQL lock table and failover", "锁表、PostgreSQL 主从切换"],
     poster: 1.5,
     speed: 1,
     scenes: [
       {
         when: believes(A),
         title: ["This lock is a row.", "这把锁是一行数据。"],
-        words: [
+        text: [
           "A has inserted its name and an expiry, and n1 has committed. The replicas lag behind.",
           "A 插入了自己的名字和到期时间，n1 已经提交。副本还没跟上。",
         ],
-        says: [always(holds(A)), always({ is: "kept", who: A, on: [N1] })],
+        claims: [always(holds(A)), always({ is: "kept", who: A, on: [N1] })],
         show: "lock",
       },
       {
         when: 2,
         title: ["Crash the primary.", "让主节点宕机。"],
-        words: ["A replica will be promoted.", "会有一个副本被提升为主节点。"],
-        says: [always({ is: "primary", who: N1 }), always(any(runs(N2), runs(N3)))],
+        text: ["A replica will be promoted.", "会有一个副本被提升为主节点。"],
+        claims: [always({ is: "primary", who: N1 }), always(any(runs(N2), runs(N3)))],
         show: "lock",
         turn: { until: NO_PRIMARY, hint: ["Click n1.", "点击 n1。"], solve: { type: "crash", process: N1 } },
         until: 4,
@@ -49,11 +49,11 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["n2 has never seen the row.", "n2 从没见过这一行。"],
-        words: [
+        text: [
           "So B inserts its own, and even gets the same token. Fencing cannot tell the two apart.",
           "于是 B 插入了自己的一行，连 token 都一样。fencing token 也分不出这两者。",
         ],
-        says: [
+        claims: [
           all(
             { is: "primary", who: N2 },
             onlyThinks(A),
@@ -66,20 +66,20 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         until: 10,
       },
       {
-        offer: {
+        chapter: {
           label: ["Make the commit wait", "让提交等一等"],
-          term: ["Synchronous replication", "同步复制"],
+          topic: ["Synchronous replication", "同步复制"],
           heading: ["Two disks,\nthen an answer.", "两处落盘，\n才给答复"],
-          headingSays: [all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] })],
+          headingClaims: [all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] })],
         },
-        future: "synchronous",
+        branch: "synchronous",
         when: 0.6,
         title: ["A’s INSERT does not return.", "A 的 INSERT 迟迟不返回。"],
-        words: [
+        text: [
           "n1 answers only when a replica has the commit too. Do not cancel that wait: a cancelled commit reports success without a copy.",
           "要等副本也收到这次提交，n1 才会答复。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
         ],
-        says: [
+        claims: [
           all(called(A, "INSERT"), not(believes(A))),
           never(all(believes(A), REPLICAS_CUT_OFF)),
           all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] }),
@@ -89,11 +89,11 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["The lock survives the failover.", "锁挺过了主从切换。"],
-        words: [
+        text: [
           "That holds only if the promoted replica confirmed the commit, as n2 did. A renews there, and B waits. A row lock or an advisory lock would be gone even now.",
           "前提是被提升的副本确认过这次提交，n2 正是如此。A 在它上面续约，B 继续等。换成行锁或咨询锁，即便如此也保不住。",
         ],
-        says: [
+        claims: [
           all({ is: "primary", who: N2 }, holds(A), { is: "left", who: A, seconds: 30 }, waits(B)),
           never(believes(B)),
           NEVER_TWO,

@@ -13,16 +13,16 @@ const session = (client: ProcessId | null, ...takenBy: ProcessId[]): Fact => ({ 
 export const POSTGRES_POOL: ScriptedStory = {
   id: "postgres-pool",
   ...labPlot(sqlLab("pg-advisory-published", CLIENTS, { pool: "transaction" }), 7),
-  futures: {},
+  branches: {},
   reruns: {
     xact: labPlot(sqlLab("pg-advisory-xact", CLIENTS, { pool: "transaction" }), 10),
     "no-reset": labPlot(sqlLab("pg-advisory-published", [who(0.3), who(1)], { pool: "no-reset" }), 15, [crash(3, A)]),
   },
   script: {
-    part: "today",
+    category: "today",
     title: ["The pool lends out\nyour lock.", "连接池\n把锁借了出去"],
-    titleSays: [{ is: "session", client: null, takenBy: [A, B] }],
-    term: ["Advisory locks and PgBouncer (pg_advisory_lock)", "咨询锁与 PgBouncer（pg_advisory_lock）"],
+    titleClaims: [{ is: "session", client: null, takenBy: [A, B] }],
+    topic: ["Advisory locks and PgBouncer (pg_advisory_lock)", "咨询锁与 PgBouncer（pg_advisory_lock）"],
     poster: 6,
     speed: 1,
     staging: { victim: A },
@@ -30,39 +30,39 @@ export const POSTGRES_POOL: ScriptedStory = {
       {
         when: believes(A),
         title: ["A takes an advisory lock.", "A 拿到一把咨询锁。"],
-        words: [
+        text: [
           "It asks PostgreSQL through a pool in transaction mode. The lock belongs to the session that ran the query.",
           "它经过事务模式的连接池访问 PostgreSQL。锁属于执行这条查询的会话。",
         ],
-        says: [always(holds(A)), session(null, A)],
+        claims: [always(holds(A)), session(null, A)],
         show: "lock",
       },
       {
         when: 2,
         title: ["That session is back in the pool.", "这个会话已回到池中。"],
-        words: [
+        text: [
           "No transaction is open, so the pool calls it free. It still has the lock.",
           "没有未结束的事务，连接池就当它是空闲的。可锁还在它身上。",
         ],
-        says: [always(believes(A)), always(session(null, A))],
+        claims: [always(believes(A)), always(session(null, A))],
         show: "lock",
       },
       {
         when: waits(B),
         title: ["B gets the same session.", "B 拿到了同一个会话。"],
-        words: [
+        text: [
           "A session may take its own lock again. So PostgreSQL says yes, at once.",
           "会话可以重复获取自己的锁，所以 PostgreSQL 立刻同意了。",
         ],
-        says: [all(session(null, A, B), { is: "overlap" })],
+        claims: [all(session(null, A, B), { is: "overlap" })],
         show: "lock",
         pace: [{ to: believes(B), seconds: 3 }],
       },
       {
         when: { is: "lost-update" },
         title: ["Both write.", "两者都在写。"],
-        words: ["Nothing crashed, nothing expired, and nobody got an error.", "没有宕机，没有过期，也没有任何报错。"],
-        says: [
+        text: ["Nothing crashed, nothing expired, and nobody got an error.", "没有宕机，没有过期，也没有任何报错。"],
+        claims: [
           all({ is: "overlap" }, { is: "wrote", who: B }),
           never({ is: "acted" }),
           never(expired(A)),
@@ -72,55 +72,55 @@ export const POSTGRES_POOL: ScriptedStory = {
         until: 7,
       },
       {
-        offer: {
+        chapter: {
           label: ["Lock inside a transaction", "在事务里加锁"],
-          term: ["pg_advisory_xact_lock", "pg_advisory_xact_lock"],
+          topic: ["pg_advisory_xact_lock", "pg_advisory_xact_lock"],
           heading: ["One transaction,\none session.", "一个事务，\n一个会话"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "xact",
+        branch: "xact",
         when: believes(A),
         title: ["A keeps its session.", "A 占着自己的会话。"],
-        words: [
+        text: [
           "After BEGIN, the pool lends it to nobody else. B gets a second one, and waits.",
           "BEGIN 之后，连接池不会把它借给别人。B 拿到另一个会话，只能等待。",
         ],
-        says: [all(session(A, A), session(B), { is: "next", who: B }), never(session(null, A)), never(session(B, A))],
+        claims: [all(session(A, A), session(B), { is: "next", who: B }), never(session(null, A)), never(session(B, A))],
         show: "lock",
       },
       {
         when: done(A),
         title: ["COMMIT releases both.", "COMMIT 把两样都还了回去。"],
-        words: ["The lock goes to B, and a clean session to the pool.", "锁交给 B，会话干干净净地回到池中。"],
-        says: [all(session(null), session(B, B), believes(B)), NEVER_TWO],
+        text: ["The lock goes to B, and a clean session to the pool.", "锁交给 B，会话干干净净地回到池中。"],
+        claims: [all(session(null), session(B, B), believes(B)), NEVER_TWO],
         show: "lock",
         until: 10,
       },
       {
-        offer: {
+        chapter: {
           label: ["And a pool like my application’s?", "应用自带的那种连接池呢？"],
-          term: ["A leaked lock", "锁泄漏"],
+          topic: ["A leaked lock", "锁泄漏"],
           heading: ["The lock outlives\nits holder.", "主人走了，\n锁还在"],
-          headingSays: [all(holds(A), session(null, A), not(believes(A)))],
+          headingClaims: [all(holds(A), session(null, A), not(believes(A)))],
         },
-        future: "no-reset",
+        branch: "no-reset",
         when: believes(A),
         title: ["Each borrows a whole session.", "各借一个完整的会话。"],
-        words: [
+        text: [
           "A holds and B waits. But this pool resets nothing when a session comes back.",
           "A 持锁，B 等待。但会话归还时，这个连接池什么也不重置。",
         ],
-        says: [all(session(A, A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
+        claims: [all(session(A, A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: session(null, A),
         title: ["A exits without unlocking.", "A 没解锁就结束了。"],
-        words: [
+        text: [
           "Its session lives on in the pool, and B waits for it. Unlock on every path, or close the connection for good.",
           "它的会话还活在池里，B 一直等。每条路径上都要解锁，否则就彻底关闭连接。",
         ],
-        says: [always(holds(A)), never(believes(A)), always(waits(B))],
+        claims: [always(holds(A)), never(believes(A)), always(waits(B))],
         show: "lock",
         until: 15,
       },

@@ -15,16 +15,16 @@ const FROZEN: Fact = { is: "frozen", who: A };
 export const POSTGRES_ROW_LOCK: ScriptedStory = {
   id: "postgres-row-lock",
   ...labPlot(sqlLab("pg-row-published", CLIENTS), 20, [FREEZES]),
-  futures: {},
+  branches: {},
   reruns: {
     timeout: labPlot(sqlLab("pg-row-published", CLIENTS, { idleTimeout: seconds(10) }), 16, WAKES),
     fenced: labPlot(sqlLab("pg-row-mended", CLIENTS, { fenced: true }), 16, WAKES),
   },
   script: {
-    part: "today",
+    category: "today",
     title: ["Idle\nin transaction.", "事务开着，\n人却不动"],
-    titleSays: [],
-    term: ["Row locks (SELECT … FOR UPDATE)", "行锁（SELECT … FOR UPDATE）"],
+    titleClaims: [],
+    topic: ["Row locks (SELECT … FOR UPDATE)", "行锁（SELECT … FOR UPDATE）"],
     poster: 8,
     speed: 1,
     staging: { victim: A },
@@ -32,28 +32,28 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       {
         when: believes(A),
         title: ["A locks a row.", "A 锁住一行。"],
-        words: [
+        text: [
           "BEGIN, then SELECT FOR UPDATE. B sends the same, and its query does not return.",
           "先 BEGIN，再 SELECT FOR UPDATE。B 发出同样的查询，却迟迟不返回。",
         ],
-        says: [all(holds(A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
+        claims: [all(holds(A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
       },
       {
         when: FROZEN,
         title: ["A hangs.", "A 卡住了。"],
-        words: [
+        text: [
           "This lock never expires. A’s connection is fine, so PostgreSQL waits, and so does B.",
           "这把锁永不过期。A 的连接完好，所以 PostgreSQL 一直等，B 也一直等。",
         ],
-        says: [always(FROZEN), always(holds(A)), always(waits(B)), always(CONNECTED)],
+        claims: [always(FROZEN), always(holds(A)), always(waits(B)), always(CONNECTED)],
         show: "lock",
       },
       {
         when: 12,
         title: ["Make B get the lock.", "让 B 拿到锁。"],
-        words: ["What ends A’s transaction?", "怎样才能结束 A 的事务？"],
-        says: [always(holds(A)), always(waits(B))],
+        text: ["What ends A’s transaction?", "怎样才能结束 A 的事务？"],
+        claims: [always(holds(A)), always(waits(B))],
         show: "lock",
         turn: { until: holds(B), hint: ["Crash A.", "让 A 宕机。"], solve: { type: "crash", process: A } },
         until: 16,
@@ -61,61 +61,61 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       {
         when: holds(B),
         title: ["No session, no lock.", "会话没了，锁也就没了。"],
-        words: ["The transaction is rolled back, and B’s query returns.", "事务被回滚，B 的查询随即返回。"],
-        says: [believes(B), never(holds(A))],
+        text: ["The transaction is rolled back, and B’s query returns.", "事务被回滚，B 的查询随即返回。"],
+        claims: [believes(B), never(holds(A))],
         show: "lock",
         until: 18,
       },
       {
-        offer: {
+        chapter: {
           label: ["Let the server end it", "让服务器来结束它"],
-          term: ["A timeout for idle transactions", "事务空闲超时"],
+          topic: ["A timeout for idle transactions", "事务空闲超时"],
           heading: ["Now it is\na lease.", "这就成了\n一份租约"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "timeout",
+        branch: "timeout",
         when: FROZEN,
         title: ["Ten idle seconds are allowed.", "最多空闲十秒。"],
-        words: [
+        text: [
           "Then the server ends A’s session, and B gets the row.",
           "时间一到，服务器就结束 A 的会话，B 得到这一行。",
         ],
-        says: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), onlyThinks(A)), always(FROZEN)],
+        claims: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), onlyThinks(A)), always(FROZEN)],
         show: "lock",
       },
       {
         when: 14,
         title: ["A resumes, and writes.", "A 醒来，接着写。"],
-        words: [
+        text: [
           "A write in its transaction would fail now. But the file is outside the database, and accepts it.",
           "若写在它的事务里，此时就会失败。可文件在数据库之外，照单全收。",
         ],
-        says: [all(wrote(A), { is: "lost-update" }), always(runs(A))],
+        claims: [all(wrote(A), { is: "lost-update" }), always(runs(A))],
         show: "lock",
         until: 16,
       },
       {
-        offer: {
+        chapter: {
           label: ["Protect the file too", "把文件也保护起来"],
-          term: ["Fencing token", "fencing token"],
+          topic: ["Fencing token", "fencing token"],
           heading: ["Get a token\nfirst.", "先取一个号"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "fenced",
+        branch: "fenced",
         when: believes(A),
         title: ["A has token 1.", "A 的 token 是 1。"],
-        words: [
+        text: [
           "It increments a column and commits. Then it locks the row with “AND token = mine”, and starts over if another client got a token in between. After the timeout B has 2.",
           "它先把一列加一并提交，再带着条件“AND token = mine”锁住这一行；如果中间有别人取了号，就从头再来。超时之后，B 拿到的是 2。",
         ],
-        says: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
+        claims: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
         show: "lock",
       },
       {
         when: 14,
         title: ["The late write is refused.", "迟到的写入被拒绝。"],
-        words: ["The file has seen 2, and accepts nothing lower.", "文件已经见过 2，不再接受更小的号。"],
-        says: [{ is: "refused", who: A }, NO_LOST_UPDATE],
+        text: ["The file has seen 2, and accepts nothing lower.", "文件已经见过 2，不再接受更小的号。"],
+        claims: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         show: "lock",
         until: 16,
       },

@@ -13,23 +13,23 @@ const counter = (value: number): Fact => ({ is: "row", value: String(value) });
 export const POSTGRES_VERSION: ScriptedStory = {
   id: "postgres-version",
   ...labPlot(sqlLab("pg-version-unchecked", BOTH), 6),
-  futures: {},
+  branches: {},
   reruns: {
     checked: labPlot(sqlLab("pg-version-published", BOTH), 9),
     lost: labPlot(sqlLab("pg-version-mended", BOTH), 9, [lostAnswer("COMMIT")]),
   },
   script: {
-    part: "today",
+    category: "today",
     title: ["One plus one\nis one.", "一加一\n等于一"],
-    titleSays: [all(done(A), done(B), { is: "row", value: "1" })],
-    term: ["Lost updates and optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
+    titleClaims: [all(done(A), done(B), { is: "row", value: "1" })],
+    topic: ["Lost updates and optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
     poster: 4,
     speed: 1,
     staging: {
       lines: [
-        { words: ["SELECT", "SELECT"], steps: ["read", "again", "pause"] },
-        { words: ["add one", "加一"], steps: ["think"] },
-        { words: ["UPDATE", "UPDATE"], steps: ["update", "commit", "rollback"] },
+        { text: ["SELECT", "SELECT"], steps: ["read", "again", "pause"] },
+        { text: ["add one", "加一"], steps: ["think"] },
+        { text: ["UPDATE", "UPDATE"], steps: ["update", "commit", "rollback"] },
       ],
       victim: A,
     },
@@ -37,71 +37,71 @@ export const POSTGRES_VERSION: ScriptedStory = {
       {
         when: atStep(A, "think"),
         title: ["Both read 0.", "两者都读到 0。"],
-        words: [
+        text: [
           "Each wants to add one to a row. A plain SELECT locks no row.",
           "它们都想给同一行加一。普通的 SELECT 不锁行。",
         ],
-        says: [all(atStep(A, "think"), atStep(B, "think"), counter(0))],
+        claims: [all(atStep(A, "think"), atStep(B, "think"), counter(0))],
         show: "lock",
       },
       {
         when: counter(1),
         title: ["Both write 1.", "两者都写入 1。"],
-        words: ["PostgreSQL commits both, and one increment is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
-        says: [all(done(A), done(B)), always(counter(1))],
+        text: ["PostgreSQL commits both, and one increment is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
+        claims: [all(done(A), done(B)), always(counter(1))],
         show: "lock",
         until: 6,
       },
       {
-        offer: {
+        chapter: {
           label: ["Check the version", "检查版本"],
-          term: ["WHERE version = …", "WHERE version = …"],
+          topic: ["WHERE version = …", "WHERE version = …"],
           heading: ["UPDATE 0.", "UPDATE 0"],
-          headingSays: [all(called(B, "SELECT", 2), { is: "row", value: "1" })],
+          headingClaims: [all(called(B, "SELECT", 2), { is: "row", value: "1" })],
         },
-        future: "checked",
+        branch: "checked",
         when: counter(1),
         title: ["B’s update finds no row.", "B 的更新一行也没找到。"],
-        words: [
+        text: [
           "It asks for version 0, which is gone. That is no error: B has to count the rows.",
           "它要找版本 0，可那已经不在了。这不算错误，B 得自己检查行数。",
         ],
-        says: [all(called(B, "SELECT", 2), { is: "row", value: "1", version: 1 })],
+        claims: [all(called(B, "SELECT", 2), { is: "row", value: "1", version: 1 })],
         show: "lock",
       },
       {
         when: 5.5,
         title: ["B starts over.", "B 从头再来。"],
-        words: ["It has read 1, and writes 2.", "这次它读到 1，写入 2。"],
-        says: [all(done(B), counter(2))],
+        text: ["It has read 1, and writes 2.", "这次它读到 1，写入 2。"],
+        claims: [all(done(B), counter(2))],
         show: "lock",
         until: 9,
       },
       {
-        offer: {
+        chapter: {
           label: ["Lose the answer to COMMIT", "丢掉 COMMIT 的回应"],
-          term: ["Idempotency key", "幂等键"],
+          topic: ["Idempotency key", "幂等键"],
           heading: ["Did it\nhappen?", "到底\n生效了没有？"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "lost",
+        branch: "lost",
         when: counter(1),
         title: ["A hears nothing.", "A 没有收到回应。"],
-        words: [
+        text: [
           "Its increment is committed. If A simply started over, it would count twice.",
           "这次加一已经生效。如果直接重来，就会算两遍。",
         ],
-        says: [all(atStep(A, "commit"), counter(1)), never(done(A))],
+        claims: [all(atStep(A, "commit"), counter(1)), never(done(A))],
         show: "lock",
       },
       {
         when: atStep(A, "pause"),
         title: ["A looks it up.", "A 去查一下。"],
-        words: [
+        text: [
           "It had inserted an id in the same transaction. The id is there, so A is done.",
           "它在同一个事务里插入过一个 id。现在查到了这个 id，所以 A 已经完成。",
         ],
-        says: [all(done(A), done(B), counter(2)), never(counter(3))],
+        claims: [all(done(A), done(B), counter(2)), never(counter(3))],
         show: "lock",
         until: 9,
       },

@@ -30,34 +30,34 @@ const NO_PRIMARY = not({ is: "primary" });
 export const REDISSON_REPLICA: ScriptedStory = {
   id: "redisson-replica",
   ...labPlot(ONE_ADDRESS, 10, [at(0, cut(N1, [N2]))]),
-  futures: {},
+  branches: {},
   reruns: {
     checked: plotOf(caseNamed("redisson-failover-checked")),
     alone: plotOf(caseNamed("redisson-failover-no-replica")),
   },
   script: {
-    part: "today",
+    category: "today",
     title: ["Did the replica\nget it?", "副本收到了吗？"],
-    titleSays: [],
-    term: ["Redisson failover and WAIT", "Redisson、主从切换、WAIT"],
+    titleClaims: [],
+    topic: ["Redisson failover and WAIT", "Redisson、主从切换、WAIT"],
     poster: 1.5,
     speed: 1,
     scenes: [
       {
         when: believes(A),
         title: ["One address, two servers.", "一个地址，两台服务器。"],
-        words: [
+        text: [
           "A hosted Redis often hides its replica. With useSingleServer, Redisson waits for none. Just now, n2 is not keeping up.",
           "云上的 Redis 常把副本藏在一个地址后面。用 useSingleServer 时，Redisson 不等副本，而 n2 此刻正好没跟上。",
         ],
-        says: [always({ is: "kept", who: A, on: [N1] }), never(called(A, "WAIT"))],
+        claims: [always({ is: "kept", who: A, on: [N1] }), never(called(A, "WAIT"))],
         show: "lock",
       },
       {
         when: 2,
         title: ["Cause a failover.", "来一次主从切换。"],
-        words: ["B will ask for the lock in a moment.", "B 马上就要来申请锁了。"],
-        says: [always(holds(A)), always({ is: "primary", who: N1 }), always(runs(N2)), never(waits(B))],
+        text: ["B will ask for the lock in a moment.", "B 马上就要来申请锁了。"],
+        claims: [always(holds(A)), always({ is: "primary", who: N1 }), always(runs(N2)), never(waits(B))],
         show: "lock",
         turn: {
           until: NO_PRIMARY,
@@ -70,61 +70,61 @@ export const REDISSON_REPLICA: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["The lock is gone with n1.", "锁随 n1 一起没了。"],
-        words: ["n2 takes over, and gives it to B. A keeps working.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
-        says: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A)), always(believes(A))],
+        text: ["n2 takes over, and gives it to B. A keeps working.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
+        claims: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A)), always(believes(A))],
         show: "lock",
         until: 8.5,
       },
       {
-        offer: {
+        chapter: {
           label: ["Let Redisson check the replica", "让 Redisson 检查副本"],
-          term: ["checkLockSyncedSlaves", "checkLockSyncedSlaves"],
+          topic: ["checkLockSyncedSlaves", "checkLockSyncedSlaves"],
           heading: ["No copy,\nno lock.", "没同步，\n就不算加锁"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "checked",
+        branch: "checked",
         when: called(A, "WAIT"),
         title: ["lock() does not return yet.", "lock() 暂不返回。"],
-        words: [
+        text: [
           "Connected through Sentinel, Redisson sends WAIT after the script. No replica confirms within a second, so it releases the lock.",
           "哨兵模式下，Redisson 会在脚本之后发送 WAIT。一秒内没有副本确认，它就把锁退回去。",
         ],
-        says: [holds(A), all(atStep(A, "undo"), { is: "free" }), never(believes(A))],
+        claims: [holds(A), all(atStep(A, "undo"), { is: "free" }), never(believes(A))],
         show: "lock",
       },
       {
         when: NO_PRIMARY,
         title: ["The same failover, one holder.", "同样的切换，只有一个持有者。"],
-        words: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
-        says: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
+        text: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
+        claims: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
         show: "lock",
         until: 8.5,
       },
       {
-        offer: {
+        chapter: {
           label: ["Is it safe now?", "这样就安全了吗？"],
-          term: ["No replica connected", "没有副本在线"],
+          topic: ["No replica connected", "没有副本在线"],
           heading: ["Rarer.\nNot impossible.", "更少见，\n但仍会发生"],
-          headingSays: [OVERLAP],
+          headingClaims: [OVERLAP],
         },
-        future: "alone",
+        branch: "alone",
         when: believes(A),
         title: ["There is nobody to wait for.", "没有副本可等。"],
-        words: [
+        text: [
           "n2 is down, so Redisson counts no replicas and skips the check. It caches that count: the check stays off even after n2 returns.",
           "n2 宕机了，Redisson 数到 0 个副本，于是跳过检查。这个数会被缓存：即使 n2 恢复，检查也不会重新开启。",
         ],
-        says: [all(down(N2), holds(A)), never(called(A, "WAIT"))],
+        claims: [all(down(N2), holds(A)), never(called(A, "WAIT"))],
         show: "lock",
       },
       {
         when: NO_PRIMARY,
         title: ["n2 returns, and takes over.", "n2 恢复，接任主节点。"],
-        words: [
+        text: [
           "B gets the lock, and even the same fencing token. If that must never happen, keep the lock where a majority confirms each write.",
           "B 拿到了锁，连 fencing token 都和 A 的一样。如果绝不能接受，就把锁放到每次写入都经多数派确认的系统里。",
         ],
-        says: [all({ is: "overlap" }, { is: "token", who: A, token: "1" }, { is: "token", who: B, token: "1" })],
+        claims: [all({ is: "overlap" }, { is: "token", who: A, token: "1" }, { is: "token", who: B, token: "1" })],
         show: "lock",
         until: 8.5,
       },

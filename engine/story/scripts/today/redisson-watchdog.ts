@@ -20,13 +20,13 @@ const SILENCED = all(believes(A), {
 export const REDISSON_WATCHDOG: ScriptedStory = {
   id: "redisson-watchdog",
   ...labPlot(redissonLab("watchdog", [who(0), who(2)], { work: seconds(90) }), 45),
-  futures: {},
+  branches: {},
   reruns: { leaseTime: plotOf(caseNamed("redisson-lease-time")), fenced: plotOf(caseNamed("pause-redisson-fenced")) },
   script: {
-    part: "today",
+    category: "today",
     title: ["The watchdog\nthat slept", "睡着的看门狗"],
-    titleSays: [all(expired(A), believes(A))],
-    term: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
+    titleClaims: [all(expired(A), believes(A))],
+    topic: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
     poster: 11,
     speed: 1,
     staging: { victim: A },
@@ -34,11 +34,11 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       {
         when: believes(A),
         title: ["A calls lock().", "A 调用 lock()。"],
-        words: [
+        text: [
           "Redisson puts a hash into Redis for 30 seconds. It names A’s thread, and counts how often that thread has locked.",
           "Redisson 在 Redis 里写入一个 30 秒后过期的哈希，记下 A 的线程和它的重入次数。",
         ],
-        says: [
+        claims: [
           all(holds(A), { is: "lease", who: A, seconds: 30 }, { is: "knows", who: A, name: "holdCount", value: "1" }),
         ],
         show: "lock",
@@ -46,22 +46,22 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       {
         when: called(B, "EVAL"),
         title: ["B subscribes, and sleeps.", "B 订阅频道，然后等待。"],
-        words: [
+        text: [
           "It does not poll. It asks again when an unlock is published, or when the lock should have expired.",
           "它不轮询：收到解锁消息，或者锁该到期了，才再来申请。",
         ],
-        says: [all(waits(B), called(B, "SUBSCRIBE")), never(called(B, "EVAL", 3))],
+        claims: [all(waits(B), called(B, "SUBSCRIBE")), never(called(B, "EVAL", 3))],
         show: "lock",
         pace: [{ to: 2.04, seconds: 5 }],
       },
       {
         when: RENEWED,
         title: ["The watchdog renews.", "看门狗续约。"],
-        words: [
+        text: [
           "Every 10 seconds a timer in A’s process sets the lock back to 30. So the work may take as long as it needs.",
           "A 的进程里有个定时器，每 10 秒把锁续回 30 秒。所以工作要做多久都可以。",
         ],
-        says: [
+        claims: [
           { is: "repeats", who: A, word: "EVAL", seconds: 10 },
           { is: "left", who: A, seconds: 30 },
           always(holds(A)),
@@ -71,8 +71,8 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       {
         when: 12,
         title: ["Get past the watchdog.", "让看门狗失灵。"],
-        words: ["Make A lose the lock without knowing it.", "让 A 丢了锁，自己却不知道。"],
-        says: [always(believes(A)), always(holds(A))],
+        text: ["Make A lose the lock without knowing it.", "让 A 丢了锁，自己却不知道。"],
+        claims: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
           until: SILENCED,
@@ -88,58 +88,62 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       {
         when: SILENCED,
         title: ["No renewal, and no exception.", "没有续约，也没有异常。"],
-        words: [
+        text: [
           "The lock expires, and B takes it. A failed renewal is only logged: nothing interrupts A’s thread. It will find out when it unlocks.",
           "锁到期，被 B 拿走。续约失败只会记一条日志，A 的线程不会被打断，要到解锁时才会发现。",
         ],
-        says: [all(expired(A), believes(B), holds(B)), always(SILENCED)],
+        claims: [all(expired(A), believes(B), holds(B)), always(SILENCED)],
         show: "lock",
         pace: [{ from: expired(A), to: wrote(B), seconds: 4 }],
         until: 42,
       },
       {
-        offer: {
+        chapter: {
           label: ["And with a lease time?", "传了 leaseTime 呢？"],
-          term: ["lock(10, SECONDS)", "lock(10, SECONDS)"],
+          topic: ["lock(10, SECONDS)", "lock(10, SECONDS)"],
           heading: ["One argument,\nno watchdog.", "多传一个参数，\n看门狗就没了"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "leaseTime",
+        branch: "leaseTime",
         when: believes(A),
         title: ["A asks for 10 seconds.", "A 申请了 10 秒。"],
-        words: [
+        text: [
           "That looks careful, but it switches the watchdog off. Today the work takes 14.",
           "看似谨慎，却关掉了看门狗。而这次的工作要做 14 秒。",
         ],
-        says: [{ is: "lease", who: A, seconds: 10 }, all(expired(A), believes(A)), never(called(A, "EVAL", 2))],
+        claims: [{ is: "lease", who: A, seconds: 10 }, all(expired(A), believes(A)), never(called(A, "EVAL", 2))],
         show: "lock",
       },
       {
         when: believes(B),
         title: ["Two holders, without any fault.", "没出任何故障，却有两个持有者。"],
-        words: [
+        text: [
           "At the end A’s unlock() throws IllegalMonitorStateException. If you see that in a log, two may have worked at once.",
           "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个客户端同时工作过。",
         ],
-        says: [{ is: "overlap" }, { is: "knows", who: A, name: "exception", value: NOT_MINE }, never({ is: "acted" })],
+        claims: [
+          { is: "overlap" },
+          { is: "knows", who: A, name: "exception", value: NOT_MINE },
+          never({ is: "acted" }),
+        ],
         show: "lock",
         until: 15,
       },
       {
-        offer: {
+        chapter: {
           label: ["What protects the file?", "怎样保护文件？"],
-          term: ["RFencedLock", "RFencedLock"],
+          topic: ["RFencedLock", "RFencedLock"],
           heading: ["Take the lock\nwith a token.", "换一把\n带编号的锁"],
-          headingSays: [],
+          headingClaims: [],
         },
-        future: "fenced",
+        branch: "fenced",
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
-        words: [
+        text: [
           "A paused with token 1, and B got 2. RFencedLock hands out the tokens; your storage has to check them.",
           "A 带着 1 号 token 停顿，B 拿到了 2 号。RFencedLock 只管发号，检查要靠你的存储端。",
         ],
-        says: [
+        claims: [
           { is: "token", who: A, token: "1" },
           { is: "token", who: B, token: "2" },
           all({ is: "refused", who: A }, wrote(B)),

@@ -31,7 +31,7 @@ import { type Listed, listed } from "./testing.ts";
 function folded(cluster: ProbedCluster, only: ProcessId | null = null): Listed {
   const fold = new EtcdFold(null);
   for (const traced of cluster.events) if (only === null || traced.process === only) fold.add(traced);
-  fold.settle(cluster.world.now);
+  fold.settle(cluster.sim.now);
   return listed(fold.keyframe());
 }
 
@@ -194,7 +194,7 @@ describe("with clocks that drift", () => {
   it.each([200_000, -200_000])("by %i ppm a lease ends when its leader's clock says so, as shown", (ppm) => {
     const cluster = new ProbedCluster(3);
     drift(cluster, present(cluster.leader, "a leader"), ppm);
-    const before = cluster.world.now;
+    const before = cluster.sim.now;
     cluster.call(cluster.follower, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
     const { expiresAt } = shownLease(cluster);
     const span = present(expiresAt, "a count") - before;
@@ -213,8 +213,8 @@ describe("with clocks that drift", () => {
     expect(shownLease(cluster).expiresAt).toBe(first);
     drift(cluster, present(cluster.leader, "a leader"), -100_000);
     const { expiresAt: second } = shownLease(cluster);
-    const left = present(first, "a count") - cluster.world.now;
-    expect(Math.abs(present(second, "a count") - cluster.world.now - (left * 10) / 9)).toBeLessThan(2);
+    const left = present(first, "a count") - cluster.sim.now;
+    expect(Math.abs(present(second, "a count") - cluster.sim.now - (left * 10) / 9)).toBeLessThan(2);
     expect(late(cluster, second)).toBeLessThan(700 * MS);
   });
 
@@ -236,7 +236,7 @@ describe("with clocks that drift", () => {
     cluster.until(() => cluster.leader !== old && shownLease(cluster).by === "leader-change");
     const { expiresAt } = shownLease(cluster);
     // Its full time and an election timeout, on a clock that is a quarter faster.
-    expect((present(expiresAt, "a count") - cluster.world.now) / SECOND).toBeCloseTo(21 / 1.25, 1);
+    expect((present(expiresAt, "a count") - cluster.sim.now) / SECOND).toBeCloseTo(21 / 1.25, 1);
     expect(late(cluster, expiresAt)).toBeLessThan(700 * MS);
   });
 

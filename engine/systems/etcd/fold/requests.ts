@@ -4,7 +4,7 @@
  */
 import type { ReplicaEvent, RequestKey } from "../../../replica/events.ts";
 import type { MessageId, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent, WorldEvent } from "../../../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../../../sim/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { CODES } from "../core/api/errors.ts";
 import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
@@ -30,7 +30,7 @@ export interface RequestsState {
 
 export const NO_REQUESTS: RequestsState = { requests: [], followed: [], inFlight: [] };
 
-type Sent = WorldEvent & { readonly type: "sent" };
+type Sent = SimulatorEvent & { readonly type: "sent" };
 
 export class RequestTracker {
   readonly kept: TrackedMap<CallId, RequestView>;

@@ -5,12 +5,12 @@ import { globMatches } from "./glob.ts";
 import { addLongDouble } from "./long-double.ts";
 import { double, formatDouble } from "./numbers.ts";
 import { judgeRedlock, quorum, validity } from "./recipes.ts";
-import { RedisWorld } from "./testing.ts";
+import { RedisTestbed } from "./testing.ts";
 import { rulesOf } from "./releases.ts";
 
 const server = (): ((...args: readonly string[]) => unknown) => {
-  const world = new RedisWorld({ servers: ["a"] });
-  return (...args) => world.value("a", ...args);
+  const testbed = new RedisTestbed({ servers: ["a"] });
+  return (...args) => testbed.value("a", ...args);
 };
 
 describe("small parts", () => {
@@ -76,74 +76,74 @@ describe("commands", () => {
   });
 
   it("a walk with cursors meets every key that stays, whatever comes and goes", () => {
-    const world = new RedisWorld({ servers: ["a"] });
-    for (let i = 0; i < 40; i += 1) world.ask("a", "SET", `k${i}`, "v");
+    const testbed = new RedisTestbed({ servers: ["a"] });
+    for (let i = 0; i < 40; i += 1) testbed.ask("a", "SET", `k${i}`, "v");
     const met = new Set<string>();
     let cursor = "0";
     do {
-      const reply = world.ask("a", "SCAN", cursor, "COUNT", "7");
+      const reply = testbed.ask("a", "SCAN", cursor, "COUNT", "7");
       if (reply?.type !== "array") throw new Error("SCAN answers two items");
       const [next, names] = reply.items;
       cursor = next?.type === "bulk" ? next.value : "0";
       for (const name of names?.type === "array" ? names.items : []) met.add(name.type === "bulk" ? name.value : "");
-      world.ask("a", "SET", `new${met.size}`, "v");
-      world.ask("a", "DEL", `new${met.size - 7}`);
+      testbed.ask("a", "SET", `new${met.size}`, "v");
+      testbed.ask("a", "DEL", `new${met.size - 7}`);
     } while (cursor !== "0");
     for (let i = 0; i < 40; i += 1) expect(met).toContain(`k${i}`);
   });
 
   it("a key goes away at the first background cycle after its time", () => {
-    const world = new RedisWorld({ servers: ["a"] });
-    world.ask("a", "SET", "k", "v", "PX", "1000");
-    world.run(900 * MS);
-    expect(world.value("a", "DBSIZE")).toBe(1);
-    world.run(300 * MS);
-    expect(world.value("a", "DBSIZE")).toBe(0);
+    const testbed = new RedisTestbed({ servers: ["a"] });
+    testbed.ask("a", "SET", "k", "v", "PX", "1000");
+    testbed.run(900 * MS);
+    expect(testbed.value("a", "DBSIZE")).toBe(1);
+    testbed.run(300 * MS);
+    expect(testbed.value("a", "DBSIZE")).toBe(0);
   });
 
   it("WATCH: EXEC is refused when the key's time ran out, and not when it was over before", () => {
-    const world = new RedisWorld({ servers: ["a"] });
-    world.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    const testbed = new RedisTestbed({ servers: ["a"] });
+    testbed.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
     const exec = (): unknown => {
-      world.ask("a", "MULTI");
-      world.ask("a", "PING");
-      return world.value("a", "EXEC");
+      testbed.ask("a", "MULTI");
+      testbed.ask("a", "PING");
+      return testbed.value("a", "EXEC");
     };
-    world.ask("a", "SET", "k", "v", "PX", "500");
-    world.ask("a", "WATCH", "k");
-    world.run(SECOND);
+    testbed.ask("a", "SET", "k", "v", "PX", "500");
+    testbed.ask("a", "WATCH", "k");
+    testbed.run(SECOND);
     expect(exec()).toBe("nilarray");
-    world.ask("a", "WATCH", "k");
+    testbed.ask("a", "WATCH", "k");
     expect(exec()).toBe("array");
-    world.ask("a", "WATCH", "k");
-    world.ask("a", "GET", "k");
-    expect(world.value("a", "DBSIZE")).toBe(0);
+    testbed.ask("a", "WATCH", "k");
+    testbed.ask("a", "GET", "k");
+    expect(testbed.value("a", "DBSIZE")).toBe(0);
     expect(exec()).toBe("array");
   });
 
   it("WATCH: a key that was over before, goes away and is set anew has changed", () => {
-    const world = new RedisWorld({ servers: ["a"] });
-    world.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
-    world.ask("a", "SET", "k", "v", "PX", "500");
-    world.run(SECOND);
-    world.ask("a", "WATCH", "k");
-    world.ask("a", "SETNX", "k", "w");
-    world.ask("a", "MULTI");
-    expect(world.value("a", "EXEC")).toBe("nilarray");
+    const testbed = new RedisTestbed({ servers: ["a"] });
+    testbed.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
+    testbed.ask("a", "SET", "k", "v", "PX", "500");
+    testbed.run(SECOND);
+    testbed.ask("a", "WATCH", "k");
+    testbed.ask("a", "SETNX", "k", "w");
+    testbed.ask("a", "MULTI");
+    expect(testbed.value("a", "EXEC")).toBe("nilarray");
   });
 
   it("a client whose answer does not come in time loses the call and connects anew", () => {
-    const world = new RedisWorld({ servers: ["a"] });
-    world.ask("a", "PING");
-    world.ask("a", "DEBUG", "SLEEP", "0");
-    world.cut("a", "client");
-    const ticket = world.client.conn("a").call(["SET", "k", "v"], world.now, SECOND);
-    world.send("a", "PING");
-    world.run(3 * SECOND);
-    expect(world.client.events).toContainEqual({ type: "lost", from: "a", ticket, sent: true, why: "timeout" });
-    world.does({ type: "heal" });
-    world.run(5 * SECOND);
-    expect(world.client.events.at(-1)).toMatchObject({ type: "connected" });
+    const testbed = new RedisTestbed({ servers: ["a"] });
+    testbed.ask("a", "PING");
+    testbed.ask("a", "DEBUG", "SLEEP", "0");
+    testbed.cut("a", "client");
+    const ticket = testbed.client.conn("a").call(["SET", "k", "v"], testbed.now, SECOND);
+    testbed.send("a", "PING");
+    testbed.run(3 * SECOND);
+    expect(testbed.client.events).toContainEqual({ type: "lost", from: "a", ticket, sent: true, why: "timeout" });
+    testbed.does({ type: "heal" });
+    testbed.run(5 * SECOND);
+    expect(testbed.client.events.at(-1)).toMatchObject({ type: "connected" });
   });
 });
 
@@ -170,7 +170,7 @@ describe("scripts", () => {
   });
 
   it("what Lua returns becomes a reply: numbers lose their fraction, a list ends at its first nil", () => {
-    const redis = new RedisWorld({ servers: ["a"] });
+    const redis = new RedisTestbed({ servers: ["a"] });
     expect(redis.ask("a", "EVAL", "return {3.99, 'x', true, {ok='fine'}, nil, 4}", "0")).toEqual({
       type: "array",
       items: [

@@ -5,7 +5,7 @@ import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
-import { World, type WorldSnapshot } from "../../../sim/world.ts";
+import { Simulator, type SimulatorSnapshot } from "../../../sim/simulator.ts";
 import { type ConnEvent, DEFAULT_CONN, RedisConn, type RedisConnCheckpoint } from "./client.ts";
 import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";
@@ -67,7 +67,7 @@ class TestClient implements Process {
   }
 }
 
-export interface RedisWorldConfig {
+export interface RedisTestbedConfig {
   readonly servers: readonly string[];
   /** If set, the first server is the primary and the others are its replicas. Otherwise all are standalone. */
   readonly replicas?: boolean;
@@ -78,18 +78,18 @@ export interface RedisWorldConfig {
   readonly seed?: number;
 }
 
-export interface RedisWorldState {
-  readonly world: WorldSnapshot;
+export interface RedisTestbedState {
+  readonly sim: SimulatorSnapshot;
   readonly processes: readonly (readonly [ProcessId, unknown])[];
 }
 
-export class RedisWorld {
-  readonly world: World;
+export class RedisTestbed {
+  readonly sim: Simulator;
   readonly host: InlineHost;
   readonly trace: TraceEvent[] = [];
   #client: TestClient | null = null;
 
-  constructor(config: RedisWorldConfig, state: RedisWorldState | null = null) {
+  constructor(config: RedisTestbedConfig, state: RedisTestbedState | null = null) {
     const { servers, replicas = true, options = [], downAfter, tornWrites = false, seed = 1 } = config;
     const peers = peersOf(servers);
     const primary = servers[0] as ProcessId;
@@ -111,7 +111,7 @@ export class RedisWorld {
       this.#client = new TestClient(env);
       return this.#client;
     });
-    const worldConfig = {
+    const simulatorConfig = {
       seed,
       processes: specs,
       network: {
@@ -124,24 +124,24 @@ export class RedisWorld {
       disk: { fsyncMin: 2 * MS, fsyncMax: 4 * MS, tornWrites },
       settings: { preVote: false, checkQuorum: false, readOnly: "safe" as const, broken: [] },
     };
-    this.world = new World(worldConfig, (traced) => this.trace.push({ ...traced }), state?.world ?? null);
+    this.sim = new Simulator(simulatorConfig, (traced) => this.trace.push({ ...traced }), state?.sim ?? null);
     if (state === null) {
       this.run(SECOND);
       return;
     }
     const saved = new Map(state.processes);
-    for (const spec of this.world.living()) this.host.restore(spec, saved.get(spec.id), this.world.outOf(spec.id));
+    for (const spec of this.sim.living()) this.host.restore(spec, saved.get(spec.id), this.sim.outOf(spec.id));
   }
 
   get client(): TestClient {
     return present(this.#client, "the client");
   }
   get now(): Micros {
-    return this.world.now;
+    return this.sim.now;
   }
 
   run(span: Micros): void {
-    this.world.runHere(this.host, this.world.now + span);
+    this.sim.runHere(this.host, this.sim.now + span);
   }
 
   /** Sends a command and runs the simulation until the reply arrives. Returns null if there is none within 5 s. */
@@ -150,17 +150,17 @@ export class RedisWorld {
   }
   askWithin(server: string, within: Micros, args: readonly string[]): RedisReply | null {
     const { client } = this;
-    client.now = this.world.now;
-    const ticket = client.conn(server).call(args, this.world.now, null);
+    client.now = this.sim.now;
+    const ticket = client.conn(server).call(args, this.sim.now, null);
     client.flush();
-    const end = this.world.now + within;
+    const end = this.sim.now + within;
     const answer = (): RedisReply | null => {
       const found = client.events.find(
         (event) => event.type === "reply" && event.from === server && event.ticket === ticket,
       );
       return found?.type === "reply" ? found.reply : null;
     };
-    while (answer() === null && this.world.nextAt <= end) this.world.runRoundHere(this.host);
+    while (answer() === null && this.sim.nextAt <= end) this.sim.runRoundHere(this.host);
     return answer();
   }
   /** Like `ask`, but returns the reply's value, or its type if it has no value. */
@@ -172,12 +172,12 @@ export class RedisWorld {
 
   /** Sends a command without waiting for the reply. */
   send(server: string, ...args: readonly string[]): void {
-    this.client.conn(server).call(args, this.world.now, null);
+    this.client.conn(server).call(args, this.sim.now, null);
     this.client.flush();
   }
 
   does(command: Command): void {
-    const refusal = this.world.command(command, this.host);
+    const refusal = this.sim.command(command, this.host);
     if (refusal !== null) throw new Error(`refused: ${JSON.stringify(refusal)}`);
   }
   crash(id: string): void {
@@ -201,10 +201,10 @@ export class RedisWorld {
     return this.trace.filter((one) => one.process === process).map((one) => one.event as RedisEvent | SentinelEvent);
   }
 
-  state(): RedisWorldState {
+  state(): RedisTestbedState {
     return {
-      world: this.world.state(),
-      processes: this.world.living().map(({ id }) => [id, this.host.get(id).checkpoint()] as const),
+      sim: this.sim.state(),
+      processes: this.sim.living().map(({ id }) => [id, this.host.get(id).checkpoint()] as const),
     };
   }
 }

@@ -6,7 +6,7 @@ import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
-import { World, type WorldConfig } from "../../../sim/world.ts";
+import { Simulator, type SimulatorConfig } from "../../../sim/simulator.ts";
 import type { ZkCall } from "./api.ts";
 import { type ZkCheckpoint, type ZkConfig, ZkConn, type ZkNotice } from "./client.ts";
 import { DEFAULT_ZOOKEEPER } from "./server.ts";
@@ -82,9 +82,9 @@ class Program implements Process {
 
 export class ZkEnsembleFixture {
   readonly events: TraceEvent[] = [];
-  readonly #config: WorldConfig;
+  readonly #config: SimulatorConfig;
   readonly #scripts: readonly ZkClientScript[];
-  #world: World;
+  #sim: Simulator;
   #host: InlineHost;
 
   constructor(members: number, scripts: readonly ZkClientScript[], lossPerMillion = 0) {
@@ -112,7 +112,7 @@ export class ZkEnsembleFixture {
       settings: { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] },
     };
     this.#host = this.#newHost();
-    this.#world = new World(this.#config, (event) => this.events.push({ ...event }));
+    this.#sim = new Simulator(this.#config, (event) => this.events.push({ ...event }));
   }
 
   #newHost(): InlineHost {
@@ -124,12 +124,12 @@ export class ZkEnsembleFixture {
   }
 
   until(at: Micros): this {
-    this.#world.runHere(this.#host, at);
+    this.#sim.runHere(this.#host, at);
     return this;
   }
 
   command(command: Command): void {
-    this.#world.command(command, this.#host);
+    this.#sim.command(command, this.#host);
   }
 
   heard(name: string): readonly Heard[] {
@@ -150,13 +150,13 @@ export class ZkEnsembleFixture {
 
   /** Discards the simulation and resumes it from a checkpoint. */
   goOnFromCheckpoint(): void {
-    const state = this.#world.state();
-    const kept = this.#world.living().map((spec) => ({
+    const state = this.#sim.state();
+    const kept = this.#sim.living().map((spec) => ({
       spec,
       checkpoint: this.#host.get(spec.id).checkpoint(),
     }));
     this.#host = this.#newHost();
-    this.#world = new World(this.#config, (event) => this.events.push({ ...event }), state);
-    for (const { spec, checkpoint } of kept) this.#host.restore(spec, checkpoint, this.#world.outOf(spec.id));
+    this.#sim = new Simulator(this.#config, (event) => this.events.push({ ...event }), state);
+    for (const { spec, checkpoint } of kept) this.#host.restore(spec, checkpoint, this.#sim.outOf(spec.id));
   }
 }

@@ -26,15 +26,15 @@ function expired(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            { says: "overlap", clients: [B, C], from: [20, 20.4] },
-            { says: "refused", client: B, count: 1 },
-            { says: "lost-updates", count: 0 },
+            { type: "overlap", clients: [B, C], from: [20, 20.4] },
+            { type: "refused", client: B, count: 1 },
+            { type: "lost-updates", count: 0 },
           ]
         : [
-            { says: "never-believes", client: B },
-            { says: "state", client: B, state: "gave-up" },
-            { says: "believes", client: C, within: [20, 20.4] },
-            { says: "no-overlap" },
+            { type: "never-believes", client: B },
+            { type: "state", client: B, state: "gave-up" },
+            { type: "believes", client: C, within: [20, 20.4] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -53,10 +53,10 @@ function lateRenewal(ownDeadline: boolean): LabStory {
     steps: SERVERS.map((to) => at(3, { type: "link", link: { from: A, to }, quality: slow })),
     endsAt: 45,
     expect: [
-      { says: "believes", client: B, within: [10, 11.2] },
+      { type: "believes", client: B, within: [10, 11.2] },
       ...(ownDeadline
-        ? ([{ says: "stops", client: A, within: [10, 10.1] }, { says: "no-overlap" }] as const)
-        : ([{ says: "overlap", clients: [A, B], from: [10, 11.2], to: [40, 40.3], why: "lease-ended" }] as const)),
+        ? ([{ type: "stops", client: A, within: [10, 10.1] }, { type: "no-overlap" }] as const)
+        : ([{ type: "overlap", clients: [A, B], from: [10, 11.2], to: [40, 40.3], why: "lease-ended" }] as const)),
     ],
   };
 }
@@ -69,14 +69,14 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 20,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
+      { type: "believes", client: A, within: [0, 0.3] },
       // A's last renewal was at 0 or 3.3 s. Its key is deleted within a second of the 10 s TTL expiring.
-      { says: "believes", client: B, within: [10, 11.2] },
-      { says: "never-believes", client: C },
-      { says: "knows", client: D, name: "leader", value: "c2" },
-      { says: "knows", client: D, name: "seen", value: "2" },
-      { says: "notifications", client: C, count: 0 },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [10, 11.2] },
+      { type: "never-believes", client: C },
+      { type: "knows", client: D, name: "leader", value: "c2" },
+      { type: "knows", client: D, name: "seen", value: "2" },
+      { type: "notifications", client: C, count: 0 },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -89,12 +89,12 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 12,
     expect: [
-      { says: "believes", client: B, within: [3, 3.4] },
-      { says: "believes", client: C, within: [6, 6.7] },
-      { says: "knows", client: D, name: "leader", value: null },
-      { says: "knows", client: D, name: "seen", value: "3" },
-      { says: "no-overlap" },
-      { says: "tokens-rise" },
+      { type: "believes", client: B, within: [3, 3.4] },
+      { type: "believes", client: C, within: [6, 6.7] },
+      { type: "knows", client: D, name: "leader", value: null },
+      { type: "knows", client: D, name: "seen", value: "3" },
+      { type: "no-overlap" },
+      { type: "tokens-rise" },
     ],
   },
   expired("published"),
@@ -109,11 +109,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(5, { type: "pause", process: A }), at(25, { type: "resume", process: A })],
     endsAt: 35,
     expect: [
-      { says: "believes", client: B, within: [13.3, 15.2] },
-      { says: "overlap", clients: [A, B], from: [13.3, 15.2] },
-      { says: "refused", client: A, count: 1 },
-      { says: "value-of", client: B },
-      { says: "lost-updates", count: 0 },
+      { type: "believes", client: B, within: [13.3, 15.2] },
+      { type: "overlap", clients: [A, B], from: [13.3, 15.2] },
+      { type: "refused", client: A, count: 1 },
+      { type: "value-of", client: B },
+      { type: "lost-updates", count: 0 },
     ],
   },
   lateRenewal(false),

@@ -15,29 +15,29 @@ function three(variant: "published" | "mended"): LabStory {
     steps: [],
     endsAt: 30,
     expect: [
-      { says: "believes", client: A, within: [0, 0.4] },
-      { says: "believes", client: B, within: [6.1, 6.4] },
-      { says: "believes", client: C, within: [12.1, 12.5] },
-      { says: "holders", clients: [A, B, C] },
-      { says: "state", client: A, state: "done", within: [6, 6.4] },
-      { says: "state", client: B, state: "done", within: [12, 12.5] },
-      { says: "state", client: C, state: "done", within: [18, 19] },
-      { says: "no-overlap" },
-      { says: "notifications", count: 2 },
-      { says: "notifications", client: B, count: 1 },
-      { says: "notifications", client: C, count: 1 },
-      { says: "told", what: "DELETE", count: 2 },
-      { says: "tokens-rise" },
-      { says: "lost-updates", count: 0 },
+      { type: "believes", client: A, within: [0, 0.4] },
+      { type: "believes", client: B, within: [6.1, 6.4] },
+      { type: "believes", client: C, within: [12.1, 12.5] },
+      { type: "holders", clients: [A, B, C] },
+      { type: "state", client: A, state: "done", within: [6, 6.4] },
+      { type: "state", client: B, state: "done", within: [12, 12.5] },
+      { type: "state", client: C, state: "done", within: [18, 19] },
+      { type: "no-overlap" },
+      { type: "notifications", count: 2 },
+      { type: "notifications", client: B, count: 1 },
+      { type: "notifications", client: C, count: 1 },
+      { type: "told", what: "DELETE", count: 2 },
+      { type: "tokens-rise" },
+      { type: "lost-updates", count: 0 },
       ...(variant === "published"
         ? ([
-            { says: "leases", at: 10, count: 3 },
-            { says: "leases", at: 17.5, count: 1 },
-            { says: "leases", at: 30, count: 0 },
+            { type: "leases", at: 10, count: 3 },
+            { type: "leases", at: 17.5, count: 1 },
+            { type: "leases", at: 30, count: 0 },
           ] as const)
         : ([
-            { says: "leases", at: 8, count: 2 },
-            { says: "leases", at: 20, count: 0 },
+            { type: "leases", at: 8, count: 2 },
+            { type: "leases", at: 20, count: 0 },
           ] as const)),
     ],
   };
@@ -46,7 +46,7 @@ function three(variant: "published" | "mended"): LabStory {
 const THIRD = { beatFirst: 5 * SECOND, beatEvery: 5 * SECOND };
 
 function lostBeat(id: string, lab: LabConfig, when: number, expect: LabStory["expect"]): LabStory {
-  const lose = doing(when, { do: "lose", message: { from: A, words: "keep-alive" } });
+  const lose = doing(when, { do: "lose", message: { from: A, request: "keep-alive" } });
   return { id, lab, seed: 1, steps: [lose], endsAt: 48, expect };
 }
 
@@ -62,33 +62,33 @@ function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check
     steps: [before(pausedAt, A, 1.5, "pause"), at(20, { type: "resume", process: A })],
     endsAt: 30,
     expect: [
-      { says: "loses", client: A, within: [16, 16.7] },
-      { says: "believes", client: B, within: [16, 16.9] },
-      { says: "writes", client: B, within: [16, 16.9] },
-      { says: "overlap", clients: [A, B], from: [16, 16.9], to: [20, 20.3], why: "lease-ended" },
-      { says: "stops", client: A, within: [20, 20.3] },
+      { type: "loses", client: A, within: [16, 16.7] },
+      { type: "believes", client: B, within: [16, 16.9] },
+      { type: "writes", client: B, within: [16, 16.9] },
+      { type: "overlap", clients: [A, B], from: [16, 16.9], to: [20, 20.3], why: "lease-ended" },
+      { type: "stops", client: A, within: [20, 20.3] },
       // The overdue renewal is sent on resuming, unless the client checks its deadline first.
       ...(pausedAt === "write"
-        ? ([{ says: "learned", client: A, name: "renewal", value: "TTL 0", within: [20, 20.3] }] as const)
+        ? ([{ type: "learned", client: A, name: "renewal", value: "TTL 0", within: [20, 20.3] }] as const)
         : []),
       ...(pausedAt === "check"
         ? ([
-            { says: "lost-updates", count: 0 },
-            { says: "refused", count: 0 },
-            { says: "value-of", client: B },
+            { type: "lost-updates", count: 0 },
+            { type: "refused", count: 0 },
+            { type: "value-of", client: B },
           ] as const)
         : fenced
           ? ([
-              { says: "refused", client: A, count: 1 },
-              { says: "writes", client: A, within: [20, 20.1] },
-              { says: "lost-updates", count: 0 },
-              { says: "value-of", client: B },
+              { type: "refused", client: A, count: 1 },
+              { type: "writes", client: A, within: [20, 20.1] },
+              { type: "lost-updates", count: 0 },
+              { type: "value-of", client: B },
             ] as const)
           : ([
-              { says: "writes", client: A, within: [20, 20.1] },
-              { says: "refused", count: 0 },
-              { says: "lost-updates", count: 1 },
-              { says: "value-of", client: A },
+              { type: "writes", client: A, within: [20, 20.1] },
+              { type: "refused", count: 0 },
+              { type: "lost-updates", count: 1 },
+              { type: "value-of", client: A },
             ] as const)),
     ],
   };
@@ -106,19 +106,19 @@ function middle(variant: "published" | "mended", fenced: boolean): LabStory {
     expect:
       variant === "published"
         ? [
-            { says: "woken", client: C, within: [16.1, 16.9] },
-            { says: "overlap", clients: [A, C], from: [16.1, 16.9], to: [20, 20.4], why: "not-first" },
-            { says: "notifications", count: 1 },
-            { says: "out-of-turn", count: 1 },
-            ...(fenced ? ([{ says: "refused", client: A, count: 1 }] as const) : []),
+            { type: "woken", client: C, within: [16.1, 16.9] },
+            { type: "overlap", clients: [A, C], from: [16.1, 16.9], to: [20, 20.4], why: "not-first" },
+            { type: "notifications", count: 1 },
+            { type: "out-of-turn", count: 1 },
+            ...(fenced ? ([{ type: "refused", client: A, count: 1 }] as const) : []),
           ]
         : [
-            { says: "no-overlap" },
-            { says: "woken", client: C, within: [16.1, 16.9] },
-            { says: "woken", client: C, within: [20, 20.3], nth: 1 },
-            { says: "believes", client: C, within: [20.1, 20.4] },
-            { says: "notifications", count: 2 },
-            { says: "out-of-turn", count: 0 },
+            { type: "no-overlap" },
+            { type: "woken", client: C, within: [16.1, 16.9] },
+            { type: "woken", client: C, within: [20, 20.3], nth: 1 },
+            { type: "believes", client: C, within: [20.1, 20.4] },
+            { type: "notifications", count: 2 },
+            { type: "out-of-turn", count: 0 },
           ],
   };
 }
@@ -130,26 +130,26 @@ function missed(variant: "published" | "mended"): LabStory {
     id: `missed-delete-${variant}`,
     lab: fairLab(variant, MISSED),
     seed: 1,
-    steps: [doing(5, { do: "keep", message: { from: B, words: "watch-create" }, until: 7 })],
+    steps: [doing(5, { do: "keep", message: { from: B, request: "watch-create" }, until: 7 })],
     endsAt: variant === "published" ? 120 : 30,
     expect:
       variant === "published"
         ? [
-            { says: "never-believes", client: B },
-            { says: "never-believes", client: C },
-            { says: "state", client: B, state: "waiting" },
-            { says: "state", client: C, state: "waiting" },
-            { says: "told", what: "DELETE", count: 0 },
+            { type: "never-believes", client: B },
+            { type: "never-believes", client: C },
+            { type: "state", client: B, state: "waiting" },
+            { type: "state", client: C, state: "waiting" },
+            { type: "told", what: "DELETE", count: 0 },
             // B holds the lock without knowing it. Its key and C's stay alive.
-            { says: "holders", clients: [A, B] },
-            { says: "really-holds", client: B },
-            { says: "leases", at: 119, count: 2 },
+            { type: "holders", clients: [A, B] },
+            { type: "really-holds", client: B },
+            { type: "leases", at: 119, count: 2 },
           ]
         : [
-            { says: "woken", client: B, within: [7, 7.3] },
-            { says: "believes", client: B, within: [7, 7.3] },
-            { says: "believes", client: C, within: [13, 13.4] },
-            { says: "no-overlap" },
+            { type: "woken", client: B, within: [7, 7.3] },
+            { type: "believes", client: B, within: [7, 7.3] },
+            { type: "believes", client: C, within: [13, 13.4] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -163,10 +163,10 @@ function neighbour(variant: "published" | "mended"): LabStory {
     steps: [],
     endsAt: 20,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
-      { says: "stops", client: A, within: [10, 10.4] },
-      { says: "believes", client: B, within: variant === "published" ? [10, 10.4] : [1, 1.3] },
-      { says: "notifications", client: A, count: 0 },
+      { type: "believes", client: A, within: [0, 0.3] },
+      { type: "stops", client: A, within: [10, 10.4] },
+      { type: "believes", client: B, within: variant === "published" ? [10, 10.4] : [1, 1.3] },
+      { type: "notifications", client: A, count: 0 },
     ],
   };
 }
@@ -181,50 +181,50 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 30,
     expect: [
-      { says: "loses", client: C, within: [15.2, 15.9] },
-      { says: "really-holds", client: null },
-      { says: "stops", client: C, within: [18.1, 18.6] },
-      { says: "knows", client: C, name: "woken", value: "deleted nothing" },
+      { type: "loses", client: C, within: [15.2, 15.9] },
+      { type: "really-holds", client: null },
+      { type: "stops", client: C, within: [18.1, 18.6] },
+      { type: "knows", client: C, name: "woken", value: "deleted nothing" },
     ],
   },
   lostBeat("lost-heartbeat-published", holder("published"), 12, [
-    { says: "loses", client: A, within: [16, 16.7] },
-    { says: "believes", client: B, within: [16, 16.8] },
-    { says: "overlap", clients: [A, B], from: [16, 16.8], to: [40, 40.3], why: "lease-ended" },
-    { says: "stops", client: A, within: [40, 40.3] },
-    { says: "knows", client: A, name: "woken", value: "deleted nothing" },
+    { type: "loses", client: A, within: [16, 16.7] },
+    { type: "believes", client: B, within: [16, 16.8] },
+    { type: "overlap", clients: [A, B], from: [16, 16.8], to: [40, 40.3], why: "lease-ended" },
+    { type: "stops", client: A, within: [40, 40.3] },
+    { type: "knows", client: A, name: "woken", value: "deleted nothing" },
   ]),
   lostBeat("lost-heartbeat-heeded", holder("mended", { ownDeadline: false }), 12, [
-    { says: "loses", client: A, within: [16, 16.7] },
-    { says: "believes", client: B, within: [16, 16.8] },
-    { says: "overlap", clients: [A, B], from: [16, 16.8], to: [25, 25.3] },
-    { says: "knows", client: A, name: "renewal", value: "TTL 0", within: [25, 25.3] },
-    { says: "stops", client: A, within: [25, 25.3] },
+    { type: "loses", client: A, within: [16, 16.7] },
+    { type: "believes", client: B, within: [16, 16.8] },
+    { type: "overlap", clients: [A, B], from: [16, 16.8], to: [25, 25.3] },
+    { type: "knows", client: A, name: "renewal", value: "TTL 0", within: [25, 25.3] },
+    { type: "stops", client: A, within: [25, 25.3] },
   ]),
   {
     // The renewal succeeds but its response is lost. A stops at its own deadline and releases the lock.
     id: "lost-heartbeat-answered",
     lab: holder("mended"),
     seed: 1,
-    steps: [doing(12, { do: "lose", message: { from: A, words: "keep-alive", answer: true } })],
+    steps: [doing(12, { do: "lose", message: { from: A, request: "keep-alive", answer: true } })],
     endsAt: 40,
     expect: [
-      { says: "stops", client: A, within: [15.9, 16.01] },
-      { says: "loses", client: A, within: [16, 16.3] },
-      { says: "believes", client: B, within: [16, 16.4] },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: [15.9, 16.01] },
+      { type: "loses", client: A, within: [16, 16.3] },
+      { type: "believes", client: B, within: [16, 16.4] },
+      { type: "no-overlap" },
     ],
   },
   lostBeat("lost-heartbeat-mended", holder("mended"), 12, [
-    { says: "stops", client: A, within: [16, 16.01] },
-    { says: "believes", client: B, within: [16, 16.8] },
-    { says: "no-overlap" },
+    { type: "stops", client: A, within: [16, 16.01] },
+    { type: "believes", client: B, within: [16, 16.8] },
+    { type: "no-overlap" },
   ]),
   lostBeat("third-forgives", holder("mended", THIRD), 9, [
-    { says: "holders", clients: [A, B] },
-    { says: "stops", client: A, within: [40, 40.3] },
-    { says: "believes", client: B, within: [40, 40.4] },
-    { says: "no-overlap" },
+    { type: "holders", clients: [A, B] },
+    { type: "stops", client: A, within: [40, 40.3] },
+    { type: "believes", client: B, within: [40, 40.4] },
+    { type: "no-overlap" },
   ]),
   pause(false, true, "write"),
   pause(true, true, "write"),
@@ -236,9 +236,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 30,
     expect: [
-      { says: "believes", client: B, within: [16, 16.8] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [13, 13.9] },
+      { type: "believes", client: B, within: [16, 16.8] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [13, 13.9] },
     ],
   },
   middle("published", false),

@@ -16,14 +16,14 @@ function cutOff(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            { says: "believes", client: B, within: [19, 23] },
-            { says: "stops", client: A, within: [40, 40.3] },
-            { says: "overlap", clients: [A, B], from: [19, 23], to: [40, 40.3], why: "lease-ended" },
+            { type: "believes", client: B, within: [19, 23] },
+            { type: "stops", client: A, within: [40, 40.3] },
+            { type: "overlap", clients: [A, B], from: [19, 23], to: [40, 40.3], why: "lease-ended" },
           ]
         : [
-            { says: "believes", client: B, within: [19, 23] },
-            { says: "stops", client: A, within: [15.9, 16.01] },
-            { says: "no-overlap" },
+            { type: "believes", client: B, within: [19, 23] },
+            { type: "stops", client: A, within: [15.9, 16.01] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -36,15 +36,15 @@ export const STORIES: readonly LabStory[] = [
     steps: [doing(9, { do: "to-leader", type: "crash" })],
     endsAt: 48,
     expect: [
-      { says: "new-leader", within: [10, 13] },
+      { type: "new-leader", within: [10, 13] },
       // The extension is one election timeout, for both A's and B's lease.
-      { says: "leases-extended", count: 2, by: 1 },
-      { says: "holders", clients: [A, B] },
-      { says: "leases", at: 39, count: 2 },
-      { says: "stops", client: A, within: [40, 40.5] },
-      { says: "believes", client: B, within: [40, 41] },
-      { says: "notifications", client: B, count: 1 },
-      { says: "no-overlap" },
+      { type: "leases-extended", count: 2, by: 1 },
+      { type: "holders", clients: [A, B] },
+      { type: "leases", at: 39, count: 2 },
+      { type: "stops", client: A, within: [40, 40.5] },
+      { type: "believes", client: B, within: [40, 41] },
+      { type: "notifications", client: B, count: 1 },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -53,7 +53,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [at(3, { type: "crash", process: A }), doing(9, { do: "to-leader", type: "crash" })],
     endsAt: 48,
-    expect: [{ says: "believes", client: B, within: [26, 30] }, { says: "no-overlap" }],
+    expect: [{ type: "believes", client: B, within: [26, 30] }, { type: "no-overlap" }],
   },
   cutOff("published"),
   cutOff("mended"),
@@ -64,9 +64,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [doing(0, { do: "leader-clock", driftPpm: 500_000, jumpUs: 0 })],
     endsAt: 20,
     expect: [
-      { says: "loses", client: A, within: [11, 11.8] },
-      { says: "believes", client: B, within: [11, 11.8] },
-      { says: "overlap", clients: [A, B], from: [11, 11.8], to: [13, 13.3] },
+      { type: "loses", client: A, within: [11, 11.8] },
+      { type: "believes", client: B, within: [11, 11.8] },
+      { type: "overlap", clients: [A, B], from: [11, 11.8], to: [13, 13.3] },
     ],
   },
   {
@@ -79,9 +79,9 @@ export const STORIES: readonly LabStory[] = [
     ],
     endsAt: 45,
     expect: [
-      { says: "stops", client: A, within: [40, 40.3] },
-      { says: "believes", client: B, within: [40, 40.4] },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: [40, 40.3] },
+      { type: "believes", client: B, within: [40, 40.4] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -89,13 +89,13 @@ export const STORIES: readonly LabStory[] = [
     lab: fairLab("published", [who(0, { ...LONG, writes: [30 * SECOND] }), who(1, LONG)]),
     seed: 1,
     steps: [
-      doing(12, { do: "lose", message: { from: A, words: "keep-alive" } }),
+      doing(12, { do: "lose", message: { from: A, request: "keep-alive" } }),
       at(20, { type: "fence", process: R1, on: true }),
     ],
     endsAt: 48,
     expect: [
-      { says: "refused", client: A, count: 1 },
-      { says: "value-of", client: B },
+      { type: "refused", client: A, count: 1 },
+      { type: "value-of", client: B },
     ],
   },
 ];

@@ -18,15 +18,15 @@ function lostPut(variant: "published" | "mended"): LabStory {
       variant === "published"
         ? [
             // A's key is first in the queue, so A watches its own key.
-            { says: "never-believes", client: A },
-            { says: "never-believes", client: B },
-            { says: "state", client: A, state: "waiting" },
-            { says: "really-holds", client: A },
+            { type: "never-believes", client: A },
+            { type: "never-believes", client: B },
+            { type: "state", client: A, state: "waiting" },
+            { type: "really-holds", client: A },
           ]
         : [
-            { says: "state", client: A, state: "gave-up", within: [10, 10.3] },
-            { says: "believes", client: B, within: [10, 10.4] },
-            { says: "no-overlap" },
+            { type: "state", client: A, state: "gave-up", within: [10, 10.3] },
+            { type: "believes", client: B, within: [10, 10.4] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -39,20 +39,20 @@ function abandoned(variant: "published" | "mended"): LabStory {
     steps: [],
     endsAt: 60,
     expect: [
-      { says: "state", client: B, state: "gave-up", within: [4, 4.3] },
-      { says: "never-believes", client: B },
-      { says: "no-overlap" },
+      { type: "state", client: B, state: "gave-up", within: [4, 4.3] },
+      { type: "never-believes", client: B },
+      { type: "no-overlap" },
       ...(variant === "published"
         ? ([
             // B's heartbeat still renews the lease, so the lock passes to a client that no longer wants it.
-            { says: "never-believes", client: C },
-            { says: "holders", clients: [A, B] },
-            { says: "really-holds", client: B },
+            { type: "never-believes", client: C },
+            { type: "holders", clients: [A, B] },
+            { type: "really-holds", client: B },
           ] as const)
         : ([
-            { says: "woken", client: C, within: [4, 4.3] },
-            { says: "believes", client: C, within: [6, 6.4] },
-            { says: "holders", clients: [A, C] },
+            { type: "woken", client: C, within: [4, 4.3] },
+            { type: "believes", client: C, within: [6, 6.4] },
+            { type: "holders", clients: [A, C] },
           ] as const)),
     ],
   };
@@ -76,18 +76,18 @@ function noted(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            { says: "woken", client: B, within: [3, 3.3] },
-            { says: "knows", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
-            { says: "overlap", clients: [A, B], from: [3, 3.3], to: [13, 13.4], why: "changed" },
+            { type: "woken", client: B, within: [3, 3.3] },
+            { type: "knows", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
+            { type: "overlap", clients: [A, B], from: [3, 3.3], to: [13, 13.4], why: "changed" },
             // By mod revision A is now last in the queue. C waits for A, and B takes the lock out of turn.
-            { says: "out-of-turn", count: 1 },
+            { type: "out-of-turn", count: 1 },
           ]
         : [
-            { says: "woken", client: B, within: [20, 20.3] },
-            { says: "believes", client: B, within: [20, 20.4] },
-            { says: "believes", client: C, within: [30, 30.5] },
-            { says: "told", what: "PUT", count: 0 },
-            { says: "no-overlap" },
+            { type: "woken", client: B, within: [20, 20.3] },
+            { type: "believes", client: B, within: [20, 20.4] },
+            { type: "believes", client: C, within: [30, 30.5] },
+            { type: "told", what: "PUT", count: 0 },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -109,20 +109,20 @@ function oldLeader(compat: "3.4" | "3.5"): LabStory {
       compat === "3.4"
         ? [
             // The new leader renewed both leases, but the stale leader revokes them. B has to queue again.
-            { says: "leases", at: 29.9, count: 2 },
-            { says: "leases", at: 30.05, count: 0 },
-            { says: "loses", client: A, within: [30, 30.3] },
-            { says: "woken", client: B, within: [30, 30.3] },
-            { says: "overlap", clients: [A, B], from: [30, 30.3], to: [37, 37.3], why: "lease-ended" },
-            { says: "learned", client: A, name: "renewal", value: "TTL 0", within: [37, 37.3] },
-            { says: "never-believes", client: C },
+            { type: "leases", at: 29.9, count: 2 },
+            { type: "leases", at: 30.05, count: 0 },
+            { type: "loses", client: A, within: [30, 30.3] },
+            { type: "woken", client: B, within: [30, 30.3] },
+            { type: "overlap", clients: [A, B], from: [30, 30.3], to: [37, 37.3], why: "lease-ended" },
+            { type: "learned", client: A, name: "renewal", value: "TTL 0", within: [37, 37.3] },
+            { type: "never-believes", client: C },
           ]
         : [
-            { says: "leases", at: 30.3, count: 2 },
-            { says: "holders", clients: [A] },
-            { says: "really-holds", client: A },
-            { says: "never-believes", client: B },
-            { says: "never-believes", client: C },
+            { type: "leases", at: 30.3, count: 2 },
+            { type: "holders", clients: [A] },
+            { type: "really-holds", client: A },
+            { type: "never-believes", client: B },
+            { type: "never-believes", client: C },
           ],
   };
 }
@@ -146,9 +146,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A }), at(4, { type: "restart", process: A })],
     endsAt: 40,
     expect: [
-      { says: "believes", client: B, within: [16, 16.8] },
-      { says: "believes", client: A, within: [22, 23], nth: 1 },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [16, 16.8] },
+      { type: "believes", client: A, within: [22, 23], nth: 1 },
+      { type: "no-overlap" },
     ],
   },
   abandoned("published"),

@@ -48,11 +48,11 @@ function stuckTimer(variant: "published" | "mended"): LabStory {
     endsAt: 45,
     expect:
       variant === "published"
-        ? [{ says: "overlap", clients: [A, B], from: [16, 16.8], to: [40, 40.3], why: "lease-ended" }]
+        ? [{ type: "overlap", clients: [A, B], from: [16, 16.8], to: [40, 40.3], why: "lease-ended" }]
         : [
-            { says: "stops", client: A, within: [15.9, 16.01] },
-            { says: "believes", client: B, within: [16, 16.8] },
-            { says: "no-overlap" },
+            { type: "stops", client: A, within: [15.9, 16.01] },
+            { type: "believes", client: B, within: [16, 16.8] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -66,25 +66,25 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(9, { type: "crash", process: N2 })],
     endsAt: 48,
     expect: [
-      { says: "new-leader", not: N2, within: [10, 13] },
-      { says: "leases-extended", count: 2, by: 1 },
-      { says: "holders", clients: [A, B] },
-      { says: "learned", client: A, name: "renewal", value: "TTL 15", within: [1, 1.1] },
-      { says: "stops", client: A, within: [40, 40.5] },
-      { says: "believes", client: B, within: [40, 41] },
-      { says: "notifications", client: B, count: 1 },
-      { says: "no-overlap" },
+      { type: "new-leader", not: N2, within: [10, 13] },
+      { type: "leases-extended", count: 2, by: 1 },
+      { type: "holders", clients: [A, B] },
+      { type: "learned", client: A, name: "renewal", value: "TTL 15", within: [1, 1.1] },
+      { type: "stops", client: A, within: [40, 40.5] },
+      { type: "believes", client: B, within: [40, 41] },
+      { type: "notifications", client: B, count: 1 },
+      { type: "no-overlap" },
     ],
   },
   longLease("long-lease", false, 400, [
-    { says: "never-believes", client: B },
-    { says: "holders", clients: [A] },
-    { says: "really-holds", client: A },
+    { type: "never-believes", client: B },
+    { type: "holders", clients: [A] },
+    { type: "really-holds", client: A },
   ]),
   longLease("long-lease-checkpoints", true, 400, [
     // The checkpoint at 300 s recorded half the TTL. The leader elected at 400 s grants that plus one second.
-    { says: "loses", client: A, within: [700, 703] },
-    { says: "believes", client: B, within: [700, 704] },
+    { type: "loses", client: A, within: [700, 703] },
+    { type: "believes", client: B, within: [700, 704] },
   ]),
   {
     // n3 is removed from the cluster while A holds the lock and B waits.
@@ -101,10 +101,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(12, { type: "crash", process: N3 })],
     endsAt: 40,
     expect: [
-      { says: "stops", client: A, within: [30, 30.3] },
-      { says: "believes", client: B, within: [30, 30.4] },
-      { says: "holders", clients: [A, B] },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: [30, 30.3] },
+      { type: "believes", client: B, within: [30, 30.4] },
+      { type: "holders", clients: [A, B] },
+      { type: "no-overlap" },
     ],
   },
   stuckTimer("published"),

@@ -18,18 +18,18 @@ function lostPlace(variant: "published" | "mended"): LabStory {
     expect:
       variant === "mended"
         ? [
-            { says: "woken", client: C, within: [16.1, 16.9] },
-            { says: "learned", client: B, name: "renewal", value: "TTL 0", within: [25, 25.3] },
-            { says: "believes", client: C, within: [25, 25.4] },
-            { says: "believes", client: B, within: [31, 31.5] },
-            { says: "holders", clients: [A, C, B] },
-            { says: "no-overlap" },
+            { type: "woken", client: C, within: [16.1, 16.9] },
+            { type: "learned", client: B, name: "renewal", value: "TTL 0", within: [25, 25.3] },
+            { type: "believes", client: C, within: [25, 25.4] },
+            { type: "believes", client: B, within: [31, 31.5] },
+            { type: "holders", clients: [A, C, B] },
+            { type: "no-overlap" },
           ]
         : [
-            { says: "overlap", clients: [A, C], from: [16.1, 16.9], to: [22, 23], why: "not-first" },
-            { says: "believes", client: B, within: [25, 25.3] },
+            { type: "overlap", clients: [A, C], from: [16.1, 16.9], to: [22, 23], why: "not-first" },
+            { type: "believes", client: B, within: [25, 25.3] },
             // B's key is gone, so nobody holds the lock that B believes it holds.
-            { says: "really-holds", client: null },
+            { type: "really-holds", client: null },
           ],
   };
 }

@@ -18,9 +18,9 @@ const QUEUE = { ttl: 60 * SECOND, beatFirst: 0, beatEvery: 20 * SECOND, work: 2 
 
 /** B's key expires at 5.1 s, and B is not notified. */
 const GONE: LabStory["expect"] = [
-  { says: "leases", at: 5, count: 3 },
-  { says: "leases", at: 5.9, count: 2 },
-  { says: "woken", client: B, within: [20, 20.3] },
+  { type: "leases", at: 5, count: 3 },
+  { type: "leases", at: 5.9, count: 2 },
+  { type: "woken", client: B, within: [20, 20.3] },
 ];
 
 function expired(compat: "3.4" | "3.5"): LabStory {
@@ -39,17 +39,17 @@ function expired(compat: "3.4" | "3.5"): LabStory {
       compat === "3.4"
         ? [
             ...GONE,
-            { says: "overlap", clients: [B, C], from: [20, 20.4], why: "lease-ended" },
-            { says: "refused", client: B, count: 1 },
-            { says: "value-of", client: C },
+            { type: "overlap", clients: [B, C], from: [20, 20.4], why: "lease-ended" },
+            { type: "refused", client: B, count: 1 },
+            { type: "value-of", client: C },
           ]
         : [
             ...GONE,
-            { says: "never-believes", client: B },
-            { says: "state", client: B, state: "gave-up", within: [20, 20.4] },
-            { says: "knows", client: B, name: "error", value: "mutex: session is expired" },
-            { says: "believes", client: C, within: [20, 20.4] },
-            { says: "no-overlap" },
+            { type: "never-believes", client: B },
+            { type: "state", client: B, state: "gave-up", within: [20, 20.4] },
+            { type: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { type: "believes", client: C, within: [20, 20.4] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -78,9 +78,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 20,
     expect: [
-      { says: "believes", client: B, within: [10, 10.9] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [7, 7.9] },
+      { type: "believes", client: B, within: [10, 10.9] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [7, 7.9] },
     ],
   },
   {
@@ -96,17 +96,17 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 15,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
-      { says: "believes", client: B, within: [2, 2.3] },
-      { says: "believes", client: C, within: [4, 4.3] },
-      { says: "believes", client: D, within: [6, 6.3] },
-      { says: "believes", client: E, within: [8, 8.4] },
-      { says: "holders", clients: [A, B, C, D, E] },
-      { says: "no-overlap" },
-      { says: "notifications", count: 4 },
-      ...[B, C, D, E].map((client) => ({ says: "notifications", client, count: 1 }) as const),
-      { says: "told", what: "DELETE", count: 4 },
-      { says: "tokens-rise" },
+      { type: "believes", client: A, within: [0, 0.3] },
+      { type: "believes", client: B, within: [2, 2.3] },
+      { type: "believes", client: C, within: [4, 4.3] },
+      { type: "believes", client: D, within: [6, 6.3] },
+      { type: "believes", client: E, within: [8, 8.4] },
+      { type: "holders", clients: [A, B, C, D, E] },
+      { type: "no-overlap" },
+      { type: "notifications", count: 4 },
+      ...[B, C, D, E].map((client) => ({ type: "notifications", client, count: 1 }) as const),
+      { type: "told", what: "DELETE", count: 4 },
+      { type: "tokens-rise" },
     ],
   },
   {
@@ -116,9 +116,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 15,
     expect: [
-      { says: "loses", client: A, within: [6, 6.3] },
-      { says: "overlap", clients: [A, B], from: [6, 6.4], to: [12, 12.4], why: "deleted" },
-      { says: "lost-updates", count: 1 },
+      { type: "loses", client: A, within: [6, 6.3] },
+      { type: "overlap", clients: [A, B], from: [6, 6.4], to: [12, 12.4], why: "deleted" },
+      { type: "lost-updates", count: 1 },
     ],
   },
   expired("3.4"),
@@ -139,10 +139,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [lostAnswer("KV/Txn")],
     endsAt: 25,
     expect: [
-      { says: "believes", client: A, within: [10, 10.2] },
-      { says: "believes", client: B, within: [16, 16.4] },
-      { says: "holders", clients: [A, B] },
-      { says: "no-overlap" },
+      { type: "believes", client: A, within: [10, 10.2] },
+      { type: "believes", client: B, within: [16, 16.4] },
+      { type: "holders", clients: [A, B] },
+      { type: "no-overlap" },
     ],
   },
   holderPauses(MUTEX_PRESET, [10, 10.9]),
@@ -158,10 +158,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: B })],
     endsAt: 35,
     expect: [
-      { says: "woken", client: C, within: [10.1, 10.9] },
-      { says: "believes", client: C, within: [25, 25.4] },
-      { says: "notifications", client: C, count: 2 },
-      { says: "no-overlap" },
+      { type: "woken", client: C, within: [10.1, 10.9] },
+      { type: "believes", client: C, within: [25, 25.4] },
+      { type: "notifications", client: C, count: 2 },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -175,7 +175,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 25,
-    expect: [{ says: "no-overlap" }, { says: "tokens-rise" }, { says: "told", what: "DELETE", count: 49 }],
+    expect: [{ type: "no-overlap" }, { type: "tokens-rise" }, { type: "told", what: "DELETE", count: 49 }],
   },
   {
     // Found by a fuzz run and shrunk.
@@ -185,8 +185,8 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(1.365, { type: "pause", process: B })],
     endsAt: 8,
     expect: [
-      { says: "overlap", clients: [A, B], from: [7.3, 7.6] },
-      { says: "lost-updates", count: 0 },
+      { type: "overlap", clients: [A, B], from: [7.3, 7.6] },
+      { type: "lost-updates", count: 0 },
     ],
   },
 ];

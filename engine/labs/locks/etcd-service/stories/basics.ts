@@ -24,20 +24,20 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
     expect:
       compat === "3.4"
         ? [
-            { says: "leases", at: 5, count: 3 },
-            { says: "leases", at: 5.9, count: 2 },
-            { says: "believes", client: B, within: [20, 20.3] },
-            { says: "believes", client: C, within: [20, 20.3] },
+            { type: "leases", at: 5, count: 3 },
+            { type: "leases", at: 5.9, count: 2 },
+            { type: "believes", client: B, within: [20, 20.3] },
+            { type: "believes", client: C, within: [20, 20.3] },
             // The revision comes from the response header.
-            { says: "know-the-same", clients: [B, C], name: "revision" },
-            { says: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
+            { type: "know-the-same", clients: [B, C], name: "revision" },
+            { type: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
           ]
         : [
-            { says: "never-believes", client: B },
-            { says: "state", client: B, state: "gave-up", within: [20, 20.3] },
-            { says: "knows", client: B, name: "error", value: "mutex: session is expired" },
-            { says: "believes", client: C, within: [20, 20.3] },
-            { says: "no-overlap" },
+            { type: "never-believes", client: B },
+            { type: "state", client: B, state: "gave-up", within: [20, 20.3] },
+            { type: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { type: "believes", client: C, within: [20, 20.3] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -51,9 +51,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 66,
     expect: [
-      { says: "believes", client: B, within: [60, 61.7] },
-      { says: "leases", at: 50, count: 2 },
-      { says: "leases", at: 65.9, count: 0 },
+      { type: "believes", client: B, within: [60, 61.7] },
+      { type: "leases", at: 50, count: 2 },
+      { type: "leases", at: 65.9, count: 0 },
     ],
   },
   foreignKey("foreign-key-service", serviceLab([who(1, {}, SERVICE), who(1.1, {}, SERVICE)])),
@@ -65,13 +65,13 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 15,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
-      { says: "believes", client: B, within: [2, 2.3] },
-      { says: "believes", client: C, within: [4, 4.3] },
-      { says: "believes", client: D, within: [6, 6.3] },
-      { says: "believes", client: E, within: [8, 8.3] },
-      { says: "holders", clients: [A, B, C, D, E] },
-      { says: "no-overlap" },
+      { type: "believes", client: A, within: [0, 0.3] },
+      { type: "believes", client: B, within: [2, 2.3] },
+      { type: "believes", client: C, within: [4, 4.3] },
+      { type: "believes", client: D, within: [6, 6.3] },
+      { type: "believes", client: E, within: [8, 8.3] },
+      { type: "holders", clients: [A, B, C, D, E] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -91,11 +91,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 10,
     expect: [
-      { says: "knows", client: A, name: "2", value: "q/1234" },
+      { type: "knows", client: A, name: "2", value: "q/1234" },
       // Returns at once, because A already holds the lock.
-      { says: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
-      { says: "believes", client: B, within: [3, 3.3] },
-      { says: "knows", client: A, name: "5", value: "OK" },
+      { type: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
+      { type: "believes", client: B, within: [3, 3.3] },
+      { type: "knows", client: A, name: "5", value: "OK" },
     ],
   },
   {
@@ -110,9 +110,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 5,
     expect: [
-      { says: "stops", client: A, within: [2, 2.3] },
-      { says: "knows", client: B, name: "2", value: "q/1234", within: [2, 2.3] },
-      { says: "knows", client: C, name: "1", value: "q/1234", within: [2, 2.3] },
+      { type: "stops", client: A, within: [2, 2.3] },
+      { type: "knows", client: B, name: "2", value: "q/1234", within: [2, 2.3] },
+      { type: "knows", client: C, name: "1", value: "q/1234", within: [2, 2.3] },
     ],
   },
   expiredInService("3.4"),

@@ -20,7 +20,7 @@ export function cancelled(limit: number): LabStory {
     seed: 1,
     steps: [],
     endsAt: 10,
-    expect: [{ says: "no-overlap" }, { says: "state", client: C, state: "done" }],
+    expect: [{ type: "no-overlap" }, { type: "state", client: C, state: "done" }],
   };
 }
 
@@ -29,11 +29,11 @@ export const STORIES: readonly LabStory[] = [
     // B cancels just after the lock was granted, with the response in flight. Its key is removed.
     ...cancelled(1_965 * MS),
     expect: [
-      { says: "never-believes", client: B },
-      { says: "state", client: B, state: "gave-up" },
-      { says: "holders", clients: [A, B, C] },
-      { says: "believes", client: C, within: [2, 2.4] },
-      { says: "no-overlap" },
+      { type: "never-believes", client: B },
+      { type: "state", client: B, state: "gave-up" },
+      { type: "holders", clients: [A, B, C] },
+      { type: "believes", client: C, within: [2, 2.4] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -44,10 +44,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 15,
     expect: [
-      { says: "state", client: B, state: "gave-up", within: [4, 4.3] },
-      { says: "believes", client: C, within: [6, 6.3] },
-      { says: "holders", clients: [A, C] },
-      { says: "no-overlap" },
+      { type: "state", client: B, state: "gave-up", within: [4, 4.3] },
+      { type: "believes", client: C, within: [6, 6.3] },
+      { type: "holders", clients: [A, C] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -61,9 +61,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 15,
     expect: [
-      { says: "holders", clients: [A, LAST] },
-      { says: "believes", client: LAST, within: [10, 10.4] },
-      { says: "no-overlap" },
+      { type: "holders", clients: [A, LAST] },
+      { type: "believes", client: LAST, within: [10, 10.4] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -78,11 +78,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "partition", groups: [[B], [...SERVERS, A, C]] })],
     endsAt: 25,
     expect: [
-      { says: "state", client: B, state: "gave-up", within: [5, 5.3] },
-      { says: "never-believes", client: B },
+      { type: "state", client: B, state: "gave-up", within: [5, 5.3] },
+      { type: "never-believes", client: B },
       // B's lease was granted or renewed at 1.1 and perhaps once more, and lasts for ten seconds.
-      { says: "believes", client: C, within: [11, 12] },
-      { says: "no-overlap" },
+      { type: "believes", client: C, within: [11, 12] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -99,14 +99,14 @@ export const STORIES: readonly LabStory[] = [
       caller(4),
     ]),
     seed: 1,
-    steps: [doing(1, { do: "lose", message: { from: A, words: "Lock/Unlock", answer: true } })],
+    steps: [doing(1, { do: "lose", message: { from: A, request: "Lock/Unlock", answer: true } })],
     endsAt: 10,
     expect: [
-      { says: "learned", client: A, name: "3", value: "no answer", within: [3, 3.1] },
-      { says: "learned", client: A, name: "4", value: "q/1234", within: [3.5, 3.6] },
+      { type: "learned", client: A, name: "3", value: "no answer", within: [3, 3.1] },
+      { type: "learned", client: A, name: "4", value: "q/1234", within: [3.5, 3.6] },
       // A holds the lock from its fourth call. The retried unlock, meant for the first hold, releases it.
-      { says: "learned", client: A, name: "5", value: "OK", within: [5, 5.1] },
-      { says: "believes", client: B, within: [5, 5.3] },
+      { type: "learned", client: A, name: "5", value: "OK", within: [5, 5.1] },
+      { type: "believes", client: B, within: [5, 5.3] },
     ],
   },
 ];

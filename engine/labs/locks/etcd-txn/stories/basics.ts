@@ -23,7 +23,7 @@ function closedChannel(id: string, variant: string, ownDeadline: boolean, expect
     seed: 1,
     steps: [at(2.5, { type: "partition", groups: [[A], [N1, N2, N3, B]] }), at(20, { type: "heal" })],
     endsAt: 45,
-    expect: [{ says: "believes", client: B, within: [7, 9.2] }, ...expect],
+    expect: [{ type: "believes", client: B, within: [7, 9.2] }, ...expect],
   };
 }
 
@@ -37,9 +37,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 20,
     expect: [
-      { says: "believes", client: B, within: [7, 9.7] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [4, 6.7] },
+      { type: "believes", client: B, within: [7, 9.7] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [4, 6.7] },
     ],
   },
   {
@@ -49,8 +49,8 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 20,
     expect: [
-      { says: "never-believes", client: B },
-      { says: "state", client: B, state: "gave-up" },
+      { type: "never-believes", client: B },
+      { type: "state", client: B, state: "gave-up" },
     ],
   },
   {
@@ -60,7 +60,7 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 30,
     // Each release wakes all remaining waiters.
-    expect: [{ says: "no-overlap" }, { says: "notifications", count: 6 }],
+    expect: [{ type: "no-overlap" }, { type: "notifications", count: 6 }],
   },
   holderEnds({
     name: "txn",
@@ -72,16 +72,16 @@ export const STORIES: readonly LabStory[] = [
   }),
   closedChannel("closed-channel-published", "published", false, [
     // A panics on the nil keep-alive response, in the middle of its work.
-    { says: "state", client: A, state: "failed", within: [7, 8.2] },
-    { says: "stops", client: A, within: [7, 8.2] },
+    { type: "state", client: A, state: "failed", within: [7, 8.2] },
+    { type: "stops", client: A, within: [7, 8.2] },
   ]),
   closedChannel("closed-channel-unheeded", "retry", false, [
-    { says: "overlap", clients: [A, B], from: [7, 9.2], to: [40, 40.3], why: "lease-ended" },
+    { type: "overlap", clients: [A, B], from: [7, 9.2], to: [40, 40.3], why: "lease-ended" },
   ]),
   closedChannel("closed-channel-mended", "retry", true, [
-    { says: "stops", client: A, within: [7, 7.1] },
-    { says: "state", client: A, state: "gave-up" },
-    { says: "no-overlap" },
+    { type: "stops", client: A, within: [7, 7.1] },
+    { type: "state", client: A, state: "gave-up" },
+    { type: "no-overlap" },
   ]),
   holderPauses(TXN_PRESET, [5.9, 8.7]),
   leaderDies(TXN_PRESET),

@@ -25,19 +25,19 @@ function discovery(variant: "published" | "mended"): LabStory {
     expect:
       variant === "published"
         ? [
-            { says: "told", what: "DELETE", count: 1 },
-            { says: "told", what: "PUT", count: 0 },
-            { says: "knows", client: C, name: "known", value: "c2=c2:80" },
-            { says: "knows", client: A, name: "registered", value: "1" },
-            { says: "state", client: A, state: "working" },
+            { type: "told", what: "DELETE", count: 1 },
+            { type: "told", what: "PUT", count: 0 },
+            { type: "knows", client: C, name: "known", value: "c2=c2:80" },
+            { type: "knows", client: A, name: "registered", value: "1" },
+            { type: "state", client: A, state: "working" },
           ]
         : [
-            { says: "told", what: "DELETE", count: 1 },
-            { says: "told", what: "PUT", count: 1 },
-            { says: "knows", client: C, name: "known", value: "c2=c2:80 c1=c1:80" },
-            { says: "knows", client: A, name: "registered", value: "2" },
-            { says: "leases", at: 60, count: 1 },
-            { says: "leases", at: 90, count: 2 },
+            { type: "told", what: "DELETE", count: 1 },
+            { type: "told", what: "PUT", count: 1 },
+            { type: "knows", client: C, name: "known", value: "c2=c2:80 c1=c1:80" },
+            { type: "knows", client: A, name: "registered", value: "2" },
+            { type: "leases", at: 60, count: 1 },
+            { type: "leases", at: 90, count: 2 },
           ],
   };
 }
@@ -58,11 +58,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(6, { type: "partition", groups: [[C], [...SERVERS, A, B]] }), at(18, { type: "heal" })],
     endsAt: 30,
     expect: [
-      { says: "knows", client: A, name: "version", value: "v5" },
-      { says: "knows", client: B, name: "known", value: "config=v5" },
-      { says: "knows", client: C, name: "known", value: "config=v5" },
-      { says: "notifications", client: B, count: 5 },
-      { says: "notifications", client: C, count: 5 },
+      { type: "knows", client: A, name: "version", value: "v5" },
+      { type: "knows", client: B, name: "known", value: "config=v5" },
+      { type: "knows", client: C, name: "known", value: "config=v5" },
+      { type: "notifications", client: B, count: 5 },
+      { type: "notifications", client: C, count: 5 },
     ],
   },
   {
@@ -74,15 +74,15 @@ export const STORIES: readonly LabStory[] = [
       beatEvery: 12 * SECOND,
     }),
     seed: 1,
-    steps: [doing(12, { do: "lose", message: { from: A, words: "keep-alive" } })],
+    steps: [doing(12, { do: "lose", message: { from: A, request: "keep-alive" } })],
     endsAt: 24,
     expect: [
-      { says: "notifications", client: C, count: 1 },
-      { says: "knows", client: C, name: "lost", value: "c1" },
-      { says: "knows", client: C, name: "known", value: "c2=c2:80" },
-      { says: "leases", at: 15.9, count: 2 },
-      { says: "leases", at: 17.1, count: 1 },
-      { says: "state", client: A, state: "working" },
+      { type: "notifications", client: C, count: 1 },
+      { type: "knows", client: C, name: "lost", value: "c1" },
+      { type: "knows", client: C, name: "known", value: "c2=c2:80" },
+      { type: "leases", at: 15.9, count: 2 },
+      { type: "leases", at: 17.1, count: 1 },
+      { type: "state", client: A, state: "working" },
     ],
   },
 ];

@@ -12,10 +12,10 @@ const TWO = [who(0), who(1)];
 const PAIR = leaseLab("published", TWO);
 const RELEASES = { options: { releaseOnCancel: true } };
 const CUT_OFF = at(3, { type: "partition", groups: [[A], SERVERS] });
-const NEVER_TWO = { says: "no-overlap" } as const;
+const NEVER_TWO = { type: "no-overlap" } as const;
 const UNDISTURBED = [
-  { says: "state", client: A, state: "working" },
-  { says: "holders", clients: [A] },
+  { type: "state", client: A, state: "working" },
+  { type: "holders", clients: [A] },
   NEVER_TWO,
 ] as const;
 const DELETES = who(
@@ -36,8 +36,8 @@ function paused(id: string, variant: "published" | "fenced"): LabStory {
       id,
       leaseLab(variant, [who(0, { writes: [seconds(1.9)] }), who(1)]),
       [before("write", A, 1.5, "pause"), at(22, { type: "resume", process: A })],
-      { says: "overlap", clients: [A, B], from: [16, 20.5], to: [32, 32.1], why: "overwritten" },
-      { says: "lost-updates", count: variant === "fenced" ? 0 : 1 },
+      { type: "overlap", clients: [A, B], from: [16, 20.5], to: [32, 32.1], why: "overwritten" },
+      { type: "lost-updates", count: variant === "fenced" ? 0 : 1 },
     ),
     endsAt: 35,
   };
@@ -48,22 +48,22 @@ export const STORIES: readonly LabStory[] = [
     "holder-dies-kube",
     PAIR,
     [at(3, { type: "crash", process: A })],
-    { says: "believes", client: B, within: [17, 26] },
+    { type: "believes", client: B, within: [17, 26] },
     NEVER_TWO,
   ),
   leaseCase(
     "kube-hands-over",
     leaseLab("published", [who(0, { work: seconds(3) }), who(1)], RELEASES),
     [],
-    { says: "believes", client: B, within: [3, 7.5] },
+    { type: "believes", client: B, within: [3, 7.5] },
     NEVER_TWO,
   ),
   leaseCase(
     "kube-conflict",
     leaseLab("published", [who(0, { work: seconds(1) }), who(3.001), who(3)], RELEASES),
     [],
-    { says: "learned", client: B, name: "error", value: CONFLICT, within: [3, 3.2] },
-    { says: "never-believes", client: B },
+    { type: "learned", client: B, name: "error", value: CONFLICT, within: [3, 3.2] },
+    { type: "never-believes", client: B },
   ),
   paused("pause-kube", "published"),
   paused("pause-kube-fenced", "fenced"),
@@ -71,18 +71,18 @@ export const STORIES: readonly LabStory[] = [
     "kube-cut-off",
     PAIR,
     [CUT_OFF],
-    { says: "stops", client: A, within: [14, 14.2] },
-    { says: "believes", client: B, within: [17, 26] },
+    { type: "stops", client: A, within: [14, 14.2] },
+    { type: "believes", client: B, within: [17, 26] },
     NEVER_TWO,
   ),
   leaseCase("kube-carries-on", leaseLab("carries-on", TWO), [CUT_OFF], {
-    says: "overlap",
+    type: "overlap",
     clients: [A, B],
     from: [17, 26],
     why: "overwritten",
   }),
   leaseCase("kube-release-delays", leaseLab("published", [who(0), who(2.2)], RELEASES), [CUT_OFF], {
-    says: "overlap",
+    type: "overlap",
     clients: [A, B],
     from: [17, 19],
     to: [19, 19.2],
@@ -92,7 +92,7 @@ export const STORIES: readonly LabStory[] = [
     "kube-fast-clock",
     leaseLab("published", [who(0), who(2.2)]),
     [at(2.2, { type: "clock", process: B, driftPpm: 500_000, jumpUs: 0 }), CUT_OFF],
-    { says: "overlap", clients: [A, B], from: [12, 14], to: [14, 14.2], why: "overwritten" },
+    { type: "overlap", clients: [A, B], from: [12, 14], to: [14, 14.2], why: "overwritten" },
   ),
   leaseCase(
     "kube-clock-jumps",
@@ -101,7 +101,7 @@ export const STORIES: readonly LabStory[] = [
     ...UNDISTURBED,
   ),
   leaseCase("kube-deleted", leaseLab("published", [who(0), who(3), DELETES]), [], {
-    says: "overlap",
+    type: "overlap",
     clients: [A, B],
     from: [3, 3.2],
     to: [14, 14.2],
@@ -111,7 +111,7 @@ export const STORIES: readonly LabStory[] = [
     "leader-dies-kube",
     PAIR,
     [doing(9, { do: "to-leader", type: "crash" })],
-    { says: "new-leader", within: [10, 13] },
+    { type: "new-leader", within: [10, 13] },
     ...UNDISTURBED,
   ),
   leaseCase("power-cut-kube", PAIR, powerCut(PAIR), ...UNDISTURBED),
@@ -119,7 +119,7 @@ export const STORIES: readonly LabStory[] = [
     "kube-etcd-stalls",
     PAIR,
     [at(3, { type: "partition", groups: SERVERS.map((one) => [one]) }), at(16, { type: "heal" })],
-    { says: "state", client: A, state: "gave-up", within: [14, 14.2] },
+    { type: "state", client: A, state: "gave-up", within: [14, 14.2] },
     NEVER_TWO,
   ),
 ];

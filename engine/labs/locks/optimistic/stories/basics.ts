@@ -20,10 +20,10 @@ export function inLockstep(count: number): LabStory {
     steps: [],
     endsAt: 5,
     expect: [
-      { says: "known-in-all", name: "attempts", sum },
+      { type: "known-in-all", name: "attempts", sum },
       // Each client wrote a different value: 1, 2, 3, …
-      { says: "known-in-all", name: "value", sum },
-      ...clients.map((_, i) => ({ says: "state", client: `c${i + 1}` as ProcessId, state: "done" }) as const),
+      { type: "known-in-all", name: "value", sum },
+      ...clients.map((_, i) => ({ type: "state", client: `c${i + 1}` as ProcessId, state: "done" }) as const),
     ],
   };
 }
@@ -37,12 +37,12 @@ export const STORIES: readonly LabStory[] = [
     steps: [before("compare-and-put", A, 0, "pause"), at(20, { type: "resume", process: A })],
     endsAt: 25,
     expect: [
-      { says: "state", client: B, state: "done", within: [3, 3.6] },
-      { says: "knows", client: B, name: "attempts", value: "3" },
+      { type: "state", client: B, state: "done", within: [3, 3.6] },
+      { type: "knows", client: B, name: "attempts", value: "3" },
       // A's update is based on an old version, so it is rejected and recomputed.
-      { says: "learned", client: A, name: "attempts", value: "1", within: [20, 20.1] },
-      { says: "knows", client: A, name: "value", value: "4", within: [21, 21.3] },
-      { says: "knows", client: A, name: "attempts", value: "2" },
+      { type: "learned", client: A, name: "attempts", value: "1", within: [20, 20.1] },
+      { type: "knows", client: A, name: "value", value: "4", within: [21, 21.3] },
+      { type: "knows", client: A, name: "attempts", value: "2" },
     ],
   },
   {
@@ -50,12 +50,12 @@ export const STORIES: readonly LabStory[] = [
     id: "optimistic-lost-reply",
     lab: counter([who(0), who(15)], 1 * SECOND),
     seed: 1,
-    steps: [doing(0.5, { do: "lose", message: { from: A, words: "KV/Txn", answer: true } })],
+    steps: [doing(0.5, { do: "lose", message: { from: A, request: "KV/Txn", answer: true } })],
     endsAt: 20,
     expect: [
-      { says: "knows", client: A, name: "attempts", value: "2" },
-      { says: "knows", client: A, name: "value", value: "2" },
-      { says: "knows", client: B, name: "value", value: "3" },
+      { type: "knows", client: A, name: "attempts", value: "2" },
+      { type: "knows", client: A, name: "value", value: "2" },
+      { type: "knows", client: B, name: "value", value: "3" },
     ],
   },
 ];

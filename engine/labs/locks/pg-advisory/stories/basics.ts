@@ -15,23 +15,23 @@ import type { LabStory } from "../../../story.ts";
 const [PUBLISHED, XACT, FIXED] = ["pg-advisory-published", "pg-advisory-xact", "pg-advisory-mended"] as const;
 const TWO = [who(0), who(2)];
 const IN_TURN: LabStory["expect"] = [
-  { says: "believes", client: B, within: [6, 6.2] },
-  { says: "no-overlap" },
-  { says: "really-holds", client: null },
+  { type: "believes", client: B, within: [6, 6.2] },
+  { type: "no-overlap" },
+  { type: "really-holds", client: null },
 ];
 const STUCK: LabStory["expect"] = [
-  { says: "never-believes", client: B },
-  { says: "really-holds", client: A },
+  { type: "never-believes", client: B },
+  { type: "really-holds", client: A },
 ];
 
 export const STORIES: readonly LabStory[] = [
   sqlCase("pg-advisory-queue", sqlLab(PUBLISHED, [...TWO, who(3)]), [], 20, [
     ...IN_TURN,
-    { says: "holders", clients: [A, B, C] },
+    { type: "holders", clients: [A, B, C] },
   ]),
   sqlCase("pg-pool-shared", sqlLab(PUBLISHED, TWO, { pool: "transaction" }), [], 10, [
-    { says: "overlap", clients: [A, B], from: [2, 2.1], to: [6, 6.1], why: "same-session" },
-    { says: "lost-updates", count: 1 },
+    { type: "overlap", clients: [A, B], from: [2, 2.1], to: [6, 6.1], why: "same-session" },
+    { type: "lost-updates", count: 1 },
   ]),
   sqlCase(
     "pg-pool-leak",
@@ -39,28 +39,28 @@ export const STORIES: readonly LabStory[] = [
     [],
     20,
     [
-      { says: "knows", client: A, name: "told", value: "you don't own a lock of type ExclusiveLock" },
-      { says: "state", client: A, state: "done" },
+      { type: "knows", client: A, name: "told", value: "you don't own a lock of type ExclusiveLock" },
+      { type: "state", client: A, state: "done" },
       ...STUCK,
     ],
   ),
   sqlCase("pg-pool-xact", sqlLab(XACT, TWO, { pool: "transaction" }), [], 14, IN_TURN),
   sqlCase("pg-pool-session", sqlLab(PUBLISHED, TWO, { pool: "session" }), [crash(3, A)], 10, [
-    { says: "believes", client: B, within: [3, 3.1] },
-    { says: "no-overlap" },
+    { type: "believes", client: B, within: [3, 3.1] },
+    { type: "no-overlap" },
   ]),
   sqlCase("pg-pool-no-reset", sqlLab(PUBLISHED, [...TWO, who(5)], { pool: "no-reset" }), [crash(3, A)], 20, [
-    { says: "believes", client: C, within: [5, 5.1] },
+    { type: "believes", client: C, within: [5, 5.1] },
     ...STUCK,
   ]),
   sqlCase("pg-advisory-cut-off", sqlLab(PUBLISHED, A_HOLDS_B_WAITS), [cutOff(2, A), crash(3, A)], 60, STUCK),
   sqlCase("pg-advisory-keepalives", sqlLab(PUBLISHED, A_HOLDS_B_WAITS, { keepalives: true }), [cutOff(2, A)], 15, [
-    { says: "overlap", clients: [A, B], from: [8, 8.1], why: "session-ended" },
+    { type: "overlap", clients: [A, B], from: [8, 8.1], why: "session-ended" },
   ]),
   sqlCase("pg-advisory-cut-off-mended", sqlLab(FIXED, A_HOLDS_B_WAITS), [cutOff(2, A)], 15, [
-    { says: "stops", client: A, within: [10, 10.1] },
-    { says: "believes", client: B, within: [10, 10.2] },
-    { says: "no-overlap" },
+    { type: "stops", client: A, within: [10, 10.1] },
+    { type: "believes", client: B, within: [10, 10.2] },
+    { type: "no-overlap" },
   ]),
   sqlCase(
     "pg-advisory-hangs",
@@ -77,9 +77,9 @@ export const STORIES: readonly LabStory[] = [
     [crash(3.5, N1), at(4, { type: "restart", process: N1 })],
     10,
     [
-      { says: "overlap", clients: [A, B], from: [4, 4.7], to: [6, 6.2], why: "forgotten" },
-      { says: "refused", client: A, count: 1 },
-      { says: "lost-updates", count: 0 },
+      { type: "overlap", clients: [A, B], from: [4, 4.7], to: [6, 6.2], why: "forgotten" },
+      { type: "refused", client: A, count: 1 },
+      { type: "lost-updates", count: 0 },
     ],
   ),
 ];

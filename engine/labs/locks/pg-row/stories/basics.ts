@@ -17,26 +17,26 @@ const lockOf = (name: string): string => `SELECT name FROM jobs WHERE name = '${
 
 export const STORIES: readonly LabStory[] = [
   sqlCase("pg-row-queue", sqlLab(PUBLISHED, [who(0), who(1), who(2)]), [], 20, [
-    { says: "holders", clients: [A, B, C] },
-    { says: "no-overlap" },
+    { type: "holders", clients: [A, B, C] },
+    { type: "no-overlap" },
   ]),
   sqlCase("pg-row-nowait", sqlLab(PUBLISHED, [who(0), who(1, { options: { ifLocked: "NOWAIT" } }), who(2)]), [], 20, [
     {
-      says: "knows",
+      type: "knows",
       client: B,
       name: "told",
       value: 'could not obtain lock on row in relation "jobs"',
       within: [1, 1.1],
     },
-    { says: "holders", clients: [A, C, B] },
+    { type: "holders", clients: [A, C, B] },
   ]),
   sqlCase("pg-row-no-begin", sqlLab("pg-row-autocommit", [who(0), who(1)]), [], 8, [
-    { says: "loses", client: A, within: [0, 0.1] },
-    { says: "overlap", clients: [A, B], from: [1, 1.1], why: "released" },
+    { type: "loses", client: A, within: [0, 0.1] },
+    { type: "overlap", clients: [A, B], from: [1, 1.1], why: "released" },
   ]),
   sqlCase("pg-row-hangs", sqlLab(PUBLISHED, A_WRITES_LATE), A_PAUSES.slice(0, 1), 25, [
-    { says: "never-believes", client: B },
-    { says: "really-holds", client: A },
+    { type: "never-believes", client: B },
+    { type: "really-holds", client: A },
   ]),
   sqlCase(
     "pg-row-idle",
@@ -44,10 +44,10 @@ export const STORIES: readonly LabStory[] = [
     [],
     12,
     [
-      { says: "overlap", clients: [A, B], from: [5, 5.1], why: "session-ended" },
-      { says: "lost-updates", count: 1 },
+      { type: "overlap", clients: [A, B], from: [5, 5.1], why: "session-ended" },
+      { type: "lost-updates", count: 1 },
       {
-        says: "knows",
+        type: "knows",
         client: A,
         name: "told",
         value: "FATAL:  terminating connection due to idle-in-transaction timeout",
@@ -60,7 +60,7 @@ export const STORIES: readonly LabStory[] = [
     sqlLab(PUBLISHED, [...A_HOLDS_B_WAITS, psql([2, "SELECT 1"])], { pool: "transaction", poolSize: 2 }),
     [],
     45,
-    [{ says: "knows", client: C, name: "1", value: "1", within: [40, 40.2] }],
+    [{ type: "knows", client: C, name: "1", value: "1", within: [40, 40.2] }],
   ),
   sqlCase(
     "pg-row-deadlock",
@@ -76,9 +76,9 @@ export const STORIES: readonly LabStory[] = [
     [],
     8,
     [
-      { says: "knows", client: A, name: "3", value: "deadlock detected", within: [4, 4.1] },
-      { says: "knows", client: B, name: "2", value: "job", within: [4, 4.1] },
-      { says: "holders", clients: [A, B] },
+      { type: "knows", client: A, name: "3", value: "deadlock detected", within: [4, 4.1] },
+      { type: "knows", client: B, name: "2", value: "job", within: [4, 4.1] },
+      { type: "holders", clients: [A, B] },
     ],
   ),
   ...pauseCases("pg-row", "session-ended"),

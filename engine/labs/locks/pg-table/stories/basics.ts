@@ -7,9 +7,9 @@ const [PUBLISHED, FIXED] = ["pg-table-published", "pg-table-mended"] as const;
 const SLOW_A = [who(0, { work: seconds(12) }), who(1), who(11)];
 const B_IS_AHEAD = [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: seconds(60) })];
 const A_KEEPS_IT: LabStory["expect"] = [
-  { says: "never-believes", client: B },
-  { says: "holders", clients: [A] },
-  { says: "really-holds", client: A },
+  { type: "never-believes", client: B },
+  { type: "holders", clients: [A] },
+  { type: "really-holds", client: A },
 ];
 const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }), crash(2.5, N1)];
 const lagging = (synchronous: boolean) =>
@@ -17,30 +17,30 @@ const lagging = (synchronous: boolean) =>
 
 export const STORIES: readonly LabStory[] = [
   sqlCase("pg-table-late", sqlLab(PUBLISHED, SLOW_A), [], 20, [
-    { says: "overlap", clients: [A, B], from: [10, 10.6], why: "expired" },
-    { says: "overlap", clients: [B, C], from: [12, 12.7], why: "deleted" },
+    { type: "overlap", clients: [A, B], from: [10, 10.6], why: "expired" },
+    { type: "overlap", clients: [B, C], from: [12, 12.7], why: "deleted" },
   ]),
   sqlCase("pg-table-late-mended", sqlLab(FIXED, SLOW_A), [], 26, [
-    { says: "no-overlap" },
-    { says: "tokens-rise" },
-    { says: "stops", client: A, within: [12, 12.1] },
+    { type: "no-overlap" },
+    { type: "tokens-rise" },
+    { type: "stops", client: A, within: [12, 12.1] },
   ]),
   sqlCase("pg-table-clock", sqlLab(PUBLISHED, A_HOLDS_B_WAITS), B_IS_AHEAD, 8, [
-    { says: "overlap", clients: [A, B], from: [2, 2.6], why: "overwritten" },
+    { type: "overlap", clients: [A, B], from: [2, 2.6], why: "overwritten" },
   ]),
   sqlCase("pg-table-clock-mended", sqlLab(FIXED, A_HOLDS_B_WAITS), B_IS_AHEAD, 8, A_KEEPS_IT),
   sqlCase("pg-table-lost-commit", lagging(false), LAST_COMMIT_LOST, 10, [
-    { says: "overlap", clients: [A, B], from: [4.5, 6], to: [7, 7.3], why: "forgotten" },
-    { says: "same-token", clients: [A, B] },
+    { type: "overlap", clients: [A, B], from: [4.5, 6], to: [7, 7.3], why: "forgotten" },
+    { type: "same-token", clients: [A, B] },
   ]),
   sqlCase("pg-table-synchronous", lagging(true), LAST_COMMIT_LOST, 10, [
-    { says: "no-overlap" },
-    { says: "without-holder", within: [3.5, 5] },
+    { type: "no-overlap" },
+    { type: "without-holder", within: [3.5, 5] },
   ]),
   ...pauseCases("pg-table", "expired"),
   sqlCase("pg-table-holder-dies", sqlLab(FIXED, A_HOLDS_B_WAITS), [crash(3, A)], 15, [
-    { says: "believes", client: B, within: [10, 10.6] },
-    { says: "no-overlap" },
+    { type: "believes", client: B, within: [10, 10.6] },
+    { type: "no-overlap" },
   ]),
   sqlCase(
     "pg-table-failover",

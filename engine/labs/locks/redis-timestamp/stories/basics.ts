@@ -34,26 +34,26 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
     steps: [
       ...quickLinks([A, B, C]),
       before("expire", A, 0.9, "crash"),
-      doing(2.05, { do: "keep", message: { from: B, words: "GETSET" }, until: 2.15 }),
+      doing(2.05, { do: "keep", message: { from: B, request: "GETSET" }, until: 2.15 }),
     ],
     endsAt: 4,
     expect: [
-      { says: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [2.1, 2.101] },
-      { says: "learned", client: C, name: "shown", value: String(WALL_MS + 2_000), within: [2.15, 2.151] },
-      { says: "learned", client: B, name: "mine", value: String(WALL_MS + 3_100), within: [2.1, 2.101] },
-      { says: "learned", client: C, name: "mine", value: String(WALL_MS + 3_150), within: [2.15, 2.151] },
-      { says: "believes", client: B, within: [2.15, 2.152] },
-      { says: "stops", client: B, within: [2.6, 2.602] },
-      { says: "holders", clients: [A, B, C] },
+      { type: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [2.1, 2.101] },
+      { type: "learned", client: C, name: "shown", value: String(WALL_MS + 2_000), within: [2.15, 2.151] },
+      { type: "learned", client: B, name: "mine", value: String(WALL_MS + 3_100), within: [2.1, 2.101] },
+      { type: "learned", client: C, name: "mine", value: String(WALL_MS + 3_150), within: [2.15, 2.151] },
+      { type: "believes", client: B, within: [2.15, 2.152] },
+      { type: "stops", client: B, within: [2.6, 2.602] },
+      { type: "holders", clients: [A, B, C] },
       ...(variant === "published"
-        ? ([{ says: "believes", client: C, within: [2.75, 2.753] }] as const)
+        ? ([{ type: "believes", client: C, within: [2.75, 2.753] }] as const)
         : ([
             // C reads the value from its own earlier GETSET.
-            { says: "learned", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
-            { says: "believes", client: C, within: [3.35, 3.353] },
-            { says: "without-holder", within: [0.75, 0.81] },
+            { type: "learned", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
+            { type: "believes", client: C, within: [3.35, 3.353] },
+            { type: "without-holder", within: [0.75, 0.81] },
           ] as const)),
-      { says: "no-overlap" },
+      { type: "no-overlap" },
     ],
   };
 }
@@ -77,7 +77,7 @@ const NO_EXPIRY: LabStory = {
     before("expire", B, 0.9, "crash"),
   ],
   endsAt: 4,
-  expect: [{ says: "knows", client: C, name: "2", value: "-1" }],
+  expect: [{ type: "knows", client: C, name: "2", value: "-1" }],
 };
 
 function clockBehind(): LabStory {
@@ -90,7 +90,7 @@ function clockBehind(): LabStory {
       before("expire", A, 0.9, "crash"),
     ],
     endsAt: 5,
-    expect: [{ says: "believes", client: B, within: [3.5, 3.8] }, { says: "no-overlap" }],
+    expect: [{ type: "believes", client: B, within: [3.5, 3.8] }, { type: "no-overlap" }],
   };
 }
 
@@ -111,14 +111,14 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
     expect:
       variant !== "mended"
         ? [
-            { says: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
-            { says: "overlap", clients: [B, C], from: [1.2, 1.3], why: "deleted" },
+            { type: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
+            { type: "overlap", clients: [B, C], from: [1.2, 1.3], why: "deleted" },
           ]
         : [
-            { says: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
-            { says: "never-believes", client: C },
-            { says: "holders", clients: [A, B] },
-            { says: "really-holds", client: B },
+            { type: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
+            { type: "never-believes", client: C },
+            { type: "holders", clients: [A, B] },
+            { type: "really-holds", client: B },
           ],
   };
 }
@@ -138,12 +138,12 @@ const LISTENERS: LabStory = {
   steps: [at(0.5, { type: "crash", process: A })],
   endsAt: 4,
   expect: [
-    { says: "learned", client: C, name: "told", value: "acquired", within: [0, 0.3] },
-    { says: "learned", client: C, name: "told", value: "expired", within: [1, 1.3] },
-    { says: "learned", client: C, name: "acquired", value: "2", within: [2, 2.3] },
-    { says: "learned", client: C, name: "told", value: "released", within: [2.5, 2.8] },
-    { says: "knows", client: C, name: "expired", value: "1" },
-    { says: "never-believes", client: C },
+    { type: "learned", client: C, name: "told", value: "acquired", within: [0, 0.3] },
+    { type: "learned", client: C, name: "told", value: "expired", within: [1, 1.3] },
+    { type: "learned", client: C, name: "acquired", value: "2", within: [2, 2.3] },
+    { type: "learned", client: C, name: "told", value: "released", within: [2.5, 2.8] },
+    { type: "knows", client: C, name: "expired", value: "1" },
+    { type: "never-believes", client: C },
   ],
 };
 
@@ -158,9 +158,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 15,
     expect: [
-      { says: "believes", client: B, within: [10, 10.3] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [7, 7.3] },
+      { type: "believes", client: B, within: [10, 10.3] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [7, 7.3] },
     ],
   },
   lateRelease("published"),
@@ -179,8 +179,8 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(0.5, { type: "clock", process: B, driftPpm: 0, jumpUs: 1_500 * MS })],
     endsAt: 2.5,
     expect: [
-      { says: "overlap", clients: [A, B], from: [1.1, 1.2], to: [2, 2.1] },
-      { says: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [1.1, 1.2] },
+      { type: "overlap", clients: [A, B], from: [1.1, 1.2], to: [2, 2.1] },
+      { type: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [1.1, 1.2] },
     ],
   },
   holderEnds({

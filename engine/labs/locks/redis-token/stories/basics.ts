@@ -19,10 +19,10 @@ const PAUSE_CHECK: LabStory = {
   steps: [before("check", A, 1.5, "pause"), at(20, { type: "resume", process: A })],
   endsAt: 25,
   expect: [
-    { says: "believes", client: B, within: [10, 10.3] },
-    { says: "stops", client: A, within: [20, 20.3] },
-    { says: "lost-updates", count: 0 },
-    { says: "value-of", client: B },
+    { type: "believes", client: B, within: [10, 10.3] },
+    { type: "stops", client: A, within: [20, 20.3] },
+    { type: "lost-updates", count: 0 },
+    { type: "value-of", client: B },
   ],
 };
 
@@ -50,20 +50,20 @@ function failover(waits: boolean): LabStory {
     endsAt: 15,
     expect: waits
       ? [
-          { says: "never-believes", client: A },
-          { says: "state", client: A, state: "gave-up", within: [1.2, 1.4] },
-          { says: "believes", client: B, within: [2, 2.4] },
-          { says: "no-overlap" },
+          { type: "never-believes", client: A },
+          { type: "state", client: A, state: "gave-up", within: [1.2, 1.4] },
+          { type: "believes", client: B, within: [2, 2.4] },
+          { type: "no-overlap" },
         ]
       : [
-          { says: "believes", client: A, within: [1, 1.2] },
-          { says: "believes", client: B, within: [2, 2.2] },
-          { says: "overlap", clients: [A, B], from: [2, 2.2], to: [11, 11.2], why: "forgotten" },
+          { type: "believes", client: A, within: [1, 1.2] },
+          { type: "believes", client: B, within: [2, 2.2] },
+          { type: "overlap", clients: [A, B], from: [2, 2.2], to: [11, 11.2], why: "forgotten" },
           // Both clients have the same fencing token, so the resource accepts both writes.
-          { says: "same-token", clients: [A, B] },
-          { says: "refused", count: 0 },
-          { says: "writes-taken", client: A, count: 1 },
-          { says: "writes-taken", client: B, count: 1 },
+          { type: "same-token", clients: [A, B] },
+          { type: "refused", count: 0 },
+          { type: "writes-taken", client: A, count: 1 },
+          { type: "writes-taken", client: B, count: 1 },
         ],
   };
 }
@@ -76,9 +76,9 @@ const WATCHDOG_OF_THE_DEAD: LabStory = {
   steps: [at(2, { type: "hold-back", client: A, on: true })],
   endsAt: 60,
   expect: [
-    { says: "never-believes", client: B },
-    { says: "holders", clients: [A] },
-    { says: "really-holds", client: A },
+    { type: "never-believes", client: B },
+    { type: "holders", clients: [A] },
+    { type: "really-holds", client: A },
   ],
 };
 
@@ -92,13 +92,13 @@ function watchdogStops(heeded: boolean): LabStory {
     steps: [],
     endsAt: 45,
     expect: [
-      { says: "believes", client: B, within: [10, 10.3] },
+      { type: "believes", client: B, within: [10, 10.3] },
       ...(heeded
-        ? ([{ says: "stops", client: A, within: [9.9, 10.1] }, { says: "no-overlap" }] as const)
+        ? ([{ type: "stops", client: A, within: [9.9, 10.1] }, { type: "no-overlap" }] as const)
         : ([
-            { says: "overlap", clients: [A, B], from: [10, 10.3], to: [40, 40.2], why: "expired" },
+            { type: "overlap", clients: [A, B], from: [10, 10.3], to: [40, 40.2], why: "expired" },
             // A learns only from its release that it had lost the lock.
-            { says: "knows", client: A, name: "released", value: "0", within: [40, 40.2] },
+            { type: "knows", client: A, name: "released", value: "0", within: [40, 40.2] },
           ] as const)),
     ],
   };
@@ -112,11 +112,11 @@ const PAUSE_COUNTED: LabStory = {
   steps: [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })],
   endsAt: 25,
   expect: [
-    { says: "overlap", clients: [A, B], from: [10, 10.3] },
-    { says: "writes", client: A, within: [20, 20.1] },
-    { says: "refused", client: A, count: 1 },
-    { says: "lost-updates", count: 0 },
-    { says: "value-of", client: B },
+    { type: "overlap", clients: [A, B], from: [10, 10.3] },
+    { type: "writes", client: A, within: [20, 20.1] },
+    { type: "refused", client: A, count: 1 },
+    { type: "lost-updates", count: 0 },
+    { type: "value-of", client: B },
   ],
 };
 
@@ -142,11 +142,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(1, { type: "crash", process: A })],
     endsAt: 60,
     expect: [
-      { says: "never-believes", client: B },
-      { says: "knows", client: C, name: "1", value: "-1" },
-      { says: "really-holds", client: A },
+      { type: "never-believes", client: B },
+      { type: "knows", client: C, name: "1", value: "-1" },
+      { type: "really-holds", client: A },
       // From 1 s on, the lock belongs to a crashed client.
-      { says: "without-holder", within: [58.9, 59] },
+      { type: "without-holder", within: [58.9, 59] },
     ],
   },
   {
@@ -156,9 +156,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 15,
     expect: [
-      { says: "believes", client: B, within: [10, 10.3] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [7, 7.3] },
+      { type: "believes", client: B, within: [10, 10.3] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [7, 7.3] },
     ],
   },
   {
@@ -168,14 +168,14 @@ export const STORIES: readonly LabStory[] = [
     steps: [before("write", A, 1.5, "pause"), at(20, { type: "resume", process: A })],
     endsAt: 25,
     expect: [
-      { says: "believes", client: B, within: [10, 10.3] },
-      { says: "loses", client: A, within: [10, 10.1] },
-      { says: "overlap", clients: [A, B], from: [10, 10.3], why: "expired" },
+      { type: "believes", client: B, within: [10, 10.3] },
+      { type: "loses", client: A, within: [10, 10.1] },
+      { type: "overlap", clients: [A, B], from: [10, 10.3], why: "expired" },
       // There is no fencing token, so the resource cannot reject the write.
-      { says: "writes", client: A, within: [20, 20.1] },
-      { says: "refused", count: 0 },
-      { says: "lost-updates", count: 1 },
-      { says: "value-of", client: A },
+      { type: "writes", client: A, within: [20, 20.1] },
+      { type: "refused", count: 0 },
+      { type: "lost-updates", count: 1 },
+      { type: "value-of", client: A },
     ],
   },
   PAUSE_CHECK,
@@ -187,10 +187,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(2, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })],
     endsAt: 12,
     expect: [
-      { says: "loses", client: A, within: [2, 2.2] },
-      { says: "believes", client: B, within: [2, 2.2] },
-      { says: "overlap", clients: [A, B], from: [2, 2.2], to: [10, 10.1], why: "expired" },
-      { says: "stops", client: A, within: [10, 10.1] },
+      { type: "loses", client: A, within: [2, 2.2] },
+      { type: "believes", client: B, within: [2, 2.2] },
+      { type: "overlap", clients: [A, B], from: [2, 2.2], to: [10, 10.1], why: "expired" },
+      { type: "stops", client: A, within: [10, 10.1] },
     ],
   },
   {
@@ -202,7 +202,7 @@ export const STORIES: readonly LabStory[] = [
       at(3, { type: "crash", process: A }),
     ],
     endsAt: 72,
-    expect: [{ says: "believes", client: B, within: [70, 70.3] }],
+    expect: [{ type: "believes", client: B, within: [70, 70.3] }],
   },
   failover(false),
   failover(true),

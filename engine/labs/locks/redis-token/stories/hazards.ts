@@ -17,15 +17,15 @@ function redisPowerCut(durable: boolean): LabStory {
     endsAt: 30,
     expect: durable
       ? [
-          { says: "loses", client: A, within: [20, 20.1] },
-          { says: "believes", client: B, within: [20, 20.3] },
-          { says: "without-holder", within: [0, 0.3] },
-          { says: "holders", clients: [A, B] },
-          { says: "no-overlap" },
+          { type: "loses", client: A, within: [20, 20.1] },
+          { type: "believes", client: B, within: [20, 20.3] },
+          { type: "without-holder", within: [0, 0.3] },
+          { type: "holders", clients: [A, B] },
+          { type: "no-overlap" },
         ]
       : [
-          { says: "believes", client: B, within: [10, 10.7] },
-          { says: "overlap", clients: [A, B], from: [10, 10.7], to: [20, 20.3], why: "forgotten" },
+          { type: "believes", client: B, within: [10, 10.7] },
+          { type: "overlap", clients: [A, B], from: [10, 10.7], to: [20, 20.3], why: "forgotten" },
         ],
   };
 }
@@ -47,9 +47,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [lostAnswer("SET")],
     endsAt: 25,
     expect: [
-      { says: "loses", client: A, within: [10, 10.1] },
-      { says: "without-holder", within: [0, 0.3] },
-      { says: "no-overlap" },
+      { type: "loses", client: A, within: [10, 10.1] },
+      { type: "without-holder", within: [0, 0.3] },
+      { type: "no-overlap" },
     ],
   },
   redisPowerCut(false),

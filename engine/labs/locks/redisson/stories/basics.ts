@@ -9,8 +9,8 @@ const OVERRUNS = [who(0, { work: seconds(14) }), who(1, { work: seconds(8) })];
 const TEN = { ttl: seconds(10) };
 /** A's late unlock leaves B's lock alone. */
 const OVERRUN: LabStory["expect"] = [
-  { says: "overlap", clients: [A, B], from: [10, 10.3], to: [14, 14.1], why: "expired" },
-  { says: "loses", client: B, within: [18, 18.4] },
+  { type: "overlap", clients: [A, B], from: [10, 10.3], to: [14, 14.1], why: "expired" },
+  { type: "loses", client: B, within: [18, 18.4] },
 ];
 
 function withoutRedisson(id: string, release: string): LabStory {
@@ -20,7 +20,7 @@ function withoutRedisson(id: string, release: string): LabStory {
     seed: 1,
     steps: [],
     endsAt: 20,
-    expect: [...OVERRUN, { says: "knows", client: A, name: "released", value: "0" }],
+    expect: [...OVERRUN, { type: "knows", client: A, name: "released", value: "0" }],
   };
 }
 
@@ -32,9 +32,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 45,
     expect: [
-      { says: "woken", client: B, within: [40, 40.1] },
-      { says: "believes", client: B, within: [40, 40.1] },
-      { says: "no-overlap" },
+      { type: "woken", client: B, within: [40, 40.1] },
+      { type: "believes", client: B, within: [40, 40.1] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -43,7 +43,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 20,
-    expect: [...OVERRUN, { says: "knows", client: A, name: "exception", value: NOT_MINE }],
+    expect: [...OVERRUN, { type: "knows", client: A, name: "exception", value: NOT_MINE }],
   },
   withoutRedisson("late-unlock-delex", "8.8.0"),
   withoutRedisson("late-unlock-script", "7.0.15"),
@@ -54,9 +54,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 35,
     expect: [
-      { says: "believes", client: B, within: [30, 30.1] },
-      { says: "notifications", count: 0 },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [30, 30.1] },
+      { type: "notifications", count: 0 },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -66,9 +66,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 12,
     expect: [
-      { says: "learned", client: A, name: "holdCount", value: "2", within: [0, 0.1] },
-      { says: "holders", clients: [A, B] },
-      { says: "no-overlap" },
+      { type: "learned", client: A, name: "holdCount", value: "2", within: [0, 0.1] },
+      { type: "holders", clients: [A, B] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -78,9 +78,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 70,
     expect: [
-      { says: "state", client: A, state: "done", within: [5, 5.1] },
-      { says: "really-holds", client: A },
-      { says: "never-believes", client: B },
+      { type: "state", client: A, state: "done", within: [5, 5.1] },
+      { type: "really-holds", client: A },
+      { type: "never-believes", client: B },
     ],
   },
   {
@@ -89,7 +89,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 13,
-    expect: [{ says: "notifications", count: 6 }, { says: "no-overlap" }],
+    expect: [{ type: "notifications", count: 6 }, { type: "no-overlap" }],
   },
   {
     id: "redisson-fair",
@@ -97,7 +97,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 13,
-    expect: [{ says: "notifications", count: 3 }, { says: "holders", clients: [A, B, C, D] }, { says: "no-overlap" }],
+    expect: [{ type: "notifications", count: 3 }, { type: "holders", clients: [A, B, C, D] }, { type: "no-overlap" }],
   },
   {
     id: "redisson-fair-waiter-dies",
@@ -106,8 +106,8 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: B })],
     endsAt: 40,
     expect: [
-      { says: "believes", client: C, within: [35, 35.1] },
-      { says: "without-holder", within: [29.9, 30.2] },
+      { type: "believes", client: C, within: [35, 35.1] },
+      { type: "without-holder", within: [29.9, 30.2] },
     ],
   },
 ];

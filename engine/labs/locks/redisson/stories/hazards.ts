@@ -18,9 +18,9 @@ function paused(id: string, fenced: boolean): LabStory {
     steps: [before("write", A, 1.5, "pause"), at(35, { type: "resume", process: A })],
     endsAt: 43,
     expect: [
-      { says: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "expired" },
-      { says: "lost-updates", count: fenced ? 0 : 1 },
-      { says: "knows", client: A, name: "exception", value: NOT_MINE },
+      { type: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "expired" },
+      { type: "lost-updates", count: fenced ? 0 : 1 },
+      { type: "knows", client: A, name: "exception", value: NOT_MINE },
     ],
   };
 }
@@ -34,7 +34,7 @@ function replicated(variant: "watchdog" | "fenced", options: OptionValues = {}) 
   );
 }
 
-const FORGOTTEN = { says: "overlap", clients: [A, B], from: [7, 7.1], why: "forgotten" } as const;
+const FORGOTTEN = { type: "overlap", clients: [A, B], from: [7, 7.1], why: "forgotten" } as const;
 
 export const STORIES: readonly LabStory[] = [
   paused("pause-redisson", false),
@@ -54,9 +54,9 @@ export const STORIES: readonly LabStory[] = [
     steps: FAILOVER,
     endsAt: 17,
     expect: [
-      { says: "believes", client: A, within: [3, 7] },
-      { says: "believes", client: B, within: [13, 17] },
-      { says: "no-overlap" },
+      { type: "believes", client: A, within: [3, 7] },
+      { type: "believes", client: B, within: [13, 17] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -69,7 +69,7 @@ export const STORIES: readonly LabStory[] = [
       at(2.1, { type: "restart", process: N2 }),
     ],
     endsAt: 17,
-    expect: [FORGOTTEN, { says: "same-token", clients: [A, B] }],
+    expect: [FORGOTTEN, { type: "same-token", clients: [A, B] }],
   },
   {
     id: "power-cut-redisson",
@@ -77,6 +77,6 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: powerCut(PAIR),
     endsAt: 43,
-    expect: [{ says: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "forgotten" }],
+    expect: [{ type: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "forgotten" }],
   },
 ];

@@ -34,11 +34,11 @@ function majorityForgets(how: "published" | "durable" | "late"): LabStory {
     ],
     endsAt: 13,
     expect: [
-      { says: "learned", client: A, name: "granted", value: "3/5", within: [0, 0.3] },
-      { says: "believes", client: A, within: [0, 0.4] },
+      { type: "learned", client: A, name: "granted", value: "3/5", within: [0, 0.3] },
+      { type: "believes", client: A, within: [0, 0.4] },
       isPublished
-        ? { says: "overlap", clients: [A, B], from: [2, 2.4], why: "forgotten" }
-        : { says: "believes", client: B, within: [10, 11] },
+        ? { type: "overlap", clients: [A, B], from: [2, 2.4], why: "forgotten" }
+        : { type: "believes", client: B, within: [10, 11] },
     ],
   };
 }
@@ -51,12 +51,12 @@ const SPLIT: LabStory = {
   steps: [at(0, { type: "partition", groups: [[A, N1, N2], [B, N4, N5], [N3]] }), at(2, { type: "heal" })],
   endsAt: 12,
   expect: [
-    { says: "learned", client: A, name: "granted", value: "2/5", within: [0, 0.5] },
-    { says: "learned", client: B, name: "granted", value: "2/5", within: [0, 0.5] },
-    { says: "without-holder", within: [2, 3.5] },
-    { says: "state", client: A, state: "done" },
-    { says: "state", client: B, state: "done" },
-    { says: "no-overlap" },
+    { type: "learned", client: A, name: "granted", value: "2/5", within: [0, 0.5] },
+    { type: "learned", client: B, name: "granted", value: "2/5", within: [0, 0.5] },
+    { type: "without-holder", within: [2, 3.5] },
+    { type: "state", client: A, state: "done" },
+    { type: "state", client: B, state: "done" },
+    { type: "no-overlap" },
   ],
 };
 
@@ -72,11 +72,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(1, { type: "crash", process: N1 }), at(1.5, { type: "restart", process: N1 })],
     endsAt: 7,
     expect: [
-      { says: "believes", client: A, within: [0, 0.3] },
-      { says: "learned", client: B, name: "granted", value: "1/5", within: [2, 2.3] },
-      { says: "never-believes", client: B },
-      { says: "holders", clients: [A] },
-      { says: "really-holds", client: A },
+      { type: "believes", client: A, within: [0, 0.3] },
+      { type: "learned", client: B, name: "granted", value: "1/5", within: [2, 2.3] },
+      { type: "never-believes", client: B },
+      { type: "holders", clients: [A] },
+      { type: "really-holds", client: A },
     ],
   },
   {
@@ -86,9 +86,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 10,
     expect: [
-      { says: "no-overlap" },
-      { says: "state", client: A, state: "done" },
-      { says: "state", client: B, state: "done" },
+      { type: "no-overlap" },
+      { type: "state", client: A, state: "done" },
+      { type: "state", client: B, state: "done" },
     ],
   },
 ];

@@ -37,29 +37,29 @@ function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabS
     steps: [before(pausedAt, A, 1.5, "pause"), at(60, { type: "resume", process: A })],
     endsAt: 70,
     expect: [
-      { says: "loses", client: A, within: [30, 32.2] },
-      { says: "believes", client: B, within: [30, 32.3] },
-      { says: "writes", client: B, within: [30, 32.4] },
-      { says: "overlap", clients: [A, B], from: [30, 32.3], to: [60, 60.3], why: "lease-ended" },
-      { says: "stops", client: A, within: [60, 60.3] },
+      { type: "loses", client: A, within: [30, 32.2] },
+      { type: "believes", client: B, within: [30, 32.3] },
+      { type: "writes", client: B, within: [30, 32.4] },
+      { type: "overlap", clients: [A, B], from: [30, 32.3], to: [60, 60.3], why: "lease-ended" },
+      { type: "stops", client: A, within: [60, 60.3] },
       ...(pausedAt === "check"
         ? ([
-            { says: "lost-updates", count: 0 },
-            { says: "refused", count: 0 },
-            { says: "value-of", client: B },
+            { type: "lost-updates", count: 0 },
+            { type: "refused", count: 0 },
+            { type: "value-of", client: B },
           ] as const)
         : fenced
           ? ([
-              { says: "writes", client: A, within: [60, 60.1] },
-              { says: "refused", client: A, count: 1 },
-              { says: "lost-updates", count: 0 },
-              { says: "value-of", client: B },
+              { type: "writes", client: A, within: [60, 60.1] },
+              { type: "refused", client: A, count: 1 },
+              { type: "lost-updates", count: 0 },
+              { type: "value-of", client: B },
             ] as const)
           : ([
-              { says: "writes", client: A, within: [60, 60.1] },
-              { says: "refused", count: 0 },
-              { says: "lost-updates", count: 1 },
-              { says: "value-of", client: A },
+              { type: "writes", client: A, within: [60, 60.1] },
+              { type: "refused", count: 0 },
+              { type: "lost-updates", count: 1 },
+              { type: "value-of", client: A },
             ] as const)),
     ],
   };
@@ -78,9 +78,9 @@ function sessionLost(variant: "published" | "mended"): LabStory {
     steps: [at(2, { type: "pause", process: A }), at(60, { type: "resume", process: A })],
     endsAt: 90,
     expect: [
-      { says: "believes", client: B, within: [30, 32.3] },
-      { says: "overlap", clients: [A, B], from: [30, 32.3], to: variant === "published" ? [80, 80.3] : [60, 61.5] },
-      { says: "stops", client: A, within: variant === "published" ? [80, 80.3] : [60, 61.5] },
+      { type: "believes", client: B, within: [30, 32.3] },
+      { type: "overlap", clients: [A, B], from: [30, 32.3], to: variant === "published" ? [80, 80.3] : [60, 61.5] },
+      { type: "stops", client: A, within: variant === "published" ? [80, 80.3] : [60, 61.5] },
     ],
   };
 }
@@ -95,16 +95,16 @@ function cutOffZk(id: string, variant: "published" | "expired-only" | "mended"):
     steps: [at(2, { type: "partition", groups: [[A], [...SERVERS, B]] }), at(60, { type: "heal" })],
     endsAt: 70,
     expect: [
-      { says: "believes", client: B, within: [30, 32.3] },
+      { type: "believes", client: B, within: [30, 32.3] },
       ...(variant === "mended"
         ? ([
-            { says: "stops", client: A, within: [19.9, 20.1] },
-            { says: "state", client: A, state: "gave-up" },
-            { says: "no-overlap" },
+            { type: "stops", client: A, within: [19.9, 20.1] },
+            { type: "state", client: A, state: "gave-up" },
+            { type: "no-overlap" },
           ] as const)
         : ([
-            { says: "stops", client: A, within: [50, 50.3] },
-            { says: "overlap", clients: [A, B], from: [30, 32.3], to: [50, 50.3], why: "lease-ended" },
+            { type: "stops", client: A, within: [50, 50.3] },
+            { type: "overlap", clients: [A, B], from: [30, 32.3], to: [50, 50.3], why: "lease-ended" },
           ] as const)),
     ],
   };
@@ -124,22 +124,22 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
       variant === "published"
         ? [
             // The disconnect is delivered as a watch event too.
-            { says: "knows", client: B, name: "woken", value: "Disconnected" },
-            { says: "overlap", clients: [A, B], from: [3, 3.3], to: [9, 9.4], why: "connection" },
+            { type: "knows", client: B, name: "woken", value: "Disconnected" },
+            { type: "overlap", clients: [A, B], from: [3, 3.3], to: [9, 9.4], why: "connection" },
           ]
         : variant === "mended"
           ? [
-              { says: "believes", client: B, within: [10, 10.4] },
-              { says: "believes", client: C, within: [16, 16.5] },
-              { says: "no-overlap" },
+              { type: "believes", client: B, within: [10, 10.4] },
+              { type: "believes", client: C, within: [16, 16.5] },
+              { type: "no-overlap" },
             ]
           : [
               // B's new server does not have its watch.
-              { says: "never-believes", client: B },
-              { says: "never-believes", client: C },
-              { says: "state", client: B, state: "waiting" },
-              { says: "really-holds", client: B },
-              { says: "told", what: "NodeDeleted", count: 0 },
+              { type: "never-believes", client: B },
+              { type: "never-believes", client: C },
+              { type: "state", client: B, state: "waiting" },
+              { type: "really-holds", client: B },
+              { type: "told", what: "NodeDeleted", count: 0 },
             ],
   };
 }
@@ -154,7 +154,7 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
     steps: [
       {
         when: { step, client: B, from: 1 },
-        deed: { do: "command", command: { type: "hold-back", client: B, on: true } },
+        action: { do: "command", command: { type: "hold-back", client: B, on: true } },
       },
       at(6.5, { type: "hold-back", client: B, on: false }),
     ],
@@ -163,14 +163,14 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
       variant === "published"
         ? [
             // No further event arrives. B times out after 30 s and assumes that it has the lock.
-            { says: "knows", client: B, name: "woken", value: "timeout" },
-            { says: "believes", client: B, within: [36, 37] },
-            { says: "holders", clients: [A, B, C] },
+            { type: "knows", client: B, name: "woken", value: "timeout" },
+            { type: "believes", client: B, within: [36, 37] },
+            { type: "holders", clients: [A, B, C] },
           ]
         : [
-            { says: "believes", client: B, within: [6.5, 6.8] },
-            { says: "believes", client: C, within: [12.5, 13] },
-            { says: "no-overlap" },
+            { type: "believes", client: B, within: [6.5, 6.8] },
+            { type: "believes", client: C, within: [12.5, 13] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -186,15 +186,15 @@ function overflow(id: string, variant: "mended" | "by-text"): LabStory {
     expect:
       variant === "mended"
         ? [
-            { says: "holders", clients: [A, B, C] },
-            { says: "believes", client: C, within: [16, 16.7] },
-            { says: "no-overlap" },
-            { says: "lost-updates", count: 0 },
+            { type: "holders", clients: [A, B, C] },
+            { type: "believes", client: C, within: [16, 16.7] },
+            { type: "no-overlap" },
+            { type: "lost-updates", count: 0 },
           ]
         : [
             // A minus sign sorts before every digit.
-            { says: "overlap", clients: [A, C], from: [2, 2.3], why: "misread" },
-            { says: "out-of-turn", count: 1 },
+            { type: "overlap", clients: [A, C], from: [2, 2.3], why: "misread" },
+            { type: "out-of-turn", count: 1 },
           ],
   };
 }
@@ -212,7 +212,7 @@ function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory
     steps: [
       {
         when: { step: "create", client: A, from: 0 },
-        deed: { do: "lose", message: { from: A, words: "create", answer: true } },
+        action: { do: "lose", message: { from: A, request: "create", answer: true } },
       },
       at(0.2, { type: "crash", process: n2 }),
       at(10, { type: "crash", process: n1 }),
@@ -223,17 +223,17 @@ function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory
     expect:
       variant === "takes-found"
         ? [
-            { says: "believes", client: A, within: [31, 33.5] },
-            { says: "believes", client: B, within: [41, 46] },
+            { type: "believes", client: A, within: [31, 33.5] },
+            { type: "believes", client: B, within: [41, 46] },
             // A's new session is alive but its node is gone, and nothing notifies it.
-            { says: "overlap", clients: [A, B], from: [41, 46], to: [51, 54], why: "lease-ended" },
+            { type: "overlap", clients: [A, B], from: [41, 46], to: [51, 54], why: "lease-ended" },
           ]
         : [
-            { says: "believes", client: B, within: [31, 34] },
-            { says: "believes", client: A, within: [46, 50] },
+            { type: "believes", client: B, within: [31, 34] },
+            { type: "believes", client: A, within: [46, 50] },
             // The first node is A's, although A does not know of it.
-            { says: "holders", clients: [A, B, A] },
-            { says: "no-overlap" },
+            { type: "holders", clients: [A, B, A] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -247,10 +247,10 @@ function serversAway(variant: "published" | "mended"): LabStory {
     steps: SERVERS.map((process) => at(0.5, { type: "crash", process })),
     endsAt: 60,
     expect: [
-      { says: "never-believes", client: B },
+      { type: "never-believes", client: B },
       variant === "published"
-        ? { says: "state", client: B, state: "acquiring" }
-        : { says: "state", client: B, state: "gave-up", within: [3, 3.3] },
+        ? { type: "state", client: B, state: "acquiring" }
+        : { type: "state", client: B, state: "gave-up", within: [3, 3.3] },
     ],
   };
 }
@@ -268,7 +268,7 @@ function fiftyAtOnce(): LabStory {
       ...ids.map((client) => at(1, { type: "hold-back", client, on: false })),
     ],
     endsAt: 20,
-    expect: [{ says: "no-overlap" }, { says: "tokens-rise" }, { says: "notifications", count: 1_225 }],
+    expect: [{ type: "no-overlap" }, { type: "tokens-rise" }, { type: "notifications", count: 1_225 }],
   };
 }
 
@@ -281,7 +281,7 @@ function idleRoot(id: string, variant: string, expect: LabStory["expect"]): LabS
     seed: 1,
     steps: [],
     endsAt: 70,
-    expect: [{ says: "holders", clients: [A, B, C] }, { says: "no-overlap" }, ...expect],
+    expect: [{ type: "holders", clients: [A, B, C] }, { type: "no-overlap" }, ...expect],
   };
 }
 
@@ -293,12 +293,12 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 25,
     expect: [
-      { says: "believes", client: A, within: [0, 0.4] },
-      { says: "believes", client: B, within: [6, 6.5] },
-      { says: "believes", client: C, within: [12, 12.8] },
-      { says: "no-overlap" },
-      { says: "notifications", count: 2 },
-      { says: "tokens-rise" },
+      { type: "believes", client: A, within: [0, 0.4] },
+      { type: "believes", client: B, within: [6, 6.5] },
+      { type: "believes", client: C, within: [12, 12.8] },
+      { type: "no-overlap" },
+      { type: "notifications", count: 2 },
+      { type: "tokens-rise" },
     ],
   },
   {
@@ -308,10 +308,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A })],
     endsAt: 36,
     expect: [
-      { says: "loses", client: A, within: [30, 32.2] },
-      { says: "believes", client: B, within: [30, 32.3] },
-      { says: "no-overlap" },
-      { says: "without-holder", within: [27, 29.3] },
+      { type: "loses", client: A, within: [30, 32.2] },
+      { type: "believes", client: B, within: [30, 32.3] },
+      { type: "no-overlap" },
+      { type: "without-holder", within: [27, 29.3] },
     ],
   },
   pauseZk("pause-zookeeper", true, "write"),
@@ -324,9 +324,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: B })],
     endsAt: 45,
     expect: [
-      { says: "woken", client: C, within: [30, 32.3] },
-      { says: "overlap", clients: [A, C], from: [30, 32.3], why: "not-first" },
-      { says: "holders", clients: [A] },
+      { type: "woken", client: C, within: [30, 32.3] },
+      { type: "overlap", clients: [A, C], from: [30, 32.3], why: "not-first" },
+      { type: "holders", clients: [A] },
     ],
   },
   {
@@ -336,11 +336,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: B })],
     endsAt: 66,
     expect: [
-      { says: "no-overlap" },
-      { says: "woken", client: C, within: [30, 32.3] },
-      { says: "believes", client: C, within: [60, 60.6] },
-      { says: "notifications", count: 2 },
-      { says: "out-of-turn", count: 0 },
+      { type: "no-overlap" },
+      { type: "woken", client: C, within: [30, 32.3] },
+      { type: "believes", client: C, within: [60, 60.6] },
+      { type: "notifications", count: 2 },
+      { type: "out-of-turn", count: 0 },
     ],
   },
   {
@@ -350,15 +350,15 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 45,
     expect: [
-      { says: "believes", client: B, within: [31, 32] },
-      { says: "believes", client: C, within: [32, 33] },
-      { says: "overlap", clients: [A, B], from: [31, 32], to: [37, 38], why: "timed-out" },
-      { says: "overlap", clients: [A, C], from: [32, 33], why: "timed-out" },
-      { says: "overlap", clients: [B, C], from: [32, 33] },
-      { says: "out-of-turn", count: 2 },
-      { says: "holders", clients: [A] },
-      { says: "really-holds", client: A },
-      { says: "stops", client: B, within: [37, 38] },
+      { type: "believes", client: B, within: [31, 32] },
+      { type: "believes", client: C, within: [32, 33] },
+      { type: "overlap", clients: [A, B], from: [31, 32], to: [37, 38], why: "timed-out" },
+      { type: "overlap", clients: [A, C], from: [32, 33], why: "timed-out" },
+      { type: "overlap", clients: [B, C], from: [32, 33] },
+      { type: "out-of-turn", count: 2 },
+      { type: "holders", clients: [A] },
+      { type: "really-holds", client: A },
+      { type: "stops", client: B, within: [37, 38] },
     ],
   },
   {
@@ -368,13 +368,13 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 45,
     expect: [
-      { says: "state", client: B, state: "gave-up", within: [31, 31.3] },
+      { type: "state", client: B, state: "gave-up", within: [31, 31.3] },
       // B's node is deleted. C wakes, rereads the queue, and watches A for the rest of its limit.
-      { says: "woken", client: C, within: [31, 31.4] },
-      { says: "state", client: C, state: "gave-up", within: [32, 32.3] },
-      { says: "never-believes", client: B },
-      { says: "never-believes", client: C },
-      { says: "no-overlap" },
+      { type: "woken", client: C, within: [31, 31.4] },
+      { type: "state", client: C, state: "gave-up", within: [32, 32.3] },
+      { type: "never-believes", client: B },
+      { type: "never-believes", client: C },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -384,10 +384,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 75,
     expect: [
-      { says: "believes", client: B, within: [60, 60.4] },
-      { says: "believes", client: C, within: [66, 66.6] },
-      { says: "holders", clients: [A, B, C] },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [60, 60.4] },
+      { type: "believes", client: C, within: [66, 66.6] },
+      { type: "holders", clients: [A, B, C] },
+      { type: "no-overlap" },
     ],
   },
   ...(["mended", "herd"] as const).map(
@@ -402,9 +402,9 @@ export const STORIES: readonly LabStory[] = [
       steps: [],
       endsAt: 20,
       expect: [
-        { says: "no-overlap" },
-        { says: "tokens-rise" },
-        { says: "notifications", count: variant === "mended" ? 49 : 2_401 },
+        { type: "no-overlap" },
+        { type: "tokens-rise" },
+        { type: "notifications", count: variant === "mended" ? 49 : 2_401 },
       ],
     }),
   ),
@@ -426,14 +426,14 @@ export const STORIES: readonly LabStory[] = [
   serversAway("published"),
   serversAway("mended"),
   idleRoot("container-number", "container", [
-    { says: "same-token", clients: [A, C] },
-    { says: "refused", client: C, count: 1 },
-    { says: "value-of", client: B },
+    { type: "same-token", clients: [A, C] },
+    { type: "refused", client: C, count: 1 },
+    { type: "value-of", client: B },
   ]),
   idleRoot("container-czxid", "czxid", [
-    { says: "tokens-rise" },
-    { says: "refused", count: 0 },
-    { says: "value-of", client: C },
+    { type: "tokens-rise" },
+    { type: "refused", count: 0 },
+    { type: "value-of", client: C },
   ]),
   {
     id: "two-mutexes-zookeeper",
@@ -442,10 +442,10 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 45,
     expect: [
-      { says: "state", client: A, state: "waiting" },
-      { says: "really-holds", client: A },
-      { says: "writes-taken", client: A, count: 0 },
-      { says: "never-believes", client: B },
+      { type: "state", client: A, state: "waiting" },
+      { type: "really-holds", client: A },
+      { type: "writes-taken", client: A, count: 0 },
+      { type: "never-believes", client: B },
     ],
   },
 ];

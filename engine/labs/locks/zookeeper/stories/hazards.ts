@@ -15,7 +15,7 @@ function lostCreate(variant: "published" | "mended"): LabStory {
     steps: [
       {
         when: { step: "create", client: A, from: 0 },
-        deed: { do: "lose", message: { from: A, words: "create", answer: true } },
+        action: { do: "lose", message: { from: A, request: "create", answer: true } },
       },
       at(0.2, { type: "crash", process: N2 }),
       at(1, { type: "restart", process: N2 }),
@@ -25,16 +25,16 @@ function lostCreate(variant: "published" | "mended"): LabStory {
       variant === "published"
         ? [
             // A waits for the node that it created first, without knowing that the node is its own.
-            { says: "never-believes", client: A },
-            { says: "never-believes", client: B },
-            { says: "state", client: A, state: "waiting" },
-            { says: "holders", clients: [A] },
+            { type: "never-believes", client: A },
+            { type: "never-believes", client: B },
+            { type: "state", client: A, state: "waiting" },
+            { type: "holders", clients: [A] },
           ]
         : [
-            { says: "believes", client: A, within: [1, 3] },
-            { says: "believes", client: B, within: [7, 9.2] },
-            { says: "holders", clients: [A, B] },
-            { says: "no-overlap" },
+            { type: "believes", client: A, within: [1, 3] },
+            { type: "believes", client: B, within: [7, 9.2] },
+            { type: "holders", clients: [A, B] },
+            { type: "no-overlap" },
           ],
   };
 }
@@ -46,11 +46,11 @@ function stopsOnDisconnect(story: LabStory, stopsAt: number, within: readonly [n
   return {
     ...story,
     expect: [
-      { says: "stops", client: A, within: [stopsAt, stopsAt + 0.2] },
-      { says: "state", client: A, state: "gave-up" },
-      { says: "believes", client: B, within },
-      { says: "holders", clients: [A, B] },
-      { says: "no-overlap" },
+      { type: "stops", client: A, within: [stopsAt, stopsAt + 0.2] },
+      { type: "state", client: A, state: "gave-up" },
+      { type: "believes", client: B, within },
+      { type: "holders", clients: [A, B] },
+      { type: "no-overlap" },
     ],
   };
 }
@@ -72,17 +72,17 @@ export const STORIES: readonly LabStory[] = [
     lab: labOf("zookeeper", "mended", [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
     seed: 1,
     steps: [
-      doing(3, { do: "lose", message: { from: A, words: "delete", answer: true } }),
+      doing(3, { do: "lose", message: { from: A, request: "delete", answer: true } }),
       at(6.2, { type: "crash", process: N2 }),
       at(8, { type: "restart", process: N2 }),
     ],
     endsAt: 20,
     expect: [
-      { says: "believes", client: B, within: [6, 6.4] },
-      { says: "state", client: A, state: "done" },
-      { says: "stops", client: B, within: [12, 12.4] },
-      { says: "holders", clients: [A, B] },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [6, 6.4] },
+      { type: "state", client: A, state: "done" },
+      { type: "stops", client: B, within: [12, 12.4] },
+      { type: "holders", clients: [A, B] },
+      { type: "no-overlap" },
     ],
   },
   {
@@ -93,9 +93,9 @@ export const STORIES: readonly LabStory[] = [
     steps: [at(3, { type: "crash", process: A }), at(4, { type: "restart", process: A })],
     endsAt: 60,
     expect: [
-      { says: "believes", client: B, within: [30, 32.3] },
-      { says: "believes", client: A, within: [36, 38.6], nth: 1 },
-      { says: "no-overlap" },
+      { type: "believes", client: B, within: [30, 32.3] },
+      { type: "believes", client: A, within: [36, 38.6], nth: 1 },
+      { type: "no-overlap" },
     ],
   },
   stopsOnDisconnect(leaderDies(ZOOKEEPER_PRESET), 9, [9, 13]),
@@ -122,9 +122,9 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 11,
     // A's wait timed out and it assumed that it had the lock, with the crashed client's node still ahead.
     expect: [
-      { says: "no-overlap" },
-      { says: "out-of-turn", count: 1 },
-      { says: "believes", client: A, within: [10.4, 10.8] },
+      { type: "no-overlap" },
+      { type: "out-of-turn", count: 1 },
+      { type: "believes", client: A, within: [10.4, 10.8] },
     ],
   },
 ];

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { MS } from "../base/units.ts";
 import type { Command, LinkQuality, ProcessId, RaftSettings } from "./command.ts";
-import type { TraceEvent, WorldEvent } from "./events.ts";
+import type { TraceEvent, SimulatorEvent } from "./events.ts";
 import { InlineHost } from "./host.ts";
 import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "./process.ts";
-import { World } from "./world.ts";
+import { Simulator } from "./simulator.ts";
 
 const A = "n1" as ProcessId;
 const B = "n2" as ProcessId;
@@ -40,7 +40,7 @@ class Probe implements Process {
 
 let probes: Map<ProcessId, Probe>;
 let events: TraceEvent[];
-let world: World;
+let sim: Simulator;
 let host: InlineHost;
 
 function start(network: Partial<LinkQuality> = {}, torn = false): void {
@@ -63,18 +63,18 @@ function start(network: Partial<LinkQuality> = {}, torn = false): void {
     disk: { fsyncMin: 2 * MS, fsyncMax: 2 * MS, tornWrites: torn },
     settings: SETTINGS,
   };
-  world = new World(config, (event) => events.push({ ...event }));
-  world.runHere(host, 0);
+  sim = new Simulator(config, (event) => events.push({ ...event }));
+  sim.runHere(host, 0);
 }
 
 const probe = (id: ProcessId): Probe => probes.get(id) as Probe;
 const inputs = (id: ProcessId): ProcessInput[] => probe(id).seen.map(({ input }) => input);
 const messages = (id: ProcessId): unknown[] =>
   inputs(id).flatMap((input) => (input.type === "message" ? [input.message] : []));
-const run = (ms: number): void => world.runHere(host, world.now + ms * MS);
-const order = (command: Command) => world.command(command, host);
-const happened = (type: WorldEvent["type"]): TraceEvent<WorldEvent>[] =>
-  (events as TraceEvent<WorldEvent>[]).filter(({ event }) => event.type === type);
+const run = (ms: number): void => sim.runHere(host, sim.now + ms * MS);
+const order = (command: Command) => sim.command(command, host);
+const happened = (type: SimulatorEvent["type"]): TraceEvent<SimulatorEvent>[] =>
+  (events as TraceEvent<SimulatorEvent>[]).filter(({ event }) => event.type === type);
 
 beforeEach(() => start());
 
@@ -237,7 +237,7 @@ it("a process that throws panics with its error, and the others go on", () => {
   probe(A).env.out.send(B, "throw");
   probe(B).env.out.send(A, "hello");
   run(10);
-  expect(world.stateOf(B)).toBe("panicked");
+  expect(sim.stateOf(B)).toBe("panicked");
   expect(happened("panicked")[0]?.event).toMatchObject({ message: "Error: asked to throw" });
   expect(messages(A)).toEqual(["hello"]);
 });
@@ -310,10 +310,10 @@ describe("a connection", () => {
   /** The number of the message that carries a word. */
   const carrying = (word: string): number => {
     const found = happened("sent").findLast(({ event }) => {
-      const { segment } = event as Extract<WorldEvent, { type: "sent" }>;
+      const { segment } = event as Extract<SimulatorEvent, { type: "sent" }>;
       return segment?.part === "data" && segment.data === word;
     });
-    return (found as TraceEvent<Extract<WorldEvent, { type: "sent" }>>).event.message;
+    return (found as TraceEvent<Extract<SimulatorEvent, { type: "sent" }>>).event.message;
   };
   const opened = (): void => {
     probe(C).env.out.open("c1/1/1", A);
@@ -438,10 +438,10 @@ describe("an invalid command", () => {
   ];
 
   it.each(refusals)("%s: is rejected with a reason and changes nothing", (_what, command, rule) => {
-    const before = JSON.stringify(world.state());
+    const before = JSON.stringify(sim.state());
     const told = events.length;
     expect(order(command)).toMatchObject({ rule });
-    expect(JSON.stringify(world.state())).toBe(before);
+    expect(JSON.stringify(sim.state())).toBe(before);
     expect(events).toHaveLength(told);
   });
 

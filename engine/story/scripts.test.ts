@@ -21,7 +21,7 @@ import { plotOf, type ScriptedStory, type StoryScene } from "./story.ts";
 import { instantAt, lengthOf, playbackTimeAt, timeScaleOf } from "./time-scale.ts";
 
 function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
-  const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.future), own);
+  const replay = recordReplay(ALL_SYSTEMS, plotOf(story, story.script.scenes[index]?.branch), own);
   const chapter = layOut(story.script, index, replay);
   return {
     replay,
@@ -35,8 +35,8 @@ const does = (seconds: number, command: Command): RecordedAction => ({ at: Math.
 const crashes = (seconds: number, process: ProcessId): RecordedAction => does(seconds, { type: "crash", process });
 
 const CHAPTERS = COURSE.flatMap((story) =>
-  story.script.scenes.flatMap(({ offer }, i) =>
-    i === 0 || offer !== undefined ? [[story.id, i + 1, story] as const] : [],
+  story.script.scenes.flatMap(({ chapter }, i) =>
+    i === 0 || chapter !== undefined ? [[story.id, i + 1, story] as const] : [],
   ),
 );
 
@@ -53,9 +53,9 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
       waits: false,
       leftOut: [],
     });
-    for (const { says, future } of story.script.scenes) {
-      expect(says).not.toEqual([]);
-      expect([undefined, ...Object.keys({ ...story.futures, ...story.reruns })]).toContain(future);
+    for (const { claims, branch } of story.script.scenes) {
+      expect(claims).not.toEqual([]);
+      expect([undefined, ...Object.keys({ ...story.branches, ...story.reruns })]).toContain(branch);
     }
   });
 
@@ -67,8 +67,8 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("makes only claims that can fail", () => {
     for (const index of chapterOf(story.script, number - 1)) {
-      const { when, says, title } = story.script.scenes[index] as StoryScene;
-      const claims = says.map(temporalOf);
+      const { when, claims: declared, title } = story.script.scenes[index] as StoryScene;
+      const claims = declared.map(temporalOf);
       const atSomeInstant = claims.flatMap(({ is, predicate }) => (is === "eventually" ? predicate : []));
       expect(
         claims.flatMap(({ predicate }) => unrecordedIn(predicate, replay)),
@@ -83,7 +83,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   });
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
-    const { offer } = story.script.scenes[number - 1] as StoryScene;
+    const { chapter: offer } = story.script.scenes[number - 1] as StoryScene;
     const acted: typeof replay = {
       ...replay,
       userActions: [...replay.userActions, does(replay.endsAt / SECOND, { type: "heal" })],
@@ -91,12 +91,12 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
     expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
       offer?.heading ?? story.script.title,
     );
-    const claims = offer?.headingSays ?? story.script.titleSays;
+    const claims = offer?.headingClaims ?? story.script.titleClaims;
     expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, replay))).toEqual([]);
   });
 
   it("has each scene in both languages, with every placeholder filled in", () => {
-    for (const [english, chinese] of chapter.scenes.flatMap(({ title, words }) => [title, words])) {
+    for (const [english, chinese] of chapter.scenes.flatMap(({ title, text }) => [title, text])) {
       expect(english + chinese).not.toMatch(/[{…]/);
       expect(chinese).toMatch(/\p{Script=Han}/u);
     }
@@ -104,9 +104,9 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("leaves time to read each scene at 200 words a minute", () => {
     const timeScale = timeScaleOf(chapter, story.script.speed);
-    for (const [i, { title, words }] of chapter.scenes.entries()) {
+    for (const [i, { title, text }] of chapter.scenes.entries()) {
       const lasts = lengthOf(timeScale.filter(({ scene }) => scene === i));
-      expect(lasts).toBeGreaterThan(`${title[0]} ${words[0]}`.split(" ").length * 0.3);
+      expect(lasts).toBeGreaterThan(`${title[0]} ${text[0]}`.split(" ").length * 0.3);
     }
   });
 
@@ -132,13 +132,13 @@ describe("the first story", () => {
     always({ is: "next", who: B }),
     never({ is: "next", who: B }),
   ])("would not show its first scene if that claimed $is", (fact) => {
-    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says: [fact] } : scene));
+    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, claims: [fact] } : scene));
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toContain(0);
   });
 
   it("takes a bare fact for one that holds at some instant of the scene", () => {
-    const says = [{ is: "next", who: B } as const];
-    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, says } : scene));
+    const claims = [{ is: "next", who: B } as const];
+    const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, claims } : scene));
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toEqual([]);
   });
 
@@ -163,8 +163,8 @@ describe("a user who acts", () => {
     expect(
       lengthOf(timeScale.filter(({ scene, speedChange }) => scene === 4 && speedChange === "slow")),
     ).toBeGreaterThanOrEqual(8);
-    const { from = 0, words } = chapter.scenes[5] ?? {};
-    expect(words?.[0]).toMatch(/B keeps the lock.*restarts the full TTL/);
+    const { from = 0, text } = chapter.scenes[5] ?? {};
+    expect(text?.[0]).toMatch(/B keeps the lock.*restarts the full TTL/);
     expect(programsAt(replay, from + SECOND / 10)[1]?.lease?.endsAt).toBeGreaterThan(from + 15 * SECOND);
   });
 
@@ -184,8 +184,8 @@ describe("a user who acts", () => {
 
   it("is informed whether a quorum remains", () => {
     const { chapter } = narrated(TWO_OWNERS, 0, crashes(17, N2), crashes(18, N1));
-    expect(chapter.scenes[3]?.words[0]).toBe("n1 leads. With 2 of 3 it has a quorum.");
-    expect(chapter.scenes[4]?.words[0]).toMatch(/^Quorum is lost/);
+    expect(chapter.scenes[3]?.text[0]).toBe("n1 leads. With 2 of 3 it has a quorum.");
+    expect(chapter.scenes[4]?.text[0]).toMatch(/^Quorum is lost/);
   });
 
   it("can make a scripted step impossible, which is then skipped", () => {

@@ -13,7 +13,7 @@ import {
   type Note,
   type Placement,
   type RunSpec,
-  type WorldId,
+  type RunId,
 } from "../../../engine/index.ts";
 import type { Localized, Plot } from "../../../engine/replay.ts";
 import type { Problem } from "../../shared/problem.ts";
@@ -36,7 +36,7 @@ export interface LoadedStory {
 }
 
 export interface RunState {
-  readonly id: WorldId;
+  readonly id: RunId;
   /** `opening` until the first keyframe, and `failed` once the engine has stopped. */
   readonly status: "opening" | "open" | "failed";
   readonly spec: RunSpec;
@@ -77,14 +77,14 @@ export interface RunState {
   readonly problems: readonly Problem[];
 }
 
-export interface Worlds {
-  readonly worlds: Readonly<Record<WorldId, RunState>>;
+export interface RunStates {
+  readonly runs: Readonly<Record<RunId, RunState>>;
 }
 
 /** The id used by a page that shows only one run. */
-export const MAIN_WORLD: WorldId = "main";
+export const MAIN_RUN: RunId = "main";
 
-export function emptyWorld(id: WorldId): RunState {
+export function emptyRunState(id: RunId): RunState {
   return {
     id,
     status: "opening",
@@ -109,30 +109,30 @@ export function emptyWorld(id: WorldId): RunState {
   };
 }
 
-export const worldsStore = createStore<Worlds>(() => ({ worlds: {} }));
+export const runsStore = createStore<RunStates>(() => ({ runs: {} }));
 
 /** Placeholders for unopened runs are cached, so that selectors return stable results. */
-const unopened = new Map<WorldId, RunState>();
+const unopened = new Map<RunId, RunState>();
 
 /** A run that has not been opened has an empty state with status `opening`. */
-export function worldIn(state: Worlds, id: WorldId): RunState {
-  const known = state.worlds[id] ?? unopened.get(id);
+export function runStateIn(state: RunStates, id: RunId): RunState {
+  const known = state.runs[id] ?? unopened.get(id);
   if (known !== undefined) return known;
-  const empty = emptyWorld(id);
+  const empty = emptyRunState(id);
   unopened.set(id, empty);
   return empty;
 }
 
-export function readWorld(id: WorldId): RunState {
-  return worldIn(worldsStore.getState(), id);
+export function readRunState(id: RunId): RunState {
+  return runStateIn(runsStore.getState(), id);
 }
 
-export function patchWorld(id: WorldId, part: Partial<Omit<RunState, "id">>): void {
-  worldsStore.setState((state) => ({ worlds: { ...state.worlds, [id]: { ...worldIn(state, id), ...part } } }));
+export function patchRunState(id: RunId, part: Partial<Omit<RunState, "id">>): void {
+  runsStore.setState((state) => ({ runs: { ...state.runs, [id]: { ...runStateIn(state, id), ...part } } }));
 }
 
-export function forgetWorld(id: WorldId): void {
-  worldsStore.setState((state) => ({
-    worlds: Object.fromEntries(Object.entries(state.worlds).filter(([key]) => key !== id)),
+export function forgetRunState(id: RunId): void {
+  runsStore.setState((state) => ({
+    runs: Object.fromEntries(Object.entries(state.runs).filter(([key]) => key !== id)),
   }));
 }

@@ -35,8 +35,8 @@ describe("random clusters", () => {
     let applied = 0;
     let terms = 0;
     fc.assert(
-      fc.property(options, operations, (world, steps) => {
-        const end = new TestCluster(world).run(steps);
+      fc.property(options, operations, (sim, steps) => {
+        const end = new TestCluster(sim).run(steps);
         applied += end.appliedCount;
         terms += end.termsLed;
       }),
@@ -47,21 +47,21 @@ describe("random clusters", () => {
   });
 
   it("§5.4: a leader elected late need not have entries committed in a later term", () => {
-    const world = new TestCluster({ seed: 0, members: 4, config: { checkQuorum: true }, clone: structuredClone });
-    world.run([
+    const sim = new TestCluster({ seed: 0, members: 4, config: { checkQuorum: true }, clone: structuredClone });
+    sim.run([
       [0, 2, 23], // the third member stands for terms 1 and 2
       [0, 1, 16], // the second one for term 1
       [16, 6, 12], // messages
     ]);
-    expect(world.peers.filter(({ role }) => role === "leader").map(({ term }) => term)).toEqual([1, 2]);
-    expect(world.appliedCount).toBe(1);
+    expect(sim.peers.filter(({ role }) => role === "leader").map(({ term }) => term)).toEqual([1, 2]);
+    expect(sim.appliedCount).toBe(1);
   });
 
   it("a tick of n is n ticks of one, in every role and state", () => {
     fc.assert(
-      fc.property(options, operations, (world, steps) => {
-        const coalesced = new TestCluster(world).run(steps);
-        const single = new TestCluster({ ...world, singleTicks: true }).run(steps);
+      fc.property(options, operations, (sim, steps) => {
+        const coalesced = new TestCluster(sim).run(steps);
+        const single = new TestCluster({ ...sim, singleTicks: true }).run(steps);
         expect(coalesced.peers.map(canonical)).toEqual(single.peers.map(canonical));
         expect(coalesced.events.length).toBe(single.events.length);
       }),
@@ -71,9 +71,9 @@ describe("random clusters", () => {
 
   it("a peer restored from a checkpoint behaves identically", () => {
     fc.assert(
-      fc.property(options, operations, fc.integer({ min: 1, max: 9 }), (world, steps, restoreEvery) => {
-        const straight = new TestCluster(world).run(steps);
-        const restored = new TestCluster({ ...world, restoreEvery }).run(steps);
+      fc.property(options, operations, fc.integer({ min: 1, max: 9 }), (sim, steps, restoreEvery) => {
+        const straight = new TestCluster(sim).run(steps);
+        const restored = new TestCluster({ ...sim, restoreEvery }).run(steps);
         expect(restored.peers.map(canonical)).toEqual(straight.peers.map(canonical));
         expect(restored.events).toEqual(straight.events);
       }),

@@ -20,7 +20,7 @@ import type {
   ProcessSpec,
   Stamp,
 } from "../../../sim/process.ts";
-import { World } from "../../../sim/world.ts";
+import { Simulator } from "../../../sim/simulator.ts";
 import type { RedisPeer, RedisServerConfig } from "../../../systems/redis/core/config.ts";
 import type { ClientCommand, Push, RedisServerMessage } from "../../../systems/redis/core/protocol.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
@@ -117,8 +117,8 @@ class PersistentServer implements Process {
   }
 }
 
-export class TraceWorld {
-  readonly #world: World;
+export class TraceTestbed {
+  readonly #sim: Simulator;
   readonly #host: InlineHost;
   readonly #configs = new Map<ProcessId, RedisServerConfig>();
   readonly #files = new Map<ProcessId, Map<string, Uint8Array>>();
@@ -145,14 +145,14 @@ export class TraceWorld {
       disk: { fsyncMin: 0, fsyncMax: 0, tornWrites: false },
       settings: { preVote: false, checkQuorum: false, readOnly: "safe" as const, broken: [] },
     };
-    this.#world = new World(config, null);
+    this.#sim = new Simulator(config, null);
     this.#settle();
     // The recorder's readiness check uses up a client id, so this does the same.
     this.#ask("main", ["PING"]);
   }
 
   get now(): Micros {
-    return this.#world.now;
+    return this.#sim.now;
   }
 
   open(name: string, node: string): void {
@@ -161,7 +161,7 @@ export class TraceWorld {
     this.#names.set(name, id);
     const connection: Connection = { id, pushes: [], open: false, closed: false, sent: 0, reply: null };
     this.#connections.set(id, connection);
-    this.#world.outOf(CLIENT).open(id, node as ProcessId);
+    this.#sim.outOf(CLIENT).open(id, node as ProcessId);
     this.#until(() => connection.open || connection.closed);
   }
 
@@ -171,7 +171,7 @@ export class TraceWorld {
     connection.sent += 1;
     connection.reply = null;
     const message: ClientCommand = { type: "cmd", n: connection.sent, args };
-    this.#world.outOf(CLIENT).transmit(connection.id, message);
+    this.#sim.outOf(CLIENT).transmit(connection.id, message);
     this.#until(() => connection.reply !== null || connection.closed);
     return connection.reply;
   }
@@ -182,8 +182,8 @@ export class TraceWorld {
     const isMessage = ([kind]: Push): boolean => kind === "message" || kind === "pmessage";
     // Deliver messages that were just published first.
     this.#settle();
-    const end = this.#world.now + within;
-    while (!pushes.some(isMessage) && this.#world.nextAt <= end) this.#world.runRoundHere(this.#host);
+    const end = this.#sim.now + within;
+    while (!pushes.some(isMessage) && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
     const at = pushes.findIndex(isMessage);
     const found = pushes[at] ?? null;
     pushes.splice(0, at < 0 ? pushes.length : at + 1);
@@ -191,12 +191,12 @@ export class TraceWorld {
   }
 
   sleep(ms: number): void {
-    this.#world.runHere(this.#host, this.#world.now + ms * MS);
+    this.#sim.runHere(this.#host, this.#sim.now + ms * MS);
   }
 
   close(name: string): void {
     const { id } = this.#connection(name);
-    this.#world.outOf(CLIENT).close(id);
+    this.#sim.outOf(CLIENT).close(id);
     this.#names.delete(name);
     this.#settle();
   }
@@ -243,8 +243,8 @@ export class TraceWorld {
     );
   }
 
-  #execute(command: Parameters<World["command"]>[0]): void {
-    const refusal = this.#world.command(command, this.#host);
+  #execute(command: Parameters<Simulator["command"]>[0]): void {
+    const refusal = this.#sim.command(command, this.#host);
     if (refusal !== null) throw new Error(`${JSON.stringify(command)} was refused: ${JSON.stringify(refusal)}`);
   }
 
@@ -263,13 +263,13 @@ export class TraceWorld {
 
   /** Runs until no event is due within the next millisecond. */
   #settle(): void {
-    const end = this.#world.now + MS;
-    while (this.#world.nextAt < end) this.#world.runRoundHere(this.#host);
+    const end = this.#sim.now + MS;
+    while (this.#sim.nextAt < end) this.#sim.runRoundHere(this.#host);
   }
 
   #until(done: () => boolean): void {
-    const end = this.#world.now + ANSWER_WITHIN;
-    while (!done() && this.#world.nextAt <= end) this.#world.runRoundHere(this.#host);
+    const end = this.#sim.now + ANSWER_WITHIN;
+    while (!done() && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
   }
 
   #connection(name: string): Connection {

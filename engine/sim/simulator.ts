@@ -24,7 +24,7 @@ import { handlerOf } from "./commands/handlers.ts";
 import type { SimContext } from "./context.ts";
 import { SimCore, type TraceListener } from "./core.ts";
 import { Disk, type DiskState } from "./disk.ts";
-import type { WorldEvent } from "./events.ts";
+import type { SimulatorEvent } from "./events.ts";
 import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
@@ -48,7 +48,7 @@ import { type MessageState, Traffic, type TrafficState } from "./traffic.ts";
 
 export type { TraceListener, Stopper };
 
-export interface WorldConfig {
+export interface SimulatorConfig {
   readonly seed: number;
   readonly processes: readonly ProcessSpec[];
   readonly network: LinkQuality;
@@ -57,7 +57,7 @@ export interface WorldConfig {
 }
 
 /** A snapshot of the simulator between rounds. The processes' own states come from their host. */
-export interface WorldSnapshot extends TrafficState {
+export interface SimulatorSnapshot extends TrafficState {
   readonly now: Micros;
   readonly n: number;
   readonly seq: number;
@@ -70,8 +70,8 @@ export interface WorldSnapshot extends TrafficState {
 
 const WAKE: ProcessInput = { type: "wake" };
 
-export class World {
-  readonly config: WorldConfig;
+export class Simulator {
+  readonly config: SimulatorConfig;
   readonly #core: SimCore;
   readonly #traffic: Traffic;
   readonly #machines: Machines;
@@ -82,7 +82,7 @@ export class World {
   readonly #started: SimProcess[] = [];
 
   /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
-  constructor(config: WorldConfig, listener: TraceListener | null, state: WorldSnapshot | null = null) {
+  constructor(config: SimulatorConfig, listener: TraceListener | null, state: SimulatorSnapshot | null = null) {
     const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
     const network = new Network(config.seed, config.network, members, state?.network ?? null);
     const core = new SimCore(config.settings, listener);
@@ -170,7 +170,7 @@ export class World {
     return this.#traffic.network.all();
   }
 
-  state(): WorldSnapshot {
+  state(): SimulatorSnapshot {
     const { now, seq, traced, settings, queue, processes } = this.#core;
     return {
       now,
@@ -185,7 +185,7 @@ export class World {
     };
   }
 
-  #restore(state: WorldSnapshot): void {
+  #restore(state: SimulatorSnapshot): void {
     const core = this.#core;
     const load = (event: PendingState): Pending => ({
       ...event,
@@ -379,7 +379,7 @@ export class World {
   }
 }
 
-function inputEvent({ input, id, from, target: proc }: Pending): WorldEvent {
+function inputEvent({ input, id, from, target: proc }: Pending): SimulatorEvent {
   if (from !== null) return { type: "delivered", message: id, from: from.id };
   switch (input?.type) {
     case "boot":

@@ -2,9 +2,9 @@
 import type { ProcessId } from "../sim/command.ts";
 import type { Env, Process, ProcessSpec } from "../sim/process.ts";
 import { buildFrom, type ProcessProgram, processProgram } from "../sim/program.ts";
-import type { WorldConfig } from "../sim/world.ts";
+import type { SimulatorConfig } from "../sim/simulator.ts";
 import { LOCK_SYSTEMS } from "../systems/all/running.ts";
-import { worldOf } from "../systems/contract/cluster.ts";
+import { simulatorConfigOf } from "../systems/contract/cluster.ts";
 import { lockNamed } from "./catalog.ts";
 import { clientIds, clusterOf, type LabConfig, paramsOf, programOf, releaseOf, RESOURCE, serverIds } from "./config.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
@@ -13,7 +13,7 @@ import { driverOf, programNamed, systemOf } from "./systems.ts";
 
 /** The functions that a run's system registry needs in order to build a lab. */
 export interface LabRegistry {
-  world(config: LabConfig, seed: number): WorldConfig;
+  sim(config: LabConfig, seed: number): SimulatorConfig;
   build(spec: ProcessSpec, env: Env): Process;
 }
 
@@ -40,14 +40,14 @@ export const LAB_PROGRAMS: readonly ProcessProgram[] = [
   ...Object.values(LOCK_SYSTEMS).flatMap(({ programs }) => programs),
 ];
 
-export const LAB_REGISTRY: LabRegistry = { world: labWorld, build: buildFrom(LAB_PROGRAMS) };
+export const LAB_REGISTRY: LabRegistry = { sim: labSimulatorConfig, build: buildFrom(LAB_PROGRAMS) };
 
 /** The default on real servers. */
 const SNAPSHOT_ENTRIES = 10_000;
 
-function labWorld(config: LabConfig, seed: number): WorldConfig {
+function labSimulatorConfig(config: LabConfig, seed: number): SimulatorConfig {
   const resource = RESOURCE_PROGRAM.spec(RESOURCE, { fenced: config.fenced });
-  return worldOf(seed, clusterOf(config), [...serverSpecs(config), ...clientSpecs(config), resource]);
+  return simulatorConfigOf(seed, clusterOf(config), [...serverSpecs(config), ...clientSpecs(config), resource]);
 }
 
 /** The servers, including auxiliary processes such as a sentinel or a connection pool. */
@@ -57,7 +57,7 @@ export function serverSpecs(config: LabConfig): readonly ProcessSpec[] {
     release: releaseOf(config),
     setup: config.setup ?? {},
     independent: lockNamed(config.system).independent ?? false,
-    prepared: lockNamed(config.system).prepared ?? [],
+    prepared: lockNamed(config.system).initStatements ?? [],
     locks: [...new Set([config.lock, ...config.clients.map((_, i) => paramsOf(config, i).lock)])],
   });
 }
