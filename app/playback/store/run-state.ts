@@ -1,5 +1,5 @@
 /**
- * The store of live runs ("worlds"), by id. Only the player writes to it. Components read it with the hooks in `use.ts`
+ * The store of live runs, by id. Only the player writes to it. Components read it with the hooks in `use.ts`
  * and the selectors in `selectors.ts`.
  */
 import { createStore } from "zustand/vanilla";
