@@ -126,6 +126,13 @@ export const forbidden = [
     to: { path: "^app/playback/.*/(live-player|replay-player|presentation)\\.ts$" },
   },
   {
+    name: "feature on one playback mode",
+    comment: "a feature works in stories and sandboxes alike, so it knows only the Playback interface",
+    severity: "error",
+    from: { path: "^app/features/", pathNot: TESTS },
+    to: { path: "^app/playback/(live|replay|store)/" },
+  },
+  {
     name: "gateway without stories",
     comment: "the gateway judges simulation state, so it imports nothing of engine/story",
     severity: "error",

@@ -12,6 +12,7 @@ import { crashLeader, type Playback } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
 import { ReplayPlayer } from "./replay/replay-player.ts";
 import { computeInPage } from "./testing.ts";
+import { kindOf } from "./branching.ts";
 
 /** A time in each story at which it has a leader or primary, and before any of its faults. */
 const STORIES = { "crash-the-leader": 0.33 * SECOND, "redis-lock": 0.6 * SECOND };
@@ -41,6 +42,12 @@ async function openLive(id: string): Promise<LivePlayer> {
   player.pause();
   await player.runTo(player.position().origin + 2 * SECOND);
   return player;
+}
+
+/** Only a live run has to be simulated up to there. */
+async function playToEnd(playback: Playback): Promise<void> {
+  const end = playback.position().origin + 60 * SECOND;
+  await (playback instanceof LivePlayer ? playback.runTo(end) : playback.seek(end));
 }
 
 const KINDS: Record<string, (id: string) => Promise<Playback>> = {
@@ -117,6 +124,21 @@ describe.each(Object.entries(STORIES))("%s", (id, calmAt) => {
       expect(await playback.dispatch(command)).toMatchObject({ rule: expect.any(String) });
       expect([playback.position(), await playback.recording()]).toEqual(before);
       expect(playback.info().isEdited).toBe(false);
+    });
+
+    it("offers the run without a fault at its end, and compares the two", async () => {
+      const playback = await openAt(open);
+      const leader = present(playback.view().leader.id, "a leader");
+      await playback.dispatch({ type: "crash", process: leader });
+      expect(await playback.comparedRuns()).toBeNull();
+      await playToEnd(playback);
+      const { id: choice, label } = present((await playback.alternatives()).at(-1), "an alternative");
+      await playback.whatIf(choice);
+      const { runs, canSwitch } = present(await playback.comparedRuns(), "two runs");
+      const removed = runs[0].commands.find(({ at }) => !runs[1].commands.some((kept) => kept.at === at));
+      expect([label, canSwitch]).toEqual([{ without: kindOf(present(removed, "a removed fault").command) }, true]);
+      playback.compare(undefined);
+      expect(await playback.comparedRuns()).toBeNull();
     });
 
     it("gives a replay for export", async () => {

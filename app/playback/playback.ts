@@ -15,8 +15,9 @@ import type {
 import type { Localized, Replay, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
+import type { Branching } from "./branching.ts";
 
-export interface Playback {
+export interface Playback extends Branching {
   position(): PlaybackPosition;
   /** @param at no later than the current position, which is the default */
   view(at?: Micros): RunView;
@@ -56,6 +57,8 @@ export interface PlaybackPosition {
   /** Where the story starts, after the cluster's warm-up. */
   readonly origin: Micros;
   readonly playing: boolean;
+  /** The story has played to its end, or stopped at a violation. Always false for a run without a story. */
+  readonly isOver: boolean;
   /** The number of events so far. A replay does not count them. */
   readonly event: number | null;
 }
@@ -82,6 +85,11 @@ export interface RunInfo {
   readonly title: Localized | undefined;
   /** The run differs from the story as written, so the story's title may be false of it. */
   readonly isEdited: boolean;
+  /** A value whose identity changes when another run opens or the user changes this one. */
+  readonly revision: unknown;
+  /** The number of stored branches, and the index of the branch that is being compared with the run. */
+  readonly branches: number;
+  readonly compared: number | undefined;
   /** The part of the run that can be exported, counted from the origin. */
   readonly span: TimeSpan;
   readonly narration?: Narration;

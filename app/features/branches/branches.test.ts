@@ -7,12 +7,12 @@ import { compareBranches } from "../../../engine/story/compare-branches.ts";
 import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";
 import { solved } from "../../../engine/story/solved.ts";
 import { loadLang } from "../../i18n/language.ts";
-import { alternativesOf } from "./alternatives.ts";
+import { alternativesOf } from "../../playback/replay/alternatives.ts";
 import { factsAt } from "./difference.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { comparisonImages, comparisonOf } from "./images.ts";
 import { MESSAGES } from "./messages.ts";
-import { nameOf } from "./names.ts";
+import { nameOf, textOf } from "./names.ts";
 
 await loadLang("en");
 const storyOf = (id: string) =>
@@ -26,7 +26,9 @@ function click(id: string, label: string, actions: readonly RecordedAction[] = [
   const story = storyOf(id);
   const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, actions);
   const { plans } = present(
-    alternativesOf(story, { replay, chapter, undone: null }, true).find((one) => one.label[0] === label),
+    alternativesOf(story, { replay, chapter, undone: null }, true).find(
+      (one) => textOf(one.label, MESSAGES.en) === label,
+    ),
     label,
   );
   const runs = both(plans, ({ plot, own }) => recordingAt(ALL_SYSTEMS, plot, own, replay.endsAt));

@@ -1,43 +1,20 @@
 /** Names a branch after the first action that distinguishes it, unless the user has named it. */
-import {
-  clientName,
-  type Command,
-  type Branch,
-  type Micros,
-  type Recorded,
-  type RunSpec,
-} from "../../../engine/index.ts";
-import { formatTime, type BranchStrings } from "./messages.ts";
+import { type Both, type Branch, clientName, type Micros, type Recorded, type RunSpec } from "../../../engine/index.ts";
+import { localize } from "../../i18n/messages.ts";
+import { type BranchLabel, isSetting, kindOf } from "../../playback/branching.ts";
+import { type BranchStrings, formatTime } from "./messages.ts";
 
-export type ActionKind = keyof BranchStrings["actions"];
 type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
 
-const KINDS: Partial<Record<Command["type"], ActionKind>> = {
-  crash: "crash",
-  pause: "pause",
-  restart: "back",
-  resume: "back",
-  cut: "cut",
-  partition: "cut",
-  heal: "heal",
-  drop: "drop",
-  write: "ask",
-  read: "ask",
-  console: "ask",
-};
-
-export function kindOf(command: Command): ActionKind {
-  if (command.type === "fence") return command.on ? "fence" : "unfence";
-  if (command.type === "settings" && (command.settings.broken?.length ?? 0) > 0) return "rule";
-  if (command.type === "settings" && command.settings.preVote !== undefined)
-    return command.settings.preVote ? "poll" : "unpoll";
-  return KINDS[command.type] ?? "other";
+export function textOf(label: BranchLabel, strings: BranchStrings): string {
+  if (typeof label === "string") return strings[label];
+  if ("text" in label) return localize(label.text, strings.lang);
+  return "goBack" in label ? strings.goBack[label.goBack] : (strings.actions[label.without][1] ?? "");
 }
 
-export const isFault = (kind: ActionKind): boolean => ["crash", "pause", "cut", "drop"].includes(kind);
-/** A setting applies to the whole run, so the name leaves out its time. */
-const isSetting = ({ command }: Recorded): boolean =>
-  ["fence", "unfence", "rule", "poll", "unpoll"].includes(kindOf(command));
+export function namesOf([one, other]: Both<Named>, origin: Micros, strings: BranchStrings): Both<string> {
+  return [nameOf(one, other, origin, strings), nameOf(other, one, origin, strings)];
+}
 
 export const processName = (id: string, isLab: boolean): string => (isLab && /^c\d+$/.test(id) ? clientName(id) : id);
 
@@ -52,8 +29,9 @@ export function nameOf(branch: Named, other: Named, origin: Micros, strings: Bra
     ) ?? "";
   // Settings are sent as a whole. If a rule is disabled, the other settings are the same in both branches.
   const [ownRule, theirs] = [own, lacks].map((action) => action !== undefined && kindOf(action.command) === "rule");
-  if (own !== undefined && (ownRule || !theirs) && isSetting(own)) return describe(own, 0);
-  if (lacks !== undefined && (own === undefined || isSetting(lacks))) return describe(lacks, 1);
+  // A setting applies to the whole run, so the name leaves out its time.
+  if (own !== undefined && (ownRule || !theirs) && isSetting(kindOf(own.command))) return describe(own, 0);
+  if (lacks !== undefined && (own === undefined || isSetting(kindOf(lacks.command)))) return describe(lacks, 1);
   if (own === undefined) return strings.sameActions;
   return strings.actionAt(describe(own, 0), formatTime(strings, own.at - origin));
 }

@@ -25,7 +25,7 @@ function told(run: ChartRequest, question: Question): string[] {
 }
 
 async function inquiryInto(run: ChartRequest, charter = new ChartBuilder()): Promise<DiagramModel> {
-  const position = { at: 0, end: run.until, origin: 0, playing: false, event: null };
+  const position = { at: 0, end: run.until, origin: 0, playing: false, isOver: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
     position: () => position,

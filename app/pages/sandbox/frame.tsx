@@ -26,7 +26,7 @@ const Timeline = lazyPanel(() => import("../../views/panels/timeline.tsx"));
 const StageTools = lazyPanel(() => import("../../views/cluster/stage-tools.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
 const WhySuggestion = lazyPanel(() => import("../../views/why-button/suggestion.tsx"));
-const BranchStrip = lazyPanel(() => import("./branch-strip.tsx"));
+const BranchStrip = lazyPanel(() => import("../../features/branches/strip.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const HelpDialog = lazyPanel(() => import("./help-dialog.tsx"));
 

@@ -1,6 +1,6 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE } from "virtual:course";
-import { useEffect } from "react";
+import { Suspense, useEffect } from "react";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
@@ -8,17 +8,17 @@ import { useStoryStrings } from "../../views/story/messages.ts";
 import css from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
+import { BranchButtons, InlineComparison } from "./branches.tsx";
 import { Header } from "./header.tsx";
 import { Notices } from "./notices.tsx";
 import { SceneList } from "./scene-list.tsx";
-import { useBranches } from "./use-branches.tsx";
 
 export function StoryPage() {
   const strings = useStoryStrings();
   const { id, script } = useReplayPlayback().story;
   const system = useReplayState(({ replay }) => replay.lab?.system);
   const { title, heading } = useReplayState(({ chapter }) => chapter);
-  const branches = useBranches();
+  const compared = useReplayState((state) => state.compared);
   useEffect(() => {
     document.title = `${strings.of(title)} · Lockstep`;
   }, [strings, title]);
@@ -27,15 +27,17 @@ export function StoryPage() {
       <Header />
       <main className={css["story"]}>
         <h1>{strings.of(heading)}</h1>
-        {branches.view ?? <Stage />}
+        <Suspense>
+          {compared === undefined ? <Stage /> : <InlineComparison key={compared} branch={compared} />}
+        </Suspense>
         <div className={css["words"]}>
           <SceneList />
-          {branches.offers}
+          <BranchButtons />
           <RelatedCases />
           <Notices />
         </div>
         <Offers />
-        {branches.view === null ? <Timeline /> : null}
+        {compared === undefined ? <Timeline /> : null}
         <p className={css["real"]}>
           {id === COURSE[0]?.id
             ? strings.realLock

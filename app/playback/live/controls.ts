@@ -26,12 +26,6 @@ export interface LivePlayback extends Playback {
   /** The files on each member's disk. Members without files, and those of the Raft sandbox, are left out. */
   disks(): Promise<readonly DiskView[]>;
   setBranches(branches: Branches): Promise<void>;
-  /** Shows another branch beside this one, or none. */
-  compare(branch: number | undefined): void;
-  /** Creates and compares a branch: one without the commands at this time, or the story's branch of this name. */
-  whatIf(change: Micros | string): Promise<void>;
-  /** Goes to the point at which that branch was left, and pauses. */
-  switchBranch(branch: number): Promise<void>;
   /** Notes the open panel, which links include. */
   tabOpened(tab: string): void;
   report(problem: Problem): void;

@@ -24,9 +24,10 @@ import type { Replay, TimeSpan } from "../../../engine/replay.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import { isFastSpeed, type Speed } from "../../shared/speed.ts";
 import { type Connect, messageOf, programFor, PROGRESS_INTERVAL_MS } from "../engine/engine.ts";
+import type { Alternative, ComparedRuns } from "../branching.ts";
 import type { PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../store/mirror.ts";
-import { originOf } from "../store/selectors.ts";
+import { isStoryOver, originOf } from "../store/selectors.ts";
 import { forgetRunState, patchRunState, readRunState, runsStore } from "../store/run-state.ts";
 import { AutoSpeed } from "./auto-speed.ts";
 import { type EngineCall, EngineConnection } from "./connection.ts";
@@ -93,6 +94,7 @@ export class LivePlayer implements PlayerInternals {
       end: state.headAt,
       origin: originOf(state),
       playing: state.playing,
+      isOver: isStoryOver(state),
       event: state.view.n,
     };
   }
@@ -110,12 +112,25 @@ export class LivePlayer implements PlayerInternals {
   }
 
   info(): RunInfo {
-    const { story, speed, loadedStory, isEdited = false, spec, recordEndsAt } = readRunState(this.runId);
+    const {
+      story,
+      speed,
+      loadedStory,
+      isEdited = false,
+      spec,
+      recordEndsAt,
+      acted,
+      branches,
+      compared,
+    } = readRunState(this.runId);
     const { end, origin } = this.position();
     return {
       view: { speed, tab: this.#tab, story },
       title: loadedStory?.title,
       isEdited,
+      revision: acted,
+      branches,
+      compared,
       span: { from: 0, to: (recordEndsAt ?? end) - origin },
       recordEndsAt,
       externalClients: spec.config.etcd?.outside && "recorded",
@@ -282,9 +297,17 @@ export class LivePlayer implements PlayerInternals {
     patchRunState(this.runId, { compared: branch });
   }
 
+  async alternatives(): Promise<readonly Alternative[]> {
+    return this.position().isOver ? await (await import("./alternatives.ts")).alternativesOf(this) : [];
+  }
+
+  async comparedRuns(): Promise<ComparedRuns | null> {
+    return await (await import("./alternatives.ts")).comparedRunsOf(this);
+  }
+
   async whatIf(change: Micros | string): Promise<void> {
     this.pause();
-    await (await import("./what-if.ts")).whatIf(this, change);
+    await (await import("./alternatives.ts")).whatIf(this, change);
   }
 
   async compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result> {

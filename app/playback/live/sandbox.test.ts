@@ -36,13 +36,13 @@ async function open(search: string, hash = "") {
     linkBase: () => "",
   });
   await startRun(player, { search, hash });
-  const runId = () => readRunState(player.runId);
-  const instant = (second: number) => originOf(runId()) + second * SECOND;
+  const state = () => readRunState(player.runId);
+  const instant = (second: number) => originOf(state()) + second * SECOND;
   return {
     player,
-    runId,
+    state,
     instant,
-    problems: () => runId().problems.filter(({ kind }) => kind !== "no-workers"),
+    problems: () => state().problems.filter(({ kind }) => kind !== "no-workers"),
     runTo: (second: number) => player.jump((engine, key) => engine.advance(key, instant(second), Infinity)),
     link: async () => {
       const link = await linkFragment(player);
@@ -51,13 +51,13 @@ async function open(search: string, hash = "") {
     },
     /** Plays up to a second of the story: what time was slowed for, and how long each sentence stood. */
     watch: async (second: number) => {
-      const stood = new Map<ReturnType<typeof runId>["highlight"], number>();
-      while (runId().view.at < instant(second)) {
+      const stood = new Map<ReturnType<typeof state>["highlight"], number>();
+      while (state().view.at < instant(second)) {
         player.play();
         nowMs += FRAME_MS;
         onFrame?.(nowMs);
         await new Promise(setImmediate);
-        stood.set(runId().highlight, (stood.get(runId().highlight) ?? 0) + FRAME_MS / 1_000);
+        stood.set(state().highlight, (stood.get(state().highlight) ?? 0) + FRAME_MS / 1_000);
       }
       return [...stood].flatMap(([note, seconds]) => (note === null ? [] : [{ ...note, seconds }]));
     },
@@ -71,29 +71,29 @@ it.each([
   ["?sandbox=locks&speed=deserved", "labs", "auto"],
   ["?sandbox=locks&story=crash-the-leader", "raft", 0.1],
 ])("%s opens %s at speed %s", async (search, subject, speed) => {
-  const { runId, problems } = await open(search);
-  expect([subjectOf(runId()), runId().speed, problems()]).toEqual([subject, speed, []]);
+  const { state, problems } = await open(search);
+  expect([subjectOf(state()), state().speed, problems()]).toEqual([subject, speed, []]);
 });
 
 it("a speed chosen while a lock story loads is kept, one from before gives way to the story's", async () => {
-  const { player, runId } = await open("?sandbox");
+  const { player, state } = await open("?sandbox");
   const telling = player.openStory("pause-open-write");
   player.setSpeed(0.01);
   await telling;
-  expect(runId().speed).toBe(0.01);
+  expect(state().speed).toBe(0.01);
   await player.openStory("pause-open-write");
-  expect(runId().speed).toBe(1);
+  expect(state().speed).toBe(1);
 });
 
 describe("a story in which the reader acts", () => {
   it("still wakes A: at once, after going back, and from a link", async () => {
     const first = await open("?story=pause-open-write");
-    const advanceReplay = async ({ player, runTo, runId, instant }: typeof first, from: number, command: Command) => {
+    const advanceReplay = async ({ player, runTo, state, instant }: typeof first, from: number, command: Command) => {
       await runTo(from);
       await player.seek(instant(from));
       await player.dispatch(command);
       await runTo(21);
-      return runId().view.faults.map(({ what }) => what);
+      return state().view.faults.map(({ what }) => what);
     };
     expect(await advanceReplay(first, 10, crash("n2"))).toEqual(["paused", "crashed", "resumed"]);
     expect(await advanceReplay(first, 1, crash("n3"))).toEqual(["crashed", "paused", "resumed"]);
@@ -103,14 +103,14 @@ describe("a story in which the reader acts", () => {
   });
 
   it("reports a fault that no longer applies, and keeps the original story as one other branch", async () => {
-    const { player, runTo, problems, runId } = await open("?story=pause-open-write");
+    const { player, runTo, problems, state } = await open("?story=pause-open-write");
     await runTo(5);
     await player.dispatch(crash("n2"));
     await player.dispatch(crash(A));
     expect(problems()).toMatchObject([
       { kind: "left-out", faults: [{ fault: { action: { commands: [{ type: "resume" }] } } }] },
     ]);
-    expect(runId().branches).toBe(1);
+    expect(state().branches).toBe(1);
     await player.switchBranch(0);
     expect(problems()).toEqual([]);
   });
@@ -120,9 +120,9 @@ describe("a story in which the reader acts", () => {
     ["figure-8", undefined],
     ["pause-open-write", "fence"],
   ])("a link of %s has the deeds of its future %s", async (id, branch) => {
-    const { player, runId, link } = await open("");
+    const { player, state, link } = await open("");
     await player.openStory(id, branch);
-    expect((await open("", await link())).runId().loadedStory?.plot.steps).toEqual(runId().loadedStory?.plot.steps);
+    expect((await open("", await link())).state().loadedStory?.plot.steps).toEqual(state().loadedStory?.plot.steps);
   });
 });
 
@@ -139,7 +139,7 @@ describe("time as it deserves", () => {
             .split(" ").length,
       );
     const linked = await open("", await link());
-    expect([linked.runId().speed, linked.problems()]).toEqual(["auto", []]);
+    expect([linked.state().speed, linked.problems()]).toEqual(["auto", []]);
   });
 
   it("rushes through a lease, and slows for its expiry and the next holder", async () => {
@@ -159,8 +159,8 @@ describe("time as it deserves", () => {
 
 describe("the whole run", () => {
   it("is kept after seeking back, and belongs to the displayed branch", async () => {
-    const { player, runTo, runId } = await open("");
-    const marks = ({ faults, landmarks } = runId().furthest) =>
+    const { player, runTo, state } = await open("");
+    const marks = ({ faults, landmarks } = state().furthest) =>
       marksOf(languageOf("en"), [...faults, ...landmarks], undefined).map(({ kind }) => kind);
     await runTo(1);
     await player.dispatch({ type: "partition", groups: [["n5"], ["n1", "n2", "n3", "n4"]] as ProcessId[][] });
@@ -174,18 +174,18 @@ describe("the whole run", () => {
   });
 
   it("has no expiry and no false belief where each gives the lock back", async () => {
-    const { runTo, runId } = await open("?sandbox=locks");
-    await runTo(runId().loadedStory?.plot.endsAt ?? 0);
-    const { lab, at } = runId().furthest;
+    const { runTo, state } = await open("?sandbox=locks");
+    await runTo(state().loadedStory?.plot.endsAt ?? 0);
+    const { lab, at } = state().furthest;
     assert(lab !== null);
     expect(lab.held.map(({ expired }) => expired)).toEqual([false, false, false]);
     expect(beliefsOf(lab, at).map(({ isTrue }) => isTrue)).toEqual([true, true, true]);
   });
 
   it("does not call a belief false that is about another lock", async () => {
-    const { runTo, runId } = await open("?story=neighbour-mended");
+    const { runTo, state } = await open("?story=neighbour-mended");
     await runTo(5);
-    const { lab, at } = runId().furthest;
+    const { lab, at } = state().furthest;
     assert(lab !== null);
     expect(beliefsOf(lab, at)[0]).toMatchObject({ client: A, isTrue: true });
     expect(rowsOf(lab).find(({ client }) => client?.id === A)?.lockStatus).toBe("holds");
@@ -196,9 +196,9 @@ describe("the whole run", () => {
   it.each(COMPARISONS.find(({ id }) => id === "pause")?.stories.filter(takesLock) ?? [""])(
     "%s: A's hold drains and expires, and its belief is false from then on",
     async (id) => {
-      const { runTo, runId } = await open(`?story=${id}`);
-      await runTo(runId().loadedStory?.plot.endsAt ?? 0);
-      const { lab, at } = runId().furthest;
+      const { runTo, state } = await open(`?story=${id}`);
+      await runTo(state().loadedStory?.plot.endsAt ?? 0);
+      const { lab, at } = state().furthest;
       assert(lab?.held[0] !== undefined);
       const [hold] = lab.held;
       expect(hold.expired).toBe(true);
@@ -212,7 +212,7 @@ describe("the whole run", () => {
 
 describe("what if", () => {
   it("omits one action and keeps the later ones; a link reproduces that branch", async () => {
-    const { player, runId, runTo, link, instant } = await open("?seed=7&autoplay=0");
+    const { player, state, runTo, link, instant } = await open("?seed=7&autoplay=0");
     await runTo(1);
     await player.dispatch(crash("n5"));
     await runTo(2);
@@ -220,23 +220,23 @@ describe("what if", () => {
     await runTo(3);
     await player.whatIf(instant(1));
     await player.whatIf(instant(1));
-    expect(runId()).toMatchObject({ branches: 1, compared: 0 });
+    expect(state()).toMatchObject({ branches: 1, compared: 0 });
     const other = await open("", await link());
-    expect(other.runId().branches).toBe(1);
+    expect(other.state().branches).toBe(1);
     for (const one of [player, other.player]) {
       await one.switchBranch(0);
       await one.seek(instant(3));
     }
     expect((await player.recording())?.commands).toMatchObject([{ at: instant(2), command: crash("n1") }]);
-    expect(other.runId().hash).toBe(runId().hash);
+    expect(other.state().hash).toBe(state().hash);
   });
 
   it("an invalid branch cannot be compared, and the run continues", async () => {
-    const { player, runId, runTo } = await open("?seed=7&autoplay=0");
-    const run = { spec: runId().spec, commands: [] };
+    const { player, state, runTo } = await open("?seed=7&autoplay=0");
+    const run = { spec: state().spec, commands: [] };
     const unfit = { ...run, commands: [{ n: 40, at: 1, command: crash("n1") }] };
     await expect(player.compute((engine) => engine.compare([run, unfit], 0, SECOND))).rejects.toBeInstanceOf(Error);
     await runTo(1);
-    expect(runId().view.at).toBe(SECOND);
+    expect(state().view.at).toBe(SECOND);
   });
 });

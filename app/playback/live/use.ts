@@ -31,7 +31,7 @@ export function useView<T>(selector: (view: Mirror) => T, runId?: RunId): T {
   return useStore(runsStore, (state) => selector(runStateIn(state, runId ?? current).view));
 }
 
-export function useRunState<T>(selector: (runId: RunState) => T, runId?: RunId): T {
+export function useRunState<T>(selector: (state: RunState) => T, runId?: RunId): T {
   const current = useRunId();
   return useStore(runsStore, (state) => selector(runStateIn(state, runId ?? current)));
 }

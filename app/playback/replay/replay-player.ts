@@ -33,9 +33,19 @@ import {
   timeScaleOf,
 } from "../../../engine/replay.ts";
 import type { Speed } from "../../shared/speed.ts";
+import type { Alternative, ComparedRuns } from "../branching.ts";
 import type { Compute, PlaybackPosition, RunInfo, RunView, Topic } from "../playback.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
-import { isOver, playhead, type ReplayState, sceneEntry, sceneIndex, type StoryBundle } from "./state.ts";
+import {
+  isFinished,
+  isOver,
+  type Playhead,
+  playhead,
+  type ReplayState,
+  sceneEntry,
+  sceneIndex,
+  type StoryBundle,
+} from "./state.ts";
 import { stepTimes, topicOf, viewOf } from "./view.ts";
 
 /** A story opens on its poster frame, and then rewinds to its start. */
@@ -79,7 +89,14 @@ export class ReplayPlayer implements ReplayPlayback {
 
   position(): PlaybackPosition {
     const [{ at, replay, playing }, origin] = [this.state, this.story.startsAt];
-    return { at: origin + at, end: origin + replay.endsAt, origin, playing, event: null };
+    return {
+      at: origin + at,
+      end: origin + replay.endsAt,
+      origin,
+      playing,
+      isOver: isFinished(this.state),
+      event: null,
+    };
   }
 
   view(at = this.position().at): RunView {
@@ -96,11 +113,14 @@ export class ReplayPlayer implements ReplayPlayback {
 
   info(): RunInfo {
     const { id, script } = this.story;
-    const { chapter, timeScale, replay } = this.state;
+    const { chapter, timeScale, replay, compared } = this.state;
     return {
       view: { story: id },
       title: script.title,
       isEdited: replay.userActions.length > 0,
+      revision: chapter,
+      branches: 0,
+      compared,
       span: chapter,
       narration: { heading: chapter.heading, timeScale, scenes: chapter.scenes, scene: sceneIndex(this.state) },
     };
@@ -121,6 +141,31 @@ export class ReplayPlayer implements ReplayPlayback {
 
   reportError(): void {
     this.store.setState({ failed: true });
+  }
+
+  async alternatives(): Promise<readonly Alternative[]> {
+    return (await this.#alternatives()).map(({ label }, id) => ({ id, label }));
+  }
+
+  async whatIf(alternative: Alternative["id"]): Promise<void> {
+    this.compare(Number(alternative));
+  }
+
+  compare(branch: number | undefined): void {
+    this.store.setState({ playing: false, compared: branch });
+  }
+
+  async comparedRuns(): Promise<ComparedRuns | null> {
+    const { compared = -1, replay } = this.state;
+    const alternative = (await this.#alternatives())[compared];
+    return alternative
+      ? (await import("./alternatives.ts")).recordBoth(alternative, replay.endsAt, this.compute)
+      : null;
+  }
+
+  async switchBranch(branch: number): Promise<void> {
+    const watch = (await this.#alternatives())[branch]?.watch;
+    if (watch !== undefined) await (typeof watch === "number" ? this.open(watch) : this.redo(watch));
   }
 
   /** Called by the clock with the wall time that has passed. */
@@ -256,6 +301,11 @@ export class ReplayPlayer implements ReplayPlayback {
     this.#switchTo(replay, index, ({ scenes }) => scenes.findLastIndex((scene) => (scene.index ?? 0) <= index));
   }
 
+  async #alternatives() {
+    const { state } = this;
+    return (await import("./alternatives.ts")).alternativesOf(this.story, state, isFinished(state));
+  }
+
   #stopAt(at: Micros): void {
     this.pause();
     this.scrub(exactlyAt(this.state.timeScale, at));
@@ -287,7 +337,7 @@ export class ReplayPlayer implements ReplayPlayback {
     this.store.setState({ ...next, ...playhead(next.timeScale, playbackTime), playing, posterAge: null });
   }
 
-  #layOut(replay: Replay, index: number): Omit<ReplayState, "playbackTime" | "at" | "scene" | "playing" | "posterAge"> {
+  #layOut(replay: Replay, index: number): Omit<ReplayState, keyof Playhead | "playing" | "posterAge"> {
     const chapter = layOut(this.story.script, index, replay);
     const timeScale = timeScaleOf(chapter, this.story.script.speed);
     return { replay, chapter, timeScale, atBaseSpeed: [], pending: null, failed: false, undone: null, isHinted: false };

@@ -36,6 +36,8 @@ export interface ReplayState {
   readonly undone: readonly RecordedAction[] | null;
   /** The user has asked for the hint of the unanswered turn. A turn is a scene that asks the user to act. */
   readonly isHinted: boolean;
+  /** The index of the alternative that is being compared with the run. Moving the playhead ends the comparison. */
+  readonly compared: number | undefined;
 }
 
 export function isOver({ playbackTime, timeScale }: ReplayState): boolean {
@@ -79,9 +81,16 @@ export function sceneEntry(
   return timeScale.find((segment) => segment.scene === scene)?.starts ?? 0;
 }
 
-export function playhead(timeScale: TimeScale, wanted: number): Pick<ReplayState, "playbackTime" | "at" | "scene"> {
+export type Playhead = Pick<ReplayState, "playbackTime" | "at" | "scene" | "compared">;
+
+export function playhead(timeScale: TimeScale, wanted: number): Playhead {
   const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
-  return { playbackTime, at: instantAt(timeScale, playbackTime), scene: segmentAt(timeScale, playbackTime).scene };
+  return {
+    playbackTime,
+    at: instantAt(timeScale, playbackTime),
+    scene: segmentAt(timeScale, playbackTime).scene,
+    compared: undefined,
+  };
 }
 
 /** A story as the build ships it. It includes the replay of its own run, so it plays before an engine has loaded. */

@@ -1,10 +1,11 @@
 /**
- * Selectors for `useView` and `useWorld`. Each returns a stored object or a primitive, never a new object, so that
+ * Selectors for `useView` and `useRunState`. Each returns a stored object or a primitive, never a new object, so that
  * components render only on real changes.
  */
 import {
   type ConfView,
   isDown,
+  SECOND,
   type MemberRole,
   type MemberView,
   type Micros,
@@ -15,6 +16,7 @@ import {
 import { currentConf } from "./conf.ts";
 import type { Mirror } from "./mirror.ts";
 import type { RunState } from "./run-state.ts";
+import type { Plot } from "../../../engine/replay.ts";
 
 export const memberIds = (view: Mirror): readonly ProcessId[] => view.memberIds;
 export const clientIds = (view: Mirror): readonly ProcessId[] => view.clientIds;
@@ -112,3 +114,9 @@ export const leaderOrPrimary = (view: Mirror): ProcessId | null => {
 export function stepKey(kind: StepKind): "event" | "message" | "role" | "lock" | "client" {
   return kind === "event" || kind === "message" || kind === "role" || kind === "lock" ? kind : "client";
 }
+
+export function isStoryOver({ loadedStory, view }: RunState): boolean {
+  return loadedStory !== undefined && (view.violation !== null || view.at >= endOf(loadedStory.plot));
+}
+
+export const endOf = ({ startsAt, endsAt }: Plot): Micros => startsAt + Math.round(endsAt * SECOND);

@@ -1,45 +1,48 @@
-/** Finds the alternative branches that a story can offer at the reader's position. */
-import type { Both } from "../../../engine/index.ts";
+/** Finds the alternative branches that a story can offer at the reader's position. Loaded on first use. */
+import { type Both, both } from "../../../engine/index.ts";
 import {
-  type Chapter,
   isSuggestedAction,
-  type Localized,
   type Plot,
   plotOf,
   type RecordedAction,
-  type Replay,
   type ScriptedStory,
   solutionOf,
 } from "../../../engine/replay.ts";
-import { EN } from "./en.ts";
-import { type ActionKind, isFault, kindOf } from "./names.ts";
-import { ZH } from "./zh.ts";
+import { type ActionKind, type BranchLabel, type ComparedRuns, isFault, kindOf } from "../branching.ts";
+import type { Compute } from "../playback.ts";
+import type { ReplayState } from "./state.ts";
 
-export interface BranchPlan {
+interface BranchPlan {
   readonly plot: Plot;
+  /** The user's actions. */
   readonly own: readonly RecordedAction[];
-  /** Overrides the name derived from the branch's actions. */
-  readonly name?: Localized | undefined;
+  readonly name?: BranchLabel | undefined;
 }
 
-export interface Alternative {
-  readonly label: Localized;
+export interface StoryAlternative {
+  readonly label: BranchLabel;
   readonly plans: Both<BranchPlan>;
   /** How to play the other branch: the index of its chapter, or the user actions to replay. */
   readonly watch?: number | readonly RecordedAction[] | undefined;
 }
 
-interface StoryPosition {
-  readonly replay: Replay;
-  readonly chapter: Chapter;
-  /** The user's earlier actions, if the user went back and acted differently. */
-  readonly undone: readonly RecordedAction[] | null;
+type StoryPosition = Pick<ReplayState, "replay" | "chapter" | "undone">;
+
+/** Records both branches from the story's start to `endsAt`. */
+export async function recordBoth(
+  { plans, watch }: StoryAlternative,
+  endsAt: number,
+  compute: Compute,
+): Promise<ComparedRuns> {
+  return {
+    runs: await Promise.all(both(plans, ({ plot, own }) => compute((engine) => engine.recordingAt(plot, own, endsAt)))),
+    labels: both(plans, ({ name }) => name),
+    until: plans[0].plot.startsAt + endsAt,
+    canSwitch: watch !== undefined,
+  };
 }
 
-const localized = (pick: (strings: typeof EN) => string | undefined): Localized => [pick(EN) ?? "", pick(ZH) ?? ""];
-const without = (kind: ActionKind): Localized => localized(({ actions }) => actions[kind][1]);
-
-export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): Alternative[] {
+export function alternativesOf(story: ScriptedStory, position: StoryPosition, isAtEnd: boolean): StoryAlternative[] {
   const currentBranch = story.script.scenes[position.chapter.first]?.branch;
   const here = { plot: plotOf(story, currentBranch), own: position.replay.userActions };
   const tries = userAlternatives(here, position);
@@ -48,26 +51,17 @@ export function alternativesOf(story: ScriptedStory, position: StoryPosition, is
     : tries;
 }
 
-function withActions(label: Localized, here: BranchPlan, own: readonly RecordedAction[]): Alternative {
+function withActions(label: BranchLabel, here: BranchPlan, own: readonly RecordedAction[]): StoryAlternative {
   return { label, plans: [here, { ...here, own }], watch: own };
 }
 
-function userAlternatives(here: BranchPlan, { replay, chapter, undone }: StoryPosition): Alternative[] {
+function userAlternatives(here: BranchPlan, { replay, chapter, undone }: StoryPosition): StoryAlternative[] {
   const turn = chapter.scenes.findLast((scene) => scene.turn?.doneBy)?.turn;
   const done = turn?.doneBy;
   const command = turn && done && !isSuggestedAction(turn, done.command) && solutionOf(turn, replay, done.at - 1);
-  const tried =
-    undone === null
-      ? []
-      : [
-          withActions(
-            localized((strings) => strings.undone),
-            here,
-            undone,
-          ),
-        ];
+  const tried = undone === null ? [] : [withActions("undone", here, undone)];
   if (!command) return tried;
-  const label = localized(({ goBack }) => goBack[typeof turn.solve === "string" ? turn.solve : "other"]);
+  const label = { goBack: typeof turn.solve === "string" ? turn.solve : "other" } as const;
   return [
     withActions(
       label,
@@ -84,18 +78,18 @@ function scriptedAlternatives(
   currentBranch: string | undefined,
   here: BranchPlan,
   { replay }: StoryPosition,
-): Alternative[] {
+): StoryAlternative[] {
   const { scenes } = story.script;
-  const known: Readonly<Record<string, Localized>> = {
-    fence: localized((strings) => strings.addFence),
-    kept: localized((strings) => strings.keepRule),
+  const known: Readonly<Record<string, BranchLabel>> = {
+    fence: "addFence",
+    kept: "keepRule",
   };
-  return Object.keys(story.branches).flatMap((branch): Alternative[] => {
+  return Object.keys(story.branches).flatMap((branch): StoryAlternative[] => {
     const index = scenes.findIndex((scene) => scene.branch === branch);
-    const name = branch in known ? undefined : scenes[index]?.chapter?.label;
-    const first = { ...here, plot: plotOf(story), name: name && localized((strings) => strings.asFirst) };
-    const plans = [first, { ...here, plot: plotOf(story, branch), name }] as const;
-    if (currentBranch === branch) return [{ label: localized((strings) => strings.bothEndings), plans }];
+    const text = branch in known ? undefined : scenes[index]?.chapter?.label;
+    const first = { ...here, plot: plotOf(story), name: text && ("asFirst" as const) };
+    const plans = [first, { ...here, plot: plotOf(story, branch), name: text && { text } }] as const;
+    if (currentBranch === branch) return [{ label: "bothEndings", plans }];
     const label = known[branch];
     const isOfUse = branch !== "fence" || replay.writes.some(({ lostUpdate }) => lostUpdate);
     return currentBranch === undefined && label !== undefined && isOfUse
@@ -105,13 +99,13 @@ function scriptedAlternatives(
 }
 
 /** Removes the user's last fault, or else the story's first. Its repair is then refused, so it drops out too. */
-function withoutFault(here: BranchPlan): Alternative[] {
+function withoutFault(here: BranchPlan): StoryAlternative[] {
   const { plot, own } = here;
   const last = own.findLast(({ command }) => isFault(kindOf(command)));
   if (last !== undefined)
     return [
       withActions(
-        without(kindOf(last.command)),
+        { without: kindOf(last.command) },
         here,
         own.filter((action) => action !== last),
       ),
@@ -126,8 +120,7 @@ function withoutFault(here: BranchPlan): Alternative[] {
   });
   const kind = kinds.includes("crash") ? "crash" : kinds.find(isFault);
   if (kind === undefined) return [];
-  const name =
-    kinds.filter((one) => one === "crash").length > 1 ? localized((strings) => strings.withoutFirst) : without(kind);
+  const name: BranchLabel = kinds.filter((one) => one === "crash").length > 1 ? "withoutFirst" : { without: kind };
   return [
     {
       label: name,

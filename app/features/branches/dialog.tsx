@@ -1,36 +1,25 @@
 /** The dialog that compares the current branch with another, and lists, renames and deletes branches. */
 import { useCallback, useState } from "react";
-import {
-  type Branch,
-  BRANCH_NAME_MAX,
-  type Branches,
-  divergenceOf,
-  LINK_LIMITS,
-  type Micros,
-  type RunRecording,
-  SECOND,
-  TIMINGS,
-} from "../../../engine/index.ts";
-import css from "../../features/branches/branches.module.css";
-import { BranchComparison } from "../../features/branches/comparison.tsx";
-import { type BranchStrings, MESSAGES } from "../../features/branches/messages.ts";
-import { nameOf } from "../../features/branches/names.ts";
-import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import { originOf } from "../../playback/store/selectors.ts";
-import { readRunState, type RunState } from "../../playback/store/run-state.ts";
+import { BRANCH_NAME_MAX, type Branches, type RunRecording } from "../../../engine/index.ts";
+import css from "./branches.module.css";
+import { BranchComparison } from "./comparison.tsx";
+import { type BranchStrings, MESSAGES } from "./messages.ts";
+import { nameOf, namesOf } from "./names.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { usePlayback } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
+import { useComparison } from "./use-comparison.ts";
 
 export default function BranchesDialog({ compared }: { readonly compared: number }) {
-  const strings = MESSAGES[useLanguage().lang];
-  const player = usePlayer();
-  const run = useAsync(useCallback(() => player.recording(), [player]));
+  const strings = useMessages(MESSAGES);
+  const playback = usePlayback();
+  const run = useAsync(useCallback(() => playback.recording(), [playback]));
   if (!run || run instanceof Error) return null;
   return (
-    <Dialog wide title={strings.heading} close={strings.stage.close} onClose={() => player.compare(undefined)}>
+    <Dialog wide title={strings.heading} close={strings.stage.close} onClose={() => playback.compare(undefined)}>
       <Comparison {...{ run, compared, strings }} />
     </Dialog>
   );
@@ -43,25 +32,25 @@ interface Props {
 }
 
 function Comparison({ run, compared, strings }: Props) {
-  const player = usePlayer();
-  const origin = useRunState(originOf);
+  const playback = usePlayback();
+  const origin = playback.position().origin;
   const [{ name, futures: branches = [] }, setEdited] = useState<Branches>(run);
   const other = branches[compared] ?? run;
-  const fork = useFork(run, other);
+  const { fork } = useComparison(other.commands);
   const shown = { ...run, name };
   const change = (part: Branches): void => {
     setEdited({ name, futures: branches, ...part });
-    void player.setBranches({ name, futures: branches, ...part });
+    void playback.setBranches?.({ name, futures: branches, ...part });
   };
   const remove = (i: number): void => {
     change({ futures: branches.toSpliced(i, 1) });
-    player.compare(branches.length === 1 ? undefined : Math.max(0, compared - (i <= compared ? 1 : 0)));
+    playback.compare(branches.length === 1 ? undefined : Math.max(0, compared - (i <= compared ? 1 : 0)));
   };
   const go = (): void => {
-    void player.switchBranch(compared);
-    player.compare(undefined);
+    void playback.switchBranch(compared);
+    playback.compare(undefined);
   };
-  const names = [nameOf(shown, other, origin, strings), nameOf(other, shown, origin, strings)] as const;
+  const names = namesOf([shown, other], origin, strings);
   return (
     <>
       <BranchComparison {...{ fork, names, strings }}>
@@ -88,7 +77,7 @@ function Comparison({ run, compared, strings }: Props) {
                 aria-label={`${strings.compare}: ${called}`}
                 aria-pressed={i === compared}
                 {...(i === compared && { look: "quiet" })}
-                onClick={() => player.compare(i)}
+                onClick={() => playback.compare(i)}
               >
                 {strings.compare}
               </Button>
@@ -100,18 +89,6 @@ function Comparison({ run, compared, strings }: Props) {
         })}
       </ul>
     </>
-  );
-}
-
-/** Renaming a branch does not rerun the comparison. */
-function useFork(run: RunRecording, { commands, n, at }: Branch) {
-  const player = usePlayer();
-  return useAsync(
-    useCallback(() => {
-      const state = readRunState(player.runId);
-      const until = horizonOf(run, { commands, n, at }, state);
-      return player.compute((engine) => engine.compare([run, { spec: run.spec, commands }], originOf(state), until));
-    }, [player, run, commands, n, at]),
   );
 }
 
@@ -133,21 +110,4 @@ function NameField({ name = "", defaultName, strings, onChange }: NameProps) {
       onChange={(typed) => onChange(typed.trimStart() || undefined)}
     />
   );
-}
-
-/** Branches that have just diverged run on for this many election timeouts, plus one lease TTL. */
-const ELECTIONS = 4;
-
-/** The time up to which two branches are compared: as far as either has run, and long enough to show an effect. */
-function horizonOf({ spec, commands }: RunRecording, other: Branch, state: RunState): Micros {
-  const { headAt, headN, loadedStory, recordEndsAt } = state;
-  if (recordEndsAt !== undefined) return recordEndsAt;
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[spec.config.timing];
-  const settles = ELECTIONS * (electionTicks + electionSpreadTicks) * tick + (spec.config.lab?.params.ttl ?? 0);
-  const { n = 0, at = 0 } = divergenceOf(commands, other.commands) ?? {};
-  // A run file may name a divergence that would take minutes to reach.
-  if (n > headN + LINK_LIMITS.events) return headAt;
-  const storyEnds =
-    loadedStory === undefined ? 0 : loadedStory.plot.startsAt + Math.round(loadedStory.plot.endsAt * SECOND);
-  return Math.max(headAt, other.at, storyEnds, at + settles);
 }

@@ -1,0 +1,67 @@
+/** Compares two branches in place of a story's stage and timeline. */
+import { useCallback, useEffect, useRef } from "react";
+import { useMessages } from "../../i18n/store.ts";
+import type { ComparedRuns } from "../../playback/branching.ts";
+import { usePlayback } from "../../playback/use.ts";
+import { encodeLink } from "../../shared/link/link.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { useAsync } from "../../shared/ui/use-async.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+import css from "./branches.module.css";
+import { BranchComparison } from "./comparison.tsx";
+import { type BranchStrings, MESSAGES } from "./messages.ts";
+import { namesOf, textOf } from "./names.ts";
+import { useComparison } from "./use-comparison.ts";
+
+export default function InlineComparison({ branch }: { readonly branch: number }) {
+  const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
+  const { compared, fork } = useComparison(branch);
+  const { story } = playback.info().view;
+  const link = useAsync(
+    useCallback(async () => compared && linkTo(compared, story, strings), [compared, story, strings]),
+  );
+  const names = compared
+    ? namesOf(namedRuns(compared, strings), playback.position().origin, strings)
+    : (["", ""] as const);
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const [opener, element] = [document.activeElement, section.current];
+    const onKey = ({ key }: KeyboardEvent): void => void (key === "Escape" && playback.compare(undefined));
+    element?.focus();
+    element?.addEventListener("keydown", onKey);
+    return () => {
+      element?.removeEventListener("keydown", onKey);
+      if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
+    };
+  }, [playback]);
+  return (
+    <section ref={section} className={css["inStory"]} tabIndex={-1} aria-label={strings.heading}>
+      <BranchComparison {...{ fork, names, strings }}>
+        <Button onClick={() => playback.compare(undefined)}>{strings.back}</Button>
+        {compared?.canSwitch ? (
+          <Button onClick={() => void playback.switchBranch(branch)}>{strings.watch}</Button>
+        ) : null}
+        {typeof link === "string" ? (
+          <a href={link} target="_blank">
+            {strings.inSandbox}
+          </a>
+        ) : null}
+      </BranchComparison>
+    </section>
+  );
+}
+
+function namedRuns({ runs: [one, other], labels }: ComparedRuns, strings: BranchStrings) {
+  const [first, second] = labels?.map((label) => label && textOf(label, strings)) ?? [];
+  return [
+    { ...one, name: first },
+    { ...other, name: second },
+  ] as const;
+}
+
+/** A link that opens the same comparison in the sandbox. */
+async function linkTo(compared: ComparedRuns, story: string | undefined, strings: BranchStrings) {
+  const [one, other] = namedRuns(compared, strings);
+  const link = await encodeLink({ ...one, futures: [other], view: { story, compared: 0 } });
+  return link.ok ? siteUrl(`#${link.value}`) : undefined;
+}

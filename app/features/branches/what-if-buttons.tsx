@@ -1,0 +1,29 @@
+import { useCallback } from "react";
+import { useMessages } from "../../i18n/store.ts";
+import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { useAsync } from "../../shared/ui/use-async.ts";
+import css from "./branches.module.css";
+import { MESSAGES } from "./messages.ts";
+import { textOf } from "./names.ts";
+
+/** One button for each "What if" branch that the run offers. */
+export default function WhatIfButtons() {
+  const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
+  const isOver = usePlaybackValue((current) => current.position().isOver);
+  const revision = usePlaybackValue((current) => current.info().revision);
+  const all = useAsync(useCallback(() => playback.alternatives(), [playback, isOver, revision]));
+  if (all === undefined || all instanceof Error || all.length === 0) return null;
+  return (
+    <div className={css["offers"]} role="group" aria-label={strings.heading}>
+      {all.map(({ id, label }) => (
+        <Button key={id} onClick={() => void playback.whatIf(id)}>
+          <svg width="14" height="12" fill="none" stroke="currentColor" strokeWidth="1.5" aria-hidden>
+            <path d="M0 6h4c4 0 2-4.5 6-4.5h4M4 6c4 0 2 4.5 6 4.5h4" />
+          </svg>
+          {textOf(label, strings)}
+        </Button>
+      ))}
+    </div>
+  );
+}

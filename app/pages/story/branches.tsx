@@ -1,0 +1,26 @@
+/** The story page's branch buttons and comparison. Both load on demand. */
+import { type ComponentType, lazy, Suspense, useEffect } from "react";
+import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
+
+/** If they cannot be loaded, the buttons are left out. */
+const WhatIfButtons = lazy<ComponentType>(() =>
+  import("../../features/branches/what-if-buttons.tsx").catch(() => ({ default: () => null })),
+);
+
+export const InlineComparison = lazy<ComponentType<{ readonly branch: number }>>(() =>
+  import("../../features/branches/inline-comparison.tsx").catch(() => ({ default: LoadFailed })),
+);
+
+function LoadFailed() {
+  const playback = usePlayback();
+  useEffect(() => {
+    playback.compare(undefined);
+    playback.reportError(null);
+  }, [playback]);
+  return null;
+}
+
+export function BranchButtons() {
+  const isDue = usePlaybackValue((playback) => playback.position().isOver || playback.info().isEdited);
+  return <Suspense>{isDue ? <WhatIfButtons /> : null}</Suspense>;
+}
