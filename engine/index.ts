@@ -16,7 +16,7 @@ export {
 export * from "./scenario/branches.ts";
 export * from "./scenario/run-file.ts";
 export type { Marked } from "./scenario/marks.ts";
-export type { SkippedCommand } from "./scenario/retell.ts";
+export type { SkippedCommand } from "./scenario/rerun.ts";
 export { SYSTEM_NAMES, type SystemName } from "./systems/all/about.ts";
 export { type Timing, type TimingProfile, TIMINGS } from "./systems/contract/config.ts";
 export { ENGINE_VERSION, HASH_RECIPE, replaysExactly } from "./scenario/version.ts";

@@ -7,6 +7,6 @@ export * from "./story/replay.ts";
 export * from "./story/lab-replay.ts";
 export type { ForkComparison } from "./story/compare-branches.ts";
 export * from "./story/time-scale.ts";
-export * from "./story/story.ts";
+export * from "./story/story-data.ts";
 export * from "./story/turn.ts";
 export type * from "./story/store-replay.ts";

@@ -1,6 +1,6 @@
 /** Charts a run as it would have gone without some of its commands. */
 import { markMessages } from "../scenario/marks.ts";
-import { retell } from "../scenario/retell.ts";
+import { rerunCommands } from "../scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { DETAIL_MAX } from "./builder.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
@@ -23,7 +23,7 @@ export function chartWithout(
       omitted.includes(index) ? { at: marked.at, command: marked.command, skipped: true } : marked,
     )
     .filter(({ at }) => at <= until);
-  const rerun = retell(ALL_SYSTEMS, { spec, commands: edited, at: until, eventsMax: EVENTS_MAX });
+  const rerun = rerunCommands(ALL_SYSTEMS, { spec, commands: edited, at: until, eventsMax: EVENTS_MAX });
   if (rerun === null) return null;
   const pass = new ChartPass(spec, around, DETAIL_MAX);
   pass.run(rerun.commands, until, () => false);

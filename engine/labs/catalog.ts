@@ -1,9 +1,10 @@
 /** The index of locks and their client programs, built from the `lock.ts` in each folder of `locks/`. */
+import { LOCK_ALIASES, standardize } from "../base/aliases.ts";
 import { present } from "../base/assert.ts";
 import type { BackingSystem } from "../systems/all/about.ts";
 import type { OptionSpecs } from "../systems/contract/options.ts";
 import { FOUND } from "./generated/lock.ts";
-import type { LabField, LabGoal, Lock, LockVariant } from "./lock.ts";
+import type { LabField, LabGoal, LockDefinition, LockVariant } from "./lock.ts";
 import { TERMINALS } from "./locks/by-hand/terminals.ts";
 import type { LockParams } from "./program.ts";
 
@@ -13,15 +14,16 @@ export type LabSystem = (typeof FOUND)[keyof typeof FOUND]["id"];
 /** A variant's declaration, with defaults filled in from its lock. */
 export interface DeclaredProgram extends LockVariant {
   readonly id: string;
-  readonly lock: Lock & { readonly id: LabSystem };
+  readonly lock: LockDefinition & { readonly id: LabSystem };
   readonly variant: string;
   readonly fields: readonly LabField[];
   readonly options: OptionSpecs;
   readonly params: Partial<LockParams>;
 }
 
-const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: Lock): number => rank;
-const RANKED = Object.entries<DeclaredProgram["lock"]>(FOUND).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
+const LOCKS = standardize<Record<string, DeclaredProgram["lock"]>>(FOUND, { nested: { "*": LOCK_ALIASES } });
+const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: LockDefinition): number => rank;
+const RANKED = Object.entries(LOCKS).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
 
 export const DECLARED: readonly DeclaredProgram[] = RANKED.flatMap(([, lock]) =>
   Object.entries(lock.variants).map(([variant, own]) => ({
@@ -43,8 +45,8 @@ export const SYSTEM_BY_PROGRAM: ReadonlyMap<string, BackingSystem> = new Map([
   ...TERMINALS.map(({ id, system }) => [id, system] as const),
 ]);
 
-export function lockNamed(id: LabSystem): Lock {
-  return present(FOUND[id], `lock ${id}`);
+export function lockNamed(id: LabSystem): LockDefinition {
+  return present(LOCKS[id], `lock ${id}`);
 }
 
 export function backingSystemOf(id: LabSystem): BackingSystem {

@@ -1,4 +1,4 @@
-/** What a lab may be made of. */
+/** Tests the validation of lab configurations. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_STORIES } from "./all-stories.ts";

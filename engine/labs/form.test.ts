@@ -1,4 +1,4 @@
-/** What the Lab's form shows is what runs. */
+/** Checks that the lab form shows exactly the configuration that runs. */
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
@@ -9,7 +9,7 @@ import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./c
 import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { labOf, who } from "./stories/parts.ts";
 
-/** As a story leaves it: A works for a minute, and talks to one server only. */
+/** A lab with a story's overrides: A works for a minute, and connects to one server only. */
 const BEFORE = labOf(
   "zookeeper",
   "mended",

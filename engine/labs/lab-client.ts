@@ -69,7 +69,7 @@ interface State {
   startAt: Micros;
   /** When `limit` expires, on the monotonic clock. Null if there is no limit, or the client is not waiting. */
   givesUpAt: Micros | null;
-  knows: Readonly<Record<string, string | null>>;
+  variables: Readonly<Record<string, string | null>>;
   connection: ConnectionId | null;
   connections: number;
   writes: number;
@@ -117,7 +117,7 @@ export class LabClient implements Process {
       passes: 0,
       startAt: config.startAt,
       givesUpAt: null,
-      knows: {},
+      variables: {},
       connection: null,
       connections: 0,
       writes: 0,
@@ -448,13 +448,13 @@ export class LabClient implements Process {
     if ((before?.deadline ?? null) !== after.deadline)
       emit({ type: "own-deadline", endsIn: after.deadline === null ? null : after.deadline - this.#stamp.mono });
     if (before?.state !== after.state) emit({ type: "program-state", state: after.state });
-    const knows = this.#program.variables(after);
-    const known = this.#state.knows;
-    for (const name in knows) {
-      const value = knows[name] ?? null;
-      if ((known[name] ?? null) !== value) emit({ type: "program-knows", name, value });
+    const current = this.#program.variables(after);
+    const previous = this.#state.variables;
+    for (const name in current) {
+      const value = current[name] ?? null;
+      if ((previous[name] ?? null) !== value) emit({ type: "program-knows", name, value });
     }
-    this.#state.knows = knows;
+    this.#state.variables = current;
   }
 
   // ── the resource ──

@@ -4,14 +4,14 @@ import { listingOf } from "../../app/views/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
-import type { LabStory } from "./story.ts";
+import type { LabStory } from "./story-data.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];
 const LOCKS = DECLARED.filter(({ fields }) => fields.includes("limit")).map(
   ({ lock, variant }) => [lock.id, variant] as const,
 );
-/** Its last question may be on its way when the limit is over. */
+/** The client's last request may still be in flight when the limit expires. */
 const ANSWER = 0.6;
 
 describe("a client that waits 3 s at most while another works for 20 s", () => {
@@ -22,10 +22,10 @@ describe("a client that waits 3 s at most while another works for 20 s", () => {
     const { view } = runLabStory(story);
     const state = view.clients.find(({ id }) => id === B)?.state;
     expect(WAITS).not.toContain(state);
-    // An article's program for ZooKeeper does not look at what its wait came to.
+    // The published ZooKeeper program ignores the result of its wait.
     expect(state === "working").toBe(system === "zookeeper" && variant === "published");
     const later = runLabStory({ ...story, endsAt: 40 }).view;
-    // An article's program for etcd goes on renewing what it has given up (story abandoned-published).
+    // The published etcd program keeps renewing the key that it abandoned (story abandoned-published).
     const leaves = system === "etcd-fair" && variant.startsWith("published") ? [B, C] : [];
     expect(later.queue.map(({ client }) => client)).toEqual(leaves);
   });
@@ -37,12 +37,12 @@ describe("a holder that is partitioned before it releases the lock", () => {
     ["etcd-mutex", "3.5", "ends after 10 s", 20],
     ["redis-token", "published", "ends after 500 ms", 0.5],
   ] as const;
-  it.each(cases)("with %s %s waits for an answer as long as its listing says", (system, variant, says, waits) => {
+  it.each(cases)("with %s %s waits for an answer as long as its listing says", (system, variant, listed, waits) => {
     const lab = labOf(system, variant, [who(0)], { ttl: 60 * SECOND, work: 5 * SECOND, beatFirst: null });
     const cut = { type: "partition", groups: [[A], [...SERVERS]] } as const;
     const ends = { type: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
     const story: LabStory = { id: "cut-off", lab, seed: 5, steps: [at(3, cut)], endsAt: 40, expect: [ends] };
     expect(runLabStory(story).problems).toEqual([]);
-    expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(says);
+    expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(listed);
   });
 });

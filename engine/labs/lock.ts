@@ -48,7 +48,7 @@ export interface LockVariant {
   readonly revisedIn?: number;
   /** Marks an observer program. In a new lab, the first client runs the variant named here, for it to observe. */
   readonly observes?: string;
-  /** For an observer: the variable in `knows` that holds the observed value. */
+  /** For an observer: the key in its program's `variables` that holds the observed value. */
   readonly observedVariable?: string;
   /** The guarantees that fuzz runs check. If omitted, the program is not fuzzed. */
   readonly guarantees?: readonly Guarantee[];
@@ -56,9 +56,9 @@ export interface LockVariant {
   readonly lacks?: readonly ("progress" | "safe-release" | "no-exception" | "token-order")[];
   /** Parameters that override those that a fuzz run picks at random. */
   readonly fuzz?: Partial<LockParams>;
-  /** A fuzz run picks one of these, and `promises` must hold with each. Default: `setup`. */
+  /** A fuzz run picks one of these, and `guarantees` must hold with each. Default: `setup`. */
   readonly fuzzSetups?: readonly LabSetup[];
-  /** Replaces the lock's `campaign.servers`, if the guarantees hold only for these server counts. */
+  /** Replaces the lock's `fuzz.servers`, if the guarantees hold only for these server counts. */
   readonly fuzzServers?: Between;
 }
 
@@ -73,7 +73,8 @@ export type LabGoal = "lock" | "lead" | "listing" | "version";
 /** An inclusive range. */
 export type Between = readonly [min: number, max: number];
 
-export interface Lock {
+/** A lock as the engine sees it, with standard field names only. */
+export interface LockDefinition {
   /** The folder's name. A folder that uses another lock's id adds its variants to that lock. */
   readonly id: string;
   readonly system: BackingSystem;
@@ -97,12 +98,44 @@ export interface Lock {
   readonly fields: readonly LabField[];
   /** Lock-specific options, which programs read from `params.options`. */
   readonly options?: OptionSpecs;
+  /**
+   * By id. `published` is the program as an article describes it, and `mended` means "fixed". Links and URLs store
+   * these ids.
+   */
   readonly variants: Readonly<Record<string, LockVariant>>;
   /**
    * The ranges for fuzz runs. Defaults: `servers` servers, a TTL of 2 to 6 s, no drift, and renewals if a new lab has
    * them.
    */
   readonly fuzz?: { readonly servers?: Between; readonly ttlSeconds?: Between; readonly driftPpm?: Between };
+}
+
+interface VariantInput extends LockVariant {
+  /** @deprecated Use `guarantees`. */
+  readonly promises?: LockVariant["guarantees"];
+  /** @deprecated Use `fuzz`. */
+  readonly campaign?: LockVariant["fuzz"];
+  /** @deprecated Use `fuzzSetups`. */
+  readonly campaignSetups?: LockVariant["fuzzSetups"];
+  /** @deprecated Use `fuzzServers`. */
+  readonly campaignServers?: LockVariant["fuzzServers"];
+  /** @deprecated Use `observes`. */
+  readonly looksAt?: LockVariant["observes"];
+  /** @deprecated Use `observedVariable`. */
+  readonly sees?: LockVariant["observedVariable"];
+}
+
+/** A lock as its folder declares it. The deprecated fields are aliases: see `engine/base/aliases.ts`. */
+export interface Lock extends LockDefinition {
+  readonly variants: Readonly<Record<string, VariantInput>>;
+  /** @deprecated Use `goal`. */
+  readonly prize?: LockDefinition["goal"];
+  /** @deprecated Use `fuzz`. */
+  readonly campaign?: LockDefinition["fuzz"];
+  /** @deprecated Use `fixedBy`. */
+  readonly savedBy?: LockDefinition["fixedBy"];
+  /** @deprecated Use `initStatements`. */
+  readonly prepared?: LockDefinition["initStatements"];
 }
 
 /**

@@ -1,11 +1,11 @@
-/** A client that holds a lock asks for it again, through a second mutex. */
+/** Tests nested locking: a client that holds a lock acquires it again through a second mutex. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import type { LabSystem } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 import { A, at, B, labOf, who } from "./stories/parts.ts";
-import type { StoryStep } from "./story.ts";
+import type { StoryStep } from "./story-data.ts";
 
 function told(system: LabSystem, variant: string, own: Partial<LockParams>, steps: readonly StoryStep[] = []) {
   const params = { ttl: 20 * SECOND, work: 2 * SECOND, beatFirst: SECOND, beatEvery: SECOND };

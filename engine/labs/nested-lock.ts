@@ -11,7 +11,7 @@ import {
   type AnyProgram,
   type CommonLocals,
   type Label,
-  type Program,
+  type ProgramDefinition,
   type ProgramStep,
   type StepContext,
   type StepTransition,
@@ -25,7 +25,7 @@ interface NestedLocals extends CommonLocals {
   readonly hasAsked: boolean;
 }
 
-type BaseProgram = Program<WorkLocals, object>;
+type BaseProgram = ProgramDefinition<WorkLocals, object>;
 
 /** The prefix for the names of the second mutex's threads. */
 const SECOND_PREFIX = "second ";

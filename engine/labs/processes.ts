@@ -57,7 +57,7 @@ export function serverSpecs(config: LabConfig): readonly ProcessSpec[] {
     release: releaseOf(config),
     setup: config.setup ?? {},
     independent: lockNamed(config.system).independent ?? false,
-    prepared: lockNamed(config.system).initStatements ?? [],
+    initStatements: lockNamed(config.system).initStatements ?? [],
     locks: [...new Set([config.lock, ...config.clients.map((_, i) => paramsOf(config, i).lock)])],
   });
 }

@@ -16,12 +16,12 @@ interface Run {
 
 type Told = { readonly type: string } & Readonly<Record<string, unknown>>;
 
-/** What happened before the overlap, of one type and as `is` has it. */
+/** Whether an event before the overlap has the given type and satisfies `is`. */
 function happened({ trace }: Run, { event }: Overlap, type: string, is: (told: Told) => boolean = () => true): boolean {
   return trace.some((one) => one.id < event && one.event.type === type && is(one.event));
 }
 
-/** What the one who came second had heard at the moment at which it began to believe. */
+/** The notification that the second client received at the moment when it began to believe, or null. */
 function heard({ trace }: Run, overlap: Overlap): Told | null {
   const news = trace.findLast(({ id, process, event }) => {
     return id < overlap.event && process === overlap.second && event.type === "notified";
@@ -31,7 +31,7 @@ function heard({ trace }: Run, overlap: Overlap): Told | null {
 
 const ENDS = new Set(["DELETE", "NodeDeleted"]);
 
-/** By the reason's name: what must have been for it to be so. */
+/** For each overlap cause: the evidence that the trace must contain. */
 const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> = {
   "lease-ended": (run, overlap) =>
     happened(
@@ -51,7 +51,7 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
     ),
   expired: (run, overlap) =>
     happened(run, overlap, "redis-key-gone", ({ why }) => why === "expired") ||
-    // The old lock's time is in its value.
+    // The timestamp lock stores its expiry time in its value.
     (run.view.lab === "redis-timestamp" &&
       happened(run, overlap, "redis-command", ({ args }) => String(args).startsWith("GETSET"))),
   overwritten: (run, overlap) =>
@@ -74,7 +74,7 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
 
 const holdsOf = ({ changed }: Told): number[] => (changed as { holds: object[] }[]).map(({ holds }) => holds.length);
 const hasGone = ({ gone }: Told): boolean => (gone as unknown[]).length > 0;
-/** From the last change of a row before the takeover: a lock table's time to live is 10 s in every story. */
+/** Measured from the last row change before the takeover. A lock table's TTL is 10 s in every story. */
 const wasLeftAlone = ({ trace }: Run, { event, from }: Overlap): boolean =>
   from - (trace.filter((one) => one.id < event && one.event.type === "pg-rows").at(-2)?.at ?? from) > 9_900_000;
 

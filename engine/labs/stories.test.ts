@@ -9,13 +9,13 @@ import { DECLARED } from "./catalog.ts";
 import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
-import type { LabStory } from "./story.ts";
+import type { LabStory } from "./story-data.ts";
 
 const storyOf = (id: string): LabStory => LAB_STORIES.find((story) => story.id === id) as LabStory;
-const knowsOf = (view: LabView, id: string, name: string): string | undefined =>
+const variableOf = (view: LabView, id: string, name: string): string | undefined =>
   view.clients.find((one) => one.id === id)?.knows.find((fact) => fact.name === name)?.value;
 
-/** With so many clients as it has fifty. */
+/** The story with a different number of clients than its fifty. */
 function crowdOf(id: string, count: number): LabStory {
   const story = storyOf(id);
   const known = new Set(Array.from({ length: count }, (_, i) => `c${i + 1}`));
@@ -59,7 +59,7 @@ describe("the queue", () => {
       const { view } = runLabStory(crowdOf(id, n));
       expect(view.overlaps).toEqual([]);
       const holders = view.held.map(({ client }) => client);
-      // Those who come one by one come in order; of those who come at once each has some number.
+      // Clients that arrive one by one are served in order. Simultaneous clients are numbered in any order.
       expect(id === "fifty-herd-at-once" ? new Set(holders) : holders).toEqual(
         id === "fifty-herd-at-once" ? new Set(ids) : ids,
       );
@@ -69,16 +69,19 @@ describe("the queue", () => {
   });
   it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
     const story = storyOf("fifty-mended");
-    const told = runLabStory({ ...story, expect: [{ type: "told", what: "NodeDeleted", count: 0, until: 9.9 }] });
+    const told = runLabStory({
+      ...story,
+      expect: [{ type: "watch-events", what: "NodeDeleted", count: 0, until: 9.9 }],
+    });
     expect(told.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
     const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });
-    // The fifth has not been answered yet.
+    // The fifth request has no response yet.
     for (const { id } of view.clients.slice(0, 4)) {
-      const lease = knowsOf(view, id, "lease");
+      const lease = variableOf(view, id, "lease");
       expect(lease).toMatch(/^[0-9a-f]+$/u);
-      expect(knowsOf(view, id, "key")).toBe(`q/${lease}`);
+      expect(variableOf(view, id, "key")).toBe(`q/${lease}`);
     }
   });
 });
@@ -126,7 +129,7 @@ describe("a Lock call that is cancelled just as it is granted", () => {
     expect(problems).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");
     const [c] = view.believed.filter(({ client }) => client === "c3");
-    // B works for one second, when it is answered in time.
+    // B works for one second if its response arrives in time.
     const since = b === undefined ? view.believed[0]?.to : b.to;
     expect((c?.from ?? Number.POSITIVE_INFINITY) - (since ?? 0)).toBeLessThan(0.3 * SECOND);
     expect(view.queue).toEqual([]);
@@ -138,7 +141,7 @@ describe("a long lease whose leader changes", () => {
     for (const checkpoints of [false, true]) {
       const story = longLease("each-200", checkpoints, 200, [
         { type: "never-believes", client: "c2" as ProcessId },
-        { type: "really-holds", client: "c1" as ProcessId },
+        { type: "final-holder", client: "c1" as ProcessId },
       ]);
       expect(runLabStory({ ...story, endsAt: 1_000 }).problems).toEqual([]);
     }

@@ -1,11 +1,11 @@
-/** A story with a mistake in it says so, and does not pass in silence; the one in the README comes out as it stands there. */
+/** Checks that a mistake in a story is reported instead of passing silently, and that the documented example passes. */
 import { describe, expect, it } from "vitest";
 import { runLabStory } from "../verify/lab-story.ts";
 import { LAB_STORIES } from "./all-stories.ts";
 import { releaseOf } from "./config.ts";
 import { A, at, B, doing, fairLab, labOf, N2, who } from "./stories/parts.ts";
 import { checkStory } from "./story-check.ts";
-import type { LabStory } from "./story.ts";
+import type { LabStory } from "./story-data.ts";
 
 const MINE: LabStory = {
   id: "my-pause",
@@ -63,26 +63,26 @@ describe("a story", () => {
     ["a client that comes after the end", { lab: fairLab("published", [who(0), who(50)]) }, "c2 starts at 50 s"],
     [
       "a message that nobody sends",
-      { steps: [doing(3, { do: "lose", message: { from: A, request: "Lock/Lock" } })] },
-      "c1 sent no message in the words Lock/Lock",
+      { steps: [doing(3, { do: "drop", message: { from: A, request: "Lock/Lock" } })] },
+      "c1 sent no request that matches Lock/Lock",
     ],
     [
       "an answer that nobody gets",
-      { steps: [doing(3, { do: "keep", message: { from: A, request: "KV/Compact", answer: true }, until: 9 })] },
+      { steps: [doing(3, { do: "delay", message: { from: A, request: "KV/Compact", answer: true }, until: 9 })] },
       "no answer to KV/Compact came to c1",
     ],
     [
       "a message that is kept until before it is sent",
-      { steps: [doing(3, { do: "keep", message: { from: A, request: "KV/DeleteRange" }, until: 2 })] },
-      "kept until 2 s, which is past",
+      { steps: [doing(3, { do: "delay", message: { from: A, request: "KV/DeleteRange" }, until: 2 })] },
+      "delayed until 2 s, which is past",
     ],
     ["words about nobody", { expect: [{ type: "never-believes", client: NOBODY }] }, "there is no c9"],
     ["a step after the end", { steps: [at(50, { type: "pause", process: A })] }, "a step at 50 s comes after the end"],
   ];
-  it.each(cases)("with %s is reported", (_what, part, type) => {
+  it.each(cases)("with %s is reported", (_what, part, message) => {
     const { problems } = runLabStory({ ...MINE, steps: [], expect: [], ...part });
     expect(problems).toHaveLength(1);
-    expect(problems[0]).toContain(type);
+    expect(problems[0]).toContain(message);
   });
   it("whose end is in microseconds, or that waits for an unknown step, is not run", () => {
     expect(() => runLabStory({ ...MINE, endsAt: 40_000_000 })).toThrow("endsAt is 40000000 s");

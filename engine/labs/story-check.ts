@@ -68,7 +68,7 @@ function checkStep({ when, action }: StoryStep, endsAt: number): readonly string
   const found: string[] = [];
   if (start > endsAt) found.push(`a step at ${start} s comes after the end, at ${endsAt} s`);
   if (action.do === "keep" && action.until <= start)
-    found.push(`at ${start} s a message is to be kept until ${action.until} s, which is past`);
+    found.push(`at ${start} s a message is to be delayed until ${action.until} s, which is past`);
   return found;
 }
 

@@ -28,7 +28,7 @@ export type StoryAction =
   /** Applies to the server that is leader at that time. */
   | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
   | { readonly do: "leader-clock"; readonly driftPpm: number; readonly jumpUs: Micros }
-  /** Drops the next matching message (`lose`), or delays it until a given time (`keep`). */
+  /** Drops the next matching message, or delays it until a given time. Stories write `drop` and `delay`. */
   | { readonly do: "lose"; readonly message: MessageMatch }
   | { readonly do: "keep"; readonly message: MessageMatch; readonly until: number };
 

@@ -10,7 +10,7 @@ import type { LockSystem } from "../systems/contract/system.ts";
 import { backingSystemOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import type { LabConfig } from "./config.ts";
 import { FOUND as FOUND_PROGRAMS } from "./generated/programs.ts";
-import { FOUND as ORACLES } from "./generated/truth.ts";
+import { FOUND as ORACLES } from "./generated/oracle.ts";
 import type { AnyProgram } from "./program.ts";
 
 export const PROGRAMS: Readonly<Record<string, AnyProgram>> = Object.fromEntries(

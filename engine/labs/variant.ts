@@ -1,19 +1,25 @@
 /** Defines a program variant by its differences from a base program. */
-import type { CommonLocals, Label, Program, ProgramStep } from "./program.ts";
+import { PROGRAM_ALIASES, standardize } from "../base/aliases.ts";
+import type { CommonLocals, Label, Program, ProgramDefinition, ProgramStep } from "./program.ts";
 
-interface Difference<L extends CommonLocals, Request> extends Partial<Program<L, Request>> {
+type Difference<L extends CommonLocals, Request> = Partial<Program<L, Request>> & {
   readonly id: string;
   /** Steps of the base program that the variant never reaches. */
   readonly without?: readonly Label[];
-}
+};
 
 /** The variant's `steps` are added to the base program's, replacing those with the same label. */
 export function variantOf<L extends CommonLocals, Request>(
   base: Program<L, Request>,
   { steps, without = [], ...rest }: NoInfer<Difference<L, Request>>,
-): Program<L, Request> {
+): ProgramDefinition<L, Request> {
   const kept = Object.entries(base.steps).filter(([label]) => !without.includes(label));
-  return { ...base, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
+  // The two are standardized separately, so that an alias in the base cannot override the variant's field.
+  return {
+    ...standardize<ProgramDefinition<L, Request>>(base, PROGRAM_ALIASES),
+    ...standardize<object>(rest, PROGRAM_ALIASES),
+    steps: { ...Object.fromEntries(kept), ...steps },
+  };
 }
 
 /** A copy of a step that jumps to `to` wherever the original jumps to `from`. */

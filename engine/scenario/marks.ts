@@ -1,7 +1,7 @@
 /**
  * Identifies messages independently of their ids. An id is valid only in the run that assigned it, but a mark such as
  * "the second Heartbeat from n1 to n2 after the third command" still works when the engine or an earlier command
- * changes (see `retell.ts`).
+ * changes (see `rerun.ts`).
  */
 import { assert } from "../base/assert.ts";
 import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";

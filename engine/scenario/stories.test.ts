@@ -7,7 +7,7 @@ import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts
 import { ofRule } from "../story/cases.ts";
 import { perform } from "../story/perform.ts";
 import { recordOf } from "../story/record.ts";
-import { plotOf } from "../story/story.ts";
+import { plotOf } from "../story/story-data.ts";
 import { ruleScenario } from "../verify/rule-story.ts";
 import { run as runScenario } from "../verify/run.ts";
 import { DEFAULT_CONFIG } from "./config.ts";

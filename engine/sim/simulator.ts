@@ -160,7 +160,7 @@ export class Simulator {
     const refusal = handler.check(command, this.#context);
     if (refusal !== null) return refusal;
     this.#core.cause = this.#core.emitWithCause(null, 0, { type: "command", command });
-    handler.carryOut(command, this.#context);
+    handler.execute(command, this.#context);
     this.#core.cause = 0;
     this.#machines.stopEnded(host);
     return null;

@@ -6,7 +6,7 @@ import { always, never, violatedAt } from "./claims.ts";
 import { activeLeader, type Fact, firstAt, hostsAt, majorityOf, not, programAt } from "./facts.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { type Aside, serverStatus } from "./status.ts";
-import type { Localized } from "./story.ts";
+import type { Localized } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 
 const HAS_LEADER = not({ is: "leaderless" });

@@ -8,7 +8,7 @@ import type { LabStory, StoryStep } from "../labs/story-data.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { STORIES as RULE_STORIES } from "../scenario/stories.ts";
 import { commandsOf, type RuleStory, type StoryCommand, type StoryVariant } from "../scenario/stories/story.ts";
-import type { Story } from "./story.ts";
+import type { Story } from "./story-data.ts";
 
 export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
   const branches = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };

@@ -1,10 +1,11 @@
 /** The list of all stories: the scripted course first, then the unscripted cases. */
+import { standardize, STORY_ALIASES } from "../base/aliases.ts";
 import { CASES } from "./cases.ts";
 import { ETCD_STORIES } from "./scripts/etcd/index.ts";
 import { LOCK_STORIES, USE_STORIES } from "./scripts/locks/index.ts";
 import { RAFT_STORIES } from "./scripts/raft/index.ts";
 import { TODAY_STORIES } from "./scripts/today/index.ts";
-import type { ScriptedStory, Story } from "./story.ts";
+import type { ScriptedStory, Story } from "./story-data.ts";
 
 /** The introductory stories: locks, leader election and quorums. */
 const BASICS = [...LOCK_STORIES.slice(0, 2), ...RAFT_STORIES.slice(0, 3)];
@@ -12,7 +13,7 @@ const BASICS = [...LOCK_STORIES.slice(0, 2), ...RAFT_STORIES.slice(0, 3)];
 /** The scripted stories, in teaching order. The site opens with the first. */
 export const COURSE: readonly ScriptedStory[] = [
   ...new Set([...BASICS, ...RAFT_STORIES, ...ETCD_STORIES, ...LOCK_STORIES, ...USE_STORIES, ...TODAY_STORIES]),
-];
+].map((story) => standardize(story, STORY_ALIASES));
 
 export const ALL_STORIES: readonly Story[] = [
   ...COURSE,

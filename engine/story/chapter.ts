@@ -10,7 +10,7 @@ import { activeLeader, firstAt, holdsAt, isCampaigning, serversAt } from "./fact
 import { type Headings, headingsOf } from "./headings.ts";
 import type { RecordedAction, Replay, TimeSpan } from "./replay.ts";
 import { type Aside, hasSingleLock, isServing, lockStatus, statusAt } from "./status.ts";
-import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story.ts";
+import type { Localized, SceneTime, StoryScene, StoryScript, UserTurn } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 
 /** A scene with its time span resolved and its placeholders filled in. */

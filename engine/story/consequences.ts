@@ -144,8 +144,8 @@ function commandResults(replay: Replay): Aside[] {
             "没有得到答复，客户端就无法知道请求是否生效。",
           ]
         : ["", ""];
-      const words = [`It prints “${text}”.${more}`, `它输出“${text}”。${moreZh}`] as const;
-      return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], text: words }];
+      const output = [`It prints “${text}”.${more}`, `它输出“${text}”。${moreZh}`] as const;
+      return [{ ...result, title: ["etcdctl reports an error.", "etcdctl 报错了。"], text: output }];
     }
     const typed = lines[i - 1];
     const wasInterrupted =

@@ -5,7 +5,7 @@
 import type { Micros } from "../base/units.ts";
 import { type SceneClaim, violatedAt, witnessedAt } from "./claims.ts";
 import type { Replay } from "./replay.ts";
-import type { Localized, StoryScript } from "./story.ts";
+import type { Localized, StoryScript } from "./story-data.ts";
 
 export interface Headings {
   /** The story's title, or its topic. */
@@ -23,8 +23,11 @@ export function headingsOf(script: StoryScript, first: number, replay: Replay, t
   const checked = (text: Localized, claims: readonly SceneClaim[]): Localized =>
     replay.userActions.length === 0 || holds(claims) ? text : topicOf(script);
   const title = checked(script.title, script.titleClaims);
-  const offer = script.scenes[first]?.chapter;
-  return { title, heading: offer === undefined ? title : checked(offer.heading, offer.headingClaims) };
+  const chapterStart = script.scenes[first]?.chapter;
+  return {
+    title,
+    heading: chapterStart === undefined ? title : checked(chapterStart.heading, chapterStart.headingClaims),
+  };
 }
 
 function topicOf({ topic: [english, chinese] }: StoryScript): Localized {

@@ -45,10 +45,10 @@ export interface ProgramSample extends Pick<LabClientView, "liveness" | "state" 
 
 export interface ProgramReplay {
   readonly id: ProcessId;
-  /** For an observer: the key in `knows` that holds the observed value. */
-  readonly sees: string | null;
+  /** For an observer: the key in `variables` that holds the observed value. */
+  readonly observedVariable: string | null;
   readonly samples: Track<ProgramSample>;
-  readonly knows: Track<Readonly<Record<string, string>>>;
+  readonly variables: Track<Readonly<Record<string, string>>>;
   /** The times at which a server notified the client of a change. */
   readonly notifiedAt: readonly Micros[];
   readonly wire: readonly ClientServerMessage[];

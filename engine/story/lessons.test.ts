@@ -14,7 +14,7 @@ import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { plotOf, type ScriptedStory } from "./story.ts";
+import { plotOf, type ScriptedStory } from "./story-data.ts";
 import { readingSeconds } from "./time-scale.ts";
 
 describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
@@ -78,7 +78,7 @@ describe("a fact that never holds is never found", () => {
   });
 
   it("a read is stale only with the rule off", () => {
-    const replays = [undefined, "kept"].map((future) => recordReplay(ALL_SYSTEMS, plotOf(STALE_READ, future)));
+    const replays = [undefined, "kept"].map((branch) => recordReplay(ALL_SYSTEMS, plotOf(STALE_READ, branch)));
     expect(replays.map((replay) => replay.calls?.some((call) => isStale(call, replay)))).toEqual([true, false]);
   });
 

@@ -9,7 +9,7 @@ import { commandsAt } from "../verify/fault.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { type Observers, Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
-import type { Plot } from "./story.ts";
+import type { Plot } from "./story-data.ts";
 import { targetOf } from "./turn.ts";
 
 /** A user's command, given after all events of that instant. */

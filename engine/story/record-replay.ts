@@ -11,7 +11,7 @@ import type { LabView } from "../trace/lab-view.ts";
 import { perform } from "./perform.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
-import type { Plot } from "./story.ts";
+import type { Plot } from "./story-data.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 

@@ -11,7 +11,7 @@ import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
-import type { Plot } from "./story.ts";
+import type { Plot } from "./story-data.ts";
 
 export interface RemainingSteps {
   readonly commands: readonly Recorded[];

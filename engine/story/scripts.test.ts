@@ -17,7 +17,7 @@ import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { solved } from "./solved.ts";
-import { plotOf, type ScriptedStory, type StoryScene } from "./story.ts";
+import { plotOf, type ScriptedStory, type StoryScene } from "./story-data.ts";
 import { instantAt, lengthOf, playbackTimeAt, timeScaleOf } from "./time-scale.ts";
 
 function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {
@@ -83,15 +83,15 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   });
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
-    const { chapter: offer } = story.script.scenes[number - 1] as StoryScene;
+    const { chapter: chapterStart } = story.script.scenes[number - 1] as StoryScene;
     const acted: typeof replay = {
       ...replay,
       userActions: [...replay.userActions, does(replay.endsAt / SECOND, { type: "heal" })],
     };
     expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
-      offer?.heading ?? story.script.title,
+      chapterStart?.heading ?? story.script.title,
     );
-    const claims = offer?.headingClaims ?? story.script.titleClaims;
+    const claims = chapterStart?.headingClaims ?? story.script.titleClaims;
     expect(claims.flatMap((claim) => unrecordedIn(temporalOf(claim).predicate, replay))).toEqual([]);
   });
 

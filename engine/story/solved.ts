@@ -3,7 +3,7 @@ import type { SystemRegistry } from "../scenario/registry.ts";
 import { type Chapter, layOut } from "./chapter.ts";
 import type { Replay, RecordedAction } from "./replay.ts";
 import { recordReplay } from "./record-replay.ts";
-import { plotOf, type ScriptedStory } from "./story.ts";
+import { plotOf, type ScriptedStory } from "./story-data.ts";
 import { solutionOf } from "./turn.ts";
 
 /** Lays out the chapter that begins with scene `first`, solving each turn as "Show me" does. */

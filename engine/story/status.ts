@@ -19,7 +19,7 @@ import {
 } from "./facts.ts";
 import { CARDS_MAX } from "./lab-replay.ts";
 import type { Replay } from "./replay.ts";
-import type { Localized, StoryScene } from "./story.ts";
+import type { Localized, StoryScene } from "./story-data.ts";
 
 /** A scene that is generated from the run. */
 export interface Aside extends Pick<StoryScene, "title" | "text" | "claims" | "show" | "pace"> {
@@ -81,8 +81,8 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   return {
     title: ["The cluster needs a leader.", "集群需要一个领导者。"],
     text: [
-      "No leader reaches a quorum. Enough servers are connected to hold an election.",
-      "没有哪个领导者联系得上多数派。连通的服务器足够举行一次选举。",
+      "There is no working leader, but a quorum of servers is connected, so they can hold an election.",
+      "目前没有能正常工作的领导者，但多数派服务器彼此连通，可以举行选举。",
     ],
     claims: [always(LEADERLESS), always({ is: "majority" })],
   };

@@ -61,7 +61,7 @@ function describeSkipped({ fault: { trigger, action }, why }: SkippedFault): str
   const { from, request, answer } = action.message;
   return answer === true
     ? `no answer to ${request} came to ${from}`
-    : `${from} sent no message in the words ${request}`;
+    : `${from} sent no request that matches ${request}`;
 }
 
 function describeUnmet({ property, status, violation }: PropertyVerdict): string {

@@ -4,7 +4,7 @@
 import { maskedRun } from "../gateway/masked-run.ts";
 import { markMessages } from "../scenario/marks.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
-import { retell } from "../scenario/retell.ts";
+import { rerunCommands } from "../scenario/rerun.ts";
 import { compareBranches } from "../story/compare-branches.ts";
 import { replayOf } from "../story/excerpt.ts";
 import { recordingAt, recordReplay } from "../story/record-replay.ts";
@@ -14,7 +14,7 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
     mask: async (run) => maskedRun(registry, run),
-    rerunCommands: async (request) => retell(registry, request),
+    rerunCommands: async (request) => rerunCommands(registry, request),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
     compare: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
     recordReplay: async (plot, userActions) => recordReplay(registry, plot, userActions),

@@ -5,7 +5,7 @@ import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import type { Replay } from "../../engine/story/replay.ts";
-import type { ScriptedStory } from "../../engine/story/story.ts";
+import type { ScriptedStory } from "../../engine/story/story-data.ts";
 
 export { COURSE };
 

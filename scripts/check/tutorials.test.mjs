@@ -1,4 +1,4 @@
-/** What the docs tell a newcomer to write is written into a copy of the sources, compiled, and told. */
+/** Adds the examples of the current and the released tutorials to a copy of the sources, then compiles and runs them. */
 import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { cp } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -25,6 +25,69 @@ export const MY_STORIES: readonly LabStory[] = [
 ];
 `;
 
+/** The lock of docs/adding-a-lock.md in release bf6303c, word for word. Its id is changed to fit beside the current one. */
+const RELEASED_LOCK = readFileSync(join(ROOT, "scripts/check/released-lock.txt"), "utf8")
+  .replaceAll("plain-del", "released-del")
+  .split(/^(?=\/\/ engine\/)/m);
+
+/** A story with deprecated names and two mistakes. */
+const MISTAKEN = `// engine/labs/locks/etcd-fair/stories/mistaken.ts
+import type { LabStory } from "../../../story.ts";
+import { A, fairLab, who } from "../../../stories/parts.ts";
+
+export const STORIES: readonly LabStory[] = [
+  {
+    id: "my-mistake",
+    lab: fairLab("published", [who(0)]),
+    seed: 1,
+    steps: [{ when: { at: 1 }, deed: { do: "lose", message: { from: A, words: "Lock/Lock" } } }],
+    endsAt: 5,
+    expect: [{ says: "writes-taken", client: A, count: 99 }],
+  },
+];
+`;
+
+/** A script with the fields, and the scene, of docs/stories.md in release bf6303c. */
+const RELEASED_SCRIPT = `// engine/story/scripts/today/mine.ts
+import { A, B } from "../../../labs/stories/parts.ts";
+import { caseNamed } from "../../cases.ts";
+import type { ScriptedStory } from "../../story.ts";
+
+export const MY_SCRIPT: ScriptedStory = {
+  ...caseNamed("my-pause"),
+  id: "my-script",
+  futures: { calm: [] },
+  script: {
+    part: "lock",
+    title: ["Mine", "我的"],
+    term: ["Leases", "租约"],
+    poster: 1,
+    speed: 1,
+    scenes: [
+      {
+        when: { is: "expired", who: A },
+        title: ["The time runs out.", "租约过期。"],
+        words: ["B gets the lock and writes.", "B 拿到锁，写了文件。"],
+        says: [{ is: "holds", who: B }, { is: "wrote", who: B }],
+        show: "lock",
+        pace: [{ to: { is: "wrote", who: B }, seconds: 5 }],
+      },
+    ],
+  },
+};
+`;
+
+const PLAY = `
+import { ALL_SYSTEMS } from "./engine/scenario/systems.ts";
+import { COURSE } from "./engine/story/catalog.ts";
+import { layOut } from "./engine/story/chapter.ts";
+import { recordReplay } from "./engine/story/record-replay.ts";
+
+const story = COURSE.find(({ id }) => id === "my-script")!;
+const { scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story));
+console.log(JSON.stringify({ branches: Object.keys(story.branches), texts: scenes.map(({ text }) => text[0]) }));
+`;
+
 /** A command as docs/extending.md of release bf6303c adds one: the handler and its metadata in one entry. */
 const INLINE_COMMAND = {
   declaration: 'declare module "../command.ts" { interface Commands { nudge: object } }\n',
@@ -44,6 +107,17 @@ const told = LAB_STORIES.filter(({ id }) => process.argv.includes(id)).map((stor
   compared: COMPARISONS.filter(({ stories }) => stories.includes(story.id)).map(({ id }) => id),
 }]);
 console.log(JSON.stringify({ ...Object.fromEntries(told), command: en["command.nudge"] }));
+`;
+
+/** Runs the command that has deprecated field names. */
+const NUDGE = `
+import { gatewaySpec } from "./engine/gateway/spec.ts";
+import { ALL_SYSTEMS } from "./engine/scenario/systems.ts";
+import { rerunCommands } from "./engine/scenario/rerun.ts";
+
+const commands = [{ at: 1, command: { type: "nudge" } }] as const;
+const run = rerunCommands(ALL_SYSTEMS, { spec: gatewaySpec(1, [1]), commands, at: 2, eventsMax: 1000 });
+console.log(JSON.stringify(run?.commands.map(({ command }) => command.type)));
 `;
 
 /** Uses the fault of docs/guides/extending.md in a fault line and in each fuzzer. */
@@ -119,7 +193,10 @@ beforeAll(async () => {
       /```ts\s+(\/\/ engine\/labs\/[^`]+)```/g,
     ))
       save(source);
-  save(RELEASED);
+  for (const source of [RELEASED, ...RELEASED_LOCK, MISTAKEN, RELEASED_SCRIPT]) save(source);
+  add("engine/story/scripts/today/index.ts", "MY_SCRIPT", 'import { MY_SCRIPT } from "./mine.ts";\n');
+  writeFileSync(join(copy, "play.ts"), PLAY);
+  writeFileSync(join(copy, "nudge.ts"), NUDGE);
   FAULT_SNIPPETS.forEach(insert);
   writeFileSync(join(copy, "inject.ts"), INJECT);
   add("engine/sim/commands/clocks.ts", INLINE_COMMAND.entry, INLINE_COMMAND.declaration);
@@ -132,7 +209,7 @@ beforeAll(async () => {
   const config = {
     extends: "./tsconfig.base.json",
     compilerOptions: { types: ["node", "vite/client"], lib: ["ES2023", "DOM", "DOM.Iterable"], jsx: "react-jsx" },
-    files: ["tell.ts", "inject.ts", "app/scene/member-menu.tsx", "engine/worker/virtual.d.ts"],
+    files: ["tell.ts", "inject.ts", "play.ts", "nudge.ts", "app/scene/member-menu.tsx", "engine/worker/virtual.d.ts"],
   };
   writeFileSync(join(copy, "tsconfig.json"), JSON.stringify(config));
   indexLocks(copy);
@@ -147,16 +224,39 @@ describe("a new lock, story and command, and the story of the released README", 
   it("are found with their words, and come out as they say", async () => {
     const { code, output } = await runPackage(
       TOOLS.tsx,
-      ["--no-warnings", "tell.ts", "plain-del-late", "my-story", "my-pause"],
+      ["--no-warnings", "tell.ts", "plain-del-late", "released-del-late", "my-story", "my-pause"],
       { cwd: copy, output: "keep" },
     );
     expect({ code, output }).toMatchObject({ code: 0 });
     expect(JSON.parse(output)).toEqual({
       command: "Nudge",
       "plain-del-late": { broken: [], isWorded: true, compared: ["late-release"] },
+      "released-del-late": { broken: [], isWorded: true, compared: ["late-release"] },
       "my-story": { broken: [], isWorded: true, compared: [] },
       "my-pause": { broken: [], isWorded: true, compared: [] },
     });
+  });
+});
+
+describe("with deprecated names", () => {
+  /** @param {string[]} args a script in the copy that prints JSON, and its arguments */
+  async function outputOf(...args) {
+    const { code, output } = await runPackage(TOOLS.tsx, ["--no-warnings", ...args], { cwd: copy, output: "keep" });
+    expect({ code, output }).toMatchObject({ code: 0 });
+    return JSON.parse(output);
+  }
+
+  it("a story's mistakes are reported", async () => {
+    expect((await outputOf("tell.ts", "my-mistake"))["my-mistake"].broken).toEqual([
+      "c1 sent no request that matches Lock/Lock",
+      expect.stringContaining('"writes-accepted"'),
+    ]);
+  });
+  it("a scripted story plays", async () => {
+    expect(await outputOf("play.ts")).toEqual({ branches: ["calm"], texts: ["B gets the lock and writes."] });
+  });
+  it("a command runs", async () => {
+    expect(await outputOf("nudge.ts")).toEqual(["nudge"]);
   });
 });
 

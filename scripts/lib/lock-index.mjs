@@ -5,7 +5,7 @@
  * that workers load no UI strings and the link parser loads no programs. `npm install`, the npm scripts, Vite and
  * vitest run this. To run it manually, use `npm run prepare`.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./files.mjs";
 
@@ -13,12 +13,19 @@ import { ROOT } from "./files.mjs";
 const INDEXES = {
   lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
-  truth: { files: /^([^/]+)\/truth\.ts$/, name: "truth" },
+  oracle: { files: /^([^/]+)\/(?:oracle|truth)\.ts$/, name: "oracle" },
   stories: { files: /^([^/]+\/stories\/[^/]+)\.ts$/, name: "STORIES" },
   comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
   en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },
   zh: { files: /^([^/]+)\/zh\.ts$/, name: "ZH" },
 };
+
+/**
+ * A `truth.ts` that exports `truth` is the deprecated form of `oracle.ts`. It is ignored if the folder has both.
+ *
+ * @param {string} path
+ */
+const isDeprecatedOracle = (path) => path.endsWith("/truth.ts");
 
 /** @param {string} root */
 export function indexLocks(root = ROOT) {
@@ -26,8 +33,12 @@ export function indexLocks(root = ROOT) {
   const paths = readdirSync(join(root, "engine/labs/locks"), { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => !path.endsWith(".test.ts"))
+    .filter((path, _, all) => !isDeprecatedOracle(path) || !all.includes(path.replace(/truth\.ts$/, "oracle.ts")))
     .sort();
   mkdirSync(generated, { recursive: true });
+  // An index left by another version of this script may import missing files, which would fail the type check.
+  for (const name of readdirSync(generated))
+    if (!Object.hasOwn(INDEXES, name.replace(/\.ts$/, ""))) rmSync(join(generated, name), { force: true });
   for (const [kind, index] of Object.entries(INDEXES)) {
     const [file, text] = [join(generated, `${kind}.ts`), textOf(index, paths)];
     // Rewriting an unchanged file would trigger file watchers.
@@ -41,9 +52,10 @@ export function indexLocks(root = ROOT) {
  */
 function textOf({ files, name }, paths) {
   const found = paths.filter((path) => files.test(path));
+  const exportOf = (/** @type {string} */ path) => (name === "oracle" && isDeprecatedOracle(path) ? "truth" : name);
   return [
     "// Written by scripts/lib/lock-index.mjs from the folders of ../locks. Do not edit.",
-    ...found.map((path, i) => `import { ${name} as found${i} } from ${JSON.stringify(`../locks/${path}`)};`),
+    ...found.map((path, i) => `import { ${exportOf(path)} as found${i} } from ${JSON.stringify(`../locks/${path}`)};`),
     "export const FOUND = {",
     ...found.map((path, i) => `  ${JSON.stringify(path.replace(files, "$1"))}: found${i},`),
     "};\n",

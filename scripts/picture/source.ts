@@ -11,7 +11,7 @@ import { decodeFile } from "../../app/shared/link/run-file.ts";
 import { describeFileProblem } from "../../app/views/panels/messages.ts";
 import { FILE_LIMITS, type Micros, present, type RecordedStory, replaysExactly, SECOND } from "../../engine/index.ts";
 import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../engine/replay.ts";
-import { retell } from "../../engine/scenario/retell.ts";
+import { rerunCommands } from "../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
 import { perform } from "../../engine/story/perform.ts";
@@ -88,7 +88,7 @@ async function read(source: string): Promise<Plain> {
   const { spec, at, version, view } = run.value;
   const replayed = replaysExactly(version)
     ? run.value
-    : retell(ALL_SYSTEMS, { ...run.value, eventsMax: FILE_LIMITS.events });
+    : rerunCommands(ALL_SYSTEMS, { ...run.value, eventsMax: FILE_LIMITS.events });
   if (replayed !== run.value)
     process.stderr.write("It is from another release and told by today's rules, so it may end otherwise.\n");
   const { commands } = present(replayed, "a run within the limits");

@@ -43,7 +43,7 @@ export function bundledCourse(replays) {
 }
 
 /**
- * @param {readonly import("../../engine/story/story.ts").ScriptedStory[]} stories
+ * @param {readonly import("../../engine/story/story-data.ts").ScriptedStory[]} stories
  * @param {(story: (typeof stories)[number], index: number) => string} loader an expression for the story's replay module
  */
 function indexOf(stories, loader) {

@@ -11,7 +11,7 @@ import {
   REPLAYS_MAX,
 } from "../../../engine/explain.ts";
 import { type Command, MS, present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { retell, type TimedCommand } from "../../../engine/scenario/retell.ts";
+import { rerunCommands, type TimedCommand } from "../../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
@@ -35,7 +35,10 @@ function runWith(story: string, at: number, seconds: number, own: (Command | Tim
     ...commands.filter((one) => one.at < at),
     ...own.map((one) => ("at" in one ? one : { at, command: one })),
   ];
-  const retold = present(retell(ALL_SYSTEMS, { spec, commands: told, at: until, eventsMax: 1e6 }), "a short run");
+  const retold = present(
+    rerunCommands(ALL_SYSTEMS, { spec, commands: told, at: until, eventsMax: 1e6 }),
+    "a short run",
+  );
   expect(retold.leftOut).toEqual([]);
   return { spec, commands: retold.commands, until, around: 0 };
 }

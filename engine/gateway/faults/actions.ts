@@ -54,7 +54,7 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
 
 /** The faults that commands declare in their metadata. */
 function commandForms(): Forms<Action> {
-  const metadata: readonly Pick<CommandMetadata<never>, "phrases" | "storms">[] = Object.values(COMMANDS);
+  const metadata: readonly Pick<CommandMetadata<never>, "phrases" | "generators">[] = Object.values(COMMANDS);
   const build =
     (command: CommandTemplate) =>
     (target: FaultTarget): Action =>

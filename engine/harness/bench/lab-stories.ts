@@ -5,7 +5,7 @@
  * warm measurement follows two more rounds, after which V8 has finished optimising.
  */
 import { LAB_STORIES } from "../../labs/all-stories.ts";
-import type { LabStory } from "../../labs/story.ts";
+import type { LabStory } from "../../labs/story-data.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
 import { type Measurement, median, stopwatch } from "./benchmark.ts";
 

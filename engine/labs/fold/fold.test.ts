@@ -4,7 +4,7 @@ import { SECOND } from "../../base/units.ts";
 import { applyPart } from "../../trace/part.ts";
 import { runLabStory } from "../../verify/lab-story.ts";
 import { LAB_STORIES } from "../all-stories.ts";
-import type { LabStory } from "../story.ts";
+import type { LabStory } from "../story-data.ts";
 import { LabFold } from "./fold.ts";
 
 function storyOf(id: string): LabStory {
@@ -55,7 +55,7 @@ describe("view deltas", () => {
         view = applyPart(view, delta, false);
       });
       expect(view).toEqual(fold.view());
-      // An event concerns one client; all of them each time would be many more.
+      // An event changes one client. Including every client in each delta would far exceed this bound.
       expect(clientsTold).toBeLessThan((tellings * story.lab.clients.length) / 2);
     },
   );

@@ -47,7 +47,7 @@ interface State {
   readonly watches: Map<ProcessId, string | null>;
   /** The event that woke each client at its current step, as an overlap cause. */
   readonly woken: Map<ProcessId, string>;
-  /** What each client took as the signal that it had the lock, when it last began to believe so. */
+  /** The signal that each client last interpreted as acquiring the lock. */
   readonly acquireSignals: Map<ProcessId, string>;
   believed: readonly Hold[];
   held: readonly Hold[];
@@ -66,7 +66,7 @@ interface State {
 /** The checkpoint format. */
 interface Saved {
   readonly state: Omit<State, "clients"> & { readonly clients: readonly LabClientView[] };
-  readonly truth: unknown;
+  readonly oracle: unknown;
 }
 
 /** How much history the page keeps. Checkers keep all of it. */
@@ -104,7 +104,7 @@ export class LabFold implements PartFold<LabView> {
     this.#waitsForDelete = this.#oracle.deletesLazily === true && engine === 8;
     this.#servers = new Set(serverIds(config));
     if (saved !== null) {
-      const { state, truth } = saved as Saved;
+      const { state, oracle } = saved as Saved;
       const clients = new Map(state.clients.map((view) => [view.id, clientFrom(view)]));
       this.#state = {
         ...state,
@@ -113,7 +113,7 @@ export class LabFold implements PartFold<LabView> {
         woken: new Map(state.woken),
         acquireSignals: new Map(state.acquireSignals),
       };
-      this.#oracle.restore(truth);
+      this.#oracle.restore(oracle);
       return;
     }
     this.#state = {
@@ -178,7 +178,7 @@ export class LabFold implements PartFold<LabView> {
     const { clients, watches, woken, acquireSignals } = this.#state;
     const copies = { watches: new Map(watches), woken: new Map(woken), acquireSignals: new Map(acquireSignals) };
     const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), shown) };
-    return { state, truth: this.#oracle.state() } satisfies Saved;
+    return { state, oracle: this.#oracle.state() } satisfies Saved;
   }
 
   view(): LabView {
@@ -419,7 +419,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /**
-   * What the client took as the signal that it had the lock. This is a mistake only if it is not first in the queue.
+   * The signal that the client interpreted as acquiring the lock. It is wrong only if the client is not first in line.
    */
   #acquireSignalOf({ id, threads }: TrackedClient["now"]): string {
     const woken = this.#state.woken.get(id);

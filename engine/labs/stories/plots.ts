@@ -7,14 +7,13 @@ import type { LabStory, StoryStep } from "../story.ts";
 import { A, A_WITH_N1_ALONE, at, B, before, C, doing, labOf, LEADER_IS_N1, LONG, SERVERS, who } from "./parts.ts";
 import { call, etcdctlClient } from "./terminal.ts";
 
-export const lostAnswer = (words: string) =>
-  doing(0, { do: "lose", message: { from: A, request: words, answer: true } });
+export const lostAnswer = (request: string) => doing(0, { do: "drop", message: { from: A, request, answer: true } });
 
 /** A program and its parameters. `name` is the suffix of its story ids. */
 interface ProgramPreset {
   readonly name: string;
   readonly lab: (clients: readonly LabClientSpec[], more?: Partial<LabConfig>) => LabConfig;
-  /** The name of its renewal request, for `MessageMatch.words`. */
+  /** The name of its renewal request, for `MessageMatch.request`. */
   readonly renewal: string;
 }
 
@@ -58,7 +57,7 @@ export function holderPauses({ name, lab }: ProgramPreset, taken: readonly [numb
       { type: "overlap", clients: [A, B], from: taken, to: [20, 20.3], why: "lease-ended" },
       { type: "refused", client: A, count: 1 },
       { type: "lost-updates", count: 0 },
-      { type: "value-of", client: B },
+      { type: "last-writer", client: B },
     ],
   };
 }
@@ -93,7 +92,7 @@ export const leaderDies = (one: ProgramPreset): LabStory =>
   );
 
 export const renewalLost = (one: ProgramPreset): LabStory =>
-  harmless(one, "lost-heartbeat", [doing(8, { do: "lose", message: { from: A, request: one.renewal } })]);
+  harmless(one, "lost-heartbeat", [doing(8, { do: "drop", message: { from: A, request: one.renewal } })]);
 
 export const clockJumps = (one: ProgramPreset): LabStory =>
   harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);

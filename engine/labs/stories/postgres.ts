@@ -1,10 +1,12 @@
 /** Building blocks for the cases of the PostgreSQL locks. */
+import { LAB_STORY_ALIASES, standardize } from "../../base/aliases.ts";
 import { present } from "../../base/assert.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
 import { declarationOf } from "../catalog.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
-import type { LabStory, StoryStep } from "../story.ts";
+import type { LabStory, StoryStep } from "../story-data.ts";
+import type { LabStory as LabStoryInput } from "../story.ts";
 import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
 
 type More = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
@@ -22,11 +24,11 @@ export function sqlLab(
 export function sqlCase(
   id: string,
   lab: LabConfig,
-  steps: readonly StoryStep[],
+  steps: LabStoryInput["steps"],
   endsAt: number,
-  expect: LabStory["expect"],
+  expect: LabStoryInput["expect"],
 ): LabStory {
-  return { id, lab, seed: 1, steps, endsAt, expect };
+  return standardize({ id, lab, seed: 1, steps, endsAt, expect }, LAB_STORY_ALIASES);
 }
 
 /** A psql client that types each statement at the given second. */
@@ -55,7 +57,7 @@ export function pauseCases(lock: string, why: string): LabStory[] {
       [
         { type: "overlap", clients: [A, B], from: [10, 10.6], to: [20, 20.1], why },
         { type: "lost-updates", count: fenced ? 0 : 1 },
-        { type: "value-of", client: fenced ? B : A },
+        { type: "last-writer", client: fenced ? B : A },
       ],
     ),
   );

@@ -33,27 +33,27 @@ export const CLIENTS = {
       clientIsReady(client, member, sim) ??
       valid(value.length > 0, "value", "empty") ??
       valid(value.length <= VALUE_LENGTH_MAX, "value", "too-long"),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
   read: {
     check: ({ client, member }, sim) => clientIsReady(client, member, sim),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
   console: {
     check: ({ client, input }, sim) => clientIsReady(client, null, sim) ?? withinSizeLimits(input),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
   "hold-back": {
     check: ({ client }, sim) => clientIsReady(client, null, sim),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
   "step-client": {
     check: ({ client }, sim) => clientIsReady(client, null, sim),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
   fence: {
     check: ({ process }, sim) => clientIsReady(process, null, sim),
-    carryOut: (command, { machines }) => machines.ask(command.process, command),
+    execute: (command, { machines }) => machines.ask(command.process, command),
   },
 } as const satisfies Partial<Handlers>;
 

@@ -18,7 +18,7 @@ export const CLOCKS = {
       known(process, sim) ??
       within("driftPpm", driftPpm, -DRIFT_PPM_MAX, DRIFT_PPM_MAX) ??
       within("jumpUs", jumpUs, -HOUR, HOUR),
-    carryOut({ process, driftPpm, jumpUs }, { core, machines }) {
+    execute({ process, driftPpm, jumpUs }, { core, machines }) {
       const proc = core.processOf(process);
       proc.clock.drift(core.now, driftPpm);
       proc.clock.jump(jumpUs);

@@ -23,7 +23,7 @@ export const DISKS = {
       member(process, sim) ??
       within("fsyncMin", fsyncMin, 1, FSYNC_MAX) ??
       within("fsyncMax", fsyncMax, fsyncMin, FSYNC_MAX),
-    carryOut({ process, quality }, { core, machines }) {
+    execute({ process, quality }, { core, machines }) {
       const proc = core.processOf(process);
       proc.diskQuality = quality;
       core.emit(proc, { type: "disk", quality });
@@ -34,7 +34,7 @@ export const DISKS = {
   },
   wipe: {
     check: ({ process }, sim) => memberIsDown(process, sim),
-    carryOut({ process }, { core }) {
+    execute({ process }, { core }) {
       const proc = core.processOf(process);
       proc.disk.wipe();
       core.emit(proc, { type: "wiped" });
@@ -50,7 +50,7 @@ export const DISKS = {
         unless(back <= bytes, { rule: "disk-too-short", process, bytes })
       );
     },
-    carryOut({ process, back }, { core }) {
+    execute({ process, back }, { core }) {
       const proc = core.processOf(process);
       const file = present(proc.disk.read().at(-1), "checked: the disk has a file");
       const offset = file.bytes.length - back;

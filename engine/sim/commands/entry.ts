@@ -3,6 +3,7 @@
  * field names are public, because users add commands of their own.
  */
 import type { GenericSchema } from "valibot";
+import type { COMMAND_ALIASES } from "../../base/aliases.ts";
 import type { Command, CommandOf, CommandRefusal, Commands, CommandType, DiskQuality, ProcessId } from "../command.ts";
 import type { SimContext } from "../context.ts";
 import type { AnyEvent } from "../events.ts";
@@ -14,7 +15,7 @@ export interface CommandHandler<Given> {
   /** Returns why the command is invalid in the current state, or null. Must have no side effects. */
   check(command: Given, sim: SimContext): CommandRefusal | null;
   /** Executes the command. Called only after `check` has returned null. */
-  carryOut(command: Given, sim: SimContext): void;
+  execute(command: Given, sim: SimContext): void;
   /**
    * For a lasting fault on one process: returns the command that puts all the `active` faults of this type into effect,
    * or that repairs the process if there are none. Scenarios use it to stack faults and to end them.
@@ -39,15 +40,32 @@ export interface CommandMetadata<Type extends CommandType> {
   /** Its forms in a fault file, such as "crash MEMBER". Alternative spellings follow after " | ". */
   readonly phrases?: Readonly<Record<string, CommandTemplate>>;
   /** Random fault generators for fuzzing, keyed by the name used in reports, or the reason why there are none. */
-  readonly storms: Readonly<Record<string, CommandGenerator>> | string;
+  readonly generators: Readonly<Record<string, CommandGenerator>> | string;
   /** Returns the commands that repair this fault at the end of a fuzz run's fault phase. */
   readonly calm?: (fuzz: RandomFault) => readonly Command[];
   /** UI strings by dictionary key: the command's title and the messages for its notes. */
-  readonly words: Readonly<Record<`command.${Type}`, Localized> & Record<string, Localized>>;
+  readonly strings: Readonly<Record<`command.${Type}`, Localized> & Record<string, Localized>>;
 }
 
 /** Metadata may also be written inline with its handler. It is then bundled into the workers. */
-export type Handlers = {
-  readonly [Type in CommandType]: CommandHandler<CommandOf<Type>> & Partial<CommandMetadata<Type>>;
+type Entry<Type extends CommandType> = CommandHandler<CommandOf<Type>> & Partial<CommandMetadata<Type>>;
+
+type DeprecatedEntry<Type extends CommandType> = Omit<Entry<Type>, "execute"> & {
+  /** @deprecated Use `execute`. */
+  carryOut(command: CommandOf<Type>, sim: SimContext): void;
+  /** @deprecated Use `generators`. */
+  readonly storms?: CommandMetadata<Type>["generators"];
+  /** @deprecated Use `strings`. */
+  readonly words?: CommandMetadata<Type>["strings"];
 };
+
+type FieldAliases = typeof COMMAND_ALIASES.fields;
+/** A table of entries after `standardize`. */
+export type Standardized<Table> = {
+  readonly [Type in keyof Table]: {
+    [Field in keyof Table[Type] as Field extends keyof FieldAliases ? FieldAliases[Field] : Field]: Table[Type][Field];
+  };
+};
+
+export type Handlers = { readonly [Type in CommandType]: Entry<Type> | DeprecatedEntry<Type> };
 export type MetadataTable = { readonly [Type in CommandType]: CommandMetadata<Type> };

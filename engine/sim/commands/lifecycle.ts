@@ -23,7 +23,7 @@ declare module "../command.ts" {
 export const LIFECYCLE = {
   crash: {
     check: ({ process }, sim) => up(process, sim),
-    carryOut({ process }, { core, machines }) {
+    execute({ process }, { core, machines }) {
       const proc = core.processOf(process);
       core.emit(proc, { type: "crashed", lostBytes: machines.goDown(proc, "crashed") });
     },
@@ -33,12 +33,12 @@ export const LIFECYCLE = {
   restart: {
     check: ({ process }, sim) =>
       known(process, sim) ?? unless(isDown(sim.core.processOf(process).state), { rule: "already-running", process }),
-    carryOut: ({ process }, { core, machines }) => machines.restart(core.processOf(process)),
+    execute: ({ process }, { core, machines }) => machines.restart(core.processOf(process)),
   },
   pause: {
     check: ({ process }, sim) =>
       up(process, sim) ?? unless(sim.core.processOf(process).state !== "paused", { rule: "already-paused", process }),
-    carryOut({ process }, { core }) {
+    execute({ process }, { core }) {
       const proc = core.processOf(process);
       proc.state = "paused";
       proc.clock.pause(core.now);
@@ -50,24 +50,24 @@ export const LIFECYCLE = {
   resume: {
     check: ({ process }, sim) =>
       known(process, sim) ?? unless(sim.core.processOf(process).state === "paused", { rule: "not-paused", process }),
-    carryOut: ({ process }, { core, machines }) => machines.resume(core.processOf(process)),
+    execute: ({ process }, { core, machines }) => machines.resume(core.processOf(process)),
     notes: { resumed: "fault" },
   },
   spawn: {
     check: ({ process }, sim) =>
       machine(process, sim) ??
       unless(sim.core.processOf(process).state === "absent", { rule: "already-present", process }),
-    carryOut: ({ process }, { core, machines }) => machines.spawn(core.processOf(process)),
+    execute: ({ process }, { core, machines }) => machines.spawn(core.processOf(process)),
     notes: { spawned: "fault" },
   },
   retire: {
     check: ({ process }, sim) => member(process, sim),
-    carryOut: ({ process }, { core, machines }) => machines.retire(core.processOf(process)),
+    execute: ({ process }, { core, machines }) => machines.retire(core.processOf(process)),
     notes: { retired: "harm" },
   },
   panic: {
     check: ({ process }, sim) => up(process, sim),
-    carryOut: (command, { core, machines }) => machines.panic(core.processOf(command.process), command),
+    execute: (command, { core, machines }) => machines.panic(core.processOf(command.process), command),
     notes: { panicked: "harm" },
   },
 } as const satisfies Partial<Handlers>;

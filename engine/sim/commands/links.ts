@@ -27,7 +27,7 @@ export const LINKS = {
       each(groups.flat(), (id) => known(id, sim)) ??
       namedOnce("groups", groups.flat()) ??
       valid(groups.length >= 2 && groups.every((group) => group.length > 0), "groups", "too-few"),
-    carryOut({ groups }, { traffic }) {
+    execute({ groups }, { traffic }) {
       traffic.mend(groups.flatMap((group) => between(group, group)));
       traffic.cut(linksAcross(groups));
     },
@@ -39,26 +39,26 @@ export const LINKS = {
         links.some((link) => !sim.traffic.network.isCut(link)),
         { rule: "links-already-cut" },
       ),
-    carryOut: ({ links }, { traffic }) => traffic.cut(links),
+    execute: ({ links }, { traffic }) => traffic.cut(links),
   },
   mend: {
     check: ({ links }, sim) => exist(links, sim) ?? anyCut(links, sim),
-    carryOut: ({ links }, { traffic }) => traffic.mend(links),
+    execute: ({ links }, { traffic }) => traffic.mend(links),
   },
   heal: {
     check: (_, sim) => anyCut([...sim.traffic.network.all()], sim),
-    carryOut: (_, { traffic }) => traffic.mend(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
+    execute: (_, { traffic }) => traffic.mend(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
   },
   network: {
     check: ({ quality }) => validQuality(quality),
-    carryOut({ quality }, { core, traffic }) {
+    execute({ quality }, { core, traffic }) {
       traffic.network.setBetweenMembers(quality);
       core.emit(null, { type: "network", quality });
     },
   },
   link: {
     check: ({ link, quality }, sim) => exist([link], sim) ?? validQuality(quality),
-    carryOut({ link, quality }, { core, traffic }) {
+    execute({ link, quality }, { core, traffic }) {
       traffic.network.link(link.from, link.to).quality = quality;
       core.emit(null, { type: "link", link, quality });
     },

@@ -23,18 +23,18 @@ export type MembershipTransition = (typeof TRANSITIONS)[number];
 export const MEMBERS = {
   transfer: {
     check: ({ to }, sim) => memberIsUp(to, sim),
-    carryOut: (command, { machines }) => machines.ask(command.to, command),
+    execute: (command, { machines }) => machines.ask(command.to, command),
   },
   snapshot: {
     check: ({ process }, sim) => memberIsUp(process, sim),
-    carryOut: (command, { machines }) => machines.ask(command.process, command),
+    execute: (command, { machines }) => machines.ask(command.process, command),
   },
   settings: {
     check: ({ settings: { readOnly, checkQuorum, broken } }) =>
       // Lease-based reads need CheckQuorum, which renews the lease.
       valid(readOnly === "safe" || (readOnly === "lease-based" && checkQuorum), "readOnly", "unknown") ??
       each(broken, (rule) => valid(BROKEN_RULES.includes(rule), "broken", "unknown")),
-    carryOut(command, { core, machines }) {
+    execute(command, { core, machines }) {
       core.settings = command.settings;
       core.emit(null, { type: "settings", settings: command.settings });
       for (const proc of core.processes.values())
@@ -46,6 +46,6 @@ export const MEMBERS = {
       const ids = steps.map(({ id }) => id);
       return memberIsUp(member, sim) ?? each(ids, (id) => machine(id, sim)) ?? namedOnce("steps", ids);
     },
-    carryOut: (command, { machines }) => machines.ask(command.member, command),
+    execute: (command, { machines }) => machines.ask(command.member, command),
   },
 } as const satisfies Partial<Handlers>;

@@ -23,7 +23,7 @@ export const MESSAGES = {
   hold: {
     check: ({ message }, sim) =>
       interceptable(message, sim) ?? unless(!sim.traffic.held.has(message), { rule: "message-is-held", message }),
-    carryOut({ message }, { core, traffic }) {
+    execute({ message }, { core, traffic }) {
       const event = traffic.message(message);
       traffic.held.set(message, { ...event });
       event.live = false;
@@ -34,7 +34,7 @@ export const MESSAGES = {
   release: {
     check: ({ message }, sim) =>
       interceptable(message, sim) ?? unless(sim.traffic.held.has(message), { rule: "message-not-held", message }),
-    carryOut({ message }, sim) {
+    execute({ message }, sim) {
       const { traffic } = sim;
       const event = traffic.message(message);
       traffic.held.delete(message);
@@ -44,13 +44,13 @@ export const MESSAGES = {
   },
   drop: {
     check: ({ message }, sim) => interceptable(message, sim),
-    carryOut: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
+    execute: ({ message, swallow }, { traffic }) => traffic.drop(message, swallow === true),
   },
   duplicate: {
     check: ({ message }, sim) =>
       interceptable(message, sim) ??
       unless(sim.traffic.message(message).kind === "datagram", { rule: "message-on-connection", message }),
-    carryOut({ message }, sim) {
+    execute({ message }, sim) {
       const event = sim.traffic.message(message);
       sim.traffic.datagram(event.from as SimProcess, event.target, event.body, arrival(event, sim), null, message);
     },

@@ -56,6 +56,6 @@ export const OUTSIDE = {
       up(client, sim) ??
       unless(machine(client, sim) !== null, { rule: "not-a-client", process: client }) ??
       (input.do === "open" ? machine(input.to, sim) : null),
-    carryOut: (command, { machines }) => machines.ask(command.client, command),
+    execute: (command, { machines }) => machines.ask(command.client, command),
   },
 } as const satisfies Partial<Handlers>;

@@ -96,7 +96,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   writing: ({ who }, { messages }, at) =>
     messages.some((message) => message.from === who && message.at <= at && at < message.at + message.takes),
   state: ({ who, state }, replay, at) => programAt(replay, who, at)?.state === state,
-  knows: ({ who, name, value }, replay, at) => knownAt(replay, who, at)[name] === value,
+  knows: ({ who, name, value }, replay, at) => variablesAt(replay, who, at)[name] === value,
   numbered: ({ who, order }, replay, at) => programAt(replay, who, at)?.order === order,
   watches: ({ who, whom }, replay, at) => programAt(replay, who, at)?.watches === whom,
   woken: ({ who, count }, replay, at) => wakeUpsAt(replay, at, who) === count,
@@ -140,7 +140,7 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
 /** The times at which a `ProgramFact` can change. */
 export function programInstants({ programs, writes, messages, lab }: Replay): Micros[] {
   if (lab === undefined) return [];
-  const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, knows }) => [samples, knows])];
+  const tracks = [lab.hosts, lab.row, ...programs.flatMap(({ samples, variables }) => [samples, variables])];
   const sent = [...programs.flatMap(({ wire }) => wire), ...messages.filter(({ kind }) => kind === "request")];
   return [
     ...tracks.flat().map(([at]) => at),
@@ -197,14 +197,14 @@ export function hasBelieved(replay: Replay, who: ProcessId, at: Micros): boolean
   return programReplayOf(replay, who)?.samples.some(([from, { believes }]) => from <= at && believes) === true;
 }
 
-export function knownAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
+export function variablesAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
   const program = programReplayOf(replay, who);
-  return program === undefined ? {} : valueAt(program.knows, at);
+  return program === undefined ? {} : valueAt(program.variables, at);
 }
 
 /** The value that an observer sees, and the clients named in that value. */
 export function observedBy(replay: Replay, who: ProcessId, at: Micros): { text: string; whom: ProcessId[] } {
-  const text = knownAt(replay, who, at)[programReplayOf(replay, who)?.sees ?? ""] ?? "";
+  const text = variablesAt(replay, who, at)[programReplayOf(replay, who)?.observedVariable ?? ""] ?? "";
   return { text, whom: replay.programs.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 

@@ -3,7 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import { A, at } from "../../labs/stories/parts.ts";
 import { caseNamed } from "../cases.ts";
 import { COURSE } from "../catalog.ts";
-import { plotOf, type Story } from "../story.ts";
+import { plotOf, type Story } from "../story-data.ts";
 import type { CaseOutcome, StoryEnding, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";
 

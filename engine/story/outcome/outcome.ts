@@ -5,7 +5,7 @@ import type { LabSetup } from "../../systems/contract/config.ts";
 import type { HoldLease } from "../../trace/lab-view.ts";
 import type { Chapter } from "../chapter.ts";
 import type { Replay, TimeSpan } from "../replay.ts";
-import type { StoryScript } from "../story.ts";
+import type { StoryScript } from "../story-data.ts";
 
 /** `wrong`: the client believes that it holds the lock but does not. `unaware`: it holds the lock without knowing. */
 export type Activity = "holds" | "wrong" | "unaware" | "works" | "waits" | "frozen" | "down";

@@ -11,7 +11,7 @@ import { run } from "../../verify/run.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { recordReplay } from "../record-replay.ts";
 import { solved } from "../solved.ts";
-import type { Story } from "../story.ts";
+import type { Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, RunOutcome } from "./outcome.ts";

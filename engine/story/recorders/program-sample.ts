@@ -32,14 +32,14 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
  * The client's belief and position. Labs without a lock map these to a registration or to the row version last read.
  */
 function claimOf(client: LabClientView, { lab, row }: LabView, place: number | null) {
-  const prize = goalOf(lab as LabSystem);
-  if (prize === "listing") {
+  const goal = goalOf(lab as LabSystem);
+  if (goal === "listing") {
     const believes = client.state === "working" && client.identity !== null && !isDown(client.liveness);
     return { believes, place: place === null ? null : 0 };
   }
-  if (prize !== "version") return { believes: client.believes, place };
+  if (goal !== "version") return { believes: client.believes, place };
   const believes = (stepOf(client) ?? "read") !== "read";
-  const isCurrent = row?.writer === client.id || knownBy(client)["version"] === String(row?.version);
+  const isCurrent = row?.writer === client.id || variablesOf(client)["version"] === String(row?.version);
   return { believes, place: believes && isCurrent ? 0 : null };
 }
 
@@ -47,7 +47,7 @@ function stepOf({ threads }: LabClientView): string | null {
   return threads.find(({ name }) => name === "main")?.step ?? null;
 }
 
-export function knownBy({ knows }: LabClientView): Readonly<Record<string, string>> {
+export function variablesOf({ knows }: LabClientView): Readonly<Record<string, string>> {
   return Object.fromEntries(knows.map(({ name, value }) => [name, value]));
 }
 

@@ -9,14 +9,14 @@ import type { Delta, Flight } from "../../trace/view.ts";
 import type { State } from "../../verify/state.ts";
 import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
-import { hostsOf, isCrowded, knownBy, sampleOf } from "./program-sample.ts";
+import { hostsOf, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
 interface ProgramTracks {
   readonly id: ProcessId;
-  readonly sees: string | null;
+  readonly observedVariable: string | null;
   readonly samples: TrackWriter<ProgramSample>;
-  readonly knows: TrackWriter<Readonly<Record<string, string>>>;
+  readonly variables: TrackWriter<Readonly<Record<string, string>>>;
   readonly notifiedAt: Micros[];
   readonly wire: Map<MessageId, ClientServerMessage>;
 }
@@ -78,11 +78,11 @@ export class ProgramsRecorder {
   }
 
   #program(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
-    const { id, samples, knows, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
+    const { id, samples, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const sample = sampleOf(client, lab, this.#startsAt);
     appendIfChanged(samples, this.#now, sample);
-    appendIfChanged(knows, this.#now, isCrowded(lab) ? {} : knownBy(client));
+    appendIfChanged(variables, this.#now, isCrowded(lab) ? {} : variablesOf(client));
     while (notifiedAt.length < client.notifications) notifiedAt.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
@@ -90,8 +90,8 @@ export class ProgramsRecorder {
   }
 
   #load({ id, program }: LabClientView): ProgramTracks {
-    const sees = declarationOf(program)?.observedVariable ?? null;
-    const tracks: ProgramTracks = { id, sees, samples: [], knows: [], notifiedAt: [], wire: new Map() };
+    const observedVariable = declarationOf(program)?.observedVariable ?? null;
+    const tracks: ProgramTracks = { id, observedVariable, samples: [], variables: [], notifiedAt: [], wire: new Map() };
     this.#programs.set(id, tracks);
     return tracks;
   }

@@ -1,4 +1,4 @@
-/** Short forms of the facts about servers and processes that many scripts use. */
+/** Builders for the facts about servers and processes that many scripts use. */
 import type { ProcessId } from "../../sim/command.ts";
 import { type Fact, not } from "../facts.ts";
 

@@ -56,8 +56,8 @@ export interface LabServers {
   readonly setup: LabSetup;
   /** True if the servers do not replicate each other. */
   readonly independent: boolean;
-  /** `prepared` are the statements that initialize the servers. `locks` are the lock names that the clients use. */
-  readonly prepared: readonly string[];
+  /** `initStatements` initialize the servers. `locks` are the lock names that the clients use. */
+  readonly initStatements: readonly string[];
   readonly locks: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 /**
  * An oracle derives a lock's actual holder and queue from the servers' trace events, whatever the clients believe. Each
- * system implements one, and each lock selects one in its `truth.ts`.
+ * system implements one, and each lock selects one in its `oracle.ts`.
  */
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../sim/command.ts";

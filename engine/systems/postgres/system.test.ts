@@ -44,7 +44,7 @@ describe("a client that is cut off", () => {
 it("a query that the pool has no session for ends after 120 s", () => {
   const lab = sqlLab(ADVISORY, [psql([0, "BEGIN"]), psql([1, "SELECT 1"])], { pool: "transaction", poolSize: 1 });
   expect(
-    brokenIn(lab, [], 125, [{ type: "knows", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
+    brokenIn(lab, [], 125, [{ type: "variable", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
   ).toEqual([]);
 });
 
@@ -64,8 +64,8 @@ it("an old primary is rewound, and its lost commit does not come back when it le
   ];
   expect(
     brokenIn(sqlLab(ADVISORY, clients, { servers: 3 }), steps, 22, [
-      { type: "knows", client: A, name: "1", value: "UPDATE 1" },
-      { type: "knows", client: C, name: "1", value: "job|0, new|0" },
+      { type: "variable", client: A, name: "1", value: "UPDATE 1" },
+      { type: "variable", client: C, name: "1", value: "job|0, new|0" },
     ]),
   ).toEqual([]);
 });

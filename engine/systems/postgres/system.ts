@@ -45,8 +45,8 @@ export const POSTGRES: LockSystem = {
 };
 
 /** Expands the setup statements. One that contains `$1` is run once per lock name. */
-export function preparing({ prepared, locks }: Pick<LabServers, "prepared" | "locks">): string[] {
-  return prepared.flatMap((sql) =>
+export function preparing({ initStatements, locks }: Pick<LabServers, "initStatements" | "locks">): string[] {
+  return initStatements.flatMap((sql) =>
     sql.includes("$1") ? locks.map((name) => sql.replace("$1", () => quoted(name))) : sql,
   );
 }

@@ -51,7 +51,7 @@ export function checkExpectation(
         ? null
         : mismatch(view.overlaps.map((one) => [one.first, one.second, seconds(one.from), seconds(one.to), one.why]));
     }
-    case "apart": {
+    case "no-overlap-between": {
       const found = view.overlaps.filter(
         ({ first, second }) => expectation.clients.includes(first) && expectation.clients.includes(second),
       );
@@ -75,7 +75,7 @@ export function checkExpectation(
       );
       return writes?.length === expectation.count ? null : mismatch(view.resource?.writes);
     }
-    case "value-of":
+    case "last-writer":
       return view.resource?.writer === expectation.client ? null : mismatch(view.resource?.writer);
     case "tokens-rise": {
       const tokens = view.believed.map(({ token }) => Number(token));
@@ -91,23 +91,23 @@ export function checkExpectation(
       const since = facts.learnedAt(id, STATE, state);
       return within === undefined || isIn(since, within) ? null : mismatch(seconds(since));
     }
-    case "knows": {
+    case "variable": {
       const { client: id, name, within } = expectation;
       const value = client(id)?.knows.find((one) => one.name === name)?.value ?? null;
       if (value !== expectation.value) return mismatch(value);
       const since = facts.learnedAt(id, name, value);
       return within === undefined || isIn(since, within) ? null : mismatch(seconds(since));
     }
-    case "learned": {
+    case "variable-set": {
       const { client: id, name, value, within } = expectation;
       const at = facts.learnedAt(id, name, value);
       return isIn(at, within) ? null : mismatch(seconds(at));
     }
-    case "known-in-all": {
+    case "variable-sum": {
       const known = view.clients.map(({ knows }) => knows.find(({ name }) => name === expectation.name)?.value ?? null);
       return known.reduce((sum, value) => sum + Number(value), 0) === expectation.sum ? null : mismatch(known);
     }
-    case "know-the-same": {
+    case "same-variable": {
       const [a, b] = expectation.clients.map(
         (id) => client(id)?.knows.find(({ name }) => name === expectation.name)?.value ?? null,
       );
@@ -127,7 +127,7 @@ export function checkExpectation(
       const isMet = right.length === expectation.count && right.length === extended.length;
       return isMet ? null : mismatch(extended);
     }
-    case "told": {
+    case "watch-events": {
       const { what, count, until = Number.POSITIVE_INFINITY } = expectation;
       const found = facts.notifications.filter((one) => one.what === what && (one.at - warmUp) / SECOND <= until);
       return found.length === count ? null : mismatch(found.length);
@@ -146,7 +146,7 @@ export function checkExpectation(
       const holders = view.held.map((hold) => hold.client);
       return JSON.stringify(holders) === JSON.stringify(expectation.clients) ? null : mismatch(holders);
     }
-    case "really-holds": {
+    case "final-holder": {
       const last = view.held.at(-1);
       const holder = last?.to === null ? last.client : null;
       return holder === expectation.client ? null : mismatch(holder);
@@ -155,7 +155,7 @@ export function checkExpectation(
       const [a, b] = expectation.clients.map((one) => holdsOf(one)[0]?.token ?? null);
       return a !== null && a === b ? null : mismatch([a, b]);
     }
-    case "writes-taken": {
+    case "writes-accepted": {
       const taken = view.resource?.writes.filter((write) => write.taken && write.client === expectation.client);
       return taken?.length === expectation.count ? null : mismatch(taken?.length);
     }

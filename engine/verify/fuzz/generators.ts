@@ -10,10 +10,10 @@ import { TIMINGS } from "../../systems/contract/config.ts";
 
 export type FaultGenerator = CommandGenerator & { readonly name: string };
 
-const METADATA: readonly Pick<CommandMetadata<never>, "storms" | "calm">[] = Object.values(COMMANDS);
+const METADATA: readonly Pick<CommandMetadata<never>, "generators" | "calm">[] = Object.values(COMMANDS);
 
-export const GENERATORS: readonly FaultGenerator[] = METADATA.flatMap(({ storms }) =>
-  typeof storms === "string" ? [] : Object.entries(storms).map(([name, act]) => ({ name, ...act })),
+export const GENERATORS: readonly FaultGenerator[] = METADATA.flatMap(({ generators }) =>
+  typeof generators === "string" ? [] : Object.entries(generators).map(([name, act]) => ({ name, ...act })),
 );
 
 export function drawGenerator(rng: Rng, generators: readonly FaultGenerator[]): FaultGenerator {

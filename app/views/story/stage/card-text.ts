@@ -6,7 +6,7 @@ import {
   hasBelieved,
   holdsAt,
   hostsAt,
-  knownAt,
+  variablesAt,
   observedBy,
   programsAt,
   type ProgramSnapshot,
@@ -37,7 +37,7 @@ export function cardText(defaults: StoryStrings, program: ProgramSnapshot, repla
   const { id, believes, liveness, state } = program;
   if (isDown(liveness)) return [strings.lab.crashed, leftBehind(strings, program, at)];
   if (state === "not-started") return [strings.says.nothing, ""];
-  if (replay.programs.some((one) => one.id === id && one.sees !== null))
+  if (replay.programs.some((one) => one.id === id && one.observedVariable !== null))
     return ofObserver(strings, program, replay, at);
   if (replay.lab?.goal === "version") return ofCounter(strings, program, replay, at);
   return believes
@@ -113,7 +113,7 @@ function ofCounter(
   replay: Replay,
   at: Micros,
 ): Card {
-  const { value = "" } = knownAt(replay, id, at);
+  const { value = "" } = variablesAt(replay, id, at);
   const real = rowAt(replay, at)?.value ?? "";
   if (!believes) return [state === "done" ? lab.wrote(value) : lab.reads, ""];
   return [lab.read(value), place !== 0 ? lab.outdated(real) : real === value ? yes : lab.ownWrite];

@@ -5,7 +5,7 @@ import {
   clampedRatio,
   hasFile,
   holdsAt,
-  knownAt,
+  variablesAt,
   playbackTimeAt,
   type ProgramReplay,
   valueAt,
@@ -33,7 +33,7 @@ export function ProgramCard({ program, side }: Props) {
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
   const version =
-    replay.lab?.goal === "version" && sample.believes ? knownAt(replay, program.id, at)["version"] : undefined;
+    replay.lab?.goal === "version" && sample.believes ? variablesAt(replay, program.id, at)["version"] : undefined;
   return (
     <div className={css["program"]} data-side={side}>
       <Wire program={program} />

@@ -25,7 +25,7 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
   const strings = stringsFor(useStoryStrings(), replay);
   const own = useReplayPlayback().story.script.staging?.lines;
   const lines: Line[] =
-    program.sees !== null
+    program.observedVariable !== null
       ? [{ mark: "→", text: strings.lab.looksOn }]
       : own === undefined
         ? usualLines(strings, program, replay, at)

@@ -27,9 +27,11 @@ export function labLanes(replay: Replay, defaults: StoryStrings, servers: StoryL
   const programs = replay.programs.map((program) => ({
     name: clientName(program.id),
     bands: [
-      ...(program.sees !== null ? sightBands(replay, program, strings) : beliefBands(replay, program, strings)),
+      ...(program.observedVariable !== null
+        ? sightBands(replay, program, strings)
+        : beliefBands(replay, program, strings)),
       ...faultBands(replay, program, strings),
-      ...(replay.programs.length > 2 && program.sees === null
+      ...(replay.programs.length > 2 && program.observedVariable === null
         ? [...new Set(program.notifiedAt)].map((at) => mark("woken", at))
         : []),
     ],
@@ -92,8 +94,8 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
   ];
 }
 
-function sightBands(replay: Replay, { id, knows }: ProgramReplay, strings: StoryStrings): StoryBand[] {
-  return spansOf(knows, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
+function sightBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryStrings): StoryBand[] {
+  return spansOf(variables, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );
 }

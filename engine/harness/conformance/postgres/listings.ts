@@ -93,7 +93,7 @@ async function onServer(
     main.port,
     [
       "ALTER DATABASE postgres SET log_statement = 'all'",
-      ...preparing({ prepared: lock.initStatements ?? [], locks: [LOCK] }),
+      ...preparing({ initStatements: lock.initStatements ?? [], locks: [LOCK] }),
     ].join(";"),
   );
   const from = cluster.log().length;

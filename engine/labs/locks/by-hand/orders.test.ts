@@ -1,4 +1,4 @@
-/** What is asked by hand has the form of its system's calls, or is refused with the field that has not. */
+/** A terminal request must match its system's request format. Otherwise the error names the invalid field. */
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";

@@ -5,7 +5,7 @@ import type { LabSystem } from "../../config.ts";
 import { A, labOf, who } from "../../stories/parts.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 
-/** What each request, a tenth of a second apart, came to. */
+/** Sends the requests 0.1 s apart, and returns their results. */
 function typed(system: LabSystem, requests: readonly object[]): readonly string[] {
   const [variant, program] = system === "zookeeper" ? ["mended", "zookeeper-by-hand"] : ["published", "redis-by-hand"];
   const orders = requests.map((request, i) => ({ at: (i * SECOND) / 10, request }));

@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../../base/units.ts";
 import type { Lock } from "../../lock.ts";
 
 /** Shorter than 15 / 10 / 2 s, so that a fuzz run sees several leaders. */
-const campaign = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
+const FUZZ_PARAMS = { retry: 500 * MS, options: { renewDeadline: 2 * SECOND } };
 
 export const LOCK = {
   id: "kube-lease",
@@ -17,9 +17,9 @@ export const LOCK = {
     releaseOnCancel: { kind: "switch", usual: false },
   },
   variants: {
-    published: { guarantees: ["exclusion"], fuzz: campaign },
-    "carries-on": { guarantees: [], fuzz: campaign },
-    fenced: { guarantees: ["exclusion", "fencing"], fuzz: campaign },
+    published: { guarantees: ["exclusion"], fuzz: FUZZ_PARAMS },
+    "carries-on": { guarantees: [], fuzz: FUZZ_PARAMS },
+    fenced: { guarantees: ["exclusion", "fencing"], fuzz: FUZZ_PARAMS },
   },
   fuzz: { ttlSeconds: [5, 7], driftPpm: [-500_000, 500_000] },
 } as const satisfies Lock;

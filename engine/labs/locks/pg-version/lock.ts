@@ -4,7 +4,7 @@ import { withEachPool } from "../../../systems/postgres/about.ts";
 import type { Lock } from "../../lock.ts";
 
 /** Keeps the clients busy enough that faults hit queries in flight. */
-const campaign = { work: 50 * MS, rounds: 40 };
+const FUZZ_PARAMS = { work: 50 * MS, rounds: 40 };
 
 export const LOCK = {
   id: "pg-version",
@@ -21,8 +21,8 @@ export const LOCK = {
   params: { lock: "counter", work: 1 * SECOND, retry: 500 * MS },
   fields: ["work", "retry", "rounds"],
   variants: {
-    published: { guarantees: [], fuzz: campaign },
-    unchecked: { guarantees: [], fuzz: campaign },
-    mended: { guarantees: ["count"], fuzz: campaign, fuzzSetups: withEachPool({}) },
+    published: { guarantees: [], fuzz: FUZZ_PARAMS },
+    unchecked: { guarantees: [], fuzz: FUZZ_PARAMS },
+    mended: { guarantees: ["count"], fuzz: FUZZ_PARAMS, fuzzSetups: withEachPool({}) },
   },
 } as const satisfies Lock;

@@ -3,7 +3,7 @@ import { lockScenario } from "../../../verify/fuzz/locks.ts";
 import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
-import type { LabStory, StoryStep } from "../../story.ts";
+import type { LabStory, StoryStep } from "../../story-data.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 import { redissonLab } from "./labs.ts";
 import { NOT_WRITTEN } from "./library/settings.ts";
@@ -22,7 +22,7 @@ describe("Redisson", () => {
   });
 
   it("throws when its retries are used up and no server is there", () => {
-    const thrown = { type: "knows", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
+    const thrown = { type: "variable", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
     expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
   });
 

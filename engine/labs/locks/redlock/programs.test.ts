@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, labOf, N1, N2, who } from "../../stories/parts.ts";
-import type { LabStory } from "../../story.ts";
+import type { LabStory } from "../../story-data.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 
 function broken(ttl: number, expected: LabStory["expect"]): readonly string[] {
@@ -18,7 +18,7 @@ describe("Redlock with two of five servers silent", () => {
   it("does not take a majority for the lock when no validity is left", () => {
     expect(
       broken(50 * MS, [
-        { type: "learned", client: A, name: "granted", value: "3/5", within: [1, 1.1] },
+        { type: "variable-set", client: A, name: "granted", value: "3/5", within: [1, 1.1] },
         { type: "never-believes", client: A },
       ]),
     ).toEqual([]);

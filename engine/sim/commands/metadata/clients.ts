@@ -13,15 +13,15 @@ export const CLIENTS_METADATA = {
       value: v.pipe(text(VALUE_LENGTH_MAX), v.minLength(1)),
     },
     // The fuzzer writes continuously. This fault crashes a client, possibly before its write is answered.
-    storms: {
+    generators: {
       "client-crash": { weight: 1, commands: ({ rng, clients }) => [{ type: "crash", process: pick(rng, clients) }] },
     },
-    words: { "command.write": ["Write", "写入"] },
+    strings: { "command.write": ["Write", "写入"] },
   },
   read: {
     range: { client: processId(), member: v.nullable(processId()), serializable: v.boolean() },
-    storms: "the fuzzer reads continuously",
-    words: { "command.read": ["Read", "读取"] },
+    generators: "the fuzzer reads continuously",
+    strings: { "command.read": ["Read", "读取"] },
   },
   console: {
     range: {
@@ -36,22 +36,22 @@ export const CLIENTS_METADATA = {
         v.strictObject({ do: v.picklist(["eof", "interrupt"]) }),
       ]),
     },
-    storms: "random sessions are compared with a real console instead",
-    words: { "command.console": ["Type at the console", "在控制台输入"] },
+    generators: "random sessions are compared with a real console instead",
+    strings: { "command.console": ["Type at the console", "在控制台输入"] },
   },
   "hold-back": {
     range: { client: processId(), on: v.boolean() },
-    storms: "only lock labs have programs",
-    words: { "command.hold-back": ["Hold back or continue a client", "拦住或放行程序"] },
+    generators: "only lock labs have programs",
+    strings: { "command.hold-back": ["Hold back or continue a client", "拦住或放行程序"] },
   },
   "step-client": {
     range: { client: processId() },
-    storms: "only lock labs have programs",
-    words: { "command.step-client": ["Step a client", "单步执行程序"] },
+    generators: "only lock labs have programs",
+    strings: { "command.step-client": ["Step a client", "单步执行程序"] },
   },
   fence: {
     range: { process: processId(), on: v.boolean() },
-    storms: "only lock labs have a resource",
-    words: { "command.fence": ["Toggle fencing", "开关防护 token 检查"] },
+    generators: "only lock labs have a resource",
+    strings: { "command.fence": ["Toggle fencing", "开关防护 token 检查"] },
   },
 } as const satisfies Partial<MetadataTable>;

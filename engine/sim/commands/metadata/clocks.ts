@@ -9,7 +9,7 @@ import { DRIFT_PPM_MAX } from "../clocks.ts";
 export const CLOCKS_METADATA = {
   clock: {
     range: { process: processId(), driftPpm: integer(-DRIFT_PPM_MAX, DRIFT_PPM_MAX), jumpUs: integer(-HOUR, HOUR) },
-    storms: {
+    generators: {
       "clock-drift": {
         weight: 2,
         commands: (fuzz) => [clock(someMember(fuzz), fuzz.rng.between(...fuzz.driftPpm), 0)],
@@ -20,7 +20,7 @@ export const CLOCKS_METADATA = {
       },
     },
     calm: (fuzz) => allMembers(fuzz).map((process) => clock(process, 0, 0)),
-    words: {
+    strings: {
       "command.clock": ["Change its clock", "更改时钟"],
       "note.clock": ["The clock of {process} was changed.", "{process} 的时钟已改变。"],
       "fault.clock": ["clock changed", "时钟改变"],

@@ -8,17 +8,17 @@ import { allMembers, someMember, type RandomFault } from "../random-fault.ts";
 export const DISKS_METADATA = {
   disk: {
     range: { process: processId(), quality: diskQuality() },
-    storms: {
+    generators: {
       disk: { weight: 3, commands: (fuzz) => [{ type: "disk", process: someMember(fuzz), quality: badDisk(fuzz) }] },
     },
     calm: (fuzz) =>
       allMembers(fuzz).map((process) => ({ type: "disk", process, quality: { ...fuzz.disk, tornWrites: true } })),
-    words: { "command.disk": ["Change its disk's speed", "更改磁盘速度"] },
+    strings: { "command.disk": ["Change its disk's speed", "更改磁盘速度"] },
   },
   wipe: {
     range: { process: processId() },
-    storms: "Raft does not tolerate the loss of durable data",
-    words: {
+    generators: "Raft does not tolerate the loss of durable data",
+    strings: {
       "command.wipe": ["Wipe its disk", "清空磁盘"],
       "note.wiped": [
         "The disk of {process} is wiped. If it restarts as the same member, it panics when the leader refers to the lost entries.",
@@ -29,8 +29,8 @@ export const DISKS_METADATA = {
   },
   corrupt: {
     range: { process: processId(), back: integer(1) },
-    storms: "Raft does not tolerate disk corruption",
-    words: {
+    generators: "Raft does not tolerate disk corruption",
+    strings: {
       "command.corrupt": ["Flip a bit on its disk", "翻转磁盘上的一个比特"],
       "note.corrupted": ["A bit flipped on the disk of {process}.", "{process} 的磁盘上有一位翻转。"],
       "fault.corrupted": ["bit flipped", "一位翻转"],

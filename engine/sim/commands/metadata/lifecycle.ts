@@ -9,11 +9,11 @@ export const LIFECYCLE_METADATA = {
   crash: {
     range: { process: processId() },
     phrases: { "crash MEMBER | kill MEMBER | kill -9 MEMBER | stop MEMBER | take down MEMBER": { type: "crash" } },
-    storms: {
+    generators: {
       crash: { weight: 4, always: true, commands: (fuzz) => [{ type: "crash", process: someMember(fuzz) }] },
     },
     calm: (fuzz) => [...allMembers(fuzz), ...fuzz.clients].map((process) => ({ type: "restart", process })),
-    words: {
+    strings: {
       "command.crash": ["Crash", "宕机"],
       "note.crashed": [
         "{process} crashed: its memory is lost, its disk survives.",
@@ -25,15 +25,15 @@ export const LIFECYCLE_METADATA = {
   restart: {
     range: { process: processId() },
     phrases: { "restart MEMBER | reboot MEMBER | start MEMBER | bring back MEMBER": { type: "restart" } },
-    storms: { restart: { weight: 6, clusterOnly: true, always: true, commands: restartSome } },
-    words: { "command.restart": ["Restart", "重启"] },
+    generators: { restart: { weight: 6, clusterOnly: true, always: true, commands: restartSome } },
+    strings: { "command.restart": ["Restart", "重启"] },
   },
   pause: {
     range: { process: processId() },
     phrases: { "pause MEMBER | freeze MEMBER | suspend MEMBER | hang MEMBER": { type: "pause" } },
-    storms: { pause: { weight: 3, commands: (fuzz) => [{ type: "pause", process: someMember(fuzz) }] } },
+    generators: { pause: { weight: 3, commands: (fuzz) => [{ type: "pause", process: someMember(fuzz) }] } },
     calm: (fuzz) => allMembers(fuzz).map((process) => ({ type: "resume", process })),
-    words: {
+    strings: {
       "command.pause": ["Pause", "停顿"],
       "note.paused": [
         "{process} is paused: it processes no messages or timers.",
@@ -45,7 +45,7 @@ export const LIFECYCLE_METADATA = {
   resume: {
     range: { process: processId() },
     phrases: { "resume MEMBER | unpause MEMBER | unfreeze MEMBER": { type: "resume" } },
-    storms: {
+    generators: {
       resume: {
         weight: 4,
         clusterOnly: true,
@@ -53,7 +53,7 @@ export const LIFECYCLE_METADATA = {
         commands: (fuzz) => [{ type: "resume", process: someMember(fuzz) }],
       },
     },
-    words: {
+    strings: {
       "command.resume": ["Resume", "继续运行"],
       "note.resumed": ["{process} resumes.", "{process} 继续运行。"],
       "fault.resumed": ["resumed", "继续"],
@@ -61,8 +61,8 @@ export const LIFECYCLE_METADATA = {
   },
   spawn: {
     range: { process: processId() },
-    storms: "it is generated as part of a membership change",
-    words: {
+    generators: "it is generated as part of a membership change",
+    strings: {
       "command.spawn": ["Start the machine", "启动机器"],
       "note.spawned": ["The machine {process} is started.", "机器 {process} 启动。"],
       "fault.spawned": ["started", "启动"],
@@ -70,8 +70,8 @@ export const LIFECYCLE_METADATA = {
   },
   retire: {
     range: { process: processId() },
-    storms: "the recovery phase could not restore its disk",
-    words: {
+    generators: "the recovery phase could not restore its disk",
+    strings: {
       "command.retire": ["Remove the machine", "移走这台机器"],
       "note.retired": ["The machine {process} is removed, with its disk.", "机器 {process} 连同磁盘被移走。"],
       "fault.retired": ["removed", "移走"],
@@ -79,8 +79,8 @@ export const LIFECYCLE_METADATA = {
   },
   panic: {
     range: { process: processId(), message: text(1_000), stack: text(20_000) },
-    storms: "the fuzzer looks for panics and does not inject them",
-    words: {
+    generators: "the fuzzer looks for panics and does not inject them",
+    strings: {
       "command.panic": ["Kill a hung process", "终止无响应的进程"],
       "note.panicked": ["{process} panicked: {message}", "{process} 异常终止：{message}"],
       "fault.panicked": ["panicked", "异常终止"],

@@ -13,40 +13,40 @@ const LINKS_MAX = 1_024;
 export const LINKS_METADATA = {
   partition: {
     range: { groups: list(list(processId(), PROCESSES_MAX), 16) },
-    storms: {
+    generators: {
       partition: { weight: 3, commands: (fuzz) => [{ type: "partition", groups: twoGroups(fuzz) }] },
       "partition-one-way": { weight: 2, commands: (fuzz) => [{ type: "cut", links: between(...twoGroups(fuzz)) }] },
       isolate: { weight: 2, commands: isolate },
     },
-    words: { "command.partition": ["Partition the cluster", "分割集群"] },
+    strings: { "command.partition": ["Partition the cluster", "分割集群"] },
   },
   cut: {
     range: { links: list(linkEnds(), LINKS_MAX) },
-    storms: { cut: { weight: 3, commands: (fuzz) => [{ type: "cut", links: [someLink(fuzz)] }] } },
+    generators: { cut: { weight: 3, commands: (fuzz) => [{ type: "cut", links: [someLink(fuzz)] }] } },
     calm: () => [{ type: "heal" }],
-    words: { "command.cut": ["Cut links", "切断链路"] },
+    strings: { "command.cut": ["Cut links", "切断链路"] },
   },
   mend: {
     range: { links: list(linkEnds(), LINKS_MAX) },
-    storms: {
+    generators: {
       mend: { weight: 2, clusterOnly: true, commands: (fuzz) => [{ type: "mend", links: [someLink(fuzz)] }] },
     },
-    words: { "command.mend": ["Reconnect links", "修复链路"] },
+    strings: { "command.mend": ["Reconnect links", "修复链路"] },
   },
   heal: {
     range: {},
-    storms: { heal: { weight: 2, clusterOnly: true, always: true, commands: () => [{ type: "heal" }] } },
-    words: { "command.heal": ["Heal all links", "修复所有链路"] },
+    generators: { heal: { weight: 2, clusterOnly: true, always: true, commands: () => [{ type: "heal" }] } },
+    strings: { "command.heal": ["Heal all links", "修复所有链路"] },
   },
   network: {
     range: { quality: linkQuality() },
-    storms: { network: { weight: 3, commands: (fuzz) => [{ type: "network", quality: badNetwork(fuzz) }] } },
+    generators: { network: { weight: 3, commands: (fuzz) => [{ type: "network", quality: badNetwork(fuzz) }] } },
     calm: ({ network }) => [{ type: "network", quality: { ...network, lossPerMillion: 0 } }],
-    words: { "command.network": ["Change the network", "更改网络"] },
+    strings: { "command.network": ["Change the network", "更改网络"] },
   },
   link: {
     range: { link: linkEnds(), quality: linkQuality() },
-    storms: {
+    generators: {
       link: {
         weight: 2,
         commands: (fuzz) => [
@@ -54,7 +54,7 @@ export const LINKS_METADATA = {
         ],
       },
     },
-    words: { "command.link": ["Change one link", "更改一条链路"] },
+    strings: { "command.link": ["Change one link", "更改一条链路"] },
   },
 } as const satisfies Partial<MetadataTable>;
 

@@ -22,21 +22,21 @@ export const MEMBERS_METADATA = {
         type: "transfer",
       },
     },
-    storms: {
+    generators: {
       transfer: { weight: 3, clusterOnly: true, commands: (fuzz) => [{ type: "transfer", to: someMember(fuzz) }] },
     },
-    words: { "command.transfer": ["Transfer leadership to it", "把领导权移交给它"] },
+    strings: { "command.transfer": ["Transfer leadership to it", "把领导权移交给它"] },
   },
   snapshot: {
     range: { process: processId() },
-    storms: {
+    generators: {
       snapshot: {
         weight: 2,
         clusterOnly: true,
         commands: (fuzz) => [{ type: "snapshot", process: someMember(fuzz) }],
       },
     },
-    words: { "command.snapshot": ["Take a snapshot", "生成快照"] },
+    strings: { "command.snapshot": ["Take a snapshot", "生成快照"] },
   },
   settings: {
     range: {
@@ -47,7 +47,7 @@ export const MEMBERS_METADATA = {
         broken: list(v.picklist(BROKEN_RULES), BROKEN_RULES.length),
       }),
     },
-    storms: {
+    generators: {
       settings: {
         weight: 1,
         clusterOnly: true,
@@ -55,7 +55,7 @@ export const MEMBERS_METADATA = {
       },
     },
     calm: (fuzz) => [{ type: "settings", settings: recoverySettings(fuzz) }],
-    words: { "command.settings": ["Change the members' settings", "更改成员设置"] },
+    strings: { "command.settings": ["Change the members' settings", "更改成员设置"] },
   },
   membership: {
     range: {
@@ -66,7 +66,7 @@ export const MEMBERS_METADATA = {
         16,
       ),
     },
-    storms: {
+    generators: {
       "add-member": { weight: 2, clusterOnly: true, commands: addMember },
       promote: {
         weight: 2,
@@ -77,7 +77,7 @@ export const MEMBERS_METADATA = {
       replace: { weight: 2, clusterOnly: true, commands: replaceMember },
       "leave-joint": { weight: 2, clusterOnly: true, commands: (fuzz) => [membership(someMember(fuzz), [])] },
     },
-    words: { "command.membership": ["Change the membership", "变更成员"] },
+    strings: { "command.membership": ["Change the membership", "变更成员"] },
   },
 } as const satisfies Partial<MetadataTable>;
 

@@ -8,42 +8,42 @@ import type { RandomFault, RandomFaultContext } from "../random-fault.ts";
 export const MESSAGES_METADATA = {
   hold: {
     range: { message: integer(1) },
-    storms: { hold: { weight: 2, clusterOnly: true, commands: holdSome } },
+    generators: { hold: { weight: 2, clusterOnly: true, commands: holdSome } },
     calm: ({ held }) => held.splice(0).map((message) => ({ type: "release", message })),
-    words: { "command.hold": ["Hold a message", "扣住消息"] },
+    strings: { "command.hold": ["Hold a message", "扣住消息"] },
   },
   release: {
     range: { message: integer(1) },
-    storms: {
+    generators: {
       release: {
         weight: 2,
         clusterOnly: true,
         commands: ({ rng, held }) => held.splice(0, 1 + rng.below(3)).map((message) => ({ type: "release", message })),
       },
     },
-    words: { "command.release": ["Release a message", "放行消息"] },
+    strings: { "command.release": ["Release a message", "放行消息"] },
   },
   drop: {
     range: { message: integer(1), swallow: v.exactOptional(v.literal(true)) },
-    storms: {
+    generators: {
       drop: {
         weight: 2,
         clusterOnly: true,
         commands: (fuzz, sim) => [{ type: "drop", message: recent(fuzz, sim) }],
       },
     },
-    words: { "command.drop": ["Drop a message", "丢弃消息"] },
+    strings: { "command.drop": ["Drop a message", "丢弃消息"] },
   },
   duplicate: {
     range: { message: integer(1) },
-    storms: {
+    generators: {
       duplicate: {
         weight: 2,
         clusterOnly: true,
         commands: (fuzz, sim) => [{ type: "duplicate", message: recent(fuzz, sim) }],
       },
     },
-    words: { "command.duplicate": ["Duplicate a message", "复制消息"] },
+    strings: { "command.duplicate": ["Duplicate a message", "复制消息"] },
   },
 } as const satisfies Partial<MetadataTable>;
 

@@ -6,7 +6,7 @@ import { outsideInput } from "../outside.ts";
 export const OUTSIDE_METADATA = {
   outside: {
     range: { client: processId(), input: outsideInput() },
-    storms: "the gateway is tested with real clients and random bytes instead",
-    words: { "command.outside": ["From an external client", "来自外部客户端"] },
+    generators: "the gateway is tested with real clients and random bytes instead",
+    strings: { "command.outside": ["From an external client", "来自外部客户端"] },
   },
 } as const satisfies Partial<MetadataTable>;

@@ -1,13 +1,13 @@
-/** A lease: granted, renewed, counted anew by another leader, and ended. */
+/** etcd leases: granting, renewal, the TTL reset after a leader change, and expiry. */
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import type { Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 import { all } from "../../facts.ts";
 
-/** The id that this run gives it. */
+/** The id that the lease gets in this run. */
 const LEASE = "3498000100000001";
 const KEY_EXISTS: Fact = { is: "key", key: "worker", value: "up" };
 

@@ -1,9 +1,9 @@
-/** One request, through etcd’s API, Raft, the write-ahead log and the store, and back. */
+/** The write path of one Put: etcd's API, Raft, the write-ahead log, the store and the response. */
 import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { leads } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 

@@ -8,6 +8,6 @@ export const ETCD = {
   branches: {},
 };
 
-export function etcdctl(ms: number, words: string): StoryCommand {
-  return at(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${words}` } });
+export function etcdctl(ms: number, args: string): StoryCommand {
+  return at(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${args}` } });
 }

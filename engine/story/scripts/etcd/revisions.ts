@@ -1,8 +1,8 @@
-/** Revisions, reading the past, a transaction, and compaction. */
+/** etcd revisions: historical reads, a transaction and compaction. */
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 const TXN = ["txn <<EOF", 'mod("price") = "3"', "", "put price 9", "put sale on", "", "", "EOF"].join("\n");

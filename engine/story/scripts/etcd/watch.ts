@@ -1,9 +1,9 @@
-/** A watch on a prefix, from a past revision, on a server that lags. */
+/** etcd watches: on a prefix, from a past revision, and on a lagging server. */
 import { heal, N1, N2, N3, partition } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { isolated, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 

@@ -1,9 +1,9 @@
-/** A monitor that is wrong both ways. */
+/** Failure detection with leases: a monitor reports a live client as dead, and a crashed client as alive. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, C, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { Plot, ScriptedStory } from "../../story.ts";
+import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
 import { called, expired, holds, labPlot, onlyThinks, sees } from "./parts.ts";
 
@@ -17,7 +17,7 @@ function monitored(beatEvery: number): Plot {
     { lock: "/alive" },
   );
   return labPlot(lab, 17, [
-    doing(3.5, { do: "lose", message: { from: A, request: "keep-alive" } }),
+    doing(3.5, { do: "drop", message: { from: A, request: "keep-alive" } }),
     at(9, { type: "crash", process: B }),
   ]);
 }

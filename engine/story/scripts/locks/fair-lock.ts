@@ -1,12 +1,12 @@
-/** The fair lock of etcd, line by line. */
+/** A fair lock on etcd that queues clients by revision, explained line by line. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { atStep, believes, called, holds, labPlot, NEVER_TWO, wrote } from "./parts.ts";
 
-/** Each line takes a while, so that the three go through them together. A, who talks to the leader, starts last. */
+/** Steps are slow, so that the three clients advance together. A is connected to the leader, and starts last. */
 const LAB = labOf(
   "etcd-fair",
   "mended",

@@ -1,10 +1,10 @@
-/** A lock that does all it promises, and a write that outlives it. */
+/** Fencing tokens: even with a correct lock, a delayed write can arrive after its client's lease has expired. */
 import { SECOND } from "../../../base/units.ts";
 import { RESOURCE } from "../../../labs/config.ts";
 import { A, at, B, doing, labOf, LONG, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { down } from "../facts.ts";
 import { atStep, believes, expired, holds, labPlot, NEVER_TWO, NO_LOST_UPDATE, waits, wrote } from "./parts.ts";
 
@@ -15,7 +15,7 @@ const LAB = labOf("etcd-fair", "mended", [who(0, { writes: [1.5 * SECOND] }), wh
   ownDeadline: true,
 });
 const STEPS = [
-  doing(1, { do: "keep", message: { from: A, request: "resource-write" }, until: 9 }),
+  doing(1, { do: "delay", message: { from: A, request: "resource-write" }, until: 9 }),
   at(2.5, { type: "crash", process: A }),
 ];
 const ON_ITS_WAY: Fact = { is: "writing", who: A };

@@ -1,4 +1,4 @@
-/** The stories of lab programs, in the order in which one learns by them. */
+/** The scripted stories about lock clients, in teaching order. */
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
@@ -23,5 +23,5 @@ export const LOCK_STORIES: readonly ScriptedStory[] = [
   VERSION_COLUMN,
 ];
 
-/** What else programs do with etcd. */
+/** Uses of etcd other than locking. */
 export const USE_STORIES: readonly ScriptedStory[] = [SERVICE_DISCOVERY, FAILURE_DETECTION, JOB_ELECTION];

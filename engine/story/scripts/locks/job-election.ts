@@ -1,9 +1,9 @@
-/** An election among programs is a lock by another name. */
+/** Leader election for applications, which works like a lock and can likewise produce two leaders. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, SERVERS, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
 import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, OVERLAP, waits, wrote } from "./parts.ts";
 

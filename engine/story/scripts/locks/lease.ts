@@ -1,9 +1,9 @@
-/** Why a lock expires, and what its length costs either way. */
+/** Leases and TTL: why a lock expires, and the trade-off between a short and a long TTL. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { down, frozen, runs } from "../facts.ts";
 import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
 

@@ -1,4 +1,4 @@
-/** What the stories of programs do beyond their own path. `course.test.ts` holds that path. */
+/** Tests the lock stories after user actions. `scripts.test.ts` tests their unmodified runs. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, N1, N2 } from "../../../labs/stories/parts.ts";
@@ -8,7 +8,7 @@ import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
 import { unrecordedIn } from "../../recorded.ts";
 import { recordReplay } from "../../record-replay.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
 import { JOB_ELECTION } from "./job-election.ts";
@@ -17,7 +17,7 @@ import { REDIS_LOCK } from "./redis-lock.ts";
 import { THUNDERING_HERD } from "./thundering-herd.ts";
 import { VERSION_COLUMN } from "./version-column.ts";
 
-/** The reader acts every two seconds, from the fourth on. */
+/** Returns the narration of a run with one user command every 2 s, starting at 4 s. */
 function told(story: ScriptedStory, ...commands: Command[]) {
   const own = commands.map((command, i) => ({ at: (4 + 2 * i) * SECOND, command }));
   const { waits, missed, scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story, own));

@@ -1,14 +1,16 @@
-/** What the stories of programs are written with. */
+/** Builders for the plots, commands and facts of the scripted lock stories. */
+import { standardize, STEP_ALIASES } from "../../../base/aliases.ts";
 import type { LabConfig } from "../../../labs/config.ts";
-import type { StoryStep } from "../../../labs/story-data.ts";
+import type { StoryStep } from "../../../labs/story.ts";
 import { labRunConfig } from "../../../scenario/labs.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import { never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot } from "../../story.ts";
+import type { Plot } from "../../story-data.ts";
 
 export function labPlot(lab: LabConfig, endsAt: number, steps: readonly StoryStep[] = []): Plot {
-  return { spec: { seed: 1, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt };
+  const spec = { seed: 1, config: labRunConfig(lab) };
+  return { spec, startsAt: lab.warmUp, steps: standardize(steps, STEP_ALIASES), endsAt };
 }
 
 export function cut(one: ProcessId, others: readonly ProcessId[]): Command {

@@ -1,10 +1,10 @@
-/** A lock that was granted before it was copied, and then one on five servers. */
+/** Redis locks: a failover loses a lock that was not yet replicated. Redlock uses five servers instead. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
 import { believes, called, cut, expired, holds, labPlot, onlyThinks, OVERLAP, waits } from "./parts.ts";
 

@@ -1,9 +1,9 @@
-/** A list of who serves, and one that drops out of it for good. */
+/** Service discovery: a healthy service loses its lease, and stays unlisted unless it registers again. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, C, labOf, LONG, SERVERS, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot, ScriptedStory } from "../../story.ts";
+import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
 import { believes, called, cut, expired, holds, labPlot, onlyThinks, sees, waits } from "./parts.ts";
 

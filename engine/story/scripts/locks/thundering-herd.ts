@@ -1,18 +1,18 @@
-/** Fifty in ZooKeeper's line, who watch all or one. */
+/** The herd effect in ZooKeeper: fifty waiters watch either the whole queue or only their predecessor. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { processIds } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot, ScriptedStory } from "../../story.ts";
+import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
 const FIFTY = processIds("c", 50);
 
-/** Seconds between two arrivals. */
+/** The interval between client starts, in seconds. */
 const APART = 0.02;
 
-/** Each is held back once it has asked for its node, until all are there: nobody is woken by one who comes. */
+/** Each client is held back after its create request until all nodes exist, so that arrivals wake nobody. */
 function fifty(variant: string): Plot {
   const clients = FIFTY.map((_, i) => who(i * APART, { work: (i < 2 ? 500 : 20) * MS }));
   const lab = labOf("zookeeper", variant, clients, { ttl: 30 * SECOND, beatFirst: null, writes: [] });

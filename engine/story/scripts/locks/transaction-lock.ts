@@ -1,9 +1,9 @@
-/** One key, made by whoever finds it missing. */
+/** A lock on a single etcd key, which a transaction creates only if it does not exist. */
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { atStep, believes, called, done, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
 const LAB = labOf("etcd-txn", "retry", [who(0.008), who(0), who(3.4)], {

@@ -1,9 +1,9 @@
-/** The story that the site opens with. */
+/** The site's opening story: a paused client's lease expires, and two clients believe that they hold the lock. */
 import { A, B } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { frozen, LEADER_STOPPED, LED } from "../facts.ts";
 import { believes, expired, holds, NO_LOST_UPDATE, OVERLAP, wrote } from "./parts.ts";
 

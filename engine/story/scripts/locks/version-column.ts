@@ -1,10 +1,10 @@
-/** Two count up one number, and neither locks it. */
+/** Optimistic locking: two clients increment a counter with a version check instead of a lock. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, before, labOf, who } from "../../../labs/stories/parts.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { frozen } from "../facts.ts";
 import { atStep, believes, called, done, holds, labPlot, onlyThinks } from "./parts.ts";
 

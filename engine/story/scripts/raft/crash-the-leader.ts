@@ -1,7 +1,7 @@
-/** An election, brought about by the reader. */
+/** Leader failover: the user crashes the leader, which causes an election. */
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
 import { always } from "../../claims.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
 
 export const CRASH_THE_LEADER: ScriptedStory = {

@@ -1,9 +1,9 @@
-/** Why a leader commits only entries of its own term by counting (§5.4.2). */
+/** Figure 8 of the Raft paper: a leader commits by counting replicas only for entries of its own term (§5.4.2). */
 import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { copies, down, leads, runs } from "../facts.ts";
 
 export const FIGURE_8: ScriptedStory = {

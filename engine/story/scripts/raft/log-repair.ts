@@ -1,4 +1,4 @@
-/** How a leader mends a follower’s log (§5.3), and when it sends a snapshot instead (§7). */
+/** Log repair: how a leader corrects a follower's log (§5.3), and when it sends a snapshot instead (§7). */
 import {
   at,
   C2,
@@ -15,7 +15,7 @@ import {
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, leads, runs } from "../facts.ts";
 
 export const LOG_REPAIR: ScriptedStory = {

@@ -1,9 +1,9 @@
-/** When an entry is committed, and what the smaller side of a split can do (§5.3). */
+/** Quorums: when an entry is committed, and why the minority side of a partition cannot commit (§5.3). */
 import { C2, cluster, N1, N2, N3, N4, N5, partition, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, CONNECTED, copies, leads } from "../facts.ts";
 
 export const MINORITY: ScriptedStory = {
@@ -16,7 +16,7 @@ export const MINORITY: ScriptedStory = {
     write(560, "b", N5),
     write(900, "c", N2, C2),
   ]),
-  endsAt: 1.1, // cut off for longer, the two would bring back a higher term, and with it an election
+  endsAt: 1.1, // after a longer partition, the minority would rejoin with a higher term and force an election
   branches: {},
   script: {
     category: "raft",

@@ -1,9 +1,9 @@
-/** Why a server asks before it raises its term (thesis §9.6). */
+/** PreVote: a server checks that it could win an election before it increments its term (thesis §9.6). */
 import { N1, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { CONNECTED, isolated, leads, QUORUM, runs } from "../facts.ts";
 
 export const PRE_VOTE: ScriptedStory = {

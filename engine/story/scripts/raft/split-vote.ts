@@ -1,9 +1,9 @@
-/** Why election timers are random (§5.2). */
+/** Split votes, and why election timeouts are randomized (§5.2). */
 import { breakRule, N1, N3, N5 } from "../../../scenario/stories/story.ts";
 import { caseNamed, stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { LEADERLESS, LED } from "../facts.ts";
 
 export const SPLIT_VOTE: ScriptedStory = {
@@ -58,7 +58,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           always(LEADERLESS),
         ],
         show: "servers",
-        still: 0.1635, // the refusals have just left
+        still: 0.1635, // the vote rejections have just been sent
         pace: [{ to: { is: "roles", role: "follower", count: 5 }, seconds: 10 }],
       },
       {

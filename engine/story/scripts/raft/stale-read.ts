@@ -1,9 +1,9 @@
-/** Why a leader asks a majority before it answers a read (§8). */
+/** Stale reads: a leader must confirm its leadership with a quorum before it answers a read (§8). */
 import { breakRule, C2, cluster, N1, N2, N3, partition, read, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, isolated, leads } from "../facts.ts";
 
 const ACTIONS = [write(300, "old", N1), partition(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];

@@ -1,9 +1,9 @@
-/** Why a candidate needs a log that is up to date (§5.4.1). */
+/** The election restriction: a candidate needs an up-to-date log to win (§5.4.1). */
 import { breakRule, cluster, crash, heal, N1, N2, N3, partition, write } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
 
 const ACTIONS = [partition(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];

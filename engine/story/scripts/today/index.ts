@@ -1,4 +1,4 @@
-/** The locks that teams run at work. */
+/** The scripted stories about locks in common production use: PostgreSQL, Redisson and Kubernetes. */
 import type { ScriptedStory } from "../../story.ts";
 import { KUBERNETES_LEASE } from "./kubernetes-lease.ts";
 import { POSTGRES_LOCK_TABLE } from "./postgres-lock-table.ts";

@@ -1,10 +1,10 @@
-/** What client-go's election rests on: that the leader runs, and that clocks go at about the same rate. */
+/** Kubernetes leader election: client-go assumes that the leader is not paused, and that clock rates are similar. */
 import { leaseLab } from "../../../labs/locks/kube-lease/labs.ts";
 import { A, B, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story.ts";
+import { plotOf, type ScriptedStory } from "../../story-data.ts";
 import { frozen, runs } from "../facts.ts";
 import {
   believes,

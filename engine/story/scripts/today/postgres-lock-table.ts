@@ -1,9 +1,9 @@
-/** A lock that is a committed row outlasts a failover just as far as the commit does. */
+/** A PostgreSQL lock table: the lock survives a failover only if the commit of its row does. */
 import { A, at, B, LONG, N1, N2, N3, seconds, who } from "../../../labs/stories/parts.ts";
 import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, any, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
 import { believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
 

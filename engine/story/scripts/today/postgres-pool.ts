@@ -1,10 +1,10 @@
-/** An advisory lock is its session's, and a pool lends that session to whoever comes next. */
+/** Advisory locks behind a pool: the lock belongs to a session, which the pool lends to the next client. */
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { crash, sqlLab } from "../../../labs/stories/postgres.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { believes, done, expired, holds, labPlot, NEVER_TWO, waits } from "../locks/parts.ts";
 
 const CLIENTS = [who(0.3, { work: seconds(7) }), who(4, { writes: [seconds(1.5)] })];

@@ -1,9 +1,9 @@
-/** A row lock has no time to live: a holder that hangs keeps it, until a timeout makes a lease of it. */
+/** PostgreSQL row locks have no TTL: a hung holder keeps its lock, unless a timeout turns the lock into a lease. */
 import { A, at, B, before, LONG, seconds, who } from "../../../labs/stories/parts.ts";
 import { sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { CONNECTED, runs } from "../facts.ts";
 import { believes, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
 

@@ -1,10 +1,10 @@
-/** The lost update of READ COMMITTED, the version column against it, and what that leaves open. */
+/** Lost updates under READ COMMITTED, the version column that prevents them, and a lost response to COMMIT. */
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { lostAnswer } from "../../../labs/stories/plots.ts";
 import { sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story.ts";
+import type { ScriptedStory } from "../../story-data.ts";
 import { atStep, called, done, labPlot } from "../locks/parts.ts";
 
 const BOTH = [who(0.3, { work: seconds(3) }), who(1.5, { work: seconds(3) })];

@@ -1,10 +1,10 @@
-/** Whether Redisson's lock outlives a failover depends on a line of its configuration, and on luck. */
+/** Redisson and failover: whether the lock survives depends on the client's configuration and on replica state. */
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
 import { A, at, B, N1, N2, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story.ts";
+import { plotOf, type ScriptedStory } from "../../story-data.ts";
 import { down, runs } from "../facts.ts";
 import {
   atStep,

@@ -1,11 +1,11 @@
-/** What Redisson's watchdog does, and two ways in which it does not. */
+/** Redisson's watchdog renews the lock, except while its process is paused or if `leaseTime` is set. */
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
 import { NOT_MINE } from "../../../labs/locks/redisson/library/settings.ts";
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story.ts";
+import { plotOf, type ScriptedStory } from "../../story-data.ts";
 import { believes, called, expired, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
 
 const RENEWED: Fact = { is: "renewed", who: A };

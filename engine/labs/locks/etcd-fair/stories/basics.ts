@@ -26,7 +26,7 @@ function three(variant: "published" | "mended"): LabStory {
       { type: "notifications", count: 2 },
       { type: "notifications", client: B, count: 1 },
       { type: "notifications", client: C, count: 1 },
-      { type: "told", what: "DELETE", count: 2 },
+      { type: "watch-events", what: "DELETE", count: 2 },
       { type: "tokens-rise" },
       { type: "lost-updates", count: 0 },
       ...(variant === "published"
@@ -46,7 +46,7 @@ function three(variant: "published" | "mended"): LabStory {
 const THIRD = { beatFirst: 5 * SECOND, beatEvery: 5 * SECOND };
 
 function lostBeat(id: string, lab: LabConfig, when: number, expect: LabStory["expect"]): LabStory {
-  const lose = doing(when, { do: "lose", message: { from: A, request: "keep-alive" } });
+  const lose = doing(when, { do: "drop", message: { from: A, request: "keep-alive" } });
   return { id, lab, seed: 1, steps: [lose], endsAt: 48, expect };
 }
 
@@ -69,26 +69,26 @@ function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check
       { type: "stops", client: A, within: [20, 20.3] },
       // The overdue renewal is sent on resuming, unless the client checks its deadline first.
       ...(pausedAt === "write"
-        ? ([{ type: "learned", client: A, name: "renewal", value: "TTL 0", within: [20, 20.3] }] as const)
+        ? ([{ type: "variable-set", client: A, name: "renewal", value: "TTL 0", within: [20, 20.3] }] as const)
         : []),
       ...(pausedAt === "check"
         ? ([
             { type: "lost-updates", count: 0 },
             { type: "refused", count: 0 },
-            { type: "value-of", client: B },
+            { type: "last-writer", client: B },
           ] as const)
         : fenced
           ? ([
               { type: "refused", client: A, count: 1 },
               { type: "writes", client: A, within: [20, 20.1] },
               { type: "lost-updates", count: 0 },
-              { type: "value-of", client: B },
+              { type: "last-writer", client: B },
             ] as const)
           : ([
               { type: "writes", client: A, within: [20, 20.1] },
               { type: "refused", count: 0 },
               { type: "lost-updates", count: 1 },
-              { type: "value-of", client: A },
+              { type: "last-writer", client: A },
             ] as const)),
     ],
   };
@@ -130,7 +130,7 @@ function missed(variant: "published" | "mended"): LabStory {
     id: `missed-delete-${variant}`,
     lab: fairLab(variant, MISSED),
     seed: 1,
-    steps: [doing(5, { do: "keep", message: { from: B, request: "watch-create" }, until: 7 })],
+    steps: [doing(5, { do: "delay", message: { from: B, request: "watch-create" }, until: 7 })],
     endsAt: variant === "published" ? 120 : 30,
     expect:
       variant === "published"
@@ -139,10 +139,10 @@ function missed(variant: "published" | "mended"): LabStory {
             { type: "never-believes", client: C },
             { type: "state", client: B, state: "waiting" },
             { type: "state", client: C, state: "waiting" },
-            { type: "told", what: "DELETE", count: 0 },
+            { type: "watch-events", what: "DELETE", count: 0 },
             // B holds the lock without knowing it. Its key and C's stay alive.
             { type: "holders", clients: [A, B] },
-            { type: "really-holds", client: B },
+            { type: "final-holder", client: B },
             { type: "leases", at: 119, count: 2 },
           ]
         : [
@@ -182,9 +182,9 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 30,
     expect: [
       { type: "loses", client: C, within: [15.2, 15.9] },
-      { type: "really-holds", client: null },
+      { type: "final-holder", client: null },
       { type: "stops", client: C, within: [18.1, 18.6] },
-      { type: "knows", client: C, name: "woken", value: "deleted nothing" },
+      { type: "variable", client: C, name: "woken", value: "deleted nothing" },
     ],
   },
   lostBeat("lost-heartbeat-published", holder("published"), 12, [
@@ -192,13 +192,13 @@ export const STORIES: readonly LabStory[] = [
     { type: "believes", client: B, within: [16, 16.8] },
     { type: "overlap", clients: [A, B], from: [16, 16.8], to: [40, 40.3], why: "lease-ended" },
     { type: "stops", client: A, within: [40, 40.3] },
-    { type: "knows", client: A, name: "woken", value: "deleted nothing" },
+    { type: "variable", client: A, name: "woken", value: "deleted nothing" },
   ]),
   lostBeat("lost-heartbeat-heeded", holder("mended", { ownDeadline: false }), 12, [
     { type: "loses", client: A, within: [16, 16.7] },
     { type: "believes", client: B, within: [16, 16.8] },
     { type: "overlap", clients: [A, B], from: [16, 16.8], to: [25, 25.3] },
-    { type: "knows", client: A, name: "renewal", value: "TTL 0", within: [25, 25.3] },
+    { type: "variable", client: A, name: "renewal", value: "TTL 0", within: [25, 25.3] },
     { type: "stops", client: A, within: [25, 25.3] },
   ]),
   {
@@ -206,7 +206,7 @@ export const STORIES: readonly LabStory[] = [
     id: "lost-heartbeat-answered",
     lab: holder("mended"),
     seed: 1,
-    steps: [doing(12, { do: "lose", message: { from: A, request: "keep-alive", answer: true } })],
+    steps: [doing(12, { do: "drop", message: { from: A, request: "keep-alive", answer: true } })],
     endsAt: 40,
     expect: [
       { type: "stops", client: A, within: [15.9, 16.01] },

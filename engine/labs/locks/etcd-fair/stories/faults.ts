@@ -89,13 +89,13 @@ export const STORIES: readonly LabStory[] = [
     lab: fairLab("published", [who(0, { ...LONG, writes: [30 * SECOND] }), who(1, LONG)]),
     seed: 1,
     steps: [
-      doing(12, { do: "lose", message: { from: A, request: "keep-alive" } }),
+      doing(12, { do: "drop", message: { from: A, request: "keep-alive" } }),
       at(20, { type: "fence", process: R1, on: true }),
     ],
     endsAt: 48,
     expect: [
       { type: "refused", client: A, count: 1 },
-      { type: "value-of", client: B },
+      { type: "last-writer", client: B },
     ],
   },
 ];

@@ -21,7 +21,7 @@ function lostPut(variant: "published" | "mended"): LabStory {
             { type: "never-believes", client: A },
             { type: "never-believes", client: B },
             { type: "state", client: A, state: "waiting" },
-            { type: "really-holds", client: A },
+            { type: "final-holder", client: A },
           ]
         : [
             { type: "state", client: A, state: "gave-up", within: [10, 10.3] },
@@ -47,7 +47,7 @@ function abandoned(variant: "published" | "mended"): LabStory {
             // B's heartbeat still renews the lease, so the lock passes to a client that no longer wants it.
             { type: "never-believes", client: C },
             { type: "holders", clients: [A, B] },
-            { type: "really-holds", client: B },
+            { type: "final-holder", client: B },
           ] as const)
         : ([
             { type: "woken", client: C, within: [4, 4.3] },
@@ -77,7 +77,7 @@ function noted(variant: "published" | "mended"): LabStory {
       variant === "published"
         ? [
             { type: "woken", client: B, within: [3, 3.3] },
-            { type: "knows", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
+            { type: "variable", client: B, name: "woken", value: "PUT", within: [3, 3.3] },
             { type: "overlap", clients: [A, B], from: [3, 3.3], to: [13, 13.4], why: "changed" },
             // By mod revision A is now last in the queue. C waits for A, and B takes the lock out of turn.
             { type: "out-of-turn", count: 1 },
@@ -86,7 +86,7 @@ function noted(variant: "published" | "mended"): LabStory {
             { type: "woken", client: B, within: [20, 20.3] },
             { type: "believes", client: B, within: [20, 20.4] },
             { type: "believes", client: C, within: [30, 30.5] },
-            { type: "told", what: "PUT", count: 0 },
+            { type: "watch-events", what: "PUT", count: 0 },
             { type: "no-overlap" },
           ],
   };
@@ -114,13 +114,13 @@ function oldLeader(compat: "3.4" | "3.5"): LabStory {
             { type: "loses", client: A, within: [30, 30.3] },
             { type: "woken", client: B, within: [30, 30.3] },
             { type: "overlap", clients: [A, B], from: [30, 30.3], to: [37, 37.3], why: "lease-ended" },
-            { type: "learned", client: A, name: "renewal", value: "TTL 0", within: [37, 37.3] },
+            { type: "variable-set", client: A, name: "renewal", value: "TTL 0", within: [37, 37.3] },
             { type: "never-believes", client: C },
           ]
         : [
             { type: "leases", at: 30.3, count: 2 },
             { type: "holders", clients: [A] },
-            { type: "really-holds", client: A },
+            { type: "final-holder", client: A },
             { type: "never-believes", client: B },
             { type: "never-believes", client: C },
           ],

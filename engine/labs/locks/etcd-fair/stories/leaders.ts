@@ -5,7 +5,7 @@ import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabStory } from "../../../story-data.ts";
 
 /** A seed with which n2, the member that serves B's watch, is elected. */
 const LEADER_IS_N2 = 7;
@@ -69,7 +69,7 @@ export const STORIES: readonly LabStory[] = [
       { type: "new-leader", not: N2, within: [10, 13] },
       { type: "leases-extended", count: 2, by: 1 },
       { type: "holders", clients: [A, B] },
-      { type: "learned", client: A, name: "renewal", value: "TTL 15", within: [1, 1.1] },
+      { type: "variable-set", client: A, name: "renewal", value: "TTL 15", within: [1, 1.1] },
       { type: "stops", client: A, within: [40, 40.5] },
       { type: "believes", client: B, within: [40, 41] },
       { type: "notifications", client: B, count: 1 },
@@ -79,7 +79,7 @@ export const STORIES: readonly LabStory[] = [
   longLease("long-lease", false, 400, [
     { type: "never-believes", client: B },
     { type: "holders", clients: [A] },
-    { type: "really-holds", client: A },
+    { type: "final-holder", client: A },
   ]),
   longLease("long-lease-checkpoints", true, 400, [
     // The checkpoint at 300 s recorded half the TTL. The leader elected at 400 s grants that plus one second.

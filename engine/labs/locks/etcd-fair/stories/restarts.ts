@@ -19,7 +19,7 @@ function lostPlace(variant: "published" | "mended"): LabStory {
       variant === "mended"
         ? [
             { type: "woken", client: C, within: [16.1, 16.9] },
-            { type: "learned", client: B, name: "renewal", value: "TTL 0", within: [25, 25.3] },
+            { type: "variable-set", client: B, name: "renewal", value: "TTL 0", within: [25, 25.3] },
             { type: "believes", client: C, within: [25, 25.4] },
             { type: "believes", client: B, within: [31, 31.5] },
             { type: "holders", clients: [A, C, B] },
@@ -29,7 +29,7 @@ function lostPlace(variant: "published" | "mended"): LabStory {
             { type: "overlap", clients: [A, C], from: [16.1, 16.9], to: [22, 23], why: "not-first" },
             { type: "believes", client: B, within: [25, 25.3] },
             // B's key is gone, so nobody holds the lock that B believes it holds.
-            { type: "really-holds", client: null },
+            { type: "final-holder", client: null },
           ],
   };
 }

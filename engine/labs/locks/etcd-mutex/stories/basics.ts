@@ -41,13 +41,13 @@ function expired(compat: "3.4" | "3.5"): LabStory {
             ...GONE,
             { type: "overlap", clients: [B, C], from: [20, 20.4], why: "lease-ended" },
             { type: "refused", client: B, count: 1 },
-            { type: "value-of", client: C },
+            { type: "last-writer", client: C },
           ]
         : [
             ...GONE,
             { type: "never-believes", client: B },
             { type: "state", client: B, state: "gave-up", within: [20, 20.4] },
-            { type: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { type: "variable", client: B, name: "error", value: "mutex: session is expired" },
             { type: "believes", client: C, within: [20, 20.4] },
             { type: "no-overlap" },
           ],
@@ -105,7 +105,7 @@ export const STORIES: readonly LabStory[] = [
       { type: "no-overlap" },
       { type: "notifications", count: 4 },
       ...[B, C, D, E].map((client) => ({ type: "notifications", client, count: 1 }) as const),
-      { type: "told", what: "DELETE", count: 4 },
+      { type: "watch-events", what: "DELETE", count: 4 },
       { type: "tokens-rise" },
     ],
   },
@@ -175,7 +175,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 25,
-    expect: [{ type: "no-overlap" }, { type: "tokens-rise" }, { type: "told", what: "DELETE", count: 49 }],
+    expect: [{ type: "no-overlap" }, { type: "tokens-rise" }, { type: "watch-events", what: "DELETE", count: 49 }],
   },
   {
     // Found by a fuzz run and shrunk.

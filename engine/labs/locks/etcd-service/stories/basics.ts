@@ -29,13 +29,13 @@ function expiredInService(compat: "3.4" | "3.5"): LabStory {
             { type: "believes", client: B, within: [20, 20.3] },
             { type: "believes", client: C, within: [20, 20.3] },
             // The revision comes from the response header.
-            { type: "know-the-same", clients: [B, C], name: "revision" },
+            { type: "same-variable", clients: [B, C], name: "revision" },
             { type: "overlap", clients: [B, C], from: [20, 20.3], why: "lease-ended" },
           ]
         : [
             { type: "never-believes", client: B },
             { type: "state", client: B, state: "gave-up", within: [20, 20.3] },
-            { type: "knows", client: B, name: "error", value: "mutex: session is expired" },
+            { type: "variable", client: B, name: "error", value: "mutex: session is expired" },
             { type: "believes", client: C, within: [20, 20.3] },
             { type: "no-overlap" },
           ],
@@ -91,11 +91,11 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 10,
     expect: [
-      { type: "knows", client: A, name: "2", value: "q/1234" },
+      { type: "variable", client: A, name: "2", value: "q/1234" },
       // Returns at once, because A already holds the lock.
-      { type: "knows", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
+      { type: "variable", client: A, name: "3", value: "q/1234", within: [0.5, 0.6] },
       { type: "believes", client: B, within: [3, 3.3] },
-      { type: "knows", client: A, name: "5", value: "OK" },
+      { type: "variable", client: A, name: "5", value: "OK" },
     ],
   },
   {
@@ -111,8 +111,8 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 5,
     expect: [
       { type: "stops", client: A, within: [2, 2.3] },
-      { type: "knows", client: B, name: "2", value: "q/1234", within: [2, 2.3] },
-      { type: "knows", client: C, name: "1", value: "q/1234", within: [2, 2.3] },
+      { type: "variable", client: B, name: "2", value: "q/1234", within: [2, 2.3] },
+      { type: "variable", client: C, name: "1", value: "q/1234", within: [2, 2.3] },
     ],
   },
   expiredInService("3.4"),

@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabStory } from "../../../story-data.ts";
 import { serviceLab } from "../labs.ts";
 
 const LAST = "c50" as ProcessId;
@@ -99,13 +99,13 @@ export const STORIES: readonly LabStory[] = [
       caller(4),
     ]),
     seed: 1,
-    steps: [doing(1, { do: "lose", message: { from: A, request: "Lock/Unlock", answer: true } })],
+    steps: [doing(1, { do: "drop", message: { from: A, request: "Lock/Unlock", answer: true } })],
     endsAt: 10,
     expect: [
-      { type: "learned", client: A, name: "3", value: "no answer", within: [3, 3.1] },
-      { type: "learned", client: A, name: "4", value: "q/1234", within: [3.5, 3.6] },
+      { type: "variable-set", client: A, name: "3", value: "no answer", within: [3, 3.1] },
+      { type: "variable-set", client: A, name: "4", value: "q/1234", within: [3.5, 3.6] },
       // A holds the lock from its fourth call. The retried unlock, meant for the first hold, releases it.
-      { type: "learned", client: A, name: "5", value: "OK", within: [5, 5.1] },
+      { type: "variable-set", client: A, name: "5", value: "OK", within: [5, 5.1] },
       { type: "believes", client: B, within: [5, 5.3] },
     ],
   },

@@ -62,7 +62,7 @@ export const STORIES: readonly LabStory[] = [
     "kube-conflict",
     leaseLab("published", [who(0, { work: seconds(1) }), who(3.001), who(3)], RELEASES),
     [],
-    { type: "learned", client: B, name: "error", value: CONFLICT, within: [3, 3.2] },
+    { type: "variable-set", client: B, name: "error", value: CONFLICT, within: [3, 3.2] },
     { type: "never-believes", client: B },
   ),
   paused("pause-kube", "published"),

@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, labOf, who } from "../../../stories/parts.ts";
-import type { LabStory } from "../../../story.ts";
+import type { LabStory } from "../../../story-data.ts";
 
 function counter(clients: readonly LabClientSpec[], work: number): LabConfig {
   return labOf("optimistic", "published", clients, { lock: "counter", work }, { lock: "counter" });
@@ -20,9 +20,9 @@ export function inLockstep(count: number): LabStory {
     steps: [],
     endsAt: 5,
     expect: [
-      { type: "known-in-all", name: "attempts", sum },
+      { type: "variable-sum", name: "attempts", sum },
       // Each client wrote a different value: 1, 2, 3, …
-      { type: "known-in-all", name: "value", sum },
+      { type: "variable-sum", name: "value", sum },
       ...clients.map((_, i) => ({ type: "state", client: `c${i + 1}` as ProcessId, state: "done" }) as const),
     ],
   };
@@ -38,11 +38,11 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 25,
     expect: [
       { type: "state", client: B, state: "done", within: [3, 3.6] },
-      { type: "knows", client: B, name: "attempts", value: "3" },
+      { type: "variable", client: B, name: "attempts", value: "3" },
       // A's update is based on an old version, so it is rejected and recomputed.
-      { type: "learned", client: A, name: "attempts", value: "1", within: [20, 20.1] },
-      { type: "knows", client: A, name: "value", value: "4", within: [21, 21.3] },
-      { type: "knows", client: A, name: "attempts", value: "2" },
+      { type: "variable-set", client: A, name: "attempts", value: "1", within: [20, 20.1] },
+      { type: "variable", client: A, name: "value", value: "4", within: [21, 21.3] },
+      { type: "variable", client: A, name: "attempts", value: "2" },
     ],
   },
   {
@@ -50,12 +50,12 @@ export const STORIES: readonly LabStory[] = [
     id: "optimistic-lost-reply",
     lab: counter([who(0), who(15)], 1 * SECOND),
     seed: 1,
-    steps: [doing(0.5, { do: "lose", message: { from: A, request: "KV/Txn", answer: true } })],
+    steps: [doing(0.5, { do: "drop", message: { from: A, request: "KV/Txn", answer: true } })],
     endsAt: 20,
     expect: [
-      { type: "knows", client: A, name: "attempts", value: "2" },
-      { type: "knows", client: A, name: "value", value: "2" },
-      { type: "knows", client: B, name: "value", value: "3" },
+      { type: "variable", client: A, name: "attempts", value: "2" },
+      { type: "variable", client: A, name: "value", value: "2" },
+      { type: "variable", client: B, name: "value", value: "3" },
     ],
   },
 ];

@@ -17,11 +17,11 @@ const TWO = [who(0), who(2)];
 const IN_TURN: LabStory["expect"] = [
   { type: "believes", client: B, within: [6, 6.2] },
   { type: "no-overlap" },
-  { type: "really-holds", client: null },
+  { type: "final-holder", client: null },
 ];
 const STUCK: LabStory["expect"] = [
   { type: "never-believes", client: B },
-  { type: "really-holds", client: A },
+  { type: "final-holder", client: A },
 ];
 
 export const STORIES: readonly LabStory[] = [
@@ -39,7 +39,7 @@ export const STORIES: readonly LabStory[] = [
     [],
     20,
     [
-      { type: "knows", client: A, name: "told", value: "you don't own a lock of type ExclusiveLock" },
+      { type: "variable", client: A, name: "told", value: "you don't own a lock of type ExclusiveLock" },
       { type: "state", client: A, state: "done" },
       ...STUCK,
     ],

@@ -22,7 +22,7 @@ export const STORIES: readonly LabStory[] = [
   ]),
   sqlCase("pg-row-nowait", sqlLab(PUBLISHED, [who(0), who(1, { options: { ifLocked: "NOWAIT" } }), who(2)]), [], 20, [
     {
-      type: "knows",
+      type: "variable",
       client: B,
       name: "told",
       value: 'could not obtain lock on row in relation "jobs"',
@@ -36,7 +36,7 @@ export const STORIES: readonly LabStory[] = [
   ]),
   sqlCase("pg-row-hangs", sqlLab(PUBLISHED, A_WRITES_LATE), A_PAUSES.slice(0, 1), 25, [
     { type: "never-believes", client: B },
-    { type: "really-holds", client: A },
+    { type: "final-holder", client: A },
   ]),
   sqlCase(
     "pg-row-idle",
@@ -47,7 +47,7 @@ export const STORIES: readonly LabStory[] = [
       { type: "overlap", clients: [A, B], from: [5, 5.1], why: "session-ended" },
       { type: "lost-updates", count: 1 },
       {
-        type: "knows",
+        type: "variable",
         client: A,
         name: "told",
         value: "FATAL:  terminating connection due to idle-in-transaction timeout",
@@ -60,7 +60,7 @@ export const STORIES: readonly LabStory[] = [
     sqlLab(PUBLISHED, [...A_HOLDS_B_WAITS, psql([2, "SELECT 1"])], { pool: "transaction", poolSize: 2 }),
     [],
     45,
-    [{ type: "knows", client: C, name: "1", value: "1", within: [40, 40.2] }],
+    [{ type: "variable", client: C, name: "1", value: "1", within: [40, 40.2] }],
   ),
   sqlCase(
     "pg-row-deadlock",
@@ -76,8 +76,8 @@ export const STORIES: readonly LabStory[] = [
     [],
     8,
     [
-      { type: "knows", client: A, name: "3", value: "deadlock detected", within: [4, 4.1] },
-      { type: "knows", client: B, name: "2", value: "job", within: [4, 4.1] },
+      { type: "variable", client: A, name: "3", value: "deadlock detected", within: [4, 4.1] },
+      { type: "variable", client: B, name: "2", value: "job", within: [4, 4.1] },
       { type: "holders", clients: [A, B] },
     ],
   ),

@@ -9,7 +9,7 @@ const B_IS_AHEAD = [at(2, { type: "clock", process: B, driftPpm: 0, jumpUs: seco
 const A_KEEPS_IT: LabStory["expect"] = [
   { type: "never-believes", client: B },
   { type: "holders", clients: [A] },
-  { type: "really-holds", client: A },
+  { type: "final-holder", client: A },
 ];
 const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] }), crash(2.5, N1)];
 const lagging = (synchronous: boolean) =>

@@ -8,7 +8,7 @@ const PUBLISHED = "pg-version-published";
 const working = (span: number) => [who(0, { work: seconds(span) }), who(1, { work: seconds(span) })];
 const endsWith = (client: typeof A, value: number): LabStory["expect"] => [
   { type: "state", client, state: "done" },
-  { type: "knows", client, name: "value", value: String(value) },
+  { type: "variable", client, name: "value", value: String(value) },
 ];
 const BOTH_COUNT = [...endsWith(A, 1), ...endsWith(B, 2)];
 
@@ -16,7 +16,7 @@ export const STORIES: readonly LabStory[] = [
   sqlCase("pg-version-none", sqlLab("pg-version-unchecked", working(3)), [], 6, [...endsWith(A, 1), ...endsWith(B, 1)]),
   sqlCase("pg-version-conflict", sqlLab(PUBLISHED, working(3)), [], 9, [
     ...BOTH_COUNT,
-    { type: "knows", client: B, name: "attempts", value: "2" },
+    { type: "variable", client: B, name: "attempts", value: "2" },
   ]),
   sqlCase("pg-version-lost-reply", sqlLab(PUBLISHED, [who(0)]), [lostAnswer("UPDATE")], 8, endsWith(A, 2)),
   sqlCase(

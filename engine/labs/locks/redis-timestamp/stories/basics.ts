@@ -34,14 +34,14 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
     steps: [
       ...quickLinks([A, B, C]),
       before("expire", A, 0.9, "crash"),
-      doing(2.05, { do: "keep", message: { from: B, request: "GETSET" }, until: 2.15 }),
+      doing(2.05, { do: "delay", message: { from: B, request: "GETSET" }, until: 2.15 }),
     ],
     endsAt: 4,
     expect: [
-      { type: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [2.1, 2.101] },
-      { type: "learned", client: C, name: "shown", value: String(WALL_MS + 2_000), within: [2.15, 2.151] },
-      { type: "learned", client: B, name: "mine", value: String(WALL_MS + 3_100), within: [2.1, 2.101] },
-      { type: "learned", client: C, name: "mine", value: String(WALL_MS + 3_150), within: [2.15, 2.151] },
+      { type: "variable-set", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [2.1, 2.101] },
+      { type: "variable-set", client: C, name: "shown", value: String(WALL_MS + 2_000), within: [2.15, 2.151] },
+      { type: "variable-set", client: B, name: "mine", value: String(WALL_MS + 3_100), within: [2.1, 2.101] },
+      { type: "variable-set", client: C, name: "mine", value: String(WALL_MS + 3_150), within: [2.15, 2.151] },
       { type: "believes", client: B, within: [2.15, 2.152] },
       { type: "stops", client: B, within: [2.6, 2.602] },
       { type: "holders", clients: [A, B, C] },
@@ -49,7 +49,7 @@ function loserOverwrites(variant: "published" | "mended"): LabStory {
         ? ([{ type: "believes", client: C, within: [2.75, 2.753] }] as const)
         : ([
             // C reads the value from its own earlier GETSET.
-            { type: "learned", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
+            { type: "variable-set", client: C, name: "shown", value: String(WALL_MS + 3_150), within: [2.35, 2.352] },
             { type: "believes", client: C, within: [3.35, 3.353] },
             { type: "without-holder", within: [0.75, 0.81] },
           ] as const)),
@@ -77,7 +77,7 @@ const NO_EXPIRY: LabStory = {
     before("expire", B, 0.9, "crash"),
   ],
   endsAt: 4,
-  expect: [{ type: "knows", client: C, name: "2", value: "-1" }],
+  expect: [{ type: "variable", client: C, name: "2", value: "-1" }],
 };
 
 function clockBehind(): LabStory {
@@ -118,7 +118,7 @@ function lateRelease(variant: "published" | "mended" | "if-live"): LabStory {
             { type: "overlap", clients: [A, B], from: [1, 1.2], to: [1.2, 1.3], why: "expired" },
             { type: "never-believes", client: C },
             { type: "holders", clients: [A, B] },
-            { type: "really-holds", client: B },
+            { type: "final-holder", client: B },
           ],
   };
 }
@@ -138,11 +138,11 @@ const LISTENERS: LabStory = {
   steps: [at(0.5, { type: "crash", process: A })],
   endsAt: 4,
   expect: [
-    { type: "learned", client: C, name: "told", value: "acquired", within: [0, 0.3] },
-    { type: "learned", client: C, name: "told", value: "expired", within: [1, 1.3] },
-    { type: "learned", client: C, name: "acquired", value: "2", within: [2, 2.3] },
-    { type: "learned", client: C, name: "told", value: "released", within: [2.5, 2.8] },
-    { type: "knows", client: C, name: "expired", value: "1" },
+    { type: "variable-set", client: C, name: "told", value: "acquired", within: [0, 0.3] },
+    { type: "variable-set", client: C, name: "told", value: "expired", within: [1, 1.3] },
+    { type: "variable-set", client: C, name: "acquired", value: "2", within: [2, 2.3] },
+    { type: "variable-set", client: C, name: "told", value: "released", within: [2.5, 2.8] },
+    { type: "variable", client: C, name: "expired", value: "1" },
     { type: "never-believes", client: C },
   ],
 };
@@ -180,7 +180,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 2.5,
     expect: [
       { type: "overlap", clients: [A, B], from: [1.1, 1.2], to: [2, 2.1] },
-      { type: "learned", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [1.1, 1.2] },
+      { type: "variable-set", client: B, name: "shown", value: String(WALL_MS + 2_000), within: [1.1, 1.2] },
     ],
   },
   holderEnds({

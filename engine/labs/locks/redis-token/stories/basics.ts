@@ -22,7 +22,7 @@ const PAUSE_CHECK: LabStory = {
     { type: "believes", client: B, within: [10, 10.3] },
     { type: "stops", client: A, within: [20, 20.3] },
     { type: "lost-updates", count: 0 },
-    { type: "value-of", client: B },
+    { type: "last-writer", client: B },
   ],
 };
 
@@ -62,8 +62,8 @@ function failover(waits: boolean): LabStory {
           // Both clients have the same fencing token, so the resource accepts both writes.
           { type: "same-token", clients: [A, B] },
           { type: "refused", count: 0 },
-          { type: "writes-taken", client: A, count: 1 },
-          { type: "writes-taken", client: B, count: 1 },
+          { type: "writes-accepted", client: A, count: 1 },
+          { type: "writes-accepted", client: B, count: 1 },
         ],
   };
 }
@@ -78,7 +78,7 @@ const WATCHDOG_OF_THE_DEAD: LabStory = {
   expect: [
     { type: "never-believes", client: B },
     { type: "holders", clients: [A] },
-    { type: "really-holds", client: A },
+    { type: "final-holder", client: A },
   ],
 };
 
@@ -98,7 +98,7 @@ function watchdogStops(heeded: boolean): LabStory {
         : ([
             { type: "overlap", clients: [A, B], from: [10, 10.3], to: [40, 40.2], why: "expired" },
             // A learns only from its release that it had lost the lock.
-            { type: "knows", client: A, name: "released", value: "0", within: [40, 40.2] },
+            { type: "variable", client: A, name: "released", value: "0", within: [40, 40.2] },
           ] as const)),
     ],
   };
@@ -116,7 +116,7 @@ const PAUSE_COUNTED: LabStory = {
     { type: "writes", client: A, within: [20, 20.1] },
     { type: "refused", client: A, count: 1 },
     { type: "lost-updates", count: 0 },
-    { type: "value-of", client: B },
+    { type: "last-writer", client: B },
   ],
 };
 
@@ -143,8 +143,8 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 60,
     expect: [
       { type: "never-believes", client: B },
-      { type: "knows", client: C, name: "1", value: "-1" },
-      { type: "really-holds", client: A },
+      { type: "variable", client: C, name: "1", value: "-1" },
+      { type: "final-holder", client: A },
       // From 1 s on, the lock belongs to a crashed client.
       { type: "without-holder", within: [58.9, 59] },
     ],
@@ -175,7 +175,7 @@ export const STORIES: readonly LabStory[] = [
       { type: "writes", client: A, within: [20, 20.1] },
       { type: "refused", count: 0 },
       { type: "lost-updates", count: 1 },
-      { type: "value-of", client: A },
+      { type: "last-writer", client: A },
     ],
   },
   PAUSE_CHECK,

@@ -20,7 +20,7 @@ function withoutRedisson(id: string, release: string): LabStory {
     seed: 1,
     steps: [],
     endsAt: 20,
-    expect: [...OVERRUN, { type: "knows", client: A, name: "released", value: "0" }],
+    expect: [...OVERRUN, { type: "variable", client: A, name: "released", value: "0" }],
   };
 }
 
@@ -43,7 +43,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 20,
-    expect: [...OVERRUN, { type: "knows", client: A, name: "exception", value: NOT_MINE }],
+    expect: [...OVERRUN, { type: "variable", client: A, name: "exception", value: NOT_MINE }],
   },
   withoutRedisson("late-unlock-delex", "8.8.0"),
   withoutRedisson("late-unlock-script", "7.0.15"),
@@ -66,7 +66,7 @@ export const STORIES: readonly LabStory[] = [
     steps: [],
     endsAt: 12,
     expect: [
-      { type: "learned", client: A, name: "holdCount", value: "2", within: [0, 0.1] },
+      { type: "variable-set", client: A, name: "holdCount", value: "2", within: [0, 0.1] },
       { type: "holders", clients: [A, B] },
       { type: "no-overlap" },
     ],
@@ -79,7 +79,7 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 70,
     expect: [
       { type: "state", client: A, state: "done", within: [5, 5.1] },
-      { type: "really-holds", client: A },
+      { type: "final-holder", client: A },
       { type: "never-believes", client: B },
     ],
   },

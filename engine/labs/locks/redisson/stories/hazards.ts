@@ -20,7 +20,7 @@ function paused(id: string, fenced: boolean): LabStory {
     expect: [
       { type: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "expired" },
       { type: "lost-updates", count: fenced ? 0 : 1 },
-      { type: "knows", client: A, name: "exception", value: NOT_MINE },
+      { type: "variable", client: A, name: "exception", value: NOT_MINE },
     ],
   };
 }

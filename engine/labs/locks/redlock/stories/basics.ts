@@ -34,7 +34,7 @@ function majorityForgets(how: "published" | "durable" | "late"): LabStory {
     ],
     endsAt: 13,
     expect: [
-      { type: "learned", client: A, name: "granted", value: "3/5", within: [0, 0.3] },
+      { type: "variable-set", client: A, name: "granted", value: "3/5", within: [0, 0.3] },
       { type: "believes", client: A, within: [0, 0.4] },
       isPublished
         ? { type: "overlap", clients: [A, B], from: [2, 2.4], why: "forgotten" }
@@ -51,8 +51,8 @@ const SPLIT: LabStory = {
   steps: [at(0, { type: "partition", groups: [[A, N1, N2], [B, N4, N5], [N3]] }), at(2, { type: "heal" })],
   endsAt: 12,
   expect: [
-    { type: "learned", client: A, name: "granted", value: "2/5", within: [0, 0.5] },
-    { type: "learned", client: B, name: "granted", value: "2/5", within: [0, 0.5] },
+    { type: "variable-set", client: A, name: "granted", value: "2/5", within: [0, 0.5] },
+    { type: "variable-set", client: B, name: "granted", value: "2/5", within: [0, 0.5] },
     { type: "without-holder", within: [2, 3.5] },
     { type: "state", client: A, state: "done" },
     { type: "state", client: B, state: "done" },
@@ -73,10 +73,10 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 7,
     expect: [
       { type: "believes", client: A, within: [0, 0.3] },
-      { type: "learned", client: B, name: "granted", value: "1/5", within: [2, 2.3] },
+      { type: "variable-set", client: B, name: "granted", value: "1/5", within: [2, 2.3] },
       { type: "never-believes", client: B },
       { type: "holders", clients: [A] },
-      { type: "really-holds", client: A },
+      { type: "final-holder", client: A },
     ],
   },
   {

@@ -46,20 +46,20 @@ function pauseZk(id: string, fenced: boolean, pausedAt: "write" | "check"): LabS
         ? ([
             { type: "lost-updates", count: 0 },
             { type: "refused", count: 0 },
-            { type: "value-of", client: B },
+            { type: "last-writer", client: B },
           ] as const)
         : fenced
           ? ([
               { type: "writes", client: A, within: [60, 60.1] },
               { type: "refused", client: A, count: 1 },
               { type: "lost-updates", count: 0 },
-              { type: "value-of", client: B },
+              { type: "last-writer", client: B },
             ] as const)
           : ([
               { type: "writes", client: A, within: [60, 60.1] },
               { type: "refused", count: 0 },
               { type: "lost-updates", count: 1 },
-              { type: "value-of", client: A },
+              { type: "last-writer", client: A },
             ] as const)),
     ],
   };
@@ -124,7 +124,7 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
       variant === "published"
         ? [
             // The disconnect is delivered as a watch event too.
-            { type: "knows", client: B, name: "woken", value: "Disconnected" },
+            { type: "variable", client: B, name: "woken", value: "Disconnected" },
             { type: "overlap", clients: [A, B], from: [3, 3.3], to: [9, 9.4], why: "connection" },
           ]
         : variant === "mended"
@@ -138,8 +138,8 @@ function disconnected(id: string, variant: "published" | "mended" | "no-rewatch"
               { type: "never-believes", client: B },
               { type: "never-believes", client: C },
               { type: "state", client: B, state: "waiting" },
-              { type: "really-holds", client: B },
-              { type: "told", what: "NodeDeleted", count: 0 },
+              { type: "final-holder", client: B },
+              { type: "watch-events", what: "NodeDeleted", count: 0 },
             ],
   };
 }
@@ -163,7 +163,7 @@ function beforeLatch(variant: "published" | "mended"): LabStory {
       variant === "published"
         ? [
             // No further event arrives. B times out after 30 s and assumes that it has the lock.
-            { type: "knows", client: B, name: "woken", value: "timeout" },
+            { type: "variable", client: B, name: "woken", value: "timeout" },
             { type: "believes", client: B, within: [36, 37] },
             { type: "holders", clients: [A, B, C] },
           ]
@@ -212,7 +212,7 @@ function oldSession(id: string, variant: "takes-found" | "asks-owner"): LabStory
     steps: [
       {
         when: { step: "create", client: A, from: 0 },
-        action: { do: "lose", message: { from: A, request: "create", answer: true } },
+        action: { do: "drop", message: { from: A, request: "create", answer: true } },
       },
       at(0.2, { type: "crash", process: n2 }),
       at(10, { type: "crash", process: n1 }),
@@ -357,7 +357,7 @@ export const STORIES: readonly LabStory[] = [
       { type: "overlap", clients: [B, C], from: [32, 33] },
       { type: "out-of-turn", count: 2 },
       { type: "holders", clients: [A] },
-      { type: "really-holds", client: A },
+      { type: "final-holder", client: A },
       { type: "stops", client: B, within: [37, 38] },
     ],
   },
@@ -428,12 +428,12 @@ export const STORIES: readonly LabStory[] = [
   idleRoot("container-number", "container", [
     { type: "same-token", clients: [A, C] },
     { type: "refused", client: C, count: 1 },
-    { type: "value-of", client: B },
+    { type: "last-writer", client: B },
   ]),
   idleRoot("container-czxid", "czxid", [
     { type: "tokens-rise" },
     { type: "refused", count: 0 },
-    { type: "value-of", client: C },
+    { type: "last-writer", client: C },
   ]),
   {
     id: "two-mutexes-zookeeper",
@@ -443,8 +443,8 @@ export const STORIES: readonly LabStory[] = [
     endsAt: 45,
     expect: [
       { type: "state", client: A, state: "waiting" },
-      { type: "really-holds", client: A },
-      { type: "writes-taken", client: A, count: 0 },
+      { type: "final-holder", client: A },
+      { type: "writes-accepted", client: A, count: 0 },
       { type: "never-believes", client: B },
     ],
   },

@@ -15,7 +15,7 @@ function lostCreate(variant: "published" | "mended"): LabStory {
     steps: [
       {
         when: { step: "create", client: A, from: 0 },
-        action: { do: "lose", message: { from: A, request: "create", answer: true } },
+        action: { do: "drop", message: { from: A, request: "create", answer: true } },
       },
       at(0.2, { type: "crash", process: N2 }),
       at(1, { type: "restart", process: N2 }),
@@ -72,7 +72,7 @@ export const STORIES: readonly LabStory[] = [
     lab: labOf("zookeeper", "mended", [who(0, {}, { server: 1 }), who(1, {}, { server: 2 })], ZOOKEEPER),
     seed: 1,
     steps: [
-      doing(3, { do: "lose", message: { from: A, request: "delete", answer: true } }),
+      doing(3, { do: "drop", message: { from: A, request: "delete", answer: true } }),
       at(6.2, { type: "crash", process: N2 }),
       at(8, { type: "restart", process: N2 }),
     ],

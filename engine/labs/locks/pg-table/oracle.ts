@@ -45,4 +45,4 @@ class TableOracle extends PostgresOracle {
   }
 }
 
-export const truth = ({ lock }: LabConfig): Oracle => new TableOracle(rowName("locks", lock));
+export const oracle = ({ lock }: LabConfig): Oracle => new TableOracle(rowName("locks", lock));

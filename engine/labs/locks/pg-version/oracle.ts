@@ -20,4 +20,4 @@ class CounterOracle extends PostgresOracle {
   }
 }
 
-export const truth = ({ lock }: LabConfig): Oracle => new CounterOracle(rowName("counters", lock));
+export const oracle = ({ lock }: LabConfig): Oracle => new CounterOracle(rowName("counters", lock));

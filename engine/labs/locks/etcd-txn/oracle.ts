@@ -3,4 +3,4 @@ import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { EtcdOracle } from "../../../systems/etcd/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = (config: LabConfig): Oracle => new EtcdOracle(config.lock, "key");
+export const oracle = (config: LabConfig): Oracle => new EtcdOracle(config.lock, "key");

@@ -3,4 +3,4 @@ import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { LeaseOracle } from "../../../systems/kubernetes/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = ({ lock }: LabConfig): Oracle => new LeaseOracle(lock);
+export const oracle = ({ lock }: LabConfig): Oracle => new LeaseOracle(lock);

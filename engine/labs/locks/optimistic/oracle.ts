@@ -15,4 +15,4 @@ class CounterOracle extends EtcdOracle {
   }
 }
 
-export const truth = (config: LabConfig): Oracle => new CounterOracle(config.lock, "key");
+export const oracle = (config: LabConfig): Oracle => new CounterOracle(config.lock, "key");

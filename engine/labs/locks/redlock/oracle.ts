@@ -3,4 +3,4 @@ import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";
 
-export const truth = (config: LabConfig): Oracle => new RedisOracle(config.lock, "majority", serverIds(config));
+export const oracle = (config: LabConfig): Oracle => new RedisOracle(config.lock, "majority", serverIds(config));

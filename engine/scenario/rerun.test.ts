@@ -6,7 +6,7 @@ import type { ProcessId } from "../sim/command.ts";
 import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
 import { markMessages } from "./marks.ts";
-import { retell, type TimedCommand } from "./retell.ts";
+import { rerunCommands, type TimedCommand } from "./rerun.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
 
@@ -20,7 +20,7 @@ function withLatency(ms: number): RunSpec {
 const SPEC = withLatency(8);
 
 function anew(spec: RunSpec, commands: readonly TimedCommand[]) {
-  return present(retell(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
+  return present(rerunCommands(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
 }
 
 /** Drops one heartbeat in flight, and holds, duplicates and releases another. */
@@ -89,8 +89,8 @@ describe("commands rerun by time", () => {
     const story = recordOf("missed-delete-published");
     const { spec, commands } = story;
     const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
-    expect(retell(ALL_SYSTEMS, tale)?.leftOut).toHaveLength(2);
-    expect(retell(ALL_SYSTEMS, { ...tale, story })?.commands).toMatchObject(tale.commands);
+    expect(rerunCommands(ALL_SYSTEMS, tale)?.leftOut).toHaveLength(2);
+    expect(rerunCommands(ALL_SYSTEMS, { ...tale, story })?.commands).toMatchObject(tale.commands);
   });
 
   it("skip and list those that are rejected or not found", () => {
@@ -105,6 +105,6 @@ describe("commands rerun by time", () => {
   });
 
   it("stop at the event limit", () => {
-    expect(retell(ALL_SYSTEMS, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
+    expect(rerunCommands(ALL_SYSTEMS, { spec: SPEC, commands: [], at: 86_400 * SECOND, eventsMax: 1_000 })).toBeNull();
   });
 });

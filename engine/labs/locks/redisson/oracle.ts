@@ -54,4 +54,4 @@ class RedissonOracle extends RedisOracle {
   }
 }
 
-export const truth = (config: LabConfig): Oracle => new RedissonOracle(config);
+export const oracle = (config: LabConfig): Oracle => new RedissonOracle(config);

@@ -4,4 +4,4 @@ import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { SessionOracle } from "../../../systems/postgres/session-oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const truth = ({ lock }: LabConfig): Oracle => new SessionOracle(rowName("jobs", lock));
+export const oracle = ({ lock }: LabConfig): Oracle => new SessionOracle(rowName("jobs", lock));

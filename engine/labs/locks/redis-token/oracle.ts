@@ -1,0 +1,6 @@
+/** The oracle: the token stored on the primary holds the lock. */
+import type { Oracle } from "../../../systems/contract/oracle.ts";
+import { RedisOracle } from "../../../systems/redis/oracle.ts";
+import { type LabConfig, serverIds } from "../../config.ts";
+
+export const oracle = (config: LabConfig): Oracle => new RedisOracle(config.lock, "value", serverIds(config));

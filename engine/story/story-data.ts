@@ -1,0 +1,126 @@
+/**
+ * The story format: a run, its scripted steps, its alternative branches and its narration. See
+ * docs/guides/writing-stories.md.
+ */
+import type { Micros } from "../base/units.ts";
+import type { StoryStep } from "../labs/story-data.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import type { SceneClaim } from "./claims.ts";
+import type { Fact } from "./facts.ts";
+
+/**
+ * `{leader}`, `{term}` and `{asker}` are filled in from the run's state at the start of the scene. An empty string
+ * falls back to the other language.
+ */
+export type Localized = readonly [english: string, chinese: string];
+
+/** A time in seconds on the story's clock, or a fact, which stands for the next time at which it holds. */
+export type SceneTime = number | Fact;
+
+/** A run's configuration and the steps that are applied to it. */
+export interface Plot {
+  readonly spec: RunSpec;
+  /** The simulation time at which the story's clock shows 0. */
+  readonly startsAt: Micros;
+  readonly steps: readonly StoryStep[];
+  /** In seconds of the story. */
+  readonly endsAt: number;
+}
+
+export interface Story extends Plot {
+  readonly id: string;
+  /** Branches: alternative steps for the same run, by name. */
+  readonly branches: Readonly<Record<string, readonly StoryStep[]>>;
+  /** Branches that need a different run, such as another client program or other servers, by name. */
+  readonly reruns?: Readonly<Record<string, Plot>>;
+  /** The narration. A story without a script is a case: a run with an outcome, shown in the sandbox. */
+  readonly script?: StoryScript;
+}
+
+export interface StoryScript {
+  /** The story's column in the catalogue. */
+  readonly category: "lock" | "raft" | "etcd" | "today";
+  /** A newline marks the preferred line break. */
+  readonly title: Localized;
+  /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
+  readonly titleClaims: readonly SceneClaim[];
+  /** The technical term for the topic. It replaces a title or heading whose outcome the user has prevented. */
+  readonly topic: Localized;
+  /** The time of the poster frame, which is shown before playback starts, in seconds. */
+  readonly poster: number;
+  /** The base speed: simulated seconds per second of playback, outside slowed and fast-forwarded segments. */
+  readonly speed: number;
+  readonly scenes: readonly StoryScene[];
+  readonly staging?: Staging;
+  /** Related cases or stories, by id, each with a short label. */
+  readonly cases?: Readonly<Record<string, Localized>>;
+}
+
+/** Optional extras that the stage shows for a lab's clients. */
+export interface Staging {
+  /** The client program as up to six short lines, each with the program steps that it stands for. */
+  readonly lines?: readonly { readonly text: Localized; readonly steps: readonly string[] }[];
+  /** The label of the number that orders the queue. If set, the queue is shown for three or more clients. */
+  readonly order?: Localized;
+  /** The client that the fault buttons target instead of the leader. */
+  readonly victim?: ProcessId;
+}
+
+export interface StoryScene {
+  readonly when: SceneTime;
+  readonly title: Localized;
+  readonly text: Localized;
+  /** `caption` is a one-sentence summary, shown instead of `text`. `note` is a speaker note. */
+  readonly caption?: Localized;
+  readonly note?: Localized;
+  /** The claims that the scene's text makes about the run. The scene is shown only while they all hold. */
+  readonly claims: readonly SceneClaim[];
+  /** The frame at which the story page, a talk and an embed all stop in this scene. */
+  readonly still?: SceneTime;
+  readonly show: "lock" | "servers";
+  /** The decisive spans, which play in slow motion. The rest of the scene lasts as long as its text takes to read. */
+  readonly pace?: readonly SlowMotion[];
+  /** Makes the scene the start of a chapter that the user can choose. The chapter ends before the next such scene. */
+  readonly chapter?: ChapterStart;
+  /** On a chapter's first scene: the name of the branch (in `branches` or `reruns`) that the chapter plays. */
+  readonly branch?: string;
+  /**
+   * In seconds. A chapter's last scene lasts at least until then. On a turn, the run continues until then and pauses.
+   */
+  readonly until?: number;
+  readonly turn?: UserTurn;
+}
+
+export interface ChapterStart {
+  readonly label: Localized;
+  readonly topic: Localized;
+  readonly heading: Localized;
+  /** The outcome that the heading states. See `StoryScript.titleClaims`. */
+  readonly headingClaims: readonly SceneClaim[];
+}
+
+export interface SlowMotion {
+  /** Default: the start of the scene. */
+  readonly from?: SceneTime;
+  readonly to: SceneTime;
+  /** The playback time that the span takes. */
+  readonly seconds: number;
+}
+
+/** A point at which the user is asked to act. Any actions that lead to the outcome solve the turn. */
+export interface UserTurn {
+  /** The action has taken effect, and the script continues. */
+  readonly until: Fact;
+  /** The outcome that the scene asks for, if that comes later. Default: `until`. */
+  readonly goal?: Fact;
+  readonly hint: Localized;
+  /** The action that "Show me" takes: a fault applied to the leader, or an explicit command. */
+  readonly solve: "crash" | "pause" | "cut-off" | Command;
+}
+
+export type ScriptedStory = Story & { readonly script: StoryScript };
+
+export function plotOf({ spec, startsAt, steps, endsAt, branches, reruns }: Story, branch?: string): Plot {
+  return reruns?.[branch ?? ""] ?? { spec, startsAt, endsAt, steps: branches[branch ?? ""] ?? steps };
+}
