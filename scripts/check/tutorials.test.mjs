@@ -1,4 +1,4 @@
-/** Adds the examples of the current and the released tutorials to a copy of the sources, then compiles and runs them. */
+/** Compiles and runs the examples of the current and the released tutorials in a copy of the sources. */
 import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { cp } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -25,7 +25,7 @@ export const MY_STORIES: readonly LabStory[] = [
 ];
 `;
 
-/** The lock of docs/adding-a-lock.md in release bf6303c, word for word. Its id is changed to fit beside the current one. */
+/** The lock of docs/adding-a-lock.md in release bf6303c, word for word, under an id of its own. */
 const RELEASED_LOCK = readFileSync(join(ROOT, "scripts/check/released-lock.txt"), "utf8")
   .replaceAll("plain-del", "released-del")
   .split(/^(?=\/\/ engine\/)/m);
