@@ -32,8 +32,7 @@ export const EXPECTATION_TYPES = {
 } as const;
 
 export const ACTION_ALIASES: Aliases = {
-  // Authors write `drop` and `delay`, but the engine and the page identify these actions as `lose` and `keep`.
-  values: { do: { drop: "lose", delay: "keep" } },
+  values: { do: { lose: "drop", keep: "delay" } },
   nested: { message: { fields: { words: "request" } } },
 };
 

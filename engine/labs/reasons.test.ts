@@ -68,7 +68,7 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
   changed: (run, overlap) => heard(run, overlap)?.["what"] === "PUT",
   "timed-out": (run, overlap) =>
     heard(run, overlap) === null &&
-    run.view.clients.some(({ knows }) => knows.some(({ value }) => value === "timeout")),
+    run.view.clients.some(({ variables }) => variables.some(({ value }) => value === "timeout")),
   misread: (run, overlap) => heard(run, overlap) === null && run.view.variant === "by-text",
 };
 

@@ -13,7 +13,7 @@ import type { LabStory } from "./story-data.ts";
 
 const storyOf = (id: string): LabStory => LAB_STORIES.find((story) => story.id === id) as LabStory;
 const variableOf = (view: LabView, id: string, name: string): string | undefined =>
-  view.clients.find((one) => one.id === id)?.knows.find((fact) => fact.name === name)?.value;
+  view.clients.find((one) => one.id === id)?.variables.find((fact) => fact.name === name)?.value;
 
 /** The story with a different number of clients than its fifty. */
 function crowdOf(id: string, count: number): LabStory {

@@ -67,7 +67,7 @@ function checkStep({ when, action }: StoryStep, endsAt: number): readonly string
   const start = "at" in when ? when.at : when.from;
   const found: string[] = [];
   if (start > endsAt) found.push(`a step at ${start} s comes after the end, at ${endsAt} s`);
-  if (action.do === "keep" && action.until <= start)
+  if (action.do === "delay" && action.until <= start)
     found.push(`at ${start} s a message is to be delayed until ${action.until} s, which is past`);
   return found;
 }

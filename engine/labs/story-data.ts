@@ -28,9 +28,9 @@ export type StoryAction =
   /** Applies to the server that is leader at that time. */
   | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
   | { readonly do: "leader-clock"; readonly driftPpm: number; readonly jumpUs: Micros }
-  /** Drops the next matching message, or delays it until a given time. Stories write `drop` and `delay`. */
-  | { readonly do: "lose"; readonly message: MessageMatch }
-  | { readonly do: "keep"; readonly message: MessageMatch; readonly until: number };
+  /** Drops the next matching message, or delays it until a given time. */
+  | { readonly do: "drop"; readonly message: MessageMatch }
+  | { readonly do: "delay"; readonly message: MessageMatch; readonly until: number };
 
 export interface StoryStep {
   readonly when: When;

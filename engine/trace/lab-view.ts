@@ -28,7 +28,7 @@ export interface LabClientView {
   /** `working`: the client believes it holds the lock and is in its critical section. */
   readonly state: "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
   /** The program's variables (key, revision, lease, watches), in the order in which they were first set. */
-  readonly knows: readonly { readonly name: string; readonly value: string }[];
+  readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
   /** The fencing token of its grant. */
   readonly token: string | null;

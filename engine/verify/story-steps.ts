@@ -27,9 +27,9 @@ function actionOf(action: StoryAction): Action {
         target: "last-elected",
         command: { type: "clock", driftPpm: action.driftPpm, jumpUs: action.jumpUs },
       };
-    case "lose":
+    case "drop":
       return { do: "drop-message", message: action.message };
-    case "keep":
+    case "delay":
       return { do: "hold-message", message: action.message, until: inMicros(action.until) };
   }
 }

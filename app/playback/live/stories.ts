@@ -32,8 +32,8 @@ export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, com
     return index >= 0 && rest.splice(index, 1).length > 0;
   };
   const isComplete = steps.every(({ when, action }) => {
-    if (action.do === "lose") return take(({ command }) => command.type === "drop");
-    if (action.do === "keep") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
+    if (action.do === "drop") return take(({ command }) => command.type === "drop");
+    if (action.do === "delay") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
     const isDue = (at: number): boolean => !("at" in when) || Math.abs(at - startsAt - when.at * SECOND) < 1;
     if (action.do === "command")
       return take(({ at, command }) => isDue(at) && share(action.command, command) === action.command);

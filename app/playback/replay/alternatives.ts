@@ -112,7 +112,7 @@ function withoutFault(here: BranchPlan): StoryAlternative[] {
     ];
   const kinds = plot.steps.map(({ action }): ActionKind => {
     if (action.do === "command") return kindOf(action.command);
-    return action.do === "lose"
+    return action.do === "drop"
       ? "drop"
       : action.do === "to-leader" && action.type !== "resume"
         ? action.type

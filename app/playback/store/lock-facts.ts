@@ -95,7 +95,7 @@ function makeRows(lab: LabView): readonly LockRow[] {
     const client = placed(place);
     const watches = place.watches === null ? null : (rowOf.get(place.watches) ?? null);
     const isSecond =
-      i > 0 && client?.knows.some(({ name, value }) => name === "second" && value === place.identity) === true;
+      i > 0 && client?.variables.some(({ name, value }) => name === "second" && value === place.identity) === true;
     const lockStatus =
       isSecond && !isDown(client.liveness)
         ? "second"

@@ -12,7 +12,7 @@ export function labClientView(id: string, given: Partial<LabClientView> = {}): L
     program: "p",
     threads: [],
     state: "waiting",
-    knows: [],
+    variables: [],
     believes: false,
     token: null,
     identity: null,

@@ -8,7 +8,7 @@ export interface TrackedClient {
   readonly id: ProcessId;
   readonly now: { -readonly [Key in keyof LabClientView]: LabClientView[Key] } & {
     threads: ThreadView[];
-    knows: LabClientView["knows"][number][];
+    variables: LabClientView["variables"][number][];
   };
   shown: LabClientView | null;
 }
@@ -20,8 +20,8 @@ export function applyClientEvent({ id, now }: TrackedClient, { at, event }: Trac
       upsert(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
       return true;
     case "program-knows":
-      if (event.value === null) now.knows = now.knows.filter((fact) => fact.name !== event.name);
-      else upsert(now.knows, { name: event.name, value: event.value });
+      if (event.value === null) now.variables = now.variables.filter((fact) => fact.name !== event.name);
+      else upsert(now.variables, { name: event.name, value: event.value });
       return true;
     case "program-state":
       now.state = event.state;
@@ -67,12 +67,12 @@ export function isWanted(clients: ReadonlyMap<ProcessId, TrackedClient>): boolea
 }
 
 export function clientFrom(view: LabClientView): TrackedClient {
-  return { id: view.id, now: { ...view, threads: [...view.threads], knows: [...view.knows] }, shown: view };
+  return { id: view.id, now: { ...view, threads: [...view.threads], variables: [...view.variables] }, shown: view };
 }
 
 export function shown(client: TrackedClient): LabClientView {
   const { now } = client;
-  client.shown ??= { ...now, threads: [...now.threads], knows: [...now.knows] };
+  client.shown ??= { ...now, threads: [...now.threads], variables: [...now.variables] };
   return client.shown;
 }
 
@@ -83,7 +83,7 @@ export function newClient(id: ProcessId, program: string): LabClientView {
     program,
     threads: [],
     state: "not-started",
-    knows: [],
+    variables: [],
     believes: false,
     token: null,
     identity: null,

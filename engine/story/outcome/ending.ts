@@ -81,8 +81,8 @@ function inTurn({ clients, believed, withoutHolder, notifications }: LabView): S
 
 // In a lab without a lock, the ending is derived from the clients' variables.
 
-function known({ knows }: LabClientView, fact: string): string | undefined {
-  return knows.find(({ name }) => name === fact)?.value;
+function known({ variables }: LabClientView, fact: string): string | undefined {
+  return variables.find(({ name }) => name === fact)?.value;
 }
 
 function ofRegistry({ clients }: LabView): StoryEnding | null {

@@ -47,8 +47,8 @@ function stepOf({ threads }: LabClientView): string | null {
   return threads.find(({ name }) => name === "main")?.step ?? null;
 }
 
-export function variablesOf({ knows }: LabClientView): Readonly<Record<string, string>> {
-  return Object.fromEntries(knows.map(({ name, value }) => [name, value]));
+export function variablesOf({ variables }: LabClientView): Readonly<Record<string, string>> {
+  return Object.fromEntries(variables.map(({ name, value }) => [name, value]));
 }
 
 export function hostsOf(lab: LabView): HostSample[] {

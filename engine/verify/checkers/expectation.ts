@@ -93,7 +93,7 @@ export function checkExpectation(
     }
     case "variable": {
       const { client: id, name, within } = expectation;
-      const value = client(id)?.knows.find((one) => one.name === name)?.value ?? null;
+      const value = client(id)?.variables.find((one) => one.name === name)?.value ?? null;
       if (value !== expectation.value) return mismatch(value);
       const since = facts.learnedAt(id, name, value);
       return within === undefined || isIn(since, within) ? null : mismatch(seconds(since));
@@ -104,12 +104,14 @@ export function checkExpectation(
       return isIn(at, within) ? null : mismatch(seconds(at));
     }
     case "variable-sum": {
-      const known = view.clients.map(({ knows }) => knows.find(({ name }) => name === expectation.name)?.value ?? null);
+      const known = view.clients.map(
+        ({ variables }) => variables.find(({ name }) => name === expectation.name)?.value ?? null,
+      );
       return known.reduce((sum, value) => sum + Number(value), 0) === expectation.sum ? null : mismatch(known);
     }
     case "same-variable": {
       const [a, b] = expectation.clients.map(
-        (id) => client(id)?.knows.find(({ name }) => name === expectation.name)?.value ?? null,
+        (id) => client(id)?.variables.find(({ name }) => name === expectation.name)?.value ?? null,
       );
       return a !== null && a === b ? null : mismatch([a, b]);
     }

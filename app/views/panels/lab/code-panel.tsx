@@ -95,7 +95,7 @@ function ClientVariables() {
 const Variables = memo(function Knows({ client }: { readonly client: LabClientView }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const { id, knows, believes, held, liveness, state, error } = client;
+  const { id, variables, believes, held, liveness, state, error } = client;
   const name = letterOf(id);
   const step = async (): Promise<void> => {
     if (held) await player.dispatch({ type: "step-client", client: id });
@@ -110,7 +110,7 @@ const Variables = memo(function Knows({ client }: { readonly client: LabClientVi
           {liveness === "running" ? null : <small>{text(`liveness.${liveness}`)}</small>}
         </p>
         <dl>
-          {knows.map(({ name: fact, value }) => (
+          {variables.map(({ name: fact, value }) => (
             <div key={fact}>
               <dt>{fact}</dt>
               <dd>

@@ -11,7 +11,7 @@ function typed(system: LabSystem, requests: readonly object[]): readonly string[
   const orders = requests.map((request, i) => ({ at: (i * SECOND) / 10, request }));
   const lab = labOf(system, variant, [who(0, { orders }, { program })]);
   const { view } = runLabStory({ id: "typed", lab, seed: 5, steps: [], endsAt: 5, expect: [] });
-  const known = view.clients.find(({ id }) => id === A)?.knows ?? [];
+  const known = view.clients.find(({ id }) => id === A)?.variables ?? [];
   return known.map(({ value }) => value);
 }
 
