@@ -7,7 +7,7 @@ const WIDTHS = [1_280, 360];
 
 for (const page_ of ["", "embed.html"]) {
   for (const { theme, lang } of LOOKS) {
-    test(`axe finds nothing: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, async ({ page }) => {
+    test(`axe finds no violations: ${page_ === "" ? "page" : page_}, ${theme}, ${lang}`, async ({ page }) => {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.getByRole("button", { name: /^n\d/ })).toHaveCount(5);
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
@@ -27,7 +27,7 @@ for (const page_ of ["", "embed.html"]) {
 for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   for (const [j, { theme, lang }] of LOOKS.entries()) {
     const tag = (i + 2) % LOOKS.length === j ? [] : ["@long"];
-    test(`axe finds nothing in any panel: ${subject}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
+    test(`axe finds no violations in any panel: ${subject}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
       await page.goto(`/?sandbox=${subject}&speed=1&theme=${theme}&lang=${lang}`);
@@ -49,7 +49,7 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   }
 }
 
-test("while the rest of the words is on its way, nothing stands on the page without a name", async ({ page }) => {
+test("every element has an accessible name while the remaining strings are still loading", async ({ page }) => {
   let release = (): void => {};
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/en-[^/]*\.js$/u, async (route) => {

@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test } from "./harness.ts";
 
-test("from the list: the locks on one axis, a verdict for each, and which to take", async ({ page }) => {
+test("a comparison opened from the list shows the locks on one axis, a verdict for each, and a recommendation", async ({
+  page,
+}) => {
   await page.goto("/stories/");
   await page.getByRole("link", { name: "etcd, ZooKeeper or Redis?" }).click();
   const row = (id: string) => page.locator(`.chart [data-id="${id}"]`);
@@ -30,7 +32,7 @@ test("the matrix states the settings behind its verdicts, and a dead client leav
   await expect(cell("pg-version-holder-dies").locator("[data-tone]")).toHaveAttribute("data-tone", "well");
 });
 
-test("a comparison has an address of its own, keeps its language, and leads to its cases", async ({ page }) => {
+test("a comparison has its own URL, keeps its language, and links to its cases", async ({ page }) => {
   await page.goto("/compare/majority-forgets/?lang=zh-CN");
   await expect(page.getByText("4 种里有 1 种出错")).toBeVisible();
   await page.locator(".chart [data-id] a").first().click();

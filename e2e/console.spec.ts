@@ -19,13 +19,15 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test("a transcript from a document runs: its prompts and its output do no harm", async ({ page }) => {
+test("a transcript pasted from a document runs, and its prompts and output are ignored", async ({ page }) => {
   const { output } = await openConsole(page);
   await paste(page, "$ etcdctl put greeting hello\nOK\n$ etcdctl get greeting --print-value-only\nhello\n");
   await expect(output).toContainText(/put greeting hello\s*OK[\s\S]*--print-value-only\s*hello/);
 });
 
-test("thousands of lines run in their turn, at full speed, say how many wait, and can be stopped", async ({ page }) => {
+test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", async ({
+  page,
+}) => {
   const { output } = await openConsole(page);
   const lines = Array.from({ length: 9_000 }, (_, i) => `put key${i} ${i}`);
   await paste(page, lines.join("\n"));
@@ -36,7 +38,7 @@ test("thousands of lines run in their turn, at full speed, say how many wait, an
   await expect(output).not.toContainText("put key8999 ");
 });
 
-test("a key of ten thousand letters does not hold up the page", async ({ page }) => {
+test("a key of ten thousand characters does not block the page", async ({ page }) => {
   const { line, output } = await openConsole(page);
   await line.fill(`put ${"k".repeat(10_000)} v`);
   await line.press("Enter");

@@ -7,7 +7,7 @@ import { expect, test } from "./harness.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a split has two sides; the reader joins them, and the minority's entry goes", async ({ page }) => {
+test("a partition has two sides; the user heals it, and the minority's entry is discarded", async ({ page }) => {
   await page.goto("/?story=minority");
   await expect(page.getByText("2 of 5: no quorum")).toBeVisible();
   const copies = page.getByRole("table").getByText("b", { exact: true });
@@ -25,7 +25,7 @@ test("a split has two sides; the reader joins them, and the minority's entry goe
   await expect(page.getByRole("link", { name: /two majorities/ })).toHaveAttribute("href", /story=two-majorities/);
 });
 
-test("the console waits until the put is in a store", async ({ page }) => {
+test("the console waits until the put has been applied", async ({ page }) => {
   await page.goto("/?story=one-put");
   const shell = page.getByRole("group", { name: "Console" });
   await expect(shell).toHaveText("$ etcdctl put shop/open yes");
@@ -38,7 +38,7 @@ for (const [story, n, many] of [
   ["stale-read", 2, "n3"],
   ["minority", 3, "n4"],
 ] as const)
-  test(`${story}: each side's label stands beside its servers`, async ({ page }) => {
+  test(`${story}: each side's label is next to its servers`, async ({ page }) => {
     await page.goto(`/?story=${story}`);
     await page.getByRole("button", { name: new RegExp(`^Scene ${n}:`) }).click();
     const top = async (locator: Locator) => (await locator.boundingBox())?.y ?? Number.NaN;
@@ -48,7 +48,7 @@ for (const [story, n, many] of [
     expect(await top(page.getByText(/: quorum/))).toBeGreaterThan(middle);
   });
 
-test("a paused scene shows what its words say", async ({ page }) => {
+test("a paused scene shows what its text describes", async ({ page }) => {
   await page.goto("/?story=split-vote");
   await page.getByRole("button", { name: /^Scene 3: Every answer is no/ }).click();
   await expect(page.getByRole("button", { name: /^n\d: candidate/ })).toHaveCount(5);
@@ -62,7 +62,7 @@ test("a paused scene shows what its words say", async ({ page }) => {
 const SAMPLE = ["minority", "watch"];
 
 for (const { id } of COURSE)
-  test(`${id}: axe finds nothing, and nothing is wider than the window`, {
+  test(`${id}: no axe violations and no horizontal overflow`, {
     tag: SAMPLE.includes(id) ? [] : ["@long"],
   }, async ({ page }) => {
     for (const [width, looks] of [

@@ -57,7 +57,7 @@ for (const [subject, open] of [
   ["Raft", openCluster],
   ["etcd", openEtcd],
 ] as const)
-  test(`a wiped member of ${subject} panics, is removed and is added anew`, async ({ page }) => {
+  test(`a wiped member of ${subject} panics, is removed and is added again`, async ({ page }) => {
     await open(page);
     const id = (await currentLeader(page)).id === "n2" ? "n3" : "n2";
     await member(page, id).click();
@@ -71,7 +71,7 @@ for (const [subject, open] of [
     await expect(member(page, id)).toHaveAccessibleName(/follower, term [1-9]/);
   });
 
-test("a member that was added and never started is switched on beside the sentence", async ({ page }) => {
+test("a member that was added but never started can be started with its Start button", async ({ page }) => {
   await openEtcd(page);
   await openPanel(page, "Cluster");
   await page.getByRole("slider", { name: "Members" }).fill("1");

@@ -30,7 +30,7 @@ interface Seen {
   readonly faults: readonly string[];
 }
 
-test("a run that was shared in Chromium is the same run in Firefox, and goes on there", async ({ page }) => {
+test("a run shared from Chromium is identical in Firefox, and continues there", async ({ page }) => {
   test.skip(FIREFOX === undefined, "FIREFOX_PATH names no Firefox");
   await openCluster(page);
   await member(page, (await currentLeader(page)).id).click();

@@ -24,7 +24,7 @@ test("a fresh page elects a leader, and virtual time advances", async ({ page })
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(before);
 });
 
-test("the leader is crashed with one click, and another rises in a higher term; a click brings the first back", {
+test("one click crashes the leader, another member is elected in a higher term, and a click restarts the first", {
   tag: "@quick",
 }, async ({ page }) => {
   await openCluster(page);
@@ -40,7 +40,7 @@ test("the leader is crashed with one click, and another rises in a higher term; 
   await expect(member(page, first.id)).toHaveAccessibleName(`${first.id}: follower, term ${second.term}`);
 });
 
-test("a value that is written gets to every member", async ({ page }) => {
+test("a written value is replicated to every member", async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
   const everywhere = { n1: "applied", n2: "applied", n3: "applied", n4: "applied", n5: "applied" };
@@ -48,7 +48,9 @@ test("a value that is written gets to every member", async ({ page }) => {
   await page.screenshot({ path: ".tmp/shots/written.png" });
 });
 
-test("split: a write on the minority's side is never committed; healed, the logs are made equal", async ({ page }) => {
+test("a write on the minority side of a partition never commits, and the logs converge after healing", async ({
+  page,
+}) => {
   await openCluster(page);
   // Time stands still meanwhile: a leader that hears from no majority steps down within an election timeout.
   await pause(page);
@@ -76,7 +78,7 @@ test("split: a write on the minority's side is never committed; healed, the logs
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("a path drawn round a member splits it off, one drawn across a link cuts that", async ({ page }) => {
+test("a path drawn around a member partitions it, and one drawn across a link cuts the link", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const heal = page.getByRole("button", { name: "Heal all links" });
@@ -140,7 +142,7 @@ test("a shared link replays to the same hash", { tag: "@quick" }, async ({ page,
   expect(hashIn(await shareLink(other))).toBe(hashIn(link));
 });
 
-test("step back undoes a step forward, and playing on goes the same way again", async ({ page }) => {
+test("step back undoes a step forward, and playback then repeats the same events", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const hash = async (): Promise<string> => hashIn(await shareLink(page));
@@ -160,7 +162,7 @@ test("step back undoes a step forward, and playing on goes the same way again", 
   await expect.poll(async () => (await virtualTime(page)) <= before.at).toBe(true);
 });
 
-test("a command that makes no sense now is answered with the reason", async ({ page }) => {
+test("a command that does not apply is rejected with the reason", async ({ page }) => {
   await openCluster(page, { members: "1" });
   await member(page, "n1").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
@@ -168,14 +170,14 @@ test("a command that makes no sense now is answered with the reason", async ({ p
   await expect(page.getByRole("status").filter({ hasText: "n1 is down" })).toBeVisible();
 });
 
-test("a bad address is told, and the page runs all the same", async ({ page }) => {
+test("an invalid URL is reported, and the page still runs", async ({ page }) => {
   await page.goto(`/?seed=${SEED}&members=99&speed=1#s=1.AAAA`);
   await expect(page.getByRole("alert").filter({ hasText: "members=99" })).toBeVisible();
   await expect(page.getByRole("alert").filter({ hasText: "incomplete" })).toBeVisible();
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("as fast as it goes and back: the same run goes on", async ({ page }) => {
+test("switching to maximum speed and back continues the same run", async ({ page }) => {
   await openCluster(page);
   await page.getByLabel("Speed").selectOption("max");
   const before = await virtualTime(page);
@@ -186,7 +188,7 @@ test("as fast as it goes and back: the same run goes on", async ({ page }) => {
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("with keys alone: L crashes the leader, space pauses, arrows step", async ({ page }) => {
+test("keyboard only: L crashes the leader, space pauses, arrows step", async ({ page }) => {
   await openCluster(page);
   const first = await currentLeader(page);
   await page.keyboard.press("l");
@@ -209,7 +211,7 @@ test("where workers are forbidden, the cluster runs in the page and says so", as
   await expect(page.getByRole("alert").filter({ hasText: "Web Workers are unavailable here" })).toBeVisible();
 });
 
-test("a machine is added as a learner, catches up, is promoted, and counts", async ({ page }) => {
+test("a machine is added as a learner, catches up, is promoted, and counts towards the quorum", async ({ page }) => {
   await openCluster(page);
   await write(page, "apples");
   await openPanel(page, "Cluster");
@@ -228,7 +230,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts", asy
   await expect(members(page)).toHaveCount(5);
 });
 
-test("leadership is handed over to a member, and a snapshot takes the place of its entries", async ({ page }) => {
+test("leadership is transferred to a member, and a snapshot replaces its log entries", async ({ page }) => {
   await openCluster(page);
   const { id, term } = await currentLeader(page);
   const heir = id === "n2" ? "n3" : "n2";
@@ -238,7 +240,7 @@ test("leadership is handed over to a member, and a snapshot takes the place of i
   await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
 });
 
-test("a story with its rule broken stops where the rule is, and the list leads back there", async ({ page }) => {
+test("a story with its safety rule off stops at the violation, and the list links back to it", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cases");
   const stories = page.getByRole("region", { name: "Stories" });
@@ -263,7 +265,7 @@ test("a story with its rule broken stops where the rule is, and the list leads b
   await expect(page.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
-test("PreVote is switched on while it runs; a read is answered with the value", async ({ page }) => {
+test("PreVote can be enabled during a run, and a read returns the value", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Cluster");
   const setting = page.getByRole("checkbox", { name: "PreVote" });
@@ -276,7 +278,7 @@ test("PreVote is switched on while it runs; a read is answered with the value", 
   await expect(panel.getByRole("list", { name: "Reads" })).toContainText("read pears");
 });
 
-test("a command in the past leaves a future, and one can go back to it", async ({ page }) => {
+test("a command in the past creates a branch, and the user can switch back to the old one", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -339,7 +341,7 @@ test("etcd: a key put at the console is seen under Keys; the leader is crashed, 
   await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
 });
 
-test("locks: a holder that was paused goes on believing, and its late write is told", async ({ page }) => {
+test("locks: a paused holder still believes it holds the lock, and its late write is reported", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Stories");

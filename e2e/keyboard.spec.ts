@@ -19,9 +19,7 @@ async function tabTo(
   throw new Error(`Tab never came to ${String(name)}`);
 }
 
-test("etcd: a command is typed, its key looked at, and the member that served it crashed and restarted", async ({
-  page,
-}) => {
+test("etcd: type a command, inspect its key, then crash and restart the member that served it", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "etcd");
@@ -49,7 +47,7 @@ test("etcd: a command is typed, its key looked at, and the member that served it
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: a client is held back and stepped, and the resource made to check tokens", async ({ page }) => {
+test("locks: suspend and step a client, and make the resource check fencing tokens", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "Locks");

@@ -12,7 +12,7 @@ async function toOverlap(page: Page): Promise<void> {
   await pause(page);
 }
 
-test("a lab opens from a link at its moment, with the tab that was open, and goes on the same way", async ({
+test("a lab link restores the position and the open tab, and the run continues identically", async ({
   page,
   context,
 }) => {
@@ -36,7 +36,7 @@ test("a lab opens from a link at its moment, with the tab that was open, and goe
   await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();
 });
 
-test("a lab’s link opens in the single file from a disk, and in a sandboxed frame", async ({ page, context }) => {
+test("a lab link opens in the single-file build from disk, and in a sandboxed frame", async ({ page, context }) => {
   await toOverlap(page);
   const link = await shareLink(page);
   const [fragment, at] = [link.slice(link.indexOf("#")), await virtualTime(page)];
@@ -54,7 +54,7 @@ test("a lab’s link opens in the single file from a disk, and in a sandboxed fr
   await page.screenshot({ path: ".tmp/shots/embed-lab.png" });
 });
 
-test("a story made by hand: a client is cut off, and reconnected", async ({ page }) => {
+test("a story built by hand: a client is isolated and reconnected", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Lab");
@@ -71,7 +71,7 @@ test("a story made by hand: a client is cut off, and reconnected", async ({ page
   await expect(page.getByRole("tabpanel").getByText(/clock/i).first()).toBeVisible();
 });
 
-test("the form shows a story’s own figures; a new lab has none of them, and its link keeps its release", async ({
+test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", async ({
   page,
   context,
 }) => {

@@ -4,7 +4,7 @@ import { expect, test } from "./harness.ts";
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
-test("the reader crashes the primary, and then five servers forget as well", async ({ page }) => {
+test("the user crashes the primary, and five servers lose the lock as well", async ({ page }) => {
   const scene = page.locator("[aria-current=step]");
   await page.goto("/?story=redis-lock");
   await page.getByRole("slider").press("End");
@@ -22,7 +22,7 @@ for (const [id, says] of [
   ["failure-detection", "But B has crashed."],
   ["thundering-herd", "49 wake-ups"],
 ] as const)
-  test(`${id} shows its point on a phone, and to a screen reader`, async ({ page }) => {
+  test(`${id} shows its key text on a phone, without overflow or axe violations`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 700 });
     await page.goto(`/?story=${id}`);
     await expect(page.getByRole("region", { name: "Stage" })).toContainText(says);

@@ -5,7 +5,7 @@ import { test as withErrors } from "@playwright/test";
 import { ALL_STORIES, COURSE } from "../engine/story/catalog.ts";
 import { expect, test } from "./harness.ts";
 
-test("the list is one small answer, and every story and case has its page", async ({ page, request }) => {
+test("the list is one small response, and every story and case has a page", async ({ page, request }) => {
   const asked: string[] = [];
   page.on("request", (one) => asked.push(new URL(one.url()).pathname));
   const response = await page.goto("/stories/");
@@ -21,7 +21,7 @@ test("the list is one small answer, and every story and case has its page", asyn
   for (const path of pages) expect((await request.head(path)).status(), path).toBe(200);
 });
 
-test("by keyboard: a search lays its cases on one axis, tells their endings, and stays in the address", async ({
+test("by keyboard: a search shows its cases on one axis with their endings, and is kept in the URL", async ({
   page,
 }) => {
   await page.goto("/stories");
@@ -45,7 +45,7 @@ test("by keyboard: a search lays its cases on one axis, tells their endings, and
   }
 });
 
-test("under a prefix, language and theme go along to a case and to a story", async ({ page, prefixed }) => {
+test("under a path prefix, language and theme carry over to a case and to a story", async ({ page, prefixed }) => {
   await page.goto(`${prefixed}stories/?theme=dark&q=old-leader-3.4`);
   await page.getByRole("link", { name: "中文" }).click();
   await page.locator(".rows a").first().click();
@@ -89,7 +89,7 @@ for (const [looks, width] of [
   ["lang=en&theme=light", 320],
   ["lang=zh-CN&theme=dark", 1_920],
 ] as const)
-  test(`axe finds nothing, and nothing is wider than the window: ${looks}, ${width} px`, async ({ page }) => {
+  test(`no axe violations and no horizontal overflow: ${looks}, ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 1_080 });
     for (const path of [
       `/stories/?${looks}#optimistic`,

@@ -12,7 +12,7 @@ async function openLab(page: Page, lock: string): Promise<void> {
   await page.getByRole("button", { name: "Start" }).click();
 }
 
-test("with Redis it is the primary that is crashed with one button", async ({ page }) => {
+test("with Redis, one button crashes the primary", async ({ page }) => {
   await openLab(page, "Redis: SET NX PX with a token · program from an article");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Crash the leader" })).toHaveCount(0);
@@ -21,14 +21,14 @@ test("with Redis it is the primary that is crashed with one button", async ({ pa
   await expect(page.getByRole("button", { name: "Crash the primary" })).toBeDisabled();
 });
 
-test("Redlock’s servers stand alone: nobody is there whose crash would end it", async ({ page }) => {
+test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
   await openLab(page, "Redlock over five servers · program from an article");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
 });
 
-test("a story that is over stands still and says so; it can be told again, or go wrong", async ({ page }) => {
+test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
@@ -55,7 +55,7 @@ test("a story that is over stands still and says so; it can be told again, or go
   await expect(page.getByRole("tabpanel").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
 });
 
-test("the holder is paused by hand, where it stands, and another takes the lock", { tag: "@quick" }, async ({
+test("the holder is paused manually at its current step, and another client takes the lock", { tag: "@quick" }, async ({
   page,
 }) => {
   await page.goto(`/?seed=${SEED}`);
@@ -67,13 +67,13 @@ test("the holder is paused by hand, where it stands, and another takes the lock"
   await expect(page.getByRole("button", { name: "A: stale holder" })).toBeVisible();
 });
 
-test("a case leads to the comparisons that it is in", async ({ page }) => {
+test("a case links to the comparisons that include it", async ({ page }) => {
   await page.goto("/?story=holder-dies-zookeeper&autoplay=0");
   await openPanel(page, "Compare");
   await expect(page.locator('a[href^="compare/"]')).toHaveText(["etcd, ZooKeeper or Redis?", /^The holder/]);
 });
 
-test("on a phone the panels take the place of the stage, and give it back", async ({ page }) => {
+test("on a phone the panels replace the stage until they are closed", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 780 });
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
@@ -88,7 +88,7 @@ test("on a phone the panels take the place of the stage, and give it back", asyn
   await expect(member(page, "n1")).toBeVisible();
 });
 
-test("at its end a story names each reason why two believed at once", async ({ page }) => {
+test("at its end a story lists each reason why two clients believed they held the lock", async ({ page }) => {
   await page.goto("/?story=disconnected-published");
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });

@@ -12,7 +12,7 @@ async function addressOf(recording: RunRecording): Promise<string> {
   return `/#${link.value}`;
 }
 
-test("a long run is seen on its way to its link's moment, and stays where it is left; another arrives", async ({
+test("a long run shows progress towards its link's position and can be stopped there; another link then loads fully", async ({
   page,
 }) => {
   // Nobody waits until it is there, so nobody needs to know how it ends.

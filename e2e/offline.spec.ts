@@ -2,7 +2,7 @@
 import { leader, openCluster, openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a panel that cannot be fetched says so and can be asked for again; the run goes on", async ({ context }) => {
+test("a panel that fails to load shows an error and can be retried, and the run continues", async ({ context }) => {
   const page = await context.newPage();
   await openCluster(page);
   await expect(page.getByRole("list", { name: "This run" })).toBeVisible();

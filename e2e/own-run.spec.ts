@@ -7,7 +7,7 @@ import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
 
-test("a crash is told and announced; a scene leads back to its moment; a rule is struck out in its code", async ({
+test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", async ({
   page,
 }) => {
   await openCluster(page);

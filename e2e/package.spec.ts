@@ -34,7 +34,7 @@ const SOURCES = {
 };
 
 for (const [name, source] of Object.entries(SOURCES))
-  test(`installed from ${name}, it brings no other package and serves the page`, {
+  test(`installed from ${name}, it has no dependencies and serves the page`, {
     tag: name === "a git URL" ? ["@long"] : [],
   }, async ({ page }) => {
     test.skip(name === "a git URL" && !existsSync(join(ROOT, ".git")), "this is no clone");
@@ -106,7 +106,7 @@ async function putThroughGateway(page: Page, program: string): Promise<void> {
   }
 }
 
-test("lockstep lists its flags, and names one that is wrong", () => {
+test("lockstep lists its flags, and names an invalid one", () => {
   expect(lockstep("--help")).toMatchObject({ status: 0, stdout: expect.stringContaining("--no-open") });
   for (const args of [["--prot"], ["--port"], ["--port", "http"], ["--port", "65536"], ["serve"]]) {
     const { status, stderr } = lockstep(...args);

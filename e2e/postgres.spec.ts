@@ -2,9 +2,9 @@
 import { openPanel, SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a pool in transaction mode lets all in, and psql answers in the server's words", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a pool in transaction mode lets every client take the lock, and psql prints the server's messages", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Lab");

@@ -25,9 +25,12 @@ const SPEC: RunSpec = { seed: 1_789, config: { ...DEFAULT_CONFIG, clients: 2 } }
 const MEMBERS = ["n1", "n2", "n3", "n4", "n5"].filter(isProcessId);
 const CLIENTS = ["c1", "c2"].filter(isProcessId);
 
-test("ten virtual seconds of chaos: Node, five workers on a busy machine, one thread", ({ page }) =>
-  threeWays(page, 10 * SECOND));
-test("and sixty", { tag: "@long" }, ({ page }) => threeWays(page, 60 * SECOND));
+test("ten virtual seconds of faults give the same hash in Node, in five workers on a busy machine, and in one thread", ({
+  page,
+}) => threeWays(page, 10 * SECOND));
+test("sixty virtual seconds of faults give the same hash", { tag: "@long" }, ({ page }) =>
+  threeWays(page, 60 * SECOND),
+);
 
 async function threeWays(page: Page, span: number): Promise<void> {
   test.setTimeout(240_000);

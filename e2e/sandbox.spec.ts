@@ -3,7 +3,9 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
 
-test("the subject outlasts a reload and a link, and the ways out keep the looks", async ({ page }) => {
+test("the selected system survives a reload and a link, and outgoing links keep the language and theme", async ({
+  page,
+}) => {
   await page.goto("/?sandbox&story=crash-the-leader&theme=dark");
   await expect(page.getByRole("banner")).toContainText("What if the leader crashes?");
   const etcd = page.getByRole("button", { name: "etcd", exact: true });
@@ -26,14 +28,16 @@ test("the subject outlasts a reload and a link, and the ways out keep the looks"
   );
 });
 
-test("a story and a language that are not there are said, with the way on", async ({ page }) => {
+test("an unknown story and language are reported, with a link to all stories", async ({ page }) => {
   await page.goto("/?story=nothing&lang=fr");
   const alert = page.getByRole("alert").filter({ hasText: "no story called “nothing”" });
   await expect(alert).toContainText("not available in “fr”");
   await expect(alert.getByRole("link", { name: "All stories" })).toHaveCount(2);
 });
 
-test("a lock story counts from its start, keeps what lies ahead, and says what it leaves out", async ({ page }) => {
+test("a lock story counts time from its start, keeps its later events, and reports the steps that it skips", async ({
+  page,
+}) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
   await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible({
     timeout: 30_000,
@@ -49,7 +53,7 @@ test("a lock story counts from its start, keeps what lies ahead, and says what i
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
-test("as it deserves, an election is slowed and its sentence stays, in the embed too", async ({ page }) => {
+test("Auto speed slows an election and keeps its description on screen, also in the embed", async ({ page }) => {
   await page.goto(`${EMBED_FILE}?story=crash-the-leader&speed=deserved&autoplay=1`);
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText("starts an election");
   await pause(page);

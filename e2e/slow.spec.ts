@@ -2,7 +2,7 @@
 import { leader, member, openCluster, openPanel, pause, progressOf, currentLeader, write } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a leader whose disk is made slow loses its place with the next write, and catches up when it is quick", async ({
+test("a leader with a slow disk loses leadership on the next write, and catches up once the disk is fast again", async ({
   page,
 }) => {
   await openCluster(page);
@@ -19,7 +19,7 @@ test("a leader whose disk is made slow loses its place with the next write, and 
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("applied");
 });
 
-test("a link that is made slow says so on the stage", async ({ page }) => {
+test("a slow link is labelled on the stage", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Network");
   await page.getByLabel("Link latency").selectOption({ label: "100 ms" });
@@ -28,7 +28,7 @@ test("a link that is made slow says so on the stage", async ({ page }) => {
   await expect(page.getByText("slow: 100 ms")).toBeHidden();
 });
 
-test("a write through the leader goes to whom the page calls so, also when that one is cut off", async ({ page }) => {
+test("a write through the leader goes to the displayed leader, even when it is isolated", async ({ page }) => {
   await openCluster(page);
   await pause(page);
   const { id } = await currentLeader(page);
@@ -39,7 +39,7 @@ test("a write through the leader goes to whom the page calls so, also when that 
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("uncommitted");
 });
 
-test("with two leaders the form says which one it means", async ({ page }) => {
+test("with two leaders the form says which one it targets", async ({ page }) => {
   await openCluster(page);
   const { id } = await currentLeader(page);
   await member(page, id).click({ button: "right" });

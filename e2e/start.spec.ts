@@ -71,7 +71,7 @@ test("npm start --dev serves the sandbox and the stories from source", async ({ 
   });
 });
 
-test("the first picture needs no script but those that the page names", async ({ page }) => {
+test("the first paint needs only the scripts that the HTML references", async ({ page }) => {
   const html = await (await page.request.get("/")).text();
   // Any other is never answered.
   await page.route(

@@ -2,7 +2,7 @@
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 
-test("each member's segment is listed with its records; a snapshot taken by hand becomes a file beside it", async ({
+test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", async ({
   page,
 }) => {
   await page.goto(`/?seed=${SEED}`);

@@ -15,9 +15,9 @@ async function openStill(page: Page, address = "/"): Promise<void> {
   await expect(scene(page)).toBeVisible();
 }
 
-test("it plays before the engine is there, and a click on the leader waits for it", { tag: "@quick" }, async ({
-  page,
-}) => {
+test("a story plays before the engine has loaded, and a click on the leader waits for the engine", {
+  tag: "@quick",
+}, async ({ page }) => {
   let arrive = (): void => undefined;
   const late = new Promise<void>((resolve) => {
     arrive = resolve;
@@ -33,9 +33,9 @@ test("it plays before the engine is there, and a click on the leader waits for i
   await expect(page.getByText("Replicated log")).toBeVisible();
 });
 
-test("two believe, an update is lost, a fence saves it, and the lock outlives the leader", { tag: "@quick" }, async ({
-  page,
-}) => {
+test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {
+  tag: "@quick",
+}, async ({ page }) => {
   await openStill(page);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
@@ -54,7 +54,7 @@ test("two believe, an update is lost, a fence saves it, and the lock outlives th
   await expect(scene(page)).toContainText("B keeps the lock");
 });
 
-test("off the path it says so, and leads back", async ({ page }) => {
+test("a story reports when the user leaves the script, and offers a way back", async ({ page }) => {
   await openStill(page);
   await page.getByRole("slider").fill("130");
   await page.keyboard.press("l");
@@ -75,7 +75,7 @@ test("a click on a slowed or fast-forwarded segment sets it to normal speed", as
   await expect(button(page, /^fast-forward/)).toBeVisible();
 });
 
-test("a turn is done the reader's own way, and his moment is a link", async ({ page }) => {
+test("the user solves a turn in their own way, and can share that position as a link", async ({ page }) => {
   await openStill(page, "/?story=crash-the-leader");
   await page.keyboard.press("ArrowRight");
   await button(page, "Pause it").click();
@@ -86,7 +86,7 @@ test("a turn is done the reader's own way, and his moment is a link", async ({ p
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
 });
 
-test("a language that is missing is named; one that is chosen goes along to the sandbox", async ({ page }) => {
+test("an unavailable language is reported, and a chosen one carries over to the sandbox", async ({ page }) => {
   await openStill(page, "/?lang=fr");
   await expect(page.getByRole("status")).toContainText("“fr”");
   await button(page, "中文").click();
@@ -99,7 +99,7 @@ for (const [width, height, query] of [
   [1280, 800, "theme=light"],
   [320, 700, "theme=dark&lang=zh-CN"],
 ] as const)
-  test(`axe finds nothing, and nothing is wider than ${width} px`, async ({ page }) => {
+  test(`no axe violations and no horizontal overflow at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const judge = async (): Promise<void> => {
       const { violations } = await new AxeBuilder({ page }).analyze();

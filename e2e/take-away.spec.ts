@@ -34,7 +34,7 @@ async function decoded(page: Page, file: Buffer, type: string) {
   );
 }
 
-test("a story is saved as pictures, a video and a file, which opens as the same run", async ({ page, context }) => {
+test("a story is exported as images, a video and a run file that opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("button", { name: "Share" }).click();
   const hash = hashIn(await page.getByRole("textbox", { name: "Link", exact: true }).inputValue());

@@ -93,7 +93,7 @@ test("a talk offers a retry, which returns to the turn's stop", async ({ page })
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
-test("a changed case loses the case's words, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
+test("a modified case drops the case's text, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
   const words = /Three clients, one lock|They hold the lock in turn/;
   const embed = async (link: string): Promise<FrameLocator> => {
     await page.goto(hosts.page(hosts.frame(new URL(link).hash.slice(1))));
@@ -115,7 +115,7 @@ test("a changed case loses the case's words, in the sandbox and in an embed of i
   await expect(frame.locator("main")).not.toContainText(words);
 });
 
-test("a run on PostgreSQL has no words of Raft", async ({ page, hosts }) => {
+test("a PostgreSQL run shows no Raft terminology", async ({ page, hosts }) => {
   await page.goto(hosts.page(hosts.frame("story=pg-row-hangs&start=still&speed=deserved&at=0")));
   const frame = page.frameLocator("iframe");
   await expect(frame.getByText("No events yet.")).toBeVisible();

@@ -28,7 +28,7 @@ test("a story's question opens its answer, which can be read as a list and saved
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeFocused();
 });
 
-test("the sandbox asks why there is no leader; keys and a click move the run, the wheel the window", async ({
+test("the sandbox explains why there is no leader; keys and clicks seek, and the wheel moves the visible range", async ({
   page,
 }) => {
   await openCluster(page, { autoplay: "1" });

@@ -6,7 +6,7 @@ for (const [what, query] of [
   ["as it is", {}],
   ["with large type", { present: "" }],
 ] as const) {
-  test(`from 320 px on, nothing sticks out: ${what}`, async ({ page }) => {
+  test(`nothing overflows at widths from 320 px: ${what}`, async ({ page }) => {
     await openCluster(page, query);
     for (const width of [900, 500, 320]) {
       await page.setViewportSize({ width, height: 800 });
@@ -19,7 +19,7 @@ for (const [what, query] of [
   });
 }
 
-test("on a phone the transport stays where it is when the timeline comes", async ({ page }) => {
+test("on a phone the playback controls do not move when the timeline appears", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto("/?seed=7");
   const pause = page.getByRole("button", { name: "Pause", exact: true });

@@ -16,13 +16,13 @@ describe("the dictionaries", () => {
   it("have the same keys", () => {
     expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort());
   });
-  it("use the same figures in each sentence", () => {
+  it("use the same placeholders in each message", () => {
     for (const key of Object.keys(en) as TextKey[]) {
       const wanted = names(en[key]).filter((name) => name !== "count" || names(zh[key]).includes("count"));
       expect([key, names(zh[key])]).toEqual([key, wanted]);
     }
   });
-  it("use none of the Chinese words for which the glossary has another", () => {
+  it("use the glossary's Chinese terms instead of their synonyms", () => {
     expect(
       Object.values<DictionaryEntry>(zh)
         .flatMap(forms)
@@ -48,31 +48,31 @@ beforeAll(async () => {
   await loadLang("zh-CN");
 });
 
-describe("a sentence", () => {
+describe("a message", () => {
   let english: Language;
   beforeAll(() => {
     english = languageOf("en");
   });
 
-  it("has its figures put in", () => {
+  it("has its placeholders filled in", () => {
     expect(english.text("head.leads", { leader: "n3", term: 4 })).toBe("n3 leads term 4");
     expect(languageOf("zh-CN").text("head.leads", { leader: "n3", term: 4 })).toBe("n3 是任期 4 的领导者");
   });
-  it("follows the number", () => {
+  it("uses the plural form that matches the count", () => {
     expect(english.text("stage.cuts", { count: 1 })).toBe("Cuts 1 link");
     expect(english.text("stage.cuts", { count: 3 })).toBe("Cuts 3 links");
   });
-  it("of a note carries its reason, with the places of entries in words", () => {
+  it("for a note includes the reason, with each entry's term and index spelled out", () => {
     const params = { process: "n3", for: "n2", term: 4, rule: "log-up-to-date", theirs: "2/9", ours: "3/7" };
     expect(english.translateText("note", "vote-refused", params)).toBe(
       "n3 refuses to vote for n2 in term 4: the candidate's log ends at term 2, index 9, behind the voter's at term 3, index 7 (§5.4.1).",
     );
   });
-  it("says nothing where a log holds no entry", () => {
+  it("says “nothing” where a log has no entry", () => {
     const params = { process: "n6", from: "n5", index: 1, rule: "log-matching", prev: "1/1", ours: "0/1" };
     expect(english.translateText("note", "append-refused", params)).toContain("there its log has nothing (§5.3)");
   });
-  it("falls back to the plain wording when figures are missing", () => {
+  it("falls back to the plain wording when parameters are missing", () => {
     expect(english.translateText("note", "voted", { process: "n1", for: "n2", term: 3 })).toBe(
       "n1 votes for n2 in term 3.",
     );
@@ -86,31 +86,31 @@ describe("a sentence", () => {
       }),
     ).toContain("it has already voted, or knows a leader");
   });
-  it("for something that the dictionary does not know still says its name", () => {
+  it("falls back to its name when the dictionary has no entry for it", () => {
     expect(english.translateText("note", "levitated", { process: "n1" })).toBe("n1: levitated");
     expect(english.translateText("note", "levitated", {})).toBe("levitated");
     expect(english.translateText("rule", "gravity", {})).toBe("gravity");
     expect(languageOf("zh-CN").translateText("refusal", "gravity", {})).toContain("gravity");
   });
-  it("keeps its figures apart from its words", () => {
+  it("returns its parameters as separate parts from its text", () => {
     const parts = english.translate("note", "paused", { process: "n4" });
     expect(parts[0]).toEqual({ name: "process", value: "n4" });
     expect(joinParts(parts)).toBe("n4 is paused: it processes no messages or timers.");
   });
 });
 
-describe("figures", () => {
-  it("of time keep their places", () => {
+describe("number formatting", () => {
+  it("formats times as seconds and milliseconds", () => {
     expect(languageOf("en").seconds(9_412_000)).toBe("9.412 s");
     expect(languageOf("en").millis(150_000)).toBe("150 ms");
   });
-  it("of chance are percentages", () => {
+  it("formats probabilities as percentages", () => {
     expect(languageOf("en").percent(5_000)).toBe("0.5%");
   });
 });
 
 describe("the language", () => {
-  it("is the first wanted one that we speak", () => {
+  it("is the first preferred language that is supported", () => {
     expect(pickLang([null, "fr", "zh-Hans-SG", "en"])).toBe("zh-CN");
     expect(pickLang(["auto", "en-GB"])).toBe("en");
     expect(pickLang(["fr"])).toBe("en");

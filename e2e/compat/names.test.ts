@@ -66,7 +66,7 @@ describe("URL parameters", () => {
     keys: "host own",
   };
 
-  it.each(Object.entries(PAGE))("of the page: %s", (name, values) => {
+  it.each(Object.entries(PAGE))("for the page: %s", (name, values) => {
     for (const value of words(values))
       expect(readParameters(parseParams(`?${name}=${value}`))).toEqual({
         values: { [name]: expect.anything() },
@@ -74,7 +74,7 @@ describe("URL parameters", () => {
       });
   });
 
-  it.each(Object.entries(EMBED))("of an embed: %s", (name, values) => {
+  it.each(Object.entries(EMBED))("for an embed: %s", (name, values) => {
     for (const url of words(values).flatMap((value) => [`?${name}=${value}`, `#anew&${name}=${value}`]))
       expect(readOptions(new URL(url, "https://a.example"), false)).toEqual({
         options: { [name]: expect.anything() },

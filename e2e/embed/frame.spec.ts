@@ -6,7 +6,10 @@ import { eventsOf, expect, test } from "./host.ts";
 const POSTER = { name: /^Play: / };
 const PAUSE = { name: "Pause", exact: true };
 
-test("ten plain frames are one download, ten posters with their own titles, and no engine", async ({ page, hosts }) => {
+test("ten plain iframes share one download, show ten posters with their own titles, and start no engine", async ({
+  page,
+  hosts,
+}) => {
   const ids = [...COURSE.slice(0, 9).map(({ id }) => id), "three-clients-mended"];
   let workers = 0;
   page.on("worker", () => (workers += 1));
@@ -17,7 +20,10 @@ test("ten plain frames are one download, ten posters with their own titles, and 
   expect({ fetched: hosts.fetched, workers }).toEqual({ fetched: ["/lab/embed.html"], workers: 0 });
 });
 
-test("a poster has two Tab stops, lets the wheel through, and plays with one key", async ({ page, hosts }) => {
+test("a poster has two Tab stops, does not capture scrolling, and plays with one key press", async ({
+  page,
+  hosts,
+}) => {
   await page.goto(
     hosts.page(
       `<a href="#">before</a>${hosts.frame("story=pause-open-write", 320)}<a href="#">after</a><p style="height:3000px">`,
@@ -37,7 +43,7 @@ test("a poster has two Tab stops, lets the wheel through, and plays with one key
   await expect.poll(() => page.mouse.wheel(0, 50).then(() => page.evaluate(() => scrollY))).toBeGreaterThan(0);
 });
 
-test("the fourth engine on a page ends the first, whose frame says why", async ({ page, hosts }) => {
+test("starting a fourth engine on a page stops the first, whose frame explains why", async ({ page, hosts }) => {
   await page.goto(
     hosts.page(
       [1, 2, 3, 4].map((seed) => hosts.frame(`seed=${seed}&members=1&speed=0.001&start=poster`, 300, 420)).join(""),
@@ -54,7 +60,7 @@ test("the fourth engine on a page ends the first, whose frame says why", async (
   await expect.poll(() => page.workers().length).toBe(3);
 });
 
-test("out of view the engine is dropped, and comes back to the same event", async ({ page, hosts }) => {
+test("the engine is released when out of view, and resumes at the same event", async ({ page, hosts }) => {
   await hosts.mount(page, { seed: 7, start: "poster" });
   const link = await page.evaluate(async () => {
     await mounted.seek(1);
@@ -70,14 +76,14 @@ test("out of view the engine is dropped, and comes back to the same event", asyn
   await expect(leader(page.frameLocator("iframe"))).toHaveCount(1);
 });
 
-test("a run that stops at a broken rule says which", async ({ page, hosts }) => {
+test("a run that stops at an invariant violation names the invariant", async ({ page, hosts }) => {
   await hosts.mount(page, { story: "figure-8", speed: 10 });
   await page.evaluate(() => mounted.until("rule-broken"));
   await expect(page.frameLocator("iframe").getByText(/^Invariant violated: \w/)).toBeVisible();
   await expect.poll(() => eventsOf(page, "paused")).toMatchObject([{ why: "rule" }]);
 });
 
-test("wrong parameters name the allowed ones, in a frame that axe finds nothing in", async ({ page, hosts }) => {
+test("invalid parameters are reported with the allowed values, without axe violations", async ({ page, hosts }) => {
   await page.goto(`${hosts.site}embed.html#story=<b>&start=soon&at=step:99&colour=red&theme=dark`);
   await expect(page.getByRole("alert").locator("p")).toHaveText([
     /start=soon .* poster, still, visible, now/,
@@ -91,7 +97,7 @@ test("wrong parameters name the allowed ones, in a frame that axe finds nothing 
 });
 
 // The browser reports what a policy blocks, so these pages are not watched.
-test("hosts that block frames or workers are told the cure", async ({ context, hosts }) => {
+test("a host page that blocks frames or workers gets an error that explains the fix", async ({ context, hosts }) => {
   const page = await context.newPage();
   const policy = `<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`;
   await page.goto(

@@ -33,7 +33,7 @@ test("connect() gives a working stage after its frame has reloaded", async ({ pa
 });
 
 for (const change of ["removed", "given another story"] as const)
-  test(`an element that is ${change} rejects what waits on its old frame`, async ({ page, hosts }) => {
+  test(`an element that is ${change} rejects requests pending on its old frame`, async ({ page, hosts }) => {
     const element = `<lockstep-story story="${STORY}"></lockstep-story>`;
     await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script>${element}`));
     const rule = await page.evaluate(async (how) => {

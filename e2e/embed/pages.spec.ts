@@ -11,10 +11,7 @@ async function playFirst(page: Page) {
   return frame;
 }
 
-test("the article shows ten pictures, also in print, and fetches a frame only for the click", async ({
-  page,
-  hosts,
-}) => {
+test("the article shows ten posters, also in print, and loads a frame only on a click", async ({ page, hosts }) => {
   await page.goto(`${hosts.examples}article/`);
   await page.emulateMedia({ media: "print" });
   await expect(page.locator("button img:visible")).toHaveCount(10);
@@ -45,7 +42,7 @@ test("the SDK's page crashes the leader", async ({ page, hosts }) => {
   await expect(page.frameLocator("iframe").getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
 });
 
-test("the dialog's line plays on a dark Chinese page that has just the policy that it names", {
+test("the Embed dialog's snippet plays on a dark Chinese page with only the policy that the dialog lists", {
   tag: "@quick",
 }, async ({ page, hosts }) => {
   await page.goto(`${hosts.site}?story=figure-8&autoplay=0`);
@@ -65,10 +62,7 @@ test("the dialog's line plays on a dark Chinese page that has just the policy th
 });
 
 // The browser reports the scripts that it blocks, so this page is not watched.
-test("where no script may run, the element and a plain frame show the poster, with a link", async ({
-  context,
-  hosts,
-}) => {
+test("without JavaScript, the element and a plain iframe show the poster with a link", async ({ context, hosts }) => {
   const page = await context.newPage();
   const inside = [`${hosts.examples}mdx/`, `${hosts.site}embed.html#story=figure-8`];
   await page.goto(

@@ -5,7 +5,7 @@ for (const [kind, options] of [
   ["a story's film", { story: "crash-the-leader" }],
   ["a live run", { seed: 7 }],
 ] as const) {
-  test(`${kind} obeys every verb, and tells who did what`, async ({ page, hosts }) => {
+  test(`${kind} handles every request type, and reports who performed each action`, async ({ page, hosts }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await hosts.mount(page, options);
     const seen = await page.evaluate(async () => {
@@ -47,7 +47,7 @@ for (const [kind, story] of [
   ["story", "pause-open-write"],
   ["case", "pause-fenced-write"],
 ] as const) {
-  test(`a lock ${kind} tells of its holders, their overlap and its verdict`, async ({ page, hosts }) => {
+  test(`a lock ${kind} reports its holders, their overlap and its verdict`, async ({ page, hosts }) => {
     await hosts.mount(page, { story });
     const { says } = await page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("verdict")));
     expect(says).toMatch(kind === "story" ? /lost/ : /refuse|fence/i);
@@ -57,7 +57,7 @@ for (const [kind, story] of [
   });
 }
 
-test("only the parent is answered; what is malformed or a flood is refused, and the frame goes on", async ({
+test("only the parent window gets responses; malformed and flooding requests are rejected, and the frame keeps working", async ({
   page,
   hosts,
 }) => {
@@ -101,7 +101,7 @@ test("only the parent is answered; what is malformed or a flood is refused, and 
   await expect(page).toHaveTitle("Host");
 });
 
-test("an excerpt plays from its scene to its end, and says so", async ({ page, hosts }) => {
+test("an excerpt plays from its scene to its end, and reports that it ended", async ({ page, hosts }) => {
   await hosts.mount(page, { story: "pause-open-write", at: "step:2", until: "overlap" });
   const stop = await page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));
   expect(stop).toMatchObject({ why: "until", step: 3 });

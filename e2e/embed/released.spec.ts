@@ -13,7 +13,7 @@ import { EMBED_FILE, expect, openSandboxed, test } from "../harness.ts";
 
 const QUERY = `?seed=${SEED}&speed=1&autoplay=1`;
 
-test("embed.html runs from a disk", async ({ page }) => {
+test("embed.html runs from a local file", async ({ page }) => {
   await page.goto(`${EMBED_FILE}${QUERY}`);
   await expect(leader(page)).toHaveCount(1);
   const first = await currentLeader(page);
@@ -22,7 +22,7 @@ test("embed.html runs from a disk", async ({ page }) => {
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("embed.html runs in a sandboxed frame of 320 px, and nothing sticks out", async ({ page }) => {
+test("embed.html runs in a 320 px sandboxed frame without overflow", async ({ page }) => {
   const frame = await openSandboxed(page, QUERY, 320);
   await expect(leader(frame)).toHaveCount(1);
   await expect(members(frame)).toHaveCount(5);

@@ -12,7 +12,7 @@ async function standing(slide: Locator, stop: number): Promise<string | null> {
   return await slide.textContent();
 }
 
-test("a deck of ten slides and three stories runs from a disk by clicker alone, forwards and exactly back", async ({
+test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", async ({
   page,
   context,
 }) => {
@@ -58,7 +58,9 @@ test("the clicker goes on working after a click into a deck's stage", async ({ p
   await expect(page.locator(".reveal")).toHaveClass(/paused/);
 });
 
-test("?present has no type below 28 px, leaves the script and returns, blacks out, and has notes", async ({ page }) => {
+test("?present has no text below 28 px, can leave and rejoin the script, blacks out, and has notes", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1_920, height: 1_080 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?present&story=pause-open-write");
@@ -91,7 +93,7 @@ test("?present has no type below 28 px, leaves the script and returns, blacks ou
   await standing(slide, 4);
 });
 
-test("talk.html alone tells the stories that are ticked, one after the other", async ({ page, context }) => {
+test("talk.html without parameters presents the selected stories in order", async ({ page, context }) => {
   await context.setOffline(true);
   await page.goto(new URL("talk.html", DIST).href);
   for (const name of [/figure-8$/, /crash-the-leader$/]) await page.getByRole("checkbox", { name }).check();

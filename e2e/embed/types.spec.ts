@@ -11,7 +11,7 @@ document.addEventListener("lockstep-leader", ({ detail }) => detail.id?.length);
 await stage.do({ type: "explode" });
 `;
 
-test("the package's types know the engine's commands, and no others", async () => {
+test("the package's types accept only the engine's commands", async () => {
   mkdirSync(test.info().outputDir, { recursive: true });
   const file = test.info().outputPath("host.ts");
   writeFileSync(file, HOST);

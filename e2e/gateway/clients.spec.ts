@@ -47,13 +47,13 @@ for (const [name, says, command] of CLIENTS) {
     expect(await start(lockstepEtcd("--", ...command()), QUICK)).toEqual(ended(0, says));
   });
 
-  test(`${name} passes against the page, and stands on its stage`, { tag }, async ({ page, gateway }) => {
+  test(`${name} passes against the page, and appears on its stage`, { tag }, async ({ page, gateway }) => {
     expect(await gateway.start(command(), QUICK)).toEqual(ended(0, says));
     if (process.platform === "linux") await expect(page.getByRole("group", { name }).first()).toBeVisible();
   });
 }
 
-test("the Go lock outlasts the leader, and the printed link replays that on the site", async ({
+test("the Go lock survives a leader crash, and the printed link replays that on the site", async ({
   start,
   page,
   baseURL,
@@ -75,7 +75,7 @@ test("the Go lock outlasts the leader, and the printed link replays that on the 
   expect(hashIn(await shareLink(page))).toBe(JSON.parse(readFileSync(runFile(), "utf8")).hash);
 });
 
-test("lockstep etcd ends with its command's code, or says what is wrong", { tag: "@quick" }, async ({ start }) => {
+test("lockstep etcd exits with its command's exit code, or reports the error", { tag: "@quick" }, async ({ start }) => {
   const exits = lockstepEtcd("--fault", "at 1s, heal", "--", process.execPath, "-e", "process.exit(5)");
   expect(await start(exits)).toEqual(ended(5, "never triggered: at 1s, heal"));
   expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
@@ -91,7 +91,7 @@ test("lockstep etcd passes arguments unchanged, with or without the separator", 
     expect(await start(lockstepEtcd(...command))).toEqual(ended(0, JSON.stringify(args)));
 });
 
-test("with a certificate, the ports take TLS too", async ({ start }) => {
+test("with a certificate, the ports also accept TLS", async ({ start }) => {
   const [cert, key] = [test.info().outputPath("cert.pem"), test.info().outputPath("key.pem")];
   const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=etcd -addext subjectAltName=IP:127.0.0.1".split(" ");
   const put = [installed("etcdctl"), "--cacert", cert, "--dial-timeout=60s", "--command-timeout=60s", "put", "k", "v"];

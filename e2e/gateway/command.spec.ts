@@ -69,7 +69,7 @@ test("etcdctl works with --endpoints, and a new process is not cut off with the 
   });
 });
 
-test("two etcd3 candidates are one holder and one waiter", async ({ start }) => {
+test("of two etcd3 candidates, one is the holder and one a waiter", async ({ start }) => {
   const candidate = `const client = new (require("etcd3").Etcd3)({ hosts: process.env.ETCD_ENDPOINTS.split(",") });
     client.election("job", 2).campaign("me").on("error", () => {}).on("elected", () => process.send("elected"))`;
   const parent = `let elected = 0;

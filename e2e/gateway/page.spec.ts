@@ -16,7 +16,7 @@ test.describe.configure({ mode: "default", timeout: 120_000 });
 const bodyOf = (link: string): string =>
   inflateRawSync(Buffer.from(link.split("#s=1.")[1] ?? "", "base64url")).toString();
 
-test("a lock outlasts the leader; going back asks first, hangs up, and lets programs in again", async ({
+test("a lock survives a leader crash; seeking back asks first, disconnects programs, and lets them reconnect", async ({
   page,
   gateway,
 }) => {
@@ -59,7 +59,7 @@ test("a lock outlasts the leader; going back asks first, hangs up, and lets prog
   ).toPass();
 });
 
-test("time goes on without frames; a shared run warns, masks, and replays without a socket", async ({
+test("time advances without frames; a shared run warns, masks values, and replays without a socket", async ({
   page,
   gateway,
 }) => {
@@ -103,7 +103,7 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await expect(mask).toBeChecked();
 });
 
-test("a restarted program does not get the fault of its old card", async ({ page, gateway }) => {
+test("a restarted program does not inherit the fault on its old card", async ({ page, gateway }) => {
   const script = `fetch("http://${gateway.endpoints[0]}/v3/kv/put", { method: "POST", body: '{"key":"aGk="}' })
     .then((response) => process.exit(response.ok ? 0 : 1))`;
   const put = async () => (await gateway.start([process.execPath, "-e", script])).code;
@@ -150,7 +150,7 @@ test("a full record is announced, keeps serving, asks before going back, and sav
   await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
 });
 
-test("the socket takes one origin and its token, and the site has none", async ({ served }) => {
+test("the socket accepts only one origin with its token, and the static site has no socket", async ({ served }) => {
   const { origin, hash } = new URL(served.address);
   const socket = `/gateway/${hash.replace("#token=", "")}`;
   const upgrade = { connection: "upgrade", upgrade: "websocket" };

@@ -29,7 +29,7 @@ async function todays(): Promise<string> {
 const NEW = await todays();
 
 for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }))
-  test(`${whose} link opens as a chat has left it, again when it is clicked again, and cut says so`, async ({
+  test(`${whose} link opens after a chat app mangles it, reopens on a second click, and is reported when truncated`, async ({
     page,
   }) => {
     await page.goto(`/#${link.slice(0, 60).replace("=", "%3D")}%0A${link.slice(60)}).`);
@@ -43,7 +43,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
   });
 
 for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }))
-  test(`${whose} link waits a minute for a worker without calling the machine broken`, async ({ page }) => {
+  test(`${whose} link waits a minute for a worker without reporting a failure`, async ({ page }) => {
     await page.clock.install();
     // What the page says to its worker gets there only after the minute.
     await page.addInitScript(() => {
@@ -64,7 +64,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
     await expect(page.getByText("Web Workers are unavailable here")).toHaveCount(0);
   });
 
-test("a link that is opened again brings its tab back", async ({ page }) => {
+test("reopening a link restores its tab", async ({ page }) => {
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
   await page.getByRole("tab", { name: "Settings" }).click();
@@ -72,13 +72,16 @@ test("a link that is opened again brings its tab back", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
 });
 
-test("the single file on a disk tells an older link anew", async ({ page }) => {
+test("the single-file build on disk reruns an older link with the current engine", async ({ page }) => {
   await page.goto(EMBED_FILE + OLD);
   await arrive(page, AT);
   await expect(page.getByText("it may end differently")).toBeVisible();
 });
 
-test("in a sandboxed frame an older link finds its engine, and the way to today's", async ({ page, baseURL }) => {
+test("in a sandboxed frame, an older link loads its engine and offers a rerun with the current one", async ({
+  page,
+  baseURL,
+}) => {
   test.skip(!HAS_V7, NO_V7);
   await page.setContent(
     `<iframe sandbox="allow-scripts" width="900" height="480" src="${baseURL}/embed.html${OLD}"></iframe>`,

@@ -9,7 +9,7 @@ for (const { name, address, locale, shown } of CORPUS)
     const body = unpack(address);
 
     if (body === null) {
-      test("is told by today's engine, in the same language, theme and size", async ({ page }) => {
+      test("runs on the current engine, with the same language, theme and size", async ({ page }) => {
         await page.goto(`/${address}`);
         await expect(page.getByRole("button", { name: /^n1\s*[:：]/ })).toBeVisible();
         expect(shown.facts).toMatchObject(await lookOf(page));
@@ -18,7 +18,7 @@ for (const { name, address, locale, shown } of CORPUS)
       return;
     }
 
-    test("shows what it showed", async ({ page }) => {
+    test("shows the same state as when it was released", async ({ page }) => {
       test.skip(body.v === 7 && !HAS_V7, NO_V7);
       const { keys, console: typed, run, ...stage } = shown.facts;
       await page.goto(`/${address}`);
@@ -31,7 +31,7 @@ for (const { name, address, locale, shown } of CORPUS)
 
     if (replaysExactly(body.v)) return;
 
-    test("can be told anew, with one sentence about that", async ({ page }) => {
+    test("can be rerun with the current engine, with a notice", async ({ page }) => {
       await page.goto(`/${address.replace("#", "#anew&")}`);
       await arrive(page, body.at);
       await expect(page.getByRole("alert").filter({ hasText: /may end differently|结局可能不同/ })).toBeVisible();

@@ -48,13 +48,13 @@ describe("Redisson", () => {
 });
 
 describe("a PostgreSQL row lock with a token", () => {
-  it("is told with the token check, and with the retry", () => {
+  it("is described with the token check and the retry", () => {
     const [english, chinese] = chapterText("postgres-row-lock", "fenced");
     expect(english).toMatch(/commit.*AND token =.*(?:starts over|retries)/);
     expect(chinese).toMatch(/提交.*AND token =.*(?:从头再来|重试)/);
   });
 
-  it.each(languagesFor("pg-row-mended"))("draws the token first, and locks only at that token, in %s", (language) => {
+  it.each(languagesFor("pg-row-mended"))("obtains the token first, and locks only at that token, in %s", (language) => {
     const code = listingOf("pg-row-mended", language).map(({ text }) => text);
     expect(code.join("\n")).toMatch(
       /RETURNING token.*(?:BEGIN|BeginTx|setAutoCommit\(false\)).*SELECT [^\n]* AND token = \S+ FOR UPDATE/s,

@@ -105,7 +105,7 @@ it.each([
   expect(problems).toEqual([]);
 });
 
-it("a title gives way to the topic while the user prevents its outcome, and returns with the outcome", async () => {
+it("a title is replaced by the topic while the user prevents its outcome, and returns with the outcome", async () => {
   const { player, explorer, problems } = await after(storyOf("kubernetes-lease"), "cut off A");
   expect(player.state.chapter).toMatchObject({
     title: player.story.script.topic,
@@ -115,7 +115,7 @@ it("a title gives way to the topic while the user prevents its outcome, and retu
   expect(player.state.chapter.heading).toEqual(player.story.script.title);
 });
 
-it("a later chapter's heading gives way too", async () => {
+it("a later chapter's heading is replaced too", async () => {
   const explorer = new Explorer(storyOf("split-vote"));
   await explorer.open(4);
   const headings = [];

@@ -54,7 +54,7 @@ describe("a chart", () => {
   });
 
   it.each([0, 21 * SECOND, RUN.until])(
-    "of a very long run has the whole summary, and the detail around %i µs",
+    "for a very long run has the whole summary, and the detail around %i µs",
     (around) => {
       const { detail, events, first, bands, grants, writes, notes } = chartOf(
         { ...RUN, around },

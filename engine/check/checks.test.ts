@@ -96,7 +96,7 @@ const BAD: Readonly<Record<InvariantName, () => TraceBuilder>> = {
 
 describe("a trace that violates an invariant", () => {
   for (const rule of Object.keys(RULES) as InvariantName[])
-    it(`${rule}: is found, by name and at its last event`, () => {
+    it(`${rule}: is reported by name at its last event`, () => {
       const story = BAD[rule]();
       expect(story.broken).toBe(rule);
       const event = story.checks.violation?.event;

@@ -57,7 +57,7 @@ function get(key: string, found: m.KeyValue | null, revision: number, call: numb
 const judge = (history: readonly StoreOp[]) => checkLinearizable(ETCD_MODEL, history).result;
 
 describe("the whole store, ordered by revision", () => {
-  it("a read after a put that was answered sees it", () => {
+  it("a read sees a put that was acknowledged before it", () => {
     expect(judge([put("k", "1", 2, 0), get("k", kv("k", "1", 2), 2, 5)])).toBe("linearizable");
   });
 
@@ -71,12 +71,12 @@ describe("the whole store, ordered by revision", () => {
     expect(judge([put("k", "1", 2, 0, 10), get("k", kv("k", "1", 2), 2, 5)])).toBe("linearizable");
   });
 
-  it("two reads that overlap a put may not see it and then not", () => {
+  it("of two reads that overlap a put, the later cannot miss it if the earlier saw it", () => {
     const history = [put("k", "1", 2, 0, 10), get("k", kv("k", "1", 2), 2, 2, 3), get("k", null, 1, 5, 6)];
     expect(judge(history)).toBe("not-linearizable");
   });
 
-  it("a put without an answer may have happened, late, or never", () => {
+  it("a put without a response may take effect late or never", () => {
     expect(judge([put("k", "1", null, 0), get("k", null, 1, 5)])).toBe("linearizable");
     expect(judge([put("k", "1", null, 0), get("k", null, 1, 5), get("k", kv("k", "1", 2), 2, 8)])).toBe("linearizable");
     expect(judge([put("k", "1", null, 0), get("k", kv("k", "1", 2), 2, 5), get("k", null, 1, 8)])).toBe(
@@ -84,7 +84,7 @@ describe("the whole store, ordered by revision", () => {
     );
   });
 
-  it("a put without an answer cannot happen before it was asked for", () => {
+  it("a put without a response cannot take effect before it was invoked", () => {
     expect(judge([get("k", kv("k", "1", 2), 2, 0), put("k", "1", null, 5)])).toBe("not-linearizable");
   });
 
@@ -110,7 +110,7 @@ describe("the whole store, ordered by revision", () => {
     expect(checkLinearizable(ETCD_MODEL, history, 100).result).toBe("undecided");
   });
 
-  it("a lease's end deletes its keys in one revision", () => {
+  it("ending a lease deletes its keys in one revision", () => {
     const id = "9" as LeaseId;
     const grant: StoreOp = {
       client: "a",
@@ -137,7 +137,7 @@ describe("the whole store, ordered by revision", () => {
     expect(judge([leased])).toBe("not-linearizable");
   });
 
-  it("serializable reads are those of the state at their revision, however old", () => {
+  it("serializable reads match the state at their revision, however old", () => {
     const verdict = checkLinearizable(ETCD_MODEL, [put("k", "1", 2, 0), put("k", "2", 3, 5)]);
     if (verdict.result !== "linearizable") throw new Error("the history is fine");
     const read = (found: m.KeyValue, revision: number) => ({

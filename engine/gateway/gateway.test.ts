@@ -96,7 +96,7 @@ it("masks preserve length and equality: comparisons and logins are unchanged, bu
 });
 
 describe("arbitrary request bytes", () => {
-  it("are read as protobuf reads them: unknown fields skipped, lists unpacked, the last of a oneof", () => {
+  it("are decoded by protobuf's rules: unknown fields are skipped, lists unpacked, and the last oneof member wins", () => {
     const unknown = "\x79........\x7d....\x7b\x08\x01\x7c\x08\x05";
     expect(decode(m.WatchCreateRequest, toArray(`\n\x01k${unknown}\x28\x01\x28\x00`))).toMatchObject({
       key: "k",

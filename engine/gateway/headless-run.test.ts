@@ -18,7 +18,7 @@ it("logs starts and ends on the clock of the fault lines", async () => {
   expect(test.run.injector.untriggered.map(({ label }) => label)).toEqual(["at 1h, crash n1"]);
 });
 
-it("a short cut does not end a permanent one", async () => {
+it("a temporary partition does not end a permanent one", async () => {
   const test = await headless(
     "when a client holds the lock, cut off the holder\n100ms later, cut off every member for 100ms",
   );

@@ -104,7 +104,7 @@ describe("how a lock ends", () => {
 });
 
 describe("after a loss", () => {
-  it("writes are reported until the client unlocks, and a blind unlock names its victim", async () => {
+  it("writes are reported until the client unlocks, and an unchecked unlock names the client that lost the lock", async () => {
     const test = await headless();
     await test.tryLock(1, "l", 2);
     await test.ask(1, "KV/Put", { key: "in time" });
@@ -128,7 +128,7 @@ describe("after a loss", () => {
     expect(page.keyframe()).toMatchObject({ parts, scenes });
   });
 
-  it("a blind unlock is one mark on the page", async () => {
+  it("an unchecked unlock is one mark on the page", async () => {
     const test = await headless();
     await test.tryLock(1, "l", 2);
     await test.pass(3_000);

@@ -9,10 +9,10 @@ import { PROGRAMS } from "./systems.ts";
 const LAB = (LAB_STORIES[0] as { readonly lab: LabConfig }).lab;
 
 describe("a lab's config", () => {
-  it("knows the ids of all programs, and no other", () => {
+  it("lists exactly the ids of all programs", () => {
     expect([...SYSTEM_BY_PROGRAM.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
-  it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("of story %s is allowed", (_id, lab) => {
+  it.each(LAB_STORIES.map(({ id, lab }) => [id, lab] as const))("from story %s is accepted", (_id, lab) => {
     expect(checkLab(lab)).toBeNull();
   });
   it("is rejected with the name of an unknown program", () => {

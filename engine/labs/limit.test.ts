@@ -14,8 +14,8 @@ const LOCKS = DECLARED.filter(({ fields }) => fields.includes("limit")).map(
 /** The client's last request may still be in flight when the limit expires. */
 const ANSWER = 0.6;
 
-describe("a client that waits 3 s at most while another works for 20 s", () => {
-  it.each(LOCKS)("with %s %s has given up by then, or believes by mistake", (system, variant) => {
+describe("a client that waits at most 3 s while another works for 20 s", () => {
+  it.each(LOCKS)("with %s %s has given up by then, or wrongly believes that it holds the lock", (system, variant) => {
     const params = { ttl: 30 * SECOND, work: 20 * SECOND, beatFirst: SECOND, beatEvery: 5 * SECOND, limit: 3 * SECOND };
     const lab = labOf(system, variant, [who(0), who(1), who(2, { limit: null, work: SECOND })], params);
     const story: LabStory = { id: "limit", lab, seed: 5, steps: [], endsAt: 4 + ANSWER, expect: [] };

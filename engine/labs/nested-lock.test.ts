@@ -32,12 +32,12 @@ describe("a second mutex of the same name", () => {
     ["redis-token", "published"],
     ["redlock", "published"],
   ] as const;
-  it.each(queueing)("with %s %s waits for the first, and nobody works", (system, variant) => {
+  it.each(queueing)("with %s %s waits for the first, and no client makes progress", (system, variant) => {
     const view = told(system, variant, {});
     expect(view.held).toMatchObject([{ client: A, to: null }]);
     expect(view.resource?.writes).toEqual([]);
   });
-  it.each(queueing)("with %s %s gives up at its limit, and the first goes on", (system, variant) => {
+  it.each(queueing)("with %s %s gives up at its timeout, and the first stays held", (system, variant) => {
     const view = told(system, variant, { limit: 3 * SECOND });
     expect(view.believed.map(({ client, from, to }) => [client, Math.round(((to ?? 0) - from) / SECOND)])).toEqual([
       [A, 5],

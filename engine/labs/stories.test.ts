@@ -53,21 +53,24 @@ describe("an invalid story", () => {
 });
 
 describe("the queue", () => {
-  it.each([2, 5, 12])("of %i at ZooKeeper: n - 1 events, or n(n - 1)/2, or (n - 1)², and the same order", (n) => {
-    const ids = Array.from({ length: n }, (_, i) => `c${i + 1}` as ProcessId);
-    const counts = ["fifty-mended", "fifty-herd-at-once", "fifty-herd"].map((id) => {
-      const { view } = runLabStory(crowdOf(id, n));
-      expect(view.overlaps).toEqual([]);
-      const holders = view.held.map(({ client }) => client);
-      // Clients that arrive one by one are served in order. Simultaneous clients are numbered in any order.
-      expect(id === "fifty-herd-at-once" ? new Set(holders) : holders).toEqual(
-        id === "fifty-herd-at-once" ? new Set(ids) : ids,
-      );
-      return view.notifications;
-    });
-    expect(counts).toEqual([n - 1, (n * (n - 1)) / 2, (n - 1) ** 2]);
-  });
-  it("none is woken at ZooKeeper while others arrive, when each watches the one before", () => {
+  it.each([2, 5, 12])(
+    "of %i at ZooKeeper causes n - 1, n(n - 1)/2 or (n - 1)² events depending on the recipe, in the same order",
+    (n) => {
+      const ids = Array.from({ length: n }, (_, i) => `c${i + 1}` as ProcessId);
+      const counts = ["fifty-mended", "fifty-herd-at-once", "fifty-herd"].map((id) => {
+        const { view } = runLabStory(crowdOf(id, n));
+        expect(view.overlaps).toEqual([]);
+        const holders = view.held.map(({ client }) => client);
+        // Clients that arrive one by one are served in order. Simultaneous clients are numbered in any order.
+        expect(id === "fifty-herd-at-once" ? new Set(holders) : holders).toEqual(
+          id === "fifty-herd-at-once" ? new Set(ids) : ids,
+        );
+        return view.notifications;
+      });
+      expect(counts).toEqual([n - 1, (n * (n - 1)) / 2, (n - 1) ** 2]);
+    },
+  );
+  it("at ZooKeeper wakes no waiter while others arrive, if each watches its predecessor", () => {
     const story = storyOf("fifty-mended");
     const told = runLabStory({
       ...story,
@@ -124,7 +127,7 @@ describe("a TTL that is not a whole number of seconds", () => {
 
 describe("a Lock call that is cancelled just as it is granted", () => {
   const limits = Array.from({ length: 25 }, (_, i) => 1.9 * SECOND + i * 10_000);
-  it.each(limits)("after %i µs leaves the lock with it or with the next, and nothing behind", (limit) => {
+  it.each(limits)("after %i µs leaves the lock with the caller or the next waiter, and no orphaned key", (limit) => {
     const { view, problems } = runLabStory(cancelled(limit));
     expect(problems).toEqual([]);
     const [b] = view.believed.filter(({ client }) => client === "c2");

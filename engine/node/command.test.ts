@@ -156,7 +156,7 @@ it("the library reports events under their standard names and their aliases", as
   expect(lastLine({ ...report, injected: [] })).toBe("this run tested nothing: no fault was injected");
 });
 
-it("a run file that is written in pieces is the same text", async () => {
+it("a run file written in chunks has the same text", async () => {
   const { record } = (await headless()).run;
   expect([...runFilePieces(record, false)].join("")).toBe(runFileOf({ ...record, view: { speed: 1 } }));
 });

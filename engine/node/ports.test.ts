@@ -60,7 +60,7 @@ async function readUntil(chunks: AsyncIterable<Uint8Array>, wanted: string): Pro
 }
 
 describe("gRPC", () => {
-  it("gives each of many calls at once its own answer", async () => {
+  it("gives each of many concurrent calls its own response", async () => {
     const answers = await Promise.all(Array.from({ length: 1_500 }, (_, i) => client.call("KV/Put", { key: `k${i}` })));
     expect(new Set(answers.map(({ header }) => header?.revision)).size).toBe(1_500);
   });
@@ -226,7 +226,7 @@ describe("HTTP/1", () => {
     expect(`${response.statusCode} ${await textOf(response)}`).toMatch(/^200 \{"header"/);
   });
 
-  it("does not take the probes' own token from a client", async () => {
+  it("does not accept the probes' internal token from a client", async () => {
     const own = await startEtcd({ members: 1 });
     const root = new TestGrpcClient(own.endpoints[0] ?? "");
     await root.call("Auth/UserAdd", { name: "root", password: "x" });
@@ -273,4 +273,4 @@ it.each([
   ["java -jar /srv/billing.jar", "billing"],
   ["node --import tsx src/billing.ts", "billing"],
   ["python3 -c login('secret')", "python3"],
-])("%s is called %s", (line, name) => expect(nameOf(line.split(" "))).toBe(name));
+])("%s is named %s", (line, name) => expect(nameOf(line.split(" "))).toBe(name));

@@ -84,7 +84,7 @@ describe("a sender outside the configuration", () => {
 });
 
 describe("an impossible state panics the peer", () => {
-  it("a heartbeat that commits what this log has lost", () => {
+  it("a heartbeat that commits entries that this log has lost", () => {
     const peer = follower();
     const lost = { type: "Heartbeat", from: N2, to: N1, term: 1, leaderCommit: 5, context: null } as const;
     expect(() => peer.step(message(lost))).toThrow(/was the log lost/);
@@ -105,7 +105,7 @@ describe("an impossible state panics the peer", () => {
     expect(() => peer.advance({ type: "applied", entries: log(1) })).toThrow(RaftPanic);
   });
 
-  it("compaction of what is not committed", () => {
+  it("compaction of uncommitted entries", () => {
     const peer = follower({ restored: { entries: log(1) } });
     expect(() => peer.compact(1)).toThrow(RaftPanic);
   });
@@ -127,7 +127,7 @@ describe("time", () => {
     expect(() => peer.tick(0)).toThrow(/ticks must be between 1 and/);
   });
 
-  it("§5.2: is due for a follower at its timeout, for a leader at its heartbeat", () => {
+  it("§5.2: the next timer is a follower's election timeout or a leader's heartbeat", () => {
     expect(follower({ draw: () => 4 }).ticksUntilDue()).toBe(14);
     const peer = leader({ heartbeatTicks: 3 });
     expect(peer.ticksUntilDue()).toBe(3);

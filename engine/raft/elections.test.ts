@@ -14,7 +14,7 @@ function heartbeat(from: NodeId, term: number) {
 }
 
 describe("voting", () => {
-  it("§5.2: gives one vote a term, and the same one again", () => {
+  it("§5.2: grants one vote per term, and repeats it for the same candidate", () => {
     const peer = follower();
     peer.step(message(ask({ from: N2 })));
     peer.step(message(ask({ from: N3 })));
@@ -90,7 +90,7 @@ describe("voting", () => {
     expect(peer.term).toBe(0);
   });
 
-  it("thesis §4.2.3: with the quorum check, no vote and no new term while the leader was heard from", () => {
+  it("thesis §4.2.3: with CheckQuorum, grants no vote and keeps its term after recently hearing from the leader", () => {
     const peer = follower({ checkQuorum: true });
     peer.step(heartbeat(N2, 1));
     settle(peer);
@@ -99,7 +99,7 @@ describe("voting", () => {
     expect(peer.hasReady()).toBe(false);
   });
 
-  it("thesis §3.10: a transfer of leadership is voted for in spite of the lease", () => {
+  it("thesis §3.10: grants a vote for a leadership transfer despite the leader lease", () => {
     const peer = follower({ checkQuorum: true });
     peer.step(heartbeat(N2, 1));
     peer.step(message(ask({ from: N3, term: 2, transfer: true })));
@@ -117,7 +117,7 @@ describe("campaigning", () => {
     expect(ready?.send.map(({ to }) => to)).toEqual([N2, N3]);
   });
 
-  it("thesis §3.8: the own vote counts only when it is durable", () => {
+  it("thesis §3.8: a candidate's own vote counts only when it is durable", () => {
     const peer = follower();
     peer.step({ type: "campaign" });
     const persist = peer.ready()?.persist;
@@ -127,7 +127,7 @@ describe("campaigning", () => {
     expect(peer.role).toBe("leader");
   });
 
-  it("§5.2: two answers of one voter are one vote", () => {
+  it("§5.2: two responses from one voter count as one vote", () => {
     const peer = createPeer(configOf({ restored: { conf: conf([N1, N2, N3]) } }));
     peer.step({ type: "campaign" });
     peer.step(message(grant(N2, N1, 1)));
@@ -144,7 +144,7 @@ describe("campaigning", () => {
     expect(peer.role).toBe("candidate");
   });
 
-  it("§5.2: a majority of refusals ends the candidacy at the own term", () => {
+  it("§5.2: a majority of rejections ends the candidacy without changing the term", () => {
     const peer = follower();
     peer.step({ type: "campaign" });
     settle(peer);
@@ -160,7 +160,7 @@ describe("campaigning", () => {
     expect(peer).toMatchObject({ role: "follower", term: 1, leader: N3 });
   });
 
-  it("§5.1: a higher term ends leadership, whatever carries it", () => {
+  it("§5.1: a higher term in any message ends leadership", () => {
     const peer = leader();
     peer.step(message({ type: "HeartbeatReply", from: N2, to: N1, term: 7, context: null }));
     expect(peer).toMatchObject({ role: "follower", term: 7, leader: null });
@@ -192,7 +192,7 @@ describe("campaigning", () => {
     expect(peer.ready()?.persist?.then).toMatchObject([{ granted: true }]);
   });
 
-  it("thesis §6.2: with the quorum check, a leader that hears from nobody steps down after two rounds at most", () => {
+  it("thesis §6.2: with CheckQuorum, a leader that hears from nobody steps down within two rounds", () => {
     const peer = leader({ checkQuorum: true });
     for (let ticks = 0; ticks < 20; ticks += 1) peer.tick(1);
     expect(peer.role).toBe("follower");

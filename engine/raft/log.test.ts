@@ -55,7 +55,7 @@ describe("the log", () => {
     expect(() => one.mergeEntries([entry({ term: 2, index: 1 })])).toThrow(RaftPanic);
   });
 
-  it("a size limit cuts the entries but never all of them", () => {
+  it("a size limit truncates the result, but returns at least one entry", () => {
     const one = logOf(1, 1, 1);
     const each = entryBytes(entry({ term: 1, index: 1 }));
     expect(one.entriesFrom(1, 0)).toHaveLength(1);

@@ -76,7 +76,7 @@ describe("a change of membership", () => {
     expect(peer.entry(3)).toMatchObject({ type: "conf-change-v2", data: NO_DATA });
   });
 
-  it("etcd: a new leader leaves it only when all that it found in its log is applied", () => {
+  it("etcd: a new leader leaves a joint configuration only after applying all entries that it inherited", () => {
     const peer = follower({
       limits: { maxCommittedBytesPerReady: 1 },
       restored: {
@@ -97,7 +97,7 @@ describe("a change of membership", () => {
     expect(peer.entry(4)).toMatchObject({ type: "conf-change-v2", data: NO_DATA });
   });
 
-  it("thesis §4.2.2: a leader that removes itself steps down when it is told to", () => {
+  it("thesis §4.2.2: a leader that removes itself steps down if configured to", () => {
     for (const stepDownOnRemoval of [true, false]) {
       const peer = leader({ stepDownOnRemoval });
       peer.applyConfChange(change({ operation: "remove", id: N1 }));
@@ -137,7 +137,7 @@ describe("a change of membership", () => {
     expect(peer.role).toBe("follower");
   });
 
-  it("§7: a snapshot brings its membership", () => {
+  it("§7: a snapshot restores its membership", () => {
     const peer = follower({ restored: { conf: conf([]) } });
     const snapshot = { last: { term: 1, index: 9 }, conf: conf([N1, N2]), data: new Uint8Array(0) };
     peer.step(message({ type: "InstallSnapshot", from: N2, to: N1, term: 1, snapshot }));
@@ -163,7 +163,7 @@ describe("a change of membership", () => {
     expect([peer.applied, peer.ticksUntilDue()]).toEqual([9, 10]);
   });
 
-  it("§7: a snapshot that is older than the commit changes nothing", () => {
+  it("§7: a snapshot older than the commit index changes nothing", () => {
     const peer = leader();
     const { term } = peer;
     const snapshot = { last: { term: 1, index: 1 }, conf: conf([N1, N2]), data: new Uint8Array(0) };
@@ -190,7 +190,7 @@ describe("the changer", () => {
     expect(left.progress.get(N2)).toBe(members.progress.get(N2));
   });
 
-  it("etcd: restores what a snapshot names, joint or not", () => {
+  it("etcd: restores a snapshot's configuration, joint or not", () => {
     for (const saved of [
       conf([N1, N2], { learners: [N3] }),
       conf([N1, N4], { votersOutgoing: [N1, N2, N3], learnersNext: [N3], autoLeave: true }),

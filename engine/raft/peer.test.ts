@@ -31,7 +31,7 @@ describe("a Ready", () => {
     expect([peer.hasReady(), peer.ready()]).toEqual([false, null]);
   });
 
-  it("etcd MustSync: a commit alone need not be synced, a term, a vote or an entry must", () => {
+  it("etcd MustSync: a term, a vote or an entry must be synced, but a commit index alone need not be", () => {
     const peer = follower({ restored: { entries: log(1), hardState: { term: 1, vote: null, commit: 0 } } });
     peer.step(message({ type: "Heartbeat", from: N2, to: N1, term: 1, leaderCommit: 1, context: null }));
     expect(peer.ready()?.persist).toMatchObject({ hardState: { commit: 1 }, mustSync: false });
@@ -53,7 +53,7 @@ describe("a Ready", () => {
     expect(peer.commit).toBe(3);
   });
 
-  it("batches: one write and one answer each for a batch of appends", () => {
+  it("batches: a batch of appends causes one write, and one response per append", () => {
     const peer = follower();
     for (const index of [1, 2, 3]) {
       const prev = { term: index === 1 ? 0 : 1, index: index - 1 };
@@ -67,14 +67,14 @@ describe("a Ready", () => {
 });
 
 describe("settings of a running peer", () => {
-  it("thesis §9.6: pre-vote holds from the next election on", () => {
+  it("thesis §9.6: PreVote applies from the next election", () => {
     const peer = follower();
     peer.setPreVote(true);
     peer.tick(10);
     expect(peer.role).toBe("pre-candidate");
   });
 
-  it("thesis §6.2: the quorum check holds from the next election timeout on", () => {
+  it("thesis §6.2: CheckQuorum applies from the next election timeout", () => {
     const peer = leader();
     for (let ticks = 0; ticks < 30; ticks += 1) peer.tick(1);
     expect(peer.role).toBe("leader");

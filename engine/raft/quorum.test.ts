@@ -15,7 +15,7 @@ describe("a majority", () => {
     );
   });
 
-  it("thesis §4.3: of each half is needed; an empty half agrees with everything", () => {
+  it("thesis §4.3: is needed in each half of a joint configuration; an empty half always agrees", () => {
     expect(jointCommittedIndex([{ match: 5 }], [{ match: 3 }])).toBe(3);
     expect(jointCommittedIndex([{ match: 5 }], [])).toBe(5);
     expect(committedIndex([])).toBe(Number.POSITIVE_INFINITY);

@@ -34,7 +34,7 @@ function contextsOf(peer: Peer): readonly (string | null)[] {
 }
 
 describe("linearizable reads", () => {
-  it("thesis §6.4: answers when a quorum has answered heartbeats that left after the request", () => {
+  it("thesis §6.4: are served once a quorum acknowledges heartbeats sent after the request", () => {
     const peer = leader();
     peer.step({ type: "read-index", context: "r1" });
     expect(peer.ready()).toMatchObject({
@@ -56,7 +56,7 @@ describe("linearizable reads", () => {
     expect(peer.ready()?.readStates.map(({ context }) => context)).toEqual(["r1", "r2"]);
   });
 
-  it("etcd: an answer to a later round counts for the requests before it, and those are served without the later one", () => {
+  it("etcd: an acknowledgement of a later round counts for earlier requests, which are served without the later one", () => {
     const peer = leader({ restored: { conf: conf([N1, N2, N3, N4]) } });
     peer.step({ type: "read-index", context: "r1" });
     peer.step({ type: "read-index", context: "r2" });
@@ -67,7 +67,7 @@ describe("linearizable reads", () => {
     expect(peer.ready()?.readStates.map(({ context }) => context)).toEqual(["r1"]);
   });
 
-  it("thesis §6.4: waits until an entry of the own term is committed", () => {
+  it("thesis §6.4: wait until an entry of the leader's term is committed", () => {
     const peer = askedTooEarly();
     expect(peer.ready()).toBeNull();
     peer.step(message(accept(N2, N1, 1, 1)));
@@ -104,13 +104,13 @@ describe("linearizable reads", () => {
     expect(peer.ready()?.send).toEqual([{ type: "ReadIndexReply", from: N1, to: N3, term: 1, context: "r", index: 1 }]);
   });
 
-  it("thesis §6.4.1: with a lease answers at once", () => {
+  it("thesis §6.4.1: are served at once with a lease", () => {
     const peer = leader({ checkQuorum: true, readOnly: "lease-based" });
     peer.step({ type: "read-index", context: "r" });
     expect(peer.ready()?.readStates).toEqual([{ context: "r", index: 1 }]);
   });
 
-  it("thesis §6.4.1: there is no lease without the quorum check", () => {
+  it("thesis §6.4.1: there is no lease without CheckQuorum", () => {
     expect(() => createPeer(configOf({ readOnly: "lease-based" }))).toThrow(PeerConfigInvalid);
     const peer = leader({ checkQuorum: true });
     peer.setReadOnly("lease-based");

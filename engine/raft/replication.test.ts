@@ -66,7 +66,7 @@ describe("a follower", () => {
     expect(peer.ready()?.persist?.then).toMatchObject([{ rejected: true, hint: { term: 1, index: 1 } }]);
   });
 
-  it("Figure 2: replaces what conflicts and keeps what does not", () => {
+  it("Figure 2: replaces conflicting entries and keeps matching ones", () => {
     const peer = follower({ restored: { entries: log(1, 1, 1) } });
     const entries = [entry({ term: 1, index: 2 }), entry({ term: 2, index: 3 })];
     peer.step(message(append({ prev: { term: 1, index: 1 }, entries })));
@@ -135,7 +135,7 @@ describe("a follower", () => {
 });
 
 describe("a leader", () => {
-  it("§5.3: commits what a majority holds, and says so at once", () => {
+  it("§5.3: commits entries stored on a majority, and broadcasts the commit index at once", () => {
     const peer = leader();
     appended(peer, "a");
     settle(peer);
@@ -171,7 +171,7 @@ describe("a leader", () => {
     expect(peer.commit).toBe(2);
   });
 
-  it("§5.3: after a refusal goes back a term at a time", () => {
+  it("§5.3: backs up one term at a time after a rejection", () => {
     const restored = { entries: log(1, 1, 1, 4, 4), hardState: { term: 4, vote: null, commit: 0 } };
     const peer = follower({ restored });
     peer.step({ type: "campaign" });
@@ -183,7 +183,7 @@ describe("a leader", () => {
     expect(appendsTo(N2, settle(peer))).toMatchObject([{ prev: { term: 1, index: 3 } }]);
   });
 
-  it("etcd: probes with one append a round until it knows where a follower is", () => {
+  it("etcd: probes with one append per round until it knows a follower's match index", () => {
     const peer = leader({ restored: { conf: conf([N1, N2, N3, N4]) } });
     peer.step({ type: "unreachable", peer: N2 });
     appended(peer, "a", "b");
@@ -192,7 +192,7 @@ describe("a leader", () => {
     expect(appendsTo(N2, settle(peer))).toMatchObject([{ entries: [{ index: 3 }] }]);
   });
 
-  it("etcd: a refusal of what was acknowledged since is stale", () => {
+  it("etcd: treats a rejection of an already acknowledged index as stale", () => {
     const peer = leader();
     appended(peer, "a", "b");
     settle(peer);
@@ -235,13 +235,13 @@ describe("a leader", () => {
     expect(appendsTo(N2, settle(peer))).toHaveLength(2);
   });
 
-  it("etcd: sends no more than the message size at once, but one entry always", () => {
+  it("etcd: limits each append to the maximum message size, but always sends at least one entry", () => {
     const peer = leader({ limits: { maxMessageBytes: 1 } });
     peer.step({ type: "propose", proposals: [1, 2, 3].map(() => ({ type: "normal", data: new Uint8Array(9) })) });
     expect(appendsTo(N2, settle(peer)).map(({ entries }) => entries.length)).toEqual([1]);
   });
 
-  it("etcd: drops proposals when too much is uncommitted, and takes them again after", () => {
+  it("etcd: drops proposals above the uncommitted size limit, and accepts them again below it", () => {
     const peer = leader({ limits: { maxUncommittedBytes: 4 } });
     appended(peer, "aaa");
     const refused = peer.step({ type: "propose", proposals: [{ type: "normal", data: new Uint8Array(2) }] });
@@ -252,7 +252,7 @@ describe("a leader", () => {
     expect(peer.step({ type: "propose", proposals: [{ type: "normal", data: new Uint8Array(2) }] })).toBeUndefined();
   });
 
-  it("etcd: hands out no more committed bytes than the limit until they are applied, but one entry always", () => {
+  it("etcd: limits the committed bytes awaiting apply, but always returns at least one entry", () => {
     const peer = leader({ limits: { maxCommittedBytesPerReady: 1 } });
     appended(peer, "a", "b");
     const write = peer.ready()?.persist;

@@ -31,7 +31,7 @@ const options: fc.Arbitrary<TestClusterOptions> = fc.record({
 });
 
 describe("random clusters", () => {
-  it("Figure 3: elections are safe, logs match, leaders are complete, machines agree, under crashes and lost messages", () => {
+  it("Figure 3: the safety properties hold under crashes and message loss", () => {
     let applied = 0;
     let terms = 0;
     fc.assert(
@@ -57,7 +57,7 @@ describe("random clusters", () => {
     expect(sim.appliedCount).toBe(1);
   });
 
-  it("a tick of n is n ticks of one, in every role and state", () => {
+  it("tick(n) equals n single ticks, in every role and state", () => {
     fc.assert(
       fc.property(options, operations, (sim, steps) => {
         const coalesced = new TestCluster(sim).run(steps);

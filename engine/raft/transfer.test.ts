@@ -51,7 +51,7 @@ describe("leadership transfer", () => {
 });
 
 describe("forgetting the leader", () => {
-  it("etcd: frees the vote of its term for others, and leaves the timer alone", () => {
+  it("etcd: lets the node vote for others, and does not reset the election timer", () => {
     const peer = follower({ checkQuorum: true });
     peer.step(message({ type: "Heartbeat", from: N2, to: N1, term: 1, leaderCommit: 0, context: null }));
     peer.tick(4);

@@ -98,7 +98,7 @@ describe("a cluster of one to nine members", () => {
 });
 
 describe("a crashed leader", () => {
-  it("is followed by another of a higher term, and comes back as its follower with its log", async () => {
+  it("is replaced by a leader in a higher term, and rejoins as a follower with its log", async () => {
     const cluster = await started(2);
     await cluster.write("a");
     const first = cluster.leader;
@@ -285,7 +285,7 @@ describe("the log", () => {
     expect(cluster.log(member).map((cell) => cell.slice(2))).toEqual(["d"]);
   });
 
-  it("is compacted without being asked after a thousand entries, and the run still repeats", async () => {
+  it("is compacted automatically after a thousand entries, and the run stays deterministic", async () => {
     const cluster = await started(11, { members: 3 });
     for (let i = 0; i < 1_100; i += 1) {
       cluster.order({ type: "write", client: C1, member: null, value: `v${i}` });
@@ -327,7 +327,7 @@ describe("a read", () => {
     expect((await readAt(cluster, cut))?.outcome).not.toBe("done");
   });
 
-  it("stale, from a paused old leader that trusts its lease; never in the safe mode", async () => {
+  it("can be stale from a paused old leader that trusts its lease, but never in safe mode", async () => {
     const outcome = async (readOnly: "safe" | "lease-based") => {
       const cluster = await started(14);
       const settings = { preVote: false, checkQuorum: true, readOnly, broken: [] };
@@ -370,7 +370,7 @@ describe("the lease", () => {
 });
 
 describe("PreVote", () => {
-  it("off, a member that comes back deposes a healthy leader; on, it does not", async () => {
+  it("a rejoining member deposes a healthy leader only when PreVote is off", async () => {
     const termsAfter = async (preVote: boolean) => {
       const cluster = await started(15, { checkQuorum: false });
       cluster.order({ type: "settings", settings: { preVote, checkQuorum: false, readOnly: "safe", broken: [] } });
@@ -489,7 +489,7 @@ describe("a slow disk", () => {
     expect(cluster.violation).toBeNull();
   });
 
-  it("of a follower disturbs nobody, and it catches up as soon as the disk is quick again", async () => {
+  it("on a follower does not disturb the cluster, and the follower catches up once the disk is fast again", async () => {
     const cluster = new Cluster(3, { members: 3 });
     await cluster.elected();
     const slow = present(cluster.followers()[0], "a follower");

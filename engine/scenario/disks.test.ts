@@ -22,7 +22,7 @@ const sum = (run: Run): number => filesOf(run).reduce((total, { bytes }) => tota
 const diskBytes = (run: Run): number | undefined => run.keyframe().members?.find(({ id }) => id === N1)?.diskBytes;
 
 describe("the view of a member's disk", () => {
-  it("is one segment at first, named as etcd names it, and its entries are durable once nothing is under way", async () => {
+  it("starts as one segment with etcd's file name, whose entries are durable once no write is pending", async () => {
     const run = await written(3);
     expect(filesOf(run)).toMatchObject([
       { kind: "wal", name: "0000000000000000-0000000000000000.wal", firstIndex: 1, badBytes: 0 },
@@ -47,7 +47,7 @@ describe("the view of a member's disk", () => {
     expect(file?.durableBytes).toBeLessThan(file?.bytes ?? 0);
   });
 
-  it("has a snapshot that covers the log up to its index, and its mark in the segment", async () => {
+  it("has a snapshot that covers the log up to its index, and a snapshot record in the segment", async () => {
     const run = await written(9, { snapshotEntries: 4 });
     const files = filesOf(run);
     expect(files[0]).toMatchObject({ kind: "snapshot", term: 1, index: 8, badBytes: 0 });
@@ -55,7 +55,7 @@ describe("the view of a member's disk", () => {
     expect(files[1]).toMatchObject({ kind: "wal", lastIndex: 10, records: { snapshot: 2 } });
   });
 
-  it("says what a flipped bit has made unreadable", async () => {
+  it("shows the bytes that a flipped bit has made unreadable", async () => {
     const run = await written(3);
     const before = filesOf(run)[0];
     expect(run.command({ type: "crash", process: N1 })).toBeNull();

@@ -64,7 +64,7 @@ describe("commands rerun by time", () => {
   it.each([
     ["would have arrived by then", 2, -1],
     ["is sent later", 12, 1],
-  ])("catch the same message when it %s", async (_, latency, sign) => {
+  ])("match the same message when it %s", async (_, latency, sign) => {
     const marked = markMessages(ALL_SYSTEMS, SPEC, (await meddled()).commands);
     const spec = withLatency(latency);
     const { commands, n, leftOut } = anew(spec, marked);

@@ -70,7 +70,7 @@ async function eventful(run: Run): Promise<void> {
 }
 
 describe("the same seed, config and commands", () => {
-  it("give the same hash, and another seed another one", async () => {
+  it("give the same hash, and a different seed gives a different one", async () => {
     const hashes = await Promise.all(
       [1, 1, 2].map(async (seed) => {
         const run = new Run({ seed, config: config() });
@@ -82,7 +82,7 @@ describe("the same seed, config and commands", () => {
     expect(hashes[0]).not.toBe(hashes[2]);
   });
 
-  it("give the same hash in this thread and at a host that copies everything", async () => {
+  it("give the same hash in this thread and on a host that copies all data", async () => {
     const here = new Run({ seed: 5, config: config() });
     await eventful(here);
     const there = new Run({ seed: 5, config: config() });
@@ -188,7 +188,7 @@ describe("stepping back", () => {
     expect(run.hash).toBe(before);
   });
 
-  it("to the last change of role finds the election", async () => {
+  it("to the last role change finds the election", async () => {
     const run = new Run({ seed: 7, config: config() });
     await run.advance(1 * SECOND);
     run.stepBack("role");
@@ -221,7 +221,7 @@ describe("in a long run", () => {
     return { run, costOf };
   }
 
-  it("any moment is reached from a checkpoint not far before, and those near it soon after", async () => {
+  it("any time is reached from a nearby checkpoint, and neighbouring times are then reached quickly", async () => {
     const { run, costOf } = await longRun();
     const { at, n } = run.head;
     for (const twelfth of [6, 1, 11, 3, 9, 0, 5, 10, 2, 8, 4, 7]) {
@@ -240,7 +240,7 @@ describe("in a long run", () => {
 });
 
 describe("a step", () => {
-  it("to a change of role that does not come within a minute moves nothing", async () => {
+  it("to the next role change does not move if none occurs within a minute", async () => {
     const run = new Run({ seed: 3, config: config() });
     await run.advance(1 * SECOND);
     const { hash, position } = run;
@@ -317,7 +317,7 @@ describe("a command in the past", () => {
 });
 
 describe("a recording", () => {
-  it("replays to its moment with its hash, with the commands behind it still ahead", async () => {
+  it("replays to its position with its hash, and keeps later commands pending", async () => {
     const run = new Run({ seed: 8, config: config() });
     await eventful(run);
     const end = { hash: run.hash, position: run.position };

@@ -32,7 +32,7 @@ describe.each(STORIES)("$id", (story) => {
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
-  it("as a recording: opened at the start it comes to the same hash, also from a checkpoint on the way", async () => {
+  it("as a recording: replays to the same hash from the start and from an intermediate checkpoint", async () => {
     const told = await tellStory(story, "broken");
     const { spec, commands } = recordOf(story.id);
     const opened = new Run(spec, commands, 20);
@@ -65,7 +65,7 @@ it("figure-8: x is on a majority, and y is applied in its place", async () => {
   expect(members.map(({ value }) => value)).toEqual([null, "y", "x"]);
 });
 
-it("every rule that can be switched off has its story, and is Raft's or the replica's", () => {
+it("every rule that can be disabled has a story, and belongs to Raft or the replica", () => {
   const told = STORIES.flatMap(({ rule }) => (rule === null ? [] : [rule]));
   expect([...told].sort()).toEqual([...BROKEN_RULES].sort());
   expect([...Object.keys(RAFT_RULES), "answer-before-fsync"].sort()).toEqual([...BROKEN_RULES].sort());
@@ -98,7 +98,7 @@ describe("disabling a rule", () => {
     expect(await outcome(rule)).toEqual(await outcome());
   });
 
-  it("holds for a member that starts after it, and for one that a checkpoint brings back", async () => {
+  it("applies to a member that starts later, and to one restored from a checkpoint", async () => {
     const { spec, commands } = recordOf("second-vote");
     const run = new Run(spec, commands, 10);
     await run.advance(600 * MS);

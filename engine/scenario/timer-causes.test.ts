@@ -29,7 +29,7 @@ const LABS = (["etcd-fair", "zookeeper", "redis-token"] as const).map(
   (system) => [system, labRunConfig(labOf(system, "published", [who(0)], PARAMS))] as const,
 );
 
-describe("a wake", () => {
+describe("a timer wake-up", () => {
   it.each([["raft", DEFAULT_CONFIG], ["etcd", { ...DEFAULT_CONFIG, system: "etcd" }], ...LABS] as const)(
     "%s: is caused by an earlier event of its own process",
     (_, config) => {

@@ -56,7 +56,7 @@ describe("a crash", () => {
     expect([...lengths].sort((a, b) => a - b)).toEqual([1, 2, 3, 4]);
   });
 
-  it("leaves a file that can be appended to after what was lost", () => {
+  it("leaves a file that can still be appended to", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
     disk.syncBegins();
@@ -69,7 +69,7 @@ describe("a crash", () => {
 });
 
 describe("a disk checkpoint", () => {
-  it("is not touched by what the original does after a crash", () => {
+  it("is unaffected by changes to the original after a crash", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
     disk.syncBegins();

@@ -113,7 +113,7 @@ describe("datagrams", () => {
     expect(messages(B).length / (2_000 - lost)).toBeCloseTo(1.5, 1);
   });
 
-  it("on a cut link are lost, those under way too; one direction only if only one is cut", () => {
+  it("on a cut link are lost, including those in flight, and only in the direction that is cut", () => {
     probe(A).env.out.send(B, "under way");
     order({ type: "cut", links: [{ from: A, to: B }] });
     probe(A).env.out.send(B, "sent into the cut");
@@ -178,8 +178,8 @@ describe("a paused process", () => {
   });
 });
 
-describe("a wake", () => {
-  it("comes once at the instant that was asked for last", () => {
+describe("a timer wake-up", () => {
+  it("fires once, at the most recently requested time", () => {
     probe(A).env.out.wake(10 * MS);
     probe(A).env.out.wake(30 * MS);
     probe(A).env.out.wake(20 * MS);
@@ -220,7 +220,7 @@ describe("a crash", () => {
     ]);
   });
 
-  it("takes the process from its host, with its timers and its sync", () => {
+  it("removes the process from its host, with its timers and pending sync", () => {
     probe(A).env.out.wake(5 * MS);
     probe(A).env.out.append("log", Uint8Array.of(1));
     probe(A).env.out.sync(1);
@@ -454,7 +454,7 @@ describe("an invalid command", () => {
   });
 });
 
-it("one more draw on one link changes nothing on another", () => {
+it("an extra random draw on one link does not affect another link", () => {
   const arrivals = (extra: boolean): number[] => {
     start({ latencyMin: 1 * MS, latencyMax: 40 * MS });
     for (let i = 0; i < 10; i += 1) {

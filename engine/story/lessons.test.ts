@@ -23,7 +23,7 @@ describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
     expect(scenes.reduce((sum, scene) => sum + readingSeconds(scene), 0)).toBeLessThan(120);
   });
 
-  it("speaks of the same servers in both languages", () => {
+  it("mentions the same servers in both languages", () => {
     const named = (text: string) => new Set(text.match(/\bn\d\b|\{\w+\}/g));
     for (const { title, text } of scenes)
       expect(named(`${title[1]} ${text[1]}`), title[0]).toEqual(named(`${title[0]} ${text[0]}`));
@@ -82,7 +82,7 @@ describe("a fact that never holds is never found", () => {
     expect(replays.map((replay) => replay.calls?.some((call) => isStale(call, replay)))).toEqual([true, false]);
   });
 
-  it("commits differ in Figure 8, and at no moment of a log's repair", () => {
+  it("commits diverge in Figure 8, but never during log repair", () => {
     const replays = [FIGURE_8, LOG_REPAIR].map((story) => recordReplay(ALL_SYSTEMS, story));
     expect(replays.map((replay) => instantsOf(replay).some((at) => commitsDiffer(replay, at)))).toEqual([true, false]);
   });

@@ -70,7 +70,7 @@ describe("an etcd store", () => {
     expect(replay.store?.changes[0]?.value).toHaveLength(VALUE_SHOWN);
   });
 
-  it("does not take a later request for the first", () => {
+  it("does not mistake a later request for the first", () => {
     const reads = range(REQUESTS_SHOWN).map((i) => etcdctl(300, `get b${i} --consistency=s`));
     const replay = replayOf(etcdctl(100, "get a"), etcdctl(200, "put a 1"), ...reads, etcdctl(3_300, "get a"));
     const facts: Fact[] = [

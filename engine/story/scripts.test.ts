@@ -136,7 +136,7 @@ describe("the first story", () => {
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toContain(0);
   });
 
-  it("takes a bare fact for one that holds at some instant of the scene", () => {
+  it("treats an unqualified fact as holding at some instant of the scene", () => {
     const claims = [{ is: "next", who: B } as const];
     const scenes = TWO_OWNERS.script.scenes.map((scene, i) => (i === 0 ? { ...scene, claims } : scene));
     expect(layOut({ ...TWO_OWNERS.script, scenes }, 0, replay).missed).toEqual([]);
@@ -151,7 +151,7 @@ describe("the first story", () => {
   });
 });
 
-describe("a user who acts", () => {
+describe("a user who intervenes", () => {
   it("gets a scene for the election, sees its vote for eight seconds or more, and A still wakes", () => {
     const { titles, chapter, timeScale, replay } = narrated(TWO_OWNERS, 0, crashes(17.3, N1));
     expect(titles.slice(3)).toEqual([
@@ -215,5 +215,5 @@ describe("a user who acts", () => {
 });
 
 describe("the story catalogue", () => {
-  it("has each id once", () => expect(new Set(ALL_STORIES.map(({ id }) => id)).size).toBe(ALL_STORIES.length));
+  it("has unique ids", () => expect(new Set(ALL_STORIES.map(({ id }) => id)).size).toBe(ALL_STORIES.length));
 });

@@ -57,7 +57,7 @@ describe("progress", () => {
   const stuck = zookeeper("no-rewatch");
   const bounce = [N1, N2].map((process, i) => lasting(2 + 3 * i, 1, { type: "crash", process }));
 
-  it("holds while the lock is handed on", () => {
+  it("holds while the lock passes between clients", () => {
     expect(verdictOf(zookeeper("expired-only"), progress, ...bounce)?.status).toBe("holds");
   });
 

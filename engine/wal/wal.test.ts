@@ -34,7 +34,7 @@ const write = (wal: Wal, part: Partial<Parameters<Wal["write"]>[0]>): void =>
 const recover = (disk: Bytes, node = N1) => new Wal(node, disk).recover(disk.read());
 
 describe("recovery", () => {
-  it("gives back the hard state and the entries that were written", () => {
+  it("returns the hard state and the entries that were written", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { hardState: { term: 2, vote: N1, commit: 0 }, entries: [entry(1), entry(2, 2)] });
@@ -74,7 +74,7 @@ describe("recovery", () => {
     }
   });
 
-  it("refuses a flipped bit anywhere before the last record, and never takes it for data", () => {
+  it("rejects a flipped bit anywhere before the last record, and never returns it as data", () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2)] });
@@ -160,7 +160,7 @@ describe("segments", () => {
     return { disk, wal };
   };
 
-  it("a full one is followed by the next, and reading goes through all", () => {
+  it("a full segment is followed by a new one, and recovery reads them all", () => {
     const { disk } = fill();
     expect(disk.files.size).toBe(3);
     expect(recover(disk).entries.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5, 6]);

@@ -68,7 +68,7 @@ describe("a full record", () => {
     expect([again.commands, replayed(again).hash]).toEqual([record.commands, again.hash]);
   });
 
-  it("stepping back leaves the unrecorded part, also right after the hang-up at the record's end", async () => {
+  it("stepping back leaves the unrecorded part, even right after the disconnect at the end of the record", async () => {
     const { page, run, test, record } = await overfilled();
     test.session.speed = 0;
     await page.seek(RUN_ID, run.head.at - 1);
@@ -104,7 +104,7 @@ describe("a full record", () => {
 describe("faults on a slot", () => {
   const links = [{ from: P1, to: N1 }];
 
-  it("are reported to the ports as they are at the moment shown", async () => {
+  it("are reported to the ports as of the displayed time", async () => {
     const { page, run, test } = await start();
     const faultedAfter = async (call: Promise<unknown>): Promise<readonly string[]> => {
       await call;

@@ -84,25 +84,28 @@ describe("a run with its processes in workers", () => {
     ["ZooKeeper", () => ofStory("three-clients-zookeeper")],
     ["Redis", () => ofStory("pause-open-write")],
     ["Redis, a failover", () => ofStory("failover-forgets")],
-  ] as const)("%s: is the same run, though it moves in and out and is checkpointed on the way", async (_name, make) => {
-    const { spec, commands, end } = await make();
-    const here = new Run(spec, commands, 300, ALL_SYSTEMS);
-    await here.advance(end);
-    const there = new Run(spec, commands, 300, ALL_SYSTEMS);
-    const host = newHost();
-    for (const [i, part] of [0.2, 0.45, 0.7, 0.85, 1].entries()) {
-      if (i % 2 === 0) there.moveTo(host);
-      else await there.moveHere();
-      await there.advance(Math.floor(end * part));
-    }
-    expect(there.hash).toBe(here.hash);
-    expect(there.keyframe()).toEqual(here.keyframe());
-    // A checkpoint that was taken there is as good as one that was taken here.
-    await there.moveHere();
-    there.seek(Math.floor(end * 0.6));
-    await there.advance(end);
-    expect(there.hash).toBe(here.hash);
-  });
+  ] as const)(
+    "%s: is the same run, although it moves between hosts and is checkpointed along the way",
+    async (_name, make) => {
+      const { spec, commands, end } = await make();
+      const here = new Run(spec, commands, 300, ALL_SYSTEMS);
+      await here.advance(end);
+      const there = new Run(spec, commands, 300, ALL_SYSTEMS);
+      const host = newHost();
+      for (const [i, part] of [0.2, 0.45, 0.7, 0.85, 1].entries()) {
+        if (i % 2 === 0) there.moveTo(host);
+        else await there.moveHere();
+        await there.advance(Math.floor(end * part));
+      }
+      expect(there.hash).toBe(here.hash);
+      expect(there.keyframe()).toEqual(here.keyframe());
+      // A checkpoint that was taken there is as good as one that was taken here.
+      await there.moveHere();
+      there.seek(Math.floor(end * 0.6));
+      await there.advance(end);
+      expect(there.hash).toBe(here.hash);
+    },
+  );
 });
 
 describe("worker availability", () => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { Etcd3, EtcdLockFailedError } from "etcd3";
 import { startEtcd } from "lockstep/etcd";
 
-await test("a lock outlasts the leader", async (t) => {
+await test("a lock survives a leader crash", async (t) => {
   const etcd = await startEtcd({ seed: 7 });
   const followers = etcd.endpoints.filter((_, i) => `n${i + 1}` !== etcd.leader);
   const client = new Etcd3({ hosts: followers });

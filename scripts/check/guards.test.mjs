@@ -34,7 +34,7 @@ const compile = (/** @type {string} */ code) =>
 const lint = (/** @type {string} */ code, path = PLANTED) =>
   runPackage(TOOLS.oxlint, ["--disable-nested-config", path], { cwd: treeWith({ [path]: code }), output: "keep" });
 
-describe("the engine does not look outside", () => {
+describe("the engine has no access to its environment", () => {
   it.each([
     ["document", "export const title = document.title;"],
     ["window", "export const width = window.innerWidth;"],
@@ -48,7 +48,7 @@ describe("the engine does not look outside", () => {
     expect(code).not.toBe(0);
   });
 
-  it("types: without an offence it compiles", async () => {
+  it("types: valid code compiles", async () => {
     expect(await compile("export const one = 1;")).toStrictEqual({ code: 0, output: "" });
   });
 
@@ -76,14 +76,14 @@ describe("the engine does not look outside", () => {
     });
   });
 
-  it("lint: without an offence it passes, and the app may ask for the time", async () => {
+  it("lint: valid code passes, and the app may read the clock", async () => {
     expect(await lint("export const one = 1;")).toMatchObject({ code: 0 });
     expect(await lint("export const now = Date.now();", "app/playback/live/planted.ts")).toMatchObject({ code: 0 });
   });
 });
 
 describe("imports point one way", () => {
-  it("without an offence there is no problem", async () => {
+  it("valid imports pass", async () => {
     const tree = treeWith({ "app/playback/live/planted.ts": 'export * from "../../shared/speed.ts";' });
     expect(await checkLayers(tree)).toEqual({ code: 0, modules: 6, problems: [] });
   });

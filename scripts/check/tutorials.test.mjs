@@ -221,7 +221,7 @@ describe("a new lock, story and command, and the story of the released README", 
   it("compile", async () => {
     expect(await runPackage(TOOLS.tsc, [], { cwd: copy, output: "keep" })).toEqual({ code: 0, output: "" });
   });
-  it("are found with their words, and come out as they say", async () => {
+  it("are discovered with their strings, and meet their expectations", async () => {
     const { code, output } = await runPackage(
       TOOLS.tsx,
       ["--no-warnings", "tell.ts", "plain-del-late", "released-del-late", "my-story", "my-pause"],

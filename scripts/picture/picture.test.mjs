@@ -34,7 +34,7 @@ describe("the command", () => {
     expect((await find({ ...LOOKS, source: "split-vote", to: "scene:3", still: true })).span.to).toBe(163_500);
   });
 
-  it("draws a link's moment, in the theme's own colours, whatever signs its words have", async () => {
+  it("draws a link's position in the theme's colours, whatever characters its title has", async () => {
     const link = await encodeLink(recordingAt(ALL_SYSTEMS, story("crash-the-leader"), [], SECOND));
     const { clip, span } = await find({ ...LOOKS, source: link.ok ? `#${link.value}` : "", still: true });
     const svg = imageAt({ ...clip, title: ['</text>&"\0\ud800', ""] }, span.to, LOOKS);
@@ -43,7 +43,7 @@ describe("the command", () => {
     expect([height, Math.max(...pixels.subarray(0, 3)) < 40]).toEqual([630, true]);
   });
 
-  it("films a scene from its start to its end", async () => {
+  it("records a scene from its start to its end", async () => {
     const { clip, span } = await find({
       ...LOOKS,
       source: "figure-8",
@@ -62,7 +62,7 @@ describe("the command", () => {
     [{ to: "99" }, /no moment here. There are the seconds .* poster, scene:1/],
     [{ to: "scene:99" }, /has the scenes 1 to/],
     [{ from: "verdict", to: "start" }, /must come before/],
-  ])("refuses what it cannot find with a sentence: %#", async (wrong, sentence) => {
+  ])("reports a source that it cannot find with an error message: %#", async (wrong, sentence) => {
     await expect(find({ ...LOOKS, source: "figure-8", still: false, ...wrong })).rejects.toThrow(sentence);
   });
 });
@@ -77,14 +77,14 @@ describe("the build", () => {
     expect([...files.values()].join()).not.toMatch(/NaN|undefined|Infinity/);
   });
 
-  it("names a preview in the page's language, and none without an address", () => {
+  it("references a preview in the page's language, and none without a site URL", () => {
     const [, path = ""] =
       /"og:image" content="https:\/\/a.example\/b([^"]+)/.exec(tagsOf(outcome, CHINESE, "https://a.example/b/")) ?? [];
     expect(files.get(path)).toContain("两个客户端");
     expect(tagsOf(outcome, CHINESE, undefined)).not.toContain("og:image");
   });
 
-  it("takes only a whole address", () => {
+  it("accepts only an absolute site URL", () => {
     const given = [
       "https://a.example/b",
       "https://a.example/index.html",

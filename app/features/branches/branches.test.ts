@@ -42,7 +42,7 @@ function click(id: string, label: string, actions: readonly RecordedAction[] = [
   };
 }
 
-describe("a fence", () => {
+describe("fencing", () => {
   const comparison = click("pause-open-write", "Add fencing");
 
   it("changes one message, so only the file's lane forks", () => {
@@ -59,19 +59,19 @@ describe("a fence", () => {
     ]);
   });
 
-  it("leaves all other rows of the table to both", () => {
+  it("shares all other rows of the table between both branches", () => {
     const own = rowsOf(comparison.lanes).filter(({ side }) => side !== null);
     expect(new Set(own.map(({ name }) => name))).toEqual(new Set(["file"]));
   });
 
-  it("turns the letter back once it has arrived, and draws a name as words", () => {
+  it("draws the rejection only after the write has arrived, and escapes branch names", () => {
     const { whole } = comparisonImages(comparison, ["<script>", "b"], "light", 900);
     expect(whole(comparison.fork.to)).toContain("2? I have seen 3.");
     expect(whole(comparison.sameUntil)).not.toMatch(/I have seen|<script/);
   });
 });
 
-it("a leader that is cut off is, to the others, one that has crashed", () => {
+it("an isolated leader looks like a crashed one to the other members", () => {
   const replay = recordReplay(ALL_SYSTEMS, storyOf("crash-the-leader"));
   const { id } = present(activeLeader(replay, SECOND), "a leader");
   const { difference, forked } = click("crash-the-leader", "Go back and crash it", [
@@ -84,7 +84,7 @@ it.each([
   ["crash-the-leader", "Without the crash", "The elections go differently."],
   ["pause-open-write", "Without the pause", "Only one loses an update."],
   ["figure-8", "Turn the rule on", "Only one keeps all invariants."],
-])("%s, “%s”, comes to: %s", (id, label, headline) => {
+])("%s, “%s”, has the headline: %s", (id, label, headline) => {
   expect(click(id, label).difference.headline).toBe(headline);
 });
 

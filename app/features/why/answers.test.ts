@@ -56,7 +56,7 @@ function drawn({ state }: DiagramModel, title = ""): string {
 }
 
 describe("an answer", () => {
-  it("of Figure 8's election names the timer and the logs", () => {
+  it("for Figure 8's election names the timer and the logs", () => {
     expect(told(runOf("figure-8"), { about: "leader" })).toMatchInlineSnapshot(`
       [
         "Why did n2 win term 5?",
@@ -83,7 +83,7 @@ describe("an answer", () => {
       ]
     `);
   });
-  it("of the lost update has the pause, the expiry and both writes", () => {
+  it("for the lost update includes the pause, the expiry and both writes", () => {
     expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
       [
         "Why was B’s update lost?",
@@ -96,7 +96,7 @@ describe("an answer", () => {
     `);
   });
   it.each([SECOND, 1_400 * MS])(
-    "of a split that heals at %i µs has the cut, the other leader and the mending",
+    "for a partition that heals at %i µs includes the partition, the other leader and the healing",
     (at) => {
       const run = runOf("minority", undefined, [{ at, command: { type: "heal" } }]);
       expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
@@ -115,18 +115,18 @@ describe("an answer", () => {
     `);
     expect(told(runOf("servers-away-published"), { about: "leader" })).toContain("No server is running.");
   });
-  it("of a lease that ran out begins with its last renewal", () => {
+  it("for an expired lease begins with its last renewal", () => {
     expect(told(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
       /keep-alive.*No renewal follows.*lease expires/u,
     );
   });
-  it("blames no cut that the holder had lived with, and the crash that made the servers forget", () => {
+  it("does not blame a partition that the holder survived, and blames the crash that lost the lock", () => {
     const run = runOf("redlock-majority-forgets-published");
     expect(told(run, { about: "expiry" }).join()).not.toContain("cuts");
     const at = present(chartOf(run).overlaps[0], "an overlap").from;
     expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });
-  it("has a name for the owner of a key that is no program's", () => {
+  it("says “an unknown owner” for a key that belongs to no program", () => {
     expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s TTL runs out.");
   });
   it("is absent for a subject that is not in the run", () => {
@@ -147,7 +147,7 @@ describe("an answer", () => {
 describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-published", "failover-forgets", "one-put"])(
   "%s",
   (id) => {
-    it("answers for an event of every kind with the chain that the trace has, in few whole sentences of both languages", () => {
+    it("explains every kind of event with the trace's causal chain, in a few complete sentences in both languages", () => {
       const run = runOf(id);
       const [trace, reader] = [traceOf(run), new ChartReader(chartOf(run))];
       const voices = (["en", "zh-CN"] as const).map((lang) => new Narrator(reader, languageOf(lang), 0));
@@ -167,7 +167,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
       }
     });
 
-    it("answers and draws each question that it offers, under that title", async () => {
+    it("answers and draws each suggested question under its title", async () => {
       const run = runOf(id);
       const model = await inquiryInto(run);
       for (const { title, question } of suggestionsAt(present(model.state.charted, "a chart").reader, run.until)) {
@@ -182,7 +182,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
 );
 
 describe("the diagram", () => {
-  it("loses glyphs first, then slants, and never a band", async () => {
+  it("drops glyphs first when zooming out, then message lines, but never bands", async () => {
     const model = await inquiryInto(runOf("pause-open-write"));
     const seen = [200 * MS, SECOND, 20 * SECOND].map((span) => {
       model.store.setState({ window: { from: 10 * SECOND, to: 10 * SECOND + span } });
@@ -209,7 +209,7 @@ describe("the diagram", () => {
     expect(reached).toEqual(new Set(trace.map(({ at }) => at)));
   });
 
-  it("of a run that is too long fetches the detail that a question needs", async () => {
+  it("fetches the detail that a question needs when the run is too long", async () => {
     const run = runOf("pause-open-write");
     const model = await inquiryInto(run, new ChartBuilder(2_000));
     await model.ask({ about: "lost-write", at: run.until });
@@ -218,7 +218,7 @@ describe("the diagram", () => {
     expect(drawn(model)).not.toMatch(/NaN|Infinity/u);
   });
 
-  it("of a run that has not begun is drawn, and no text becomes markup", async () => {
+  it("is drawn for a run that has not started, and escapes all text", async () => {
     const svg = drawn(await inquiryInto({ ...runOf("figure-8"), until: 0 }), '<script>"&\u0000');
     expect(svg).toContain("<title>&#60;script&#62;&#34;&#38; </title>");
     expect(svg).not.toMatch(/NaN|Infinity/u);

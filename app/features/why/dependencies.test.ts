@@ -150,7 +150,7 @@ describe("an answer", () => {
     `);
   });
 
-  it("does not call it a waiter's lock when the waiter was dead all along", async () => {
+  it("does not say that a waiter held the lock if the waiter had already crashed", async () => {
     const { at } = queued();
     const run = runWith("three-clients-mended", at, 30, [crash("c1"), { at: at + 8 * SECOND, command: crash("c2") }]);
     expect(await ask(run, { about: "expiry" })).toMatchInlineSnapshot(`
@@ -165,12 +165,12 @@ describe("an answer", () => {
     `);
   });
 
-  it("of a lost update depends on the pause", async () => {
+  it("for a lost update depends on the pause", async () => {
     expect((await ask(runOf("pause-open-write"), { about: "lost-write" })).at(-1)).toMatchInlineSnapshot(
       `"Replayed without this fault, it does not happen: A paused."`,
     );
   });
-  it("of Figure 8 depends on the broken rule", async () => {
+  it("for Figure 8 depends on the disabled safety rule", async () => {
     expect((await ask(runOf("figure-8"), { about: "breach" })).at(-1)).toMatchInlineSnapshot(
       `"Replayed without any one of these faults, it does not happen: settings changed, n1 isolated, n1 crashed, cut, n2 crashed, n1 crashed."`,
     );
@@ -183,7 +183,7 @@ describe("the search", () => {
     return dependenciesOf(faults, async (left) => happens(faults.filter((fault) => !left.includes(fault))));
   };
 
-  it("finds faults that cover for each other", async () => {
+  it("finds redundant faults that can substitute for each other", async () => {
     const anyTwo = (kept: number[]) =>
       kept.includes(0) && kept.filter((fault) => [2, 3, 5].includes(fault)).length >= 2;
     expect(await search(7, anyTwo)).toEqual({ needed: [0], redundant: [2, 3, 5], isComplete: true });

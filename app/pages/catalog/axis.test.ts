@@ -2,13 +2,13 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../../engine/index.ts";
 import { axisFor, ticksOf } from "./axis.ts";
 
-it("an axis holds the longest run, unless that would leave nothing of most others", () => {
+it("an axis spans the longest run, unless that run is an outlier", () => {
   expect(axisFor([30, 48, 40, 30, 60])).toBe(60);
   expect(axisFor([30, 48, 40, 30, 1_250])).toBe(48);
   expect(axisFor([1_250])).toBe(1_250);
 });
 
-it("ticks are round, also below a second", () => {
+it("ticks are round numbers, even below one second", () => {
   expect(ticksOf(0.8 * SECOND).map(({ x, label }) => `${label} at ${x}`)).toEqual([
     "0 at 0%",
     "0.2 s at 25%",

@@ -9,8 +9,8 @@ import { RequestError } from "./content.ts";
 
 const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;
 
-describe("a frame's address", () => {
-  it("takes parameters from both places, the fragment's first", () => {
+describe("a frame's URL", () => {
+  it("takes parameters from both the fragment and the query, and the fragment wins", () => {
     expect(
       readOptions({ search: "?theme=dark&seed=1&utm_source=x", hash: "#seed=2&at=step:8+&until=1.5&show=none" }, false),
     ).toEqual({
@@ -20,7 +20,7 @@ describe("a frame's address", () => {
   });
 
   it.each(["at=-1", "at=1.2.3", "until=99999", "members=10", "show=title,x", "lang=fr", "constructor=1"])(
-    "leaves %s out, and names what is allowed",
+    "ignores %s, and lists the allowed values",
     (given) => {
       const { options, invalidOptions } = readOptions({ search: "", hash: `#${given}` }, false);
       expect([options, invalidOptions.map((one) => [one.given, one.allowed.length > 0])]).toEqual([
@@ -32,7 +32,7 @@ describe("a frame's address", () => {
 });
 
 describe("a host's command", () => {
-  it("names the leader, the holder and a program as a reader would", () => {
+  it("resolves “leader”, “holder” and client letters to process ids", () => {
     const links = [
       { from: "leader", to: "A" },
       { from: "holder", to: "n1" },
@@ -46,7 +46,7 @@ describe("a host's command", () => {
     });
   });
 
-  it("is refused whatever else it is, endless ones too", () => {
+  it("is rejected for any other input, including cyclic and huge values", () => {
     const circle: Record<string, unknown> = { type: "cut" };
     circle["links"] = [circle];
     const examples: [unknown][] = [[circle], [Object.assign([], { length: 2 ** 31 })]];

@@ -228,7 +228,7 @@ describe("stories and branches", () => {
 });
 
 describe("the frame loop", () => {
-  it("asks for as much virtual time as wall time passed, times the speed", async () => {
+  it("requests virtual time equal to the elapsed wall time multiplied by the speed", async () => {
     const { player, coordinator, frame } = setup("pace");
     await player.restart(SPEC);
     player.play();
@@ -250,7 +250,7 @@ describe("the frame loop", () => {
     expect(readRunState("slow").view.at).toBe(15);
   });
 
-  it("a frame that comes late counts for 100 ms", async () => {
+  it("counts a late frame as 100 ms", async () => {
     const { player, frame } = setup("late");
     await player.restart(SPEC);
     player.setSpeed(1);
@@ -260,7 +260,7 @@ describe("the frame loop", () => {
     expect(readRunState("late").view.at).toBe(100_000);
   });
 
-  it("when the budget runs out, virtual time waits for the engine instead of piling up a debt", async () => {
+  it("when the budget runs out, virtual time waits for the engine instead of building a backlog", async () => {
     const { player, coordinator, frame } = setup("budget");
     await player.restart(SPEC);
     coordinator.reach = 1_000;
@@ -299,7 +299,7 @@ describe("the frame loop", () => {
     expect(readRunState("overshot")).toMatchObject({ playing: false, view: { at: 10_000 } });
   });
 
-  it("paused and with nothing changed, it asks for no frame", async () => {
+  it("requests no frame while paused and unchanged", async () => {
     const { player, awake, frame } = setup("idle");
     await player.restart(SPEC);
     await frame();
@@ -327,7 +327,7 @@ describe("the frame loop", () => {
     expect(readRunState("hidden").view.at).toBe(1_000);
   });
 
-  it("calls its listeners once for each frame with a change, with the facts that the store holds", async () => {
+  it("calls its listeners once per changed frame, with the store's current state", async () => {
     const { player, frame } = setup("draw");
     const drawn: number[] = [];
     const off = player.onFrame((view, nowUs) => {
@@ -366,7 +366,7 @@ describe("maximum speed", () => {
     ]);
   });
 
-  it("does so from ten times real time on, where nobody can follow a member", async () => {
+  it("moves the members into one thread from 10× speed upwards", async () => {
     const { player, coordinator, settle } = setup("quick");
     await player.restart(SPEC);
     for (const speed of [1, 10, "max", 10, 1] as const) {
@@ -377,7 +377,7 @@ describe("maximum speed", () => {
     expect(coordinator.asked).toStrictEqual(["open quick.1", "place inline", "place workers"]);
   });
 
-  it("slowed down while the engine is far on its way, time goes on at once from where that ends", async () => {
+  it("when slowed down while the engine is far ahead, continues at once from where the engine stops", async () => {
     const { player, coordinator, frame, settle } = setup("slowed");
     await player.restart(SPEC);
     coordinator.reach = 5_000_000;
@@ -395,7 +395,7 @@ describe("maximum speed", () => {
     expect(readRunState("slowed").view.at).toBeGreaterThan(at);
   });
 
-  it("likewise where the engine came as far as it was asked to at the speed before", async () => {
+  it("when slowed down during a frame, continues from the time requested at the previous speed", async () => {
     const { player, frame, settle } = setup("slowed-there");
     await player.restart(SPEC);
     player.setSpeed(10);
@@ -412,7 +412,7 @@ describe("maximum speed", () => {
 });
 
 describe("stepping, seeking and commands", () => {
-  it("a step pauses first, and time goes on from there", async () => {
+  it("a step pauses first, and playback continues from the new position", async () => {
     const { player, coordinator, frame } = setup("step");
     await player.restart(SPEC);
     player.play();
@@ -425,7 +425,7 @@ describe("stepping, seeking and commands", () => {
     expect(coordinator.asked).toStrictEqual(["open step.1", "step role", "back message", "advance 100"]);
   });
 
-  it("of many seeks that wait, only the latest is carried out", async () => {
+  it("only the latest of several pending seeks is executed", async () => {
     const { player, coordinator } = setup("seek");
     await player.restart(SPEC);
     await Promise.all([1, 2, 3, 4.7, -5, 9.2].map((at) => player.seek(at)));
@@ -434,7 +434,7 @@ describe("stepping, seeking and commands", () => {
     expect(readRunState("seek").view.at).toBe(4);
   });
 
-  it("a refusal is answered and kept for the page, twice the same as two; a command that goes through clears it", async () => {
+  it("a rejection is returned and stored, a repeat counts as a new one, and an accepted command clears it", async () => {
     const { player, coordinator } = setup("refuse");
     await player.restart(SPEC);
     coordinator.refuse = true;
@@ -448,7 +448,7 @@ describe("stepping, seeking and commands", () => {
     expect(readRunState("refuse").refused).toBeNull();
   });
 
-  it("calls go one after another, in the order in which they were asked for", async () => {
+  it("calls run one at a time, in request order", async () => {
     const { player, coordinator } = setup("order");
     await Promise.all([player.restart(SPEC), player.step("event"), player.dispatch({ type: "heal" }), player.seek(2)]);
     expect(coordinator.asked).toStrictEqual(["open order.1", "step event", "dispatch", "seek 2"]);
@@ -462,7 +462,7 @@ describe("links", () => {
     return link.ok ? link.value : "";
   }
 
-  it("a run that is shared opens again at its moment, paused", async () => {
+  it("a shared run reopens paused at its position", async () => {
     const { player } = setup("share");
     await player.restart(SPEC);
     await player.seek(77);
@@ -494,7 +494,7 @@ describe("links", () => {
     expect(coordinator.asked).toStrictEqual(["open bad-link.1", "advance 1000"]);
   });
 
-  it("a link that the engine cannot replay leaves the running world alone", async () => {
+  it("a link that the engine cannot replay leaves the current run unchanged", async () => {
     const { player, coordinator } = setup("no-replay");
     await player.restart(SPEC);
     coordinator.failing = new Error("command 3 makes no sense");
@@ -519,7 +519,7 @@ describe("links, with the real engine", () => {
   };
   const said = (runId: string) => readRunState(runId).problems.filter(({ kind }) => kind !== "no-workers");
 
-  it("a hash of another recipe is not compared", async () => {
+  it("does not compare a hash computed with another hash recipe", async () => {
     const { player } = setup("recipe", { connect });
     await player.loadLink(forge({ recipe: HASH_RECIPE }));
     expect(said("recipe")).toMatchObject([{ kind: "diverged" }]);
@@ -558,7 +558,7 @@ describe("links, with the real engine", () => {
   });
 });
 
-describe("a link of a long run", () => {
+describe("a link to a long run", () => {
   const link = async (): Promise<string> => {
     const made = await encodeLink({ spec: { ...SPEC, seed: 4 }, commands: [], at: 50, n: 50, hash: HASH });
     return made.ok ? made.value : "";
@@ -573,7 +573,7 @@ describe("a link of a long run", () => {
       });
     });
 
-  it("is shown on its way, and plays at its moment when it is to", async () => {
+  it("shows progress while loading, and plays from its position if asked to", async () => {
     const { player, coordinator } = setup("long");
     coordinator.reach = 20;
     const seen: (readonly [number, number | undefined])[] = [];
@@ -686,7 +686,7 @@ describe("starting from a URL", () => {
     expect(["waits", "plays", "asked"].map((id) => readRunState(id).playing)).toStrictEqual([false, true, false]);
   });
 
-  it("a link wins over the parameters; one that cannot be opened gives way to them", async () => {
+  it("a link overrides the parameters, which apply if the link cannot be opened", async () => {
     const link = await encodeLink({ spec: SPEC, commands: [], at: 5, n: 5, hash: HASH });
     if (!link.ok) throw new Error(link.problem.why);
     await startRun(setup("linked").player, { search: "?seed=9", hash: `#${link.value}` });
@@ -723,7 +723,7 @@ describe("real failures", () => {
     expect(readRunState("no-engine").status).toBe("open");
   });
 
-  it("an engine that throws stops the run, is given up, and a restart gets a new one", async () => {
+  it("an engine that throws stops the run and is discarded, and a restart gets a new one", async () => {
     const { player, coordinator, state, frame } = setup("throws");
     await player.restart(SPEC);
     player.play();
@@ -739,7 +739,7 @@ describe("real failures", () => {
     expect(readRunState("throws").status).toBe("open");
   });
 
-  it("a run whose program cannot be fetched leaves the running one alone", async () => {
+  it("keeps the current run when a new run's engine bundle cannot be fetched", async () => {
     const coordinator = new Scripted();
     const { player } = setup("unfetched", {
       connect: async (name) => {
@@ -759,13 +759,13 @@ describe("real failures", () => {
     });
   });
 
-  it("closed while a run is being opened, it asks nothing more of the engine that it shares", async () => {
+  it("sends no more requests to the shared engine when closed while a run is opening", async () => {
     const { player, coordinator } = setup("closed");
     await Promise.all([player.restart(SPEC), player.close(), player.placeInline()]);
     expect(coordinator.asked).toStrictEqual(["open closed.1", "close closed.1"]);
   });
 
-  it("closed while a story is being recorded, it does not open it", async () => {
+  it("does not open a story when closed while that story is being recorded", async () => {
     const { player, coordinator } = setup("closed-early");
     await Promise.all([player.openStory("leader-dies"), player.close()]);
     expect(coordinator.asked).toStrictEqual(["commandsOf"]);

@@ -11,14 +11,14 @@ const view = (...parts: readonly Partial<Flight>[]) => ({
 });
 
 describe("the delay between two frames", () => {
-  it("is none while something happens, or time runs fast", () => {
+  it("is zero during activity or at high speed", () => {
     expect(frameDelay(view({}, { kind: "vote-request" }), 0.1)).toBe(0);
     expect(frameDelay(view({ lost: "loss" }), 0.1)).toBe(0);
     expect(frameDelay(view(), 1)).toBe(0);
     expect(frameDelay(view(), "max")).toBe(0);
     expect(frameDelay({ ...view(), at: 0 }, 0.1)).toBe(0); // nobody waits for the first moment
   });
-  it("is longer for heartbeats, and longest where nothing travels", () => {
+  it("is longer for heartbeats, and longest when no messages are in flight", () => {
     const [routine, still] = [frameDelay(view({}), 0.1), frameDelay(view(), 0.1)];
     expect(routine).toBeGreaterThan(0);
     expect(still).toBeGreaterThan(routine);

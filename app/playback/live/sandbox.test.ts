@@ -75,7 +75,7 @@ it.each([
   expect([subjectOf(state()), state().speed, problems()]).toEqual([subject, speed, []]);
 });
 
-it("a speed chosen while a lock story loads is kept, one from before gives way to the story's", async () => {
+it("a speed chosen while a lock story loads is kept, but an earlier one is replaced by the story's", async () => {
   const { player, state } = await open("?sandbox");
   const telling = player.openStory("pause-open-write");
   player.setSpeed(0.01);
@@ -85,8 +85,8 @@ it("a speed chosen while a lock story loads is kept, one from before gives way t
   expect(state().speed).toBe(1);
 });
 
-describe("a story in which the reader acts", () => {
-  it("still wakes A: at once, after going back, and from a link", async () => {
+describe("a story with user actions", () => {
+  it("still resumes A: directly, after seeking back, and from a link", async () => {
     const first = await open("?story=pause-open-write");
     const advanceReplay = async ({ player, runTo, state, instant }: typeof first, from: number, command: Command) => {
       await runTo(from);
@@ -119,15 +119,15 @@ describe("a story in which the reader acts", () => {
     ["figure-8", "kept"],
     ["figure-8", undefined],
     ["pause-open-write", "fence"],
-  ])("a link of %s has the deeds of its future %s", async (id, branch) => {
+  ])("a link to %s has the steps of its branch %s", async (id, branch) => {
     const { player, state, link } = await open("");
     await player.openStory(id, branch);
     expect((await open("", await link())).state().loadedStory?.plot.steps).toEqual(state().loadedStory?.plot.steps);
   });
 });
 
-describe("time as it deserves", () => {
-  it("lets each sentence of an election be read at 200 words a minute, and changes nothing of the run", async () => {
+describe("Auto speed", () => {
+  it("leaves time to read each sentence of an election at 200 words a minute, and does not change the run", async () => {
     const { watch, link } = await open("?speed=auto");
     const seen = await watch(1);
     expect(seen.map(({ what }) => what)).toEqual(["election-started", "voted", "became-leader", "committed"]);
@@ -142,14 +142,14 @@ describe("time as it deserves", () => {
     expect([linked.state().speed, linked.problems()]).toEqual(["auto", []]);
   });
 
-  it("rushes through a lease, and slows for its expiry and the next holder", async () => {
+  it("fast-forwards through a lease, and slows down for its expiry and the next holder", async () => {
     const seen = await (await open("?story=pause-open-write&speed=auto")).watch(17);
     const [pause, expiry, next] = seen.slice(seen.findIndex(({ what }) => what === "paused"));
     expect(pause?.seconds).toBeLessThan(10);
     expect([expiry?.what, next?.figures["who"]]).toEqual(["lab-expired", "B"]);
   });
 
-  it("looks ahead anew when the reader acts", async () => {
+  it("recomputes its lookahead after a user action", async () => {
     const { player, watch } = await open("?speed=auto");
     await watch(0.5);
     await player.dispatch(crash("n5"));
@@ -173,7 +173,7 @@ describe("the whole run", () => {
     expect(marks()).toEqual(["election", "split", "election"]);
   });
 
-  it("has no expiry and no false belief where each gives the lock back", async () => {
+  it("has no expiry and no false belief when every client releases the lock", async () => {
     const { runTo, state } = await open("?sandbox=locks");
     await runTo(state().loadedStory?.plot.endsAt ?? 0);
     const { lab, at } = state().furthest;
@@ -182,7 +182,7 @@ describe("the whole run", () => {
     expect(beliefsOf(lab, at).map(({ isTrue }) => isTrue)).toEqual([true, true, true]);
   });
 
-  it("does not call a belief false that is about another lock", async () => {
+  it("does not mark a belief about a different lock as false", async () => {
     const { runTo, state } = await open("?story=neighbour-mended");
     await runTo(5);
     const { lab, at } = state().furthest;

@@ -16,7 +16,7 @@ describe.each([
   const story = present(storyNamed(id), id);
   const { spec, startsAt } = story;
 
-  it("is the story as written only with its seed and just its commands", () => {
+  it("counts as the unmodified story only with the story's seed and exactly its commands", () => {
     const { commands } = perform(ALL_SYSTEMS, story, []);
     const pause = { n: 1, at: startsAt + SECOND, command: { type: "pause", process: "c2" as ProcessId } } as const;
     expect(isAsWritten(story, spec, commands)).toBe(true);
@@ -29,7 +29,7 @@ describe.each([
 it.each([
   ["power-cut-zookeeper", false],
   ["pause-open-write", true],
-])("a link of engine 8 to %s is the story as written: %s", (id, expected) => {
+])("an engine 8 link to %s counts as the unmodified story: %s", (id, expected) => {
   const story = present(storyNamed(id), "a story");
   const { commands } = perform(ALL_SYSTEMS, story, []);
   expect(isAsWritten(story, story.spec, commands)).toBe(true);

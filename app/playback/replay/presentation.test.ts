@@ -68,7 +68,7 @@ describe("a clicker", () => {
     expect(inFlight.map(({ kind }) => kind)).toContain("vote-refused");
   });
 
-  it("pressed on the way, is there at once", async () => {
+  it("jumps to the stop at once when pressed during playback", async () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(3, true);
     await presentation.next();
@@ -94,7 +94,7 @@ describe("a clicker", () => {
     expect(presentation.state.replay.userActions).toHaveLength(1);
   });
 
-  it("stays on the script when the speaker does the turn himself", async () => {
+  it("stays on the script when the speaker performs the turn's action", async () => {
     const presentation = presentationOf("crash-the-leader");
     await presentation.go(1);
     await presentation.dispatch({

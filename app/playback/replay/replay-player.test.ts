@@ -37,7 +37,7 @@ describe("a story", () => {
     expect(told.state).toMatchObject({ scene: 0, playing: true });
   });
 
-  it("goes through all its scenes by a clicker, forwards and exactly back", async () => {
+  it("steps through all its scenes with a clicker, forwards and back to the same positions", async () => {
     const told = player();
     await told.show(0);
     const titles = [title(told)];
@@ -62,7 +62,7 @@ describe("a user action", () => {
     expect(title(told)).toBe("You crashed n2.");
   });
 
-  it("in the past undoes the reader's later ones", async () => {
+  it("in the past discards the user's later actions", async () => {
     const told = player();
     await told.dispatch(crash("n1"));
     await told.show(1);
@@ -81,12 +81,12 @@ it.each([
   [9, "“I have the lock.” Yes, for 7 s more.", "“I am waiting.” Next in the queue."],
   [17.3, "“I have the lock.” No. It expired 1 s ago.", "“I have the lock.” Yes. Renewed 3 s ago."],
   [21, "“I lost the lock.” Too late: the write was sent.", "“I have the lock.” Yes. Renewed 6 s ago."],
-])("at %d s the cards say what each believes, and what is so", (seconds, ...cards) => {
+])("at %d s the cards show each client's belief and the actual state", (seconds, ...cards) => {
   const at = seconds * SECOND;
   expect(programsAt(replay, at).map((program) => cardText(EN, program, replay, at).join(" "))).toEqual(cards);
 });
 
-it("a card names the number of seconds that its scene does", () => {
+it("a card shows the same number of seconds as its scene's text", () => {
   const told = new ReplayPlayer(
     { story: FAILURE_DETECTION, replay: recordReplay(ALL_SYSTEMS, FAILURE_DETECTION) },
     computeInPage,

@@ -22,7 +22,7 @@ const lab = (clients: readonly LabClientView[], queue: readonly QueuePlace[]): L
   });
 
 describe("each client's lock status", () => {
-  it("of the clients that believe they hold the lock, the first in the queue holds it and others are deceived", () => {
+  it("among clients that believe they hold the lock, only the first in the queue does", () => {
     const rows = rowsOf(
       lab([labClientView("c1", { believes: true }), labClientView("c2", { believes: true })], [place("b", "c2")]),
     );
@@ -50,7 +50,7 @@ describe("each client's lock status", () => {
     expect(moved[2]).toBe(before[1]);
   });
 
-  it("of several worlds each keeps its rows, in whatever order they are asked about", () => {
+  it("rows are cached separately for each simulation, whatever the order of calls", () => {
     const [one, other] = [
       lab([labClientView("c1")], [place("a", "c1")]),
       lab([labClientView("c2")], [place("b", "c2")]),
@@ -60,7 +60,7 @@ describe("each client's lock status", () => {
     expect(rowsOf(one)).toBe(rows);
   });
 
-  it("letters go on after Z", () => {
+  it("client letters continue after Z", () => {
     expect(["c1", "c26", "c27", "c50"].map((id) => letterOf(id as ProcessId))).toEqual(["A", "Z", "AA", "AX"]);
   });
 });
@@ -79,7 +79,7 @@ describe("the lock's summary", () => {
     expect(waitingCount(lab([believer, ...others], [place("a", "c1")]))).toBe(1);
   });
 
-  it("a paused holder holds it all the same, and one that believes alone is deceived", () => {
+  it("a paused holder still holds the lock, and a client whose belief the servers do not share is mistaken", () => {
     const paused = labClientView("c1", { believes: true, liveness: "paused" });
     expect(verdictOf(lab([paused], [place("a", "c1")]))).toEqual({ is: "paused", id: "c1" });
     expect(verdictOf(lab([believer, labClientView("c2")], [place("b", "c2")]))).toEqual({
@@ -90,7 +90,7 @@ describe("the lock's summary", () => {
     expect(verdictOf(lab([believer], []))).toEqual({ is: "deceived", id: "c1", taken: false });
   });
 
-  it("the servers keep it for one that has crashed, or that does not know yet", () => {
+  it("the servers can hold the lock for a client that has crashed or does not know yet", () => {
     const crashed = labClientView("c1", { liveness: "crashed" });
     expect(verdictOf(lab([crashed], [place("a", "c1")]))).toEqual({ is: "dead", id: "c1" });
     const unaware = lab([labClientView("c1")], [place("a", "c1")]);
@@ -106,7 +106,7 @@ describe("the lock's summary", () => {
     expect(verdictOf(lab([labClientView("c1")], [place("x", "c9")]))).toEqual({ is: "foreign" });
   });
 
-  it("is over when every client has ended, and not while one is still to come", () => {
+  it("is finished when every client has exited, but not while one has yet to start", () => {
     const ended = [labClientView("c1", { state: "done" }), labClientView("c2", { state: "gave-up" })];
     const crashed = labClientView("c3", { liveness: "crashed", state: "working" });
     expect(verdictOf(lab([...ended, crashed], []))).toEqual({ is: "over" });

@@ -65,7 +65,7 @@ describe("applyDelta", () => {
       expect(Reflect.get(after, key)).toBe(Reflect.get(two, key));
   });
 
-  it("changes one member and leaves the others, and the unchanged fields of the changed one, as they were", () => {
+  it("updates one member, and keeps the identity of its unchanged fields and of the other members", () => {
     const after = applyDelta(two, delta({ members: [posted(memberView("n2", { term: 4 }))] }));
     expect(after.members.get(id("n1"))).toBe(two.members.get(id("n1")));
     expect(after.members.get(id("n2"))?.term).toBe(4);
@@ -99,7 +99,7 @@ describe("applyDelta", () => {
     );
   });
 
-  it("takes away members that are gone and messages that have landed", () => {
+  it("removes members that are gone and messages that have arrived", () => {
     const after = applyDelta(two, delta({ gone: [id("n1")], landed: [1] }));
     expect(after.memberIds).toStrictEqual(["n2"]);
     expect(after.logs.has(id("n1"))).toBe(false);
@@ -111,20 +111,20 @@ describe("applyDelta", () => {
     expect(after.memberIds).toStrictEqual(["n1", "n2", "n10"]);
   });
 
-  it("replaces a log's tail from the named index on, which is how conflicting entries go", () => {
+  it("replaces a log's tail from the given index, which removes conflicting entries", () => {
     const after = applyDelta(two, delta({ logs: { n1: { from: 3, firstIndex: 1, cells: [cell(4), cell(4)] } } }));
     expect(after.logs.get(id("n1"))?.cells.map(({ term }) => term)).toStrictEqual([1, 1, 4, 4]);
     expect(after.logs.get(id("n1"))?.cells[0]).toBe(two.logs.get(id("n1"))?.cells[0]);
   });
 
-  it("moves a log's window forwards, and back to nothing when the disk was wiped", () => {
+  it("advances a log's window, and empties it when the disk is wiped", () => {
     const moved = applyDelta(two, delta({ logs: { n1: { from: 4, firstIndex: 3, cells: [cell(5)] } } }));
     expect(moved.logs.get(id("n1"))).toStrictEqual({ firstIndex: 3, cells: [cell(2), cell(5)] });
     const wiped = applyDelta(moved, delta({ logs: { n1: { from: 1, firstIndex: 1, cells: [] } } }));
     expect(wiped.logs.get(id("n1"))).toStrictEqual({ firstIndex: 1, cells: [] });
   });
 
-  it("refuses a log change that would leave a gap: that is a bug of ours", () => {
+  it("rejects a log change that would leave a gap, as an internal error", () => {
     expect(() => applyDelta(two, delta({ logs: { n1: { from: 9, firstIndex: 1, cells: [] } } }))).toThrow(/gap/);
   });
 
@@ -149,7 +149,7 @@ describe("a lock lab", () => {
   const lab = labView({ lab: "redlock", messages: 1, clients: [client("c1", false), client("c2", false)] });
   const before = applyDelta(two, delta({ whole: true, parts: { lab: { fields: lab } } }));
 
-  it("takes over the fields and the clients that changed, and keeps the others as they are", () => {
+  it("applies the changed fields and clients, and keeps the others unchanged", () => {
     const after = applyDelta(
       before,
       delta({ parts: { lab: { fields: { messages: 2 }, rows: { clients: [client("c2", true)] } } } }),

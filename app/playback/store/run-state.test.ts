@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { inPast, leaderId, memberIds } from "./selectors.ts";
 import { emptyRunState, forgetRunState, patchRunState, readRunState, runStateIn, runsStore } from "./run-state.ts";
 
-it("two worlds are open at once and do not see each other", () => {
+it("two open simulations are isolated from each other", () => {
   patchRunState("left", { speed: 10 });
   patchRunState("right", { playing: true });
   expect(readRunState("left")).toMatchObject({ id: "left", speed: 10, playing: false });
@@ -14,7 +14,7 @@ it("two worlds are open at once and do not see each other", () => {
   expect(readRunState("left").speed).toBe(0.1);
 });
 
-it("a world that is not open yet has an empty view, the same each time", () => {
+it("a simulation that is not open yet has an empty view with a stable identity", () => {
   const state = runsStore.getState();
   expect(runStateIn(state, "nowhere")).toBe(runStateIn(state, "nowhere"));
   expect(memberIds(readRunState("nowhere").view)).toStrictEqual([]);

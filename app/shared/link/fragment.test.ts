@@ -50,7 +50,7 @@ describe("a link in surrounding text", () => {
     expect(readFragment(text)).toStrictEqual(WHOLE);
   });
 
-  it.each([".", ">", ")", ",", "。", "%20", "...", "%0D%0A"])("%s anywhere in it is passed over", (mark) => {
+  it.each([".", ">", ")", ",", "。", "%20", "...", "%0D%0A"])("%s anywhere inside it is ignored", (mark) => {
     for (let at = 4; at < LINK.length; at += 1)
       expect(readFragment(`#${LINK.slice(0, at)}${mark}${LINK.slice(at)}`)).toStrictEqual(WHOLE);
   });
@@ -75,19 +75,19 @@ describe("an incomplete link", () => {
     expect(readFragment("#s=")).toMatchObject({ run: false, engine: null });
   });
 
-  it("shortened in the middle is cut, too", () => {
+  it("is reported as truncated when shortened in the middle", () => {
     expect(unpackFragment(`#${LINK.slice(0, 40)}…${LINK.slice(-20)}`).is).toBe("cut");
   });
 
-  it("in small letters only it is damaged", () => {
+  it("is reported as damaged when converted to lower case", () => {
     expect(unpackFragment(`#${LINK.toLowerCase()}`).is).toBe("damaged");
   });
 
-  it("of a later form is known as one", () => {
+  it("in a later format is recognised as such", () => {
     expect(readFragment("#s=3.abcd")).toMatchObject({ form: "3", engine: null, run: false, link: "s=3.abcd" });
   });
 
-  it("the page of engine 7 gets none that it would refuse", () => {
+  it("is not forwarded to engine 7's page if that page would reject it", () => {
     const withField = (body: object): string =>
       `#s=1.${deflateRawSync(JSON.stringify({ v: 7, ...body })).toString("base64url")}`;
     for (const body of [{ title: "x" }, { config: { snapshotEntries: 9 } }, { config: { etcd: { authTokenTtl: 1 } } }])
@@ -100,7 +100,7 @@ describe("an incomplete link", () => {
     expect(readFragment(link)).toMatchObject({ engine: 8, recipe: 2, run: true });
   });
 
-  it("no link is none", () => {
+  it("text that is not a link returns null", () => {
     for (const text of ["", "#", "#chapter-2", "#ss=1.a", "#news=today", "#s=today", "?story=figure-8"])
       expect(readFragment(text)).toBeNull();
   });
@@ -119,7 +119,7 @@ describe("inflate", () => {
     );
   });
 
-  it("any bytes at all are answered, and never with more than the limit", () => {
+  it("handles arbitrary bytes, and never returns more than the limit", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(inflate(bytes, 1_000).bytes.length).toBeLessThanOrEqual(1_000);
@@ -128,7 +128,7 @@ describe("inflate", () => {
     );
   });
 
-  it("a bomb ends at the limit", () => {
+  it("stops a decompression bomb at the limit", () => {
     const bomb = deflateRawSync(Buffer.alloc(50 * PACKED_BYTES_MAX));
     expect(inflate(bomb, 10_000)).toMatchObject({ end: "too-large" });
   });

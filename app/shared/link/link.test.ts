@@ -118,7 +118,7 @@ const config: fc.Arbitrary<RunConfig> = fc.record({
 });
 
 describe("a link", () => {
-  it("gives back the run that it was made from", async () => {
+  it("decodes to the run that it was encoded from", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.record({
@@ -156,13 +156,13 @@ describe("a link", () => {
     expect(link.ok && link.value.length).toBeLessThan(4_000);
   });
 
-  it("is not handed out when it could not be opened again", async () => {
+  it("is not created if it could not be opened again", async () => {
     const run = { spec: { seed: -1, config: DEFAULT_CONFIG }, commands: [], at: 0, n: 0, hash: HASH };
     expect(await encodeLink(run)).toStrictEqual({ ok: false, problem: { why: "not-valid", path: "seed" } });
   });
 });
 
-describe("a link of a newer release", () => {
+describe("a link from a newer release", () => {
   it.each([
     ["a field more", { title: "x" }],
     ["a setting more", { config: { ...DEFAULT_CONFIG, witnesses: 1 } }],
@@ -170,7 +170,7 @@ describe("a link of a newer release", () => {
     ["another command", { commands: [{ n: 0, at: 0, command: { type: "flood" } }] }],
     ["a later engine and a wider range", { v: ENGINE_VERSION + 1, config: { ...DEFAULT_CONFIG, members: 11 } }],
     ["bytes from outside", { outside: [{ n: 0, at: 0, after: 0, to: "n1", connection: 1, bytes: "UElORw==" }] }],
-  ])("with %s says so", (_, part) => {
+  ])("with %s is reported as newer", (_, part) => {
     expect(decodeLink(forge({ ...plain, ...part }))).toStrictEqual({ ok: false, problem: { why: "newer" } });
   });
 
@@ -181,7 +181,7 @@ describe("a link of a newer release", () => {
 });
 
 describe("a hostile link", () => {
-  it("any text at all is answered with a problem, never with an exception", () => {
+  it("arbitrary text returns a problem and never throws", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         expect(decodeLink(text).ok).toBe(false);
@@ -190,7 +190,7 @@ describe("a hostile link", () => {
     );
   });
 
-  it("any JSON at all is answered with a problem, never with an exception", () => {
+  it("arbitrary JSON returns a problem and never throws", () => {
     fc.assert(
       fc.property(fc.jsonValue(), (body) => {
         expect(decodeLink(forge(body))).toMatchObject({ ok: false, problem: { why: "not-valid" } });
@@ -206,20 +206,20 @@ describe("a hostile link", () => {
     expect(decodeLink("#s=1.abcdefgh")).toMatchObject({ problem: { why: "damaged" } });
   });
 
-  it("cut short by a mail program is incomplete", () => {
+  it("is reported as incomplete when truncated by a mail client", () => {
     const whole = forge(plain);
     expect(decodeLink(whole)).toMatchObject({ ok: true });
     for (const length of [10, 20, whole.length - 9, whole.length - 1])
       expect(decodeLink(whole.slice(0, length))).toMatchObject({ problem: { why: "cut" } });
   });
 
-  it("too long a text is refused before it is unpacked", () => {
+  it("overlong text is rejected before decompression", () => {
     const problem = { why: "too-large", limit: PACKED_BYTES_MAX };
     expect(decodeLink(`#s=1.${"A".repeat(90_000)}`)).toMatchObject({ problem });
     expect(decodeLink("A".repeat(10_000_000))).toMatchObject({ problem });
   });
 
-  it("a bomb is refused while it unpacks", () => {
+  it("a decompression bomb is rejected during decompression", () => {
     const bomb = forgeText(`"${"a".repeat(60_000_000)}"`);
     expect(bomb.length).toBeLessThan(PACKED_BYTES_MAX * 1.4);
     expect(decodeLink(bomb)).toMatchObject({ problem: { why: "too-large", limit: UNPACKED_BYTES_MAX } });
@@ -271,11 +271,11 @@ describe("a hostile link", () => {
     [{ of: "events", limit: EVENTS_MAX }, { commands: [crashAt(EVENTS_MAX + 1)] }],
     [{ of: "seconds", limit: 86_400 }, { at: AT_MAX_US + 1 }],
     [{ path: "config.members", limit: 9 }, { config: { ...DEFAULT_CONFIG, members: 10 } }],
-  ])("past a limit names it: %j", (problem, part) => {
+  ])("names the limit that it exceeds: %j", (problem, part) => {
     expect(decodeLink(forge({ ...plain, ...part }))).toMatchObject({ problem });
   });
 
-  it("keys of the prototype are unknown keys, and change no prototype", () => {
+  it("prototype keys are treated as unknown keys, and do not pollute any prototype", () => {
     for (const key of ["__proto__", "constructor", "prototype"]) {
       const planted = `"${key}":{"polluted":true},`;
       const text = JSON.stringify(plain);
@@ -285,7 +285,7 @@ describe("a hostile link", () => {
     expect(Reflect.get({}, "polluted")).toBeUndefined();
   });
 
-  it("figures that JSON cannot say do not come through", () => {
+  it("non-finite, fractional and unsafe numbers are rejected as a seed", () => {
     for (const figure of ["NaN", "Infinity", "-0.5", "1e400", "1e999", "9007199254740993"])
       expect(decodeLink(forgeText(JSON.stringify(plain).replace('"seed":1', `"seed":${figure}`))).ok).toBe(false);
   });

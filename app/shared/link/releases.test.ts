@@ -34,7 +34,7 @@ describe("a link of an older engine whose page is in this build", () => {
   });
 });
 
-describe("is opened here", () => {
+describe("a link that the current page opens itself", () => {
   it.each([
     ["a link of an engine whose page is not in this build", `https://a.example/#${linkOf(9)}`],
     ["a link that is to be told anew", `https://a.example/#anew&${OLD}`],

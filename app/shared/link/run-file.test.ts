@@ -31,12 +31,12 @@ describe("a run file", () => {
     expect(await read(runFileOf(run))).toMatchObject({ value: run });
   });
 
-  it("is read after an editor has laid it out anew", async () => {
+  it("can be read after an editor has reformatted it", async () => {
     const fields = Object.fromEntries(Object.entries(JSON.parse(TEXT)).toReversed());
     expect(await read(`\uFEFF${JSON.stringify(fields, null, 2)}`)).toMatchObject({ value: RUN });
   });
 
-  it("is known to be cut short, wherever that was", async () => {
+  it("is reported as truncated, wherever it was cut", async () => {
     for (let end = '{"lockstep":1'.length; end < TEXT.trim().length; end += 1)
       expect(await read(TEXT.slice(0, end))).toMatchObject({ problem: { why: "cut" } });
   });
@@ -55,7 +55,7 @@ describe("a run file", () => {
     expect(await read(text)).toMatchObject({ problem: { why } });
   });
 
-  it("is not even read when it is huge", async () => {
+  it("is rejected without being read when it is huge", async () => {
     const huge = { size: FILE_LIMITS.bytes + 1 } as Blob;
     expect(await decodeFile(huge)).toMatchObject({ problem: { why: "too-large", of: "bytes" } });
   });

@@ -12,8 +12,8 @@ class TimeScale {
   }
 }
 
-describe("a name that has too little room", () => {
-  it("keeps as much of its end as there is room for", () => {
+describe("a name that does not fit", () => {
+  it("keeps as much of its end as fits", () => {
     const timeScale = new TimeScale();
     expect(fitEnd(timeScale, "/registry/pods/web-1", 60)).toBe("…ods/web-1");
     expect(fitEnd(timeScale, "/web-1", 36)).toBe("/web-1");
@@ -25,7 +25,7 @@ describe("a name that has too little room", () => {
     expect(fitEnd(new TimeScale(), "locks/🔒🔒🔒", 24)).toBe("…🔒");
   });
 
-  it("costs as little with a million letters as with a hundred", () => {
+  it("takes no more work for a million characters than for a hundred", () => {
     const cost = (length: number) => {
       const timeScale = new TimeScale();
       expect(fitEnd(timeScale, "k".repeat(length), 104)).toBe(`…${"k".repeat(16)}`);

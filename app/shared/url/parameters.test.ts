@@ -48,7 +48,7 @@ it.each([
   ["lang", "xx"],
   ["theme", "<script>"],
   ["autoplay", "yes"],
-])("reports %s=%s and leaves it out of account", (name, value) => {
+])("reports %s=%s and ignores it", (name, value) => {
   const { values, problems } = read(`?${new URLSearchParams({ [name]: value }).toString()}`);
   expect(values).toStrictEqual({});
   expect(problems).toStrictEqual([{ kind: "parameter", name, value }]);
@@ -64,7 +64,7 @@ it("never throws for any URL, and quotes at most 40 characters in a problem", ()
   );
 });
 
-it("only a fragment that means to be a link is taken for one", () => {
+it("only a fragment that looks like a link is treated as one", () => {
   expect(["#s=1.x", "#a=1&s=1.x", "#s="].map(isLink)).toStrictEqual([true, true, true]);
   expect(["", "#", "#chapter-2", "#ss=1"].map(isLink)).toStrictEqual([false, false, false, false]);
 });

@@ -40,7 +40,7 @@ describe("the stage's layout", () => {
     [1280, 720],
     [360, 420],
   ] as const) {
-    it(`has a place for each of 50 clients inside ${width} by ${height}, none on another`, () => {
+    it(`fits 50 clients inside ${width} by ${height} without overlap`, () => {
       const crowd = Array.from({ length: 50 }, (_, i) => `c${i + 1}`);
       const layout = layoutStage(ids(3), crowd, width, height, 1, "r1");
       const places = crowd.map((id) => layout.places.get(id) ?? at(Number.NaN, Number.NaN));
@@ -57,7 +57,7 @@ describe("the stage's layout", () => {
     });
   }
 
-  it("shows more of each client the fewer there are", () => {
+  it("shows more detail per client when there are fewer clients", () => {
     const look = (count: number): string =>
       layoutStage(
         ids(3),
@@ -70,7 +70,7 @@ describe("the stage's layout", () => {
     expect([look(3), look(6), look(20)]).toEqual(["card", "line", "square"]);
   });
 
-  it("before an audience the clients of a lock are the largest, below the headline, at a projector's size too", () => {
+  it("in presenter mode, enlarges lock clients and keeps them below the headline, also at projector size", () => {
     const crowd = ["c1", "c2", "c3"];
     for (const [width, height] of [
       [1280, 390],
@@ -86,13 +86,13 @@ describe("the stage's layout", () => {
     }
   });
 
-  it("puts a single member in the middle of its room", () => {
+  it("centres a single member", () => {
     const layout = layoutStage(["n1"], [], 900, 560);
     expect(layout.places.get("n1")).toMatchObject({ x: 450 });
     expect(layout.ring).toBe(0);
   });
 
-  it("has places for clients, too, when the last member was taken away", () => {
+  it("still places the clients after the last member is removed", () => {
     for (const [width, height] of sizes)
       for (const { x, y } of layoutStage([], ["c1", "c2"], width, height).places.values())
         expect([Number.isFinite(x), Number.isFinite(y)]).toEqual([true, true]);
@@ -109,28 +109,28 @@ describe("a path on the stage", () => {
   const layout = layoutStage(ids(5), [], 900, 560);
   const place = (id: string): Point => layout.places.get(id) ?? at(0, 0);
 
-  it("is closed when it comes back to its beginning, and when it crosses itself", () => {
+  it("is closed when it returns to its start or crosses itself", () => {
     expect(closedLoop(circle(100, 100, 50), 30)).not.toBeNull();
     const fish = [at(0, 0), at(100, 0), at(100, 100), at(50, 100), at(50, -60)];
     expect(closedLoop(fish, 10)).not.toBeNull();
   });
 
-  it("is open when it goes straight on, or there and back", () => {
+  it("is open when it is straight or doubles back", () => {
     expect(closedLoop([at(0, 0), at(50, 1), at(100, 0), at(150, 2), at(200, 0)], 30)).toBeNull();
     expect(closedLoop([at(0, 0), at(50, 0), at(100, 0), at(50, 1), at(0, 1)], 30)).toBeNull();
   });
 
-  it("closed round members names a group and the rest", () => {
+  it("that encloses members yields that group and the rest", () => {
     const { x, y } = place("n1");
     expect(lassoGroups(circle(x, y, 60), ids(5), layout.places)).toEqual([["n1"], ["n2", "n3", "n4", "n5"]]);
   });
 
-  it("closed round nobody or everybody parts nobody", () => {
+  it("that encloses no members or all members yields no partition", () => {
     expect(lassoGroups(circle(5, 5, 4), ids(5), layout.places)).toBeNull();
     expect(lassoGroups(circle(450, 280, 2_000), ids(5), layout.places)).toBeNull();
   });
 
-  it("open across links names those links", () => {
+  it("that is open and crosses links yields those links", () => {
     const a = place("n1");
     const b = place("n2");
     const middle = at((a.x + b.x) / 2, (a.y + b.y) / 2);
@@ -138,23 +138,23 @@ describe("a path on the stage", () => {
     expect(crossedLinks(across, pairsOf(ids(5)), layout.places)).toEqual([{ a: "n1", b: "n2" }]);
   });
 
-  it("that touches no link names none", () => {
+  it("that crosses no link yields none", () => {
     expect(crossedLinks([at(1, 1), at(20, 1)], pairsOf(ids(5)), layout.places)).toEqual([]);
   });
 });
 
-describe("arithmetic", () => {
-  it("segments cross or do not", () => {
+describe("geometry helpers", () => {
+  it("detect whether two segments intersect", () => {
     expect(segmentsCross(at(0, 0), at(10, 10), at(0, 10), at(10, 0))).toBe(true);
     expect(segmentsCross(at(0, 0), at(10, 0), at(0, 1), at(10, 1))).toBe(false);
     expect(segmentsCross(at(0, 0), at(1, 1), at(5, 5), at(9, 5))).toBe(false);
   });
-  it("a point is inside a polygon or not", () => {
+  it("detect whether a point is inside a polygon", () => {
     const square = [at(0, 0), at(10, 0), at(10, 10), at(0, 10)];
     expect(insidePolygon(at(5, 5), square)).toBe(true);
     expect(insidePolygon(at(15, 5), square)).toBe(false);
   });
-  it("pairs are each named once", () => {
+  it("list each pair once", () => {
     expect(pairsOf(ids(9))).toHaveLength(36);
   });
 });

@@ -28,11 +28,11 @@ describe("a gesture", () => {
       ],
     });
   });
-  it("across a link that is cut mends it, and across one cut one way cuts the rest", () => {
+  it("across a cut link heals it, and across a one-way cut also cuts the other direction", () => {
     expect(gestureOf(across("n1", "n2"), members, places, new Set(["n1>n2", "n2>n1"])).is).toBe("mend");
     expect(gestureOf(across("n1", "n2"), members, places, new Set(["n1>n2"])).is).toBe("cut");
   });
-  it("over nothing does nothing", () => {
+  it("over empty space does nothing", () => {
     expect(
       commandOf(
         gestureOf(
@@ -47,7 +47,7 @@ describe("a gesture", () => {
       ),
     ).toBeNull();
   });
-  it("round a member splits it off", () => {
+  it("around a member partitions it from the others", () => {
     const { x, y } = place("n2");
     const loop = Array.from({ length: 30 }, (_, i) => ({
       x: x + 70 * Math.cos((i / 29) * 2 * Math.PI),
@@ -58,7 +58,7 @@ describe("a gesture", () => {
       groups: [["n2"], ["n1", "n3"]],
     });
   });
-  it("a member's links are all directions to the others", () => {
+  it("a member's links include both directions to every other member", () => {
     expect(linksOf("n1" as ProcessId, members)).toHaveLength(4);
   });
 });

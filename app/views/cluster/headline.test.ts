@@ -42,7 +42,7 @@ describe("the headline", () => {
     const cuts = apart(["n1", "n2"], ["n1", "n3"], ["n2", "n3"]);
     expect(headline({ members: alone, cuts }).status).toEqual({ is: "majority-apart", members: 3, needed: 2 });
   });
-  it("counts by the leader's configuration: neither learners nor strangers", () => {
+  it("counts only voters in the leader's configuration, not learners or non-members", () => {
     const conf = { voters: [id("n1"), id("n2")], votersOutgoing: [], learners: [id("n3")], learnersNext: [] };
     const members = cluster(
       memberView("n1", { role: "leader", conf }),
@@ -58,7 +58,7 @@ describe("the headline", () => {
       joint: null,
     });
   });
-  it("wants a majority of both halves of a joint configuration", () => {
+  it("requires a majority of both halves of a joint configuration", () => {
     const conf = {
       voters: [id("n1"), id("n4"), id("n5")],
       votersOutgoing: [id("n1"), id("n2"), id("n3")],
@@ -93,10 +93,10 @@ describe("the headline", () => {
     );
     expect(headline({ members, cuts: new Set() }).commit).toBe(9);
   });
-  it("takes members for one group when they reach each other through a third", () => {
+  it("treats members as one group when they are connected through a third", () => {
     expect(reachGroups([id("n1"), id("n2"), id("n3")], apart(["n1", "n3"]))).toEqual([["n1", "n2", "n3"]]);
   });
-  it("needs more than half", () => {
+  it("requires more than half for a majority", () => {
     expect([1, 2, 3, 4, 5, 9].map(majority)).toEqual([1, 2, 2, 3, 3, 5]);
   });
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { shorten } from "./labels.ts";
 
-it("a word that is shortened keeps its characters whole", () => {
+it("truncating a label never splits a character", () => {
   expect([shorten("pears", 4), shorten("🍐🍐🍐", 4)]).toEqual(["pea…", "🍐…"]);
 });

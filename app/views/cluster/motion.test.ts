@@ -2,21 +2,21 @@ import { describe, expect, it } from "vitest";
 import { layoutStage } from "./geometry.ts";
 import { looksTheSame, timerLeft } from "./motion.ts";
 
-describe("what is left of a timer", () => {
-  it("drains from one to nothing", () => {
+describe("a timer's remaining fraction", () => {
+  it("falls from 1 to 0", () => {
     const timer = { setAt: 100, firesAt: 300 };
     expect([0, 100, 150, 300, 400].map((now) => timerLeft(timer, now))).toEqual([1, 1, 0.75, 0, 0]);
   });
-  it("is nothing when it was set for now", () => {
+  it("is 0 for a timer of zero duration", () => {
     expect(timerLeft({ setAt: 5, firesAt: 5 }, 5)).toBe(0);
   });
 });
 
-describe("a frame that would show nothing new", () => {
+describe("redrawing", () => {
   const layout = layoutStage(["n1", "n2", "n3"], [], 900, 560);
   const view = { flights: new Map(), members: new Map() };
   const drawn = { ...view, now: 0, pointedAt: null };
-  it("is left out, and any other is not", () => {
+  it("is skipped only when the frame would look the same", () => {
     expect(looksTheSame(null, view, 0, null, layout)).toBe(false);
     expect(looksTheSame(drawn, view, 5_000, null, layout)).toBe(true);
     expect(looksTheSame(drawn, { ...view, flights: new Map() }, 0, null, layout)).toBe(false);

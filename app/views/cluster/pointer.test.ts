@@ -27,35 +27,35 @@ beforeEach(() => {
 afterEach(() => vi.useRealTimers());
 
 describe("a pointer on the stage", () => {
-  it("taps where it came down, though it trembled", () => {
+  it("taps at the press position despite small movements", () => {
     pointer.down(at(10));
     pointer.move(at(16));
     pointer.up();
     expect(heard).toStrictEqual(["tap 10"]);
   });
 
-  it("leaves a mouse's click to the member, however long it takes", () => {
+  it("leaves a mouse click to the member's own handler, however long the press", () => {
     pointer.down(at(0, ON_N1));
     vi.advanceTimersByTime(HOLD_MS);
     pointer.up();
     expect([heard, pointer.swallowsClick()]).toStrictEqual([[], false]);
   });
 
-  it("holds a member with a finger, and swallows the one click that follows", () => {
+  it("long-presses a member by touch, and suppresses the click that follows", () => {
     pointer.down(at(0, { ...ON_N1, ...FINGER }));
     vi.advanceTimersByTime(HOLD_MS);
     pointer.up();
     expect([heard, pointer.swallowsClick(), pointer.swallowsClick()]).toStrictEqual([["hold n1"], true, false]);
   });
 
-  it("holds nothing once the finger is lifted", () => {
+  it("does not long-press after the finger is lifted", () => {
     pointer.down(at(0, { ...ON_N1, ...FINGER }));
     pointer.up();
     vi.advanceTimersByTime(HOLD_MS);
     expect(heard).toStrictEqual([]);
   });
 
-  it("draws from a member without holding or clicking it, and takes no notice of a second finger", () => {
+  it("draws from a member without a long press or click, and ignores a second finger", () => {
     pointer.down(at(0, { ...ON_N1, ...FINGER }));
     pointer.down(at(90, { ...FINGER, pointer: 2, main: false }));
     pointer.move(at(99, { ...FINGER, pointer: 2 }));
@@ -65,7 +65,7 @@ describe("a pointer on the stage", () => {
     expect([heard, pointer.swallowsClick()]).toStrictEqual([["draw 2", "draw 3", "erase", "finish 0 10 20"], true]);
   });
 
-  it("carries out no path that was cancelled, and hovers again", () => {
+  it("discards a cancelled path, and returns to hovering", () => {
     pointer.down(at(0));
     pointer.move(at(30));
     pointer.cancel();

@@ -29,23 +29,23 @@ beforeAll(async () => {
   view = moments.reduce((before, { delta }) => applyDelta(before, delta), view);
 });
 
-describe("a split", () => {
-  it("has two sides, of which the majority can decide", () => {
+describe("a partition", () => {
+  it("has two sides, and the majority side has a quorum", () => {
     expect(sidesOf(view)).toEqual([FEW, MANY]);
     expect([quorumOf(view, FEW), quorumOf(view, MANY)]).toEqual([
       { can: "nothing", count: 2, all: 5 },
       { can: "decide", count: 3, all: 5 },
     ]);
   });
-  it("is none while one link carries one way", () => {
+  it("does not exist while one link still works in one direction", () => {
     expect(sidesOf({ ...view, cuts: new Set([...view.cuts].slice(1)) })).toEqual([]);
   });
-  it("leaves the minority with an entry that will never count", () => {
+  it("leaves the minority with an entry that will never commit", () => {
     const row = rowOf(languageOf("en"), view, [...FEW, ...MANY], 2);
     expect(row.slice(1, 3).map(({ words: label, is }) => `${label}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
     expect(describeUncommitted(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
-  it("forks the leaders' lane", () => {
+  it("forks the leadership lane", () => {
     const forks = forksOf(view.faults, view.memberIds, view.at);
     const pieces = bandsOf(view.leaderships, view.at, 0).flatMap((band) => piecesOf(band, forks));
     expect(pieces.map(({ leader, side = "whole" }) => `${leader} ${side}`)).toEqual([
@@ -57,7 +57,7 @@ describe("a split", () => {
   it.each([
     [860, 500, 9],
     [320, 340, 5],
-  ])("puts every member on its ground, on %i by %i with up to %i", (width, height, most) => {
+  ])("places every member inside its side's area, at %i by %i with up to %i members", (width, height, most) => {
     for (let count = 2; count <= most; count += 1)
       for (let few = 1; few <= count / 2; few += 1) {
         const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);

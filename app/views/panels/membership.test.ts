@@ -13,15 +13,15 @@ const conf = (voters: string, outgoing = "", learners = "", next = ""): ConfView
 const wishes = (...pairs: readonly (readonly [string, Wish])[]): ReadonlyMap<ProcessId, Wish> =>
   new Map(pairs.map(([id, wish]) => [id as ProcessId, wish]));
 
-describe("where a member stands in a configuration", () => {
+describe("a member's role in a configuration", () => {
   it("is a voter before any configuration is known", () => {
     expect(placeIn(null, "n1" as ProcessId)).toBe("voter");
   });
-  it("is one half only, while the configuration is joint", () => {
+  it("can be in only the old or the new half of a joint configuration", () => {
     const joint = conf("n1 n2 n4", "n1 n2 n3", "", "n3");
     expect(ids("n1 n3 n4 n5").map((id) => placeIn(joint, id))).toEqual(["voter", "old", "new", "outside"]);
   });
-  it("is a learner, or outside", () => {
+  it("can be learner or non-member", () => {
     expect(ids("n2 n3").map((id) => placeIn(conf("n1", "", "n2"), id))).toEqual(["learner", "outside"]);
   });
 });

@@ -22,7 +22,7 @@ const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({
 
 describe("a write's progress on a member", () => {
   const entry = { term: 2, index: 3 };
-  it("goes from nothing over uncommitted and committed to applied", () => {
+  it("goes from absent through uncommitted and committed to applied", () => {
     expect(writeStage(null, { commit: 0, applied: 0 }, log(1))).toBe("none");
     expect(writeStage(entry, { commit: 0, applied: 0 }, log(1, 1, 1))).toBe("none");
     expect(writeStage(entry, { commit: 2, applied: 2 }, log(1, 1, 1, 2))).toBe("appended");
@@ -50,17 +50,17 @@ describe("the timeline", () => {
     expect(spanFor(2.1 * S)).toBe(5 * S);
     expect(spanFor(48 * S)).toBe(50 * S);
   });
-  it("has round ticks that fit", () => {
+  it("has round tick values that fit", () => {
     expect(ticksFor(2 * S, 900, 90)).toHaveLength(11);
     expect(ticksFor(10 * S, 400, 90).at(-1)).toBe(10 * S);
   });
-  it("shows a reign that goes on until now", () => {
+  it("shows an ongoing leadership interval up to the current time", () => {
     expect(bandsOf([leadership(1, 0, S), leadership(2, 2 * S, null)], 5 * S, 1_000)).toMatchObject([
       { term: 1, to: S, current: false },
       { term: 2, to: 5 * S, current: true },
     ]);
   });
-  it("draws many short reigns as one band", () => {
+  it("draws many short leadership intervals as one band", () => {
     const many = Array.from({ length: 100 }, (_, i) => leadership(i + 1, i * 100, i * 100 + 90));
     expect(bandsOf(many, S, 10_000).length).toBeLessThan(10);
   });
@@ -78,7 +78,7 @@ describe("the log's grid", () => {
   });
 });
 
-describe("what just happened", () => {
+describe("the “What just happened” list", () => {
   const note = (event: number, what: string, means: Note["means"] = "news"): Note => ({
     event,
     at: event,
@@ -87,7 +87,7 @@ describe("what just happened", () => {
     means,
     figures: {},
   });
-  it("is the latest that matters", () => {
+  it("shows the latest significant notes", () => {
     const notes = [
       note(1, "crashed"),
       note(2, "voted"),
@@ -96,16 +96,16 @@ describe("what just happened", () => {
     ];
     expect(latestNotes(notes, 2, false).map(({ what }) => what)).toEqual(["voted", "crashed"]);
   });
-  it("in a lab is not what Raft commits: the lock is the subject", () => {
+  it("omits Raft commits in a lock lab", () => {
     const notes = [note(1, "lock-believed"), note(2, "committed")];
     expect(latestNotes(notes, 1, true).map(({ what }) => what)).toEqual(["lock-believed"]);
     expect(latestNotes(notes, 1, false).map(({ what }) => what)).toEqual(["committed"]);
   });
 });
 
-describe("a sentence", () => {
+describe("a message", () => {
   beforeAll(() => loadLang("en"));
-  it("of an invariant violation includes whichever of its fields are present", () => {
+  it("for an invariant violation includes whichever of its fields are present", () => {
     const say = (rule: string, figures: ViolationView["figures"], process: string | null = null): string =>
       describeViolation(languageOf("en"), { rule, event: 1, at: 0, process: process as ProcessId | null, figures });
     expect(say("election-safety", { term: 2, leaders: ["n1", "n3"] })).toBe("term 2 has two leaders, n1, n3.");

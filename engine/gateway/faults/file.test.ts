@@ -14,7 +14,7 @@ const configOf = (members: number) =>
 const CONFIG = configOf(3);
 const read = (file: string) => readFaults(file, CONFIG).map(({ label: _label, place: _place, ...fault }) => fault);
 
-it("a line is a fault of the scenario layer", () => {
+it("a line parses to a scenario fault", () => {
   expect(read("whenever key 锁 is 1 and n2 is down for 1m30s, pause n1 and a follower for 1.5s")).toEqual([
     {
       trigger: {
@@ -232,7 +232,7 @@ describe("faults that can never trigger", () => {
     (file) => expect([problems(file, 1).length, problems(file, 3).length]).toEqual([1, 0]),
   );
 
-  it("include those that follow one", () => expect(problems("heal\n1s later, crash n1")).toHaveLength(2));
+  it("include those that depend on such a fault", () => expect(problems("heal\n1s later, crash n1")).toHaveLength(2));
 
   it.each([
     "when n1 is down, restart n1\ncrash a follower",

@@ -23,14 +23,14 @@ function printed(): () => string {
   return () => write.mock.calls.map(([text]) => String(text)).join("");
 }
 
-it("the installed server is taken whatever its release; another that cannot be had is skipped with a line", () => {
+it("any installed release is used by default, and an unavailable one is skipped with a message", () => {
   const output = printed();
   expect(findServer(SYSTEM, undefined)?.release).toBe("1.0.0");
   expect(findServer(SYSTEM, "2.0.0")).toBeNull();
   expect(output()).toContain("skipped: redis 2.0.0 is not installed, and there is no network\n");
 });
 
-it("a comparison that breaks counts as failed, and the others go on", async () => {
+it("a comparison that throws counts as failed, and the others continue", async () => {
   const output = printed();
   expect(
     await compareSeeds(SYSTEM, ["3"], (_, seed) =>
@@ -40,7 +40,7 @@ it("a comparison that breaks counts as failed, and the others go on", async () =
   expect(output()).toContain("FAILED seed 2: Error: gone\n2 passed, 1 failed");
 });
 
-it("a release has a file of its own only while it answers otherwise", () => {
+it("a release has its own recording only while its responses differ", () => {
   const root = mkdtempSync(join(tmpdir(), "lockstep-recordings-"));
   onTestFinished(() => rm(root, { recursive: true }));
   const record = (release: string, reply: number) =>

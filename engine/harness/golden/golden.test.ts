@@ -11,9 +11,9 @@ describe.each(SUITES)("golden runs of engine %i: %s", (engine, kind) => {
   const runs = goldenRuns(kind, engine);
   const hashes = goldenHashes(kind, engine);
 
-  it("are a dozen or more", () => expect(runs.length).toBeGreaterThanOrEqual(12));
+  it("number at least twelve", () => expect(runs.length).toBeGreaterThanOrEqual(12));
 
-  it.each(runs)("$name has the facts and the hash that it had", async (run) => {
+  it.each(runs)("$name has its recorded facts and hash", async (run) => {
     const { facts, hash } = await replay(run);
     expect(facts, "other facts need another ENGINE_VERSION").toEqual(run.facts);
     expect(hash, "another hash needs another HASH_RECIPE").toBe(hashes[run.name]);

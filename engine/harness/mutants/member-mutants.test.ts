@@ -3,8 +3,8 @@ import { MEMBER_CASES, runMemberCase } from "./member-cases.ts";
 import { MEMBER_MUTANTS } from "./member-catalogue.ts";
 import { matches } from "./runner.ts";
 
-describe("the member's catalogue", () => {
-  it("has twenty mutants at least, each with a name of its own", () => {
+describe("the member mutant catalogue", () => {
+  it("has at least twenty mutants, with unique names", () => {
     expect(new Set(MEMBER_MUTANTS.map(({ name }) => name)).size).toBe(MEMBER_MUTANTS.length);
     expect(MEMBER_MUTANTS.length).toBeGreaterThanOrEqual(20);
   });
@@ -14,12 +14,12 @@ describe("the member's catalogue", () => {
       expect(matches(mutant)).toBe(1);
     });
 
-  it("every case catches something", () => {
+  it("every case catches at least one mutant", () => {
     expect(MEMBER_CASES.filter((name) => MEMBER_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
   });
 });
 
-describe("a case of the member", () => {
+describe("a member test case", () => {
   for (const name of MEMBER_CASES)
     it(`${name}: finds nothing wrong without a mutant`, () => {
       expect(runMemberCase(name)).toBeNull();

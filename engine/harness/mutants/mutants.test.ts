@@ -9,8 +9,8 @@ import { INVARIANT_MUTANTS } from "./invariant-catalogue.ts";
 import { LOCK_MUTANTS } from "./lock-catalogue.ts";
 import { bundleMutant, matches, runTrial } from "./runner.ts";
 
-describe("the catalogue", () => {
-  it("has forty mutants at least, each with a name of its own", () => {
+describe("the mutant catalogue", () => {
+  it("has at least forty mutants, with unique names", () => {
     expect(new Set(MUTANTS.map(({ name }) => name)).size).toBe(MUTANTS.length);
     expect(MUTANTS.length).toBeGreaterThanOrEqual(40);
   });
@@ -21,9 +21,9 @@ describe("the catalogue", () => {
     });
 });
 
-describe("a case", () => {
+describe("a test case", () => {
   for (const name of CASE_NAMES)
-    it(`${name}: breaks no rule without a mutant`, () => {
+    it(`${name}: violates no invariant without a mutant`, () => {
       expect(runRaftCase(name, 1)).toBe(null);
     });
 });
@@ -36,7 +36,7 @@ describe("a planted mutant", () => {
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   for (const name of ["answers before the fsync", "counts learners in the quorum (thesis §4.2.1)"])
-    it(`${name}: is caught by the check that is meant to`, async () => {
+    it(`${name}: is caught by the intended check`, async () => {
       const mutant = MUTANTS.find((candidate) => candidate.name === name);
       if (mutant === undefined) throw new Error(`there is no mutant ${name}`);
       const program = await bundleMutant(mutant, folder, String(MUTANTS.indexOf(mutant)));

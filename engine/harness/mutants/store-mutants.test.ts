@@ -3,8 +3,8 @@ import { matches } from "./runner.ts";
 import { runStoreCase, STORE_CASES } from "./store-cases.ts";
 import { STORE_MUTANTS } from "./store-catalogue.ts";
 
-describe("the store's catalogue", () => {
-  it("has thirty mutants at least, each with a name of its own", () => {
+describe("the store mutant catalogue", () => {
+  it("has at least thirty mutants, with unique names", () => {
     expect(new Set(STORE_MUTANTS.map(({ name }) => name)).size).toBe(STORE_MUTANTS.length);
     expect(STORE_MUTANTS.length).toBeGreaterThanOrEqual(30);
   });
@@ -14,12 +14,12 @@ describe("the store's catalogue", () => {
       expect(matches(mutant)).toBe(1);
     });
 
-  it("every case catches something", () => {
+  it("every case catches at least one mutant", () => {
     expect(STORE_CASES.filter((name) => STORE_MUTANTS.every(({ meant }) => meant !== name))).toEqual([]);
   });
 });
 
-describe("a case of the store", () => {
+describe("a store test case", () => {
   for (const name of STORE_CASES)
     it(`${name}: finds nothing wrong without a mutant`, () => {
       expect(runStoreCase(name)).toBeNull();

@@ -12,7 +12,7 @@ import { JsonProblem } from "./text.ts";
 
 const range = (text: string) => readMessage(RangeRequest, text);
 
-describe("reading as the gateway of 3.4.23 does", () => {
+describe("decoding like etcd 3.4.23's JSON gateway", () => {
   it("empty text, whitespace and null are an empty message", () => {
     for (const text of ["", " ", "null", "{}"]) expect(range(text)).toEqual(create(RangeRequest));
   });
@@ -79,7 +79,7 @@ describe("reading as the gateway of 3.4.23 does", () => {
     expect(range('{"key":"Zh=="}').key).toBe("f");
   });
 
-  it("enums by name or by number, also by one that has no name", () => {
+  it("accepts enums by name or by number, including numbers without a name", () => {
     expect(range('{"sort_order":"DESCEND"}').sortOrder).toBe("DESCEND");
     expect(range('{"sort_order":2}').sortOrder).toBe("DESCEND");
     expect(range('{"sort_order":77}').sortOrder).toBe("UNRECOGNIZED");

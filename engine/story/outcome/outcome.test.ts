@@ -57,7 +57,7 @@ it("the ending depends on the run: other steps in the same lab change it", () =>
   expect(run({ ...caseNamed("configuration"), endsAt: 15 }).ending.is).not.toBe("all-found");
 });
 
-it("a lane turns wrong when the lock goes to the other", () => {
+it("a client's lane is marked wrong when the lock passes to the other client", () => {
   const { seen } = run(caseNamed("lost-heartbeat-heeded"));
   const long = ("lanes" in seen ? seen.lanes : []).map(({ bands }) =>
     bands.filter(({ from, to }) => to - from > SECOND).map(({ kind, to }) => `${kind} to ${Math.round(to / SECOND)}`),

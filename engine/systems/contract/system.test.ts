@@ -15,7 +15,7 @@ const MAY_NAME = /\/(locks|stories|steps|listings|generated)\/|(\.test|testing|s
 /** Comments, and the timing profile that is called after etcd. */
 const NO_NAMING = /\/\*[^]*?\*\/|\/\/.*|timing: "etcd"|etcd: \{ tick|"wide"(,| \|) "etcd"/g;
 
-it.each([...MACHINERY, "app/playback/store/"])("%s names no system", (folder) => {
+it.each([...MACHINERY, "app/playback/store/"])("%s is not a system name", (folder) => {
   const names = new RegExp([...BACKING_SYSTEMS, "redlock"].join("|"), "i");
   const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: "utf8" })
     .map((name) => folder + name.replaceAll("\\", "/"))
@@ -31,7 +31,7 @@ it("no two programs share a name", () => {
   expect(new Set(Array.from(all, ({ name }) => name)).size).toBe(all.size);
 });
 
-it("an event that nobody declared does not compile", () => {
+it("an undeclared event does not compile", () => {
   type Taken = Parameters<SimCore["tell"]>[1];
   expectTypeOf<Parameters<NonNullable<Out["emit"]>>[0]>().toEqualTypeOf<Taken>();
   expectTypeOf<{ type: "held-back"; on: true }>().toExtend<Taken>();

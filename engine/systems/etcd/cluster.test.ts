@@ -16,7 +16,7 @@ import { hashProblem, stateOf } from "./core/ctl/snapshot-file.ts";
 
 const failure = (name: string): object => expect.objectContaining({ message: `etcdserver: ${name}` }) as object;
 describe("a follower", () => {
-  it("takes writes: they come back through the leader's log, and all members hold the same", () => {
+  it("accepts writes, which replicate through the leader's log to all members", () => {
     const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     const put = cluster.call<m.PutResponse>(follower, "KV/Put", { key: "a", value: "1" });
@@ -45,7 +45,7 @@ describe("a follower", () => {
     expect(alive.got[5]).toMatchObject({ id: "8", ttl: 0 });
   });
 
-  it("promotes no learner itself: the leader judges whether it has caught up", () => {
+  it("forwards learner promotion to the leader, which checks that the learner has caught up", () => {
     const cluster = new ProbedCluster(3);
     const { follower } = cluster;
     cluster.pass(5 * SECOND); // until then the others have not been connected for long enough
@@ -76,7 +76,7 @@ describe("without a leader", () => {
     expect(cluster.call(N1, "KV/Put", { key: "a" }, demanding)).toEqual(failure("no leader"));
   });
 
-  it("a write that waits goes through when a leader is found in time", () => {
+  it("a pending write succeeds if a leader is elected in time", () => {
     const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
@@ -87,7 +87,7 @@ describe("without a leader", () => {
     expect(cluster.answer(call)).toMatchObject({ header: { revision: 2 } });
   });
 
-  it("a stream that demands a leader ends after three election timeouts", () => {
+  it("a stream that requires a leader ends after three election timeouts", () => {
     const cluster = new ProbedCluster(3);
     const stream = cluster.open(N1, "Watch/Watch", { token: null, hasLeader: true });
     cluster.pass(1 * SECOND);
@@ -99,7 +99,7 @@ describe("without a leader", () => {
 
 describe("a restart", () => {
   it.each([1, 3])(
-    "of all %i members at once brings back keys, leases and their bindings, also over a snapshot",
+    "of all %i members at once restores keys, leases and their attachments, also from a snapshot",
     (members) => {
       const cluster = new ProbedCluster(members, { snapshotEntries: 20 });
       cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 600 });
@@ -123,7 +123,7 @@ describe("a restart", () => {
 });
 
 describe("a watch", () => {
-  it("goes on over a change of leader: nothing is missing, doubled or out of order", () => {
+  it("survives a leader change without missing, duplicate or reordered events", () => {
     const cluster = new ProbedCluster(3);
     const watching = cluster.follower;
     const stream = cluster.watch(watching, { key: "k", rangeEnd: "l" });
@@ -172,7 +172,7 @@ describe("a client that stops reading", () => {
   };
   const told = (count: number): string[] => Array.from({ length: count }, (_, i) => `PUT a@${i + 2}`);
 
-  it("gets a window full; 128 responses wait for it, then its watch is a victim, and later nothing is missing", () => {
+  it("fills its window; after 128 buffered responses its watch becomes a victim, and later misses no events", () => {
     const cluster = new ProbedCluster(1);
     const stream = cluster.watch(N1, { key: "a" });
     stream.slow = true;
@@ -191,7 +191,7 @@ describe("a client that stops reading", () => {
     expect(eventsOf(stream)).toEqual(told(420));
   });
 
-  it("holds up no other stream, and no write", () => {
+  it("blocks no other stream and no write", () => {
     const cluster = new ProbedCluster(3);
     const slow = cluster.watch(N1, { key: "a" });
     slow.slow = true;
@@ -217,7 +217,7 @@ describe("a client that stops reading", () => {
 });
 
 describe("leases and leaders", () => {
-  it("expire by the leader's count, their keys in one revision", () => {
+  it("leases expire by the leader's clock, and their keys are deleted in one revision", () => {
     const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 2 });
     for (const key of ["b", "a"]) cluster.call(N1, "KV/Put", { key, lease: lease(7) });
@@ -244,8 +244,8 @@ describe("leases and leaders", () => {
   });
 });
 
-describe("locks in the server", () => {
-  it("a waiter gets the lock when the holder's key goes, through any member", () => {
+describe("the Lock service", () => {
+  it("a waiter gets the lock when the holder's key is deleted, through any member", () => {
     const cluster = new ProbedCluster(3);
     for (const n of [1, 2]) cluster.call(N1, "Lease/LeaseGrant", { id: lease(n), ttl: 600 });
     const first = cluster.call<{ readonly key: string }>(N1, "Lock/Lock", { name: "m", lease: lease(1) });
@@ -271,7 +271,7 @@ describe("locks in the server", () => {
 });
 
 describe("the quota", () => {
-  it("raises the alarm through the log when it is used up; deletes go on", () => {
+  it("raises the alarm through the log when exceeded, and deletes still work", () => {
     const cluster = new ProbedCluster(3, { etcd: { quotaBytes: 64 * 1024 } });
     const value = "x".repeat(10_000);
     let refused: object | null = null;
@@ -302,7 +302,7 @@ describe("the size of the database", () => {
     expect(sizeOf(cluster)).toBeGreaterThan(before + 100_000);
   });
 
-  it("a defragmentation and a backup commit what is pending", () => {
+  it("includes pending writes after a defragmentation or a backup, which commit them", () => {
     const cluster = new ProbedCluster(1);
     const before = sizeOf(cluster);
     cluster.call(N1, "KV/Put", { key: "a", value: "x".repeat(100_000) });
@@ -325,7 +325,7 @@ describe("a downgrade", () => {
   const RUNS = { code: 9, message: "etcdserver: cluster has a downgrade job in progress" };
   const GOOD = { header: { revision: 1 }, version: "3.7" };
 
-  it("is possible by one minor version, and asking changes nothing", () => {
+  it("is allowed by one minor version, and validating it changes nothing", () => {
     const cluster = new ProbedCluster(3);
     for (const version of ["3.6", "3.6.0", "3.6.17", "3.6.0-rc.1", "3.6.1+git"])
       expect(ask(cluster, N1, "VALIDATE", version)).toMatchObject(GOOD);
@@ -336,7 +336,7 @@ describe("a downgrade", () => {
     expect(ask(cluster, N1, "CANCEL")).toMatchObject(GOOD);
   });
 
-  it("once enabled is under way for all members, until it is cancelled through any of them", () => {
+  it("stays in progress on all members once enabled, until it is cancelled through any member", () => {
     const cluster = new ProbedCluster(3);
     expect(ask(cluster, N1, "ENABLE", "3.5")).toEqual(TARGET);
     expect(ask(cluster, N1, "ENABLE", "3.6.0")).toMatchObject(GOOD);
@@ -350,7 +350,7 @@ describe("a downgrade", () => {
     expect(ask(cluster, N3, "ENABLE", "3.6")).toMatchObject(GOOD);
   });
 
-  it("takes the cluster's version down and up again, over restarts with and without a snapshot", () => {
+  it("lowers the cluster version and raises it again, across restarts with and without a snapshot", () => {
     for (const snapshotEntries of [1_000, 5]) {
       const cluster = new ProbedCluster(1, { snapshotEntries });
       const restart = (): void => {
@@ -370,7 +370,7 @@ describe("a downgrade", () => {
     }
   });
 
-  it("is looked up with the leader: without a quorum there is no answer but to a malformed version", () => {
+  it("needs the leader: without a quorum it times out, unless the version is malformed", () => {
     const cluster = new ProbedCluster(3);
     for (const process of [N2, N3]) cluster.order({ type: "crash", process });
     cluster.pass(5 * SECOND);
@@ -378,7 +378,7 @@ describe("a downgrade", () => {
     expect(ask(cluster, N1, "VALIDATE", "3.6")).toEqual(failure("request timed out"));
   });
 
-  it("is unknown to 3.4", () => {
+  it("is not supported by 3.4", () => {
     const cluster = new ProbedCluster(1, { etcd: { release: "3.4.23" } });
     expect(ask(cluster, N1, "VALIDATE", "3.3")).toMatchObject({ code: 12 });
   });
@@ -404,7 +404,7 @@ describe("a downgrade", () => {
 });
 
 describe("users and roles", () => {
-  it("3.7.1: a watch from a key on needs the right to all of it; before, to its first key", () => {
+  it("3.7.1: a from-key watch needs permission for the whole range; earlier releases check only its first key", () => {
     for (const [release, refusal] of [
       ["3.7.4", "rpc error: code = PermissionDenied desc = etcdserver: permission denied"],
       ["3.4.23", ""],
@@ -457,7 +457,7 @@ describe("users and roles", () => {
   });
 });
 
-it("a token holds for its time since it was last used at a member, and others go on", () => {
+it("a token's TTL runs from its last use, separately at each member", () => {
   const cluster = new ProbedCluster(3, { etcd: { authTokenTtl: 10 * SECOND } });
   cluster.call(N1, "Auth/UserAdd", { name: "root", password: "pw" });
   cluster.call(N1, "Auth/RoleAdd", { name: "root" });
@@ -475,7 +475,7 @@ it("a token holds for its time since it was last used at a member, and others go
   expect(cluster.call(N1, "KV/Range", { key: "a" }, root)).toEqual(failure("invalid auth token"));
 });
 
-describe("renewing a lease that is over and not ended yet", () => {
+describe("renewing a lease that has expired but is not yet revoked", () => {
   /** Nothing is committed for a while, so that the revocation waits. */
   function over(cluster: ProbedCluster, member: ProcessId): ReturnType<ProbedCluster["open"]> {
     const leader = cluster.leader as ProcessId;
@@ -491,7 +491,7 @@ describe("renewing a lease that is over and not ended yet", () => {
     return alive;
   }
 
-  it("is answered with 0 once it is ended", () => {
+  it("returns TTL 0 once the lease is revoked", () => {
     const cluster = new ProbedCluster(3);
     const alive = over(cluster, cluster.leader as ProcessId);
     cluster.order({ type: "heal" });
@@ -518,7 +518,7 @@ it("a backup is whole pages plus their SHA-256, which detects a changed byte", (
 });
 
 describe("membership", () => {
-  it("3.6.11: of five one may be down when a sixth is added; before, all had to run", () => {
+  it("3.6.11: a sixth member can be added while one of five is down; earlier releases require all five", () => {
     for (const [release, added] of [
       ["3.7.4", { member: { name: "" } }],
       ["3.4.23", failure("unhealthy cluster")],
@@ -556,7 +556,7 @@ describe("membership", () => {
     expect(cluster.call(N4, "KV/Put", { key: "a" })).toMatchObject({ header: { revision: 22 } });
   });
 
-  it("leadership moves where the leader is told to move it", () => {
+  it("MoveLeader transfers leadership to the given member", () => {
     const cluster = new ProbedCluster(3);
     const { leader, follower } = cluster;
     const { members } = cluster.call<{ readonly members: readonly m.Member[] }>(N1, "Cluster/MemberList");
@@ -567,10 +567,10 @@ describe("membership", () => {
   });
 });
 
-describe("runs of etcd", () => {
+describe("etcd runs", () => {
   const config: RunConfig = { ...DEFAULT_CONFIG, system: "etcd", members: 3, clients: 2 };
 
-  it("repeat, and go on from a checkpoint to the hash of the run that never stopped", async () => {
+  it("are deterministic, and resume from a checkpoint to the hash of an uninterrupted run", async () => {
     const whole = new Run({ seed: 5, config }, [], 50, ALL_SYSTEMS);
     await whole.advance(3 * SECOND);
     const parts = new Run({ seed: 5, config }, [], 50, ALL_SYSTEMS);
@@ -580,7 +580,7 @@ describe("runs of etcd", () => {
     expect(parts.hash).toBe(whole.hash);
   });
 
-  it.each([1, 2, 3, 4])("under faults keep to the guarantees (seed %i)", (seed) => {
+  it.each([1, 2, 3, 4])("keep etcd's guarantees under faults (seed %i)", (seed) => {
     const { failures, counts } = fuzzCluster(seed, { system: "etcd", length: 3 * SECOND });
     expect(failures).toEqual([]);
     expect(counts["operations"]).toBeGreaterThan(5);

@@ -139,7 +139,7 @@ describe.each(RELEASES)("etcd %s", (release) => {
 });
 
 describe("a restore", () => {
-  it("on all three members makes one cluster, without what came after the backup", async () => {
+  it("on all three members forms one cluster, without the writes made after the backup", async () => {
     const operator = new Operator(3);
     await operator.type(`put a 1; ${saveLine("n1")}; put b 2`);
     const all = "m1=http://n1:2380,m2=http://n2:2380,m3=http://n3:2380";
@@ -153,7 +153,7 @@ describe("a restore", () => {
     operator.expectSound();
   });
 
-  it("is started once: the same line again restarts the member, and a second restore goes back again", async () => {
+  it("is started once: repeating the command restarts the member, and a second restore rolls back again", async () => {
     const operator = new Operator(1);
     await operator.type(`${saveLine("n1")}; etcdutl snapshot restore n1.db; etcd; put a 1`);
     expect(await operator.type("etcd && echo yes")).toMatch(/running already[^\n]*\n$/u);
@@ -183,7 +183,7 @@ describe("a restore", () => {
     operator.expectSound();
   });
 
-  it("with a bumped revision tells an open watch that it has missed something", async () => {
+  it("with a bumped revision notifies an open watch that it has missed events", async () => {
     const operator = await playbackTimeAcross(true);
     await operator.until(() => operator.view.etcd.console?.busy === false);
     expect(operator.output).toContain("required revision has been compacted");
@@ -206,7 +206,7 @@ describe("a restore", () => {
   });
 });
 
-it("a wiped member panics at each start, until it is removed and added anew", async () => {
+it("a wiped member panics at each start, until it is removed and added again", async () => {
   const operator = new Operator(3);
   const list = await operator.type("put a 1; member list");
   const process = operator.view.members?.find(({ role }) => role === "follower")?.id ?? N3;
@@ -220,7 +220,7 @@ it("a wiped member panics at each start, until it is removed and added anew", as
   operator.expectSound();
 });
 
-it("a second member that was never started stops the first, until it is", async () => {
+it("adding a second member blocks the first until the second is started", async () => {
   const operator = new Operator(1);
   expect(await operator.type("member add n2 --peer-urls=http://n2:2380; put a 1")).toContain("deadline exceeded");
   expect(await operator.type("ETCD_NAME=n2 etcd; put a 1")).toBe("n2 is starting.\nOK\n");

@@ -27,8 +27,8 @@ function asWriter(release: EtcdRelease, operation: m.RequestOp): object {
   return cluster.call(N1, "KV/Txn", { success: [operation] }, { token, hasLeader: false });
 }
 
-describe("rights in a transaction", () => {
-  it("a nested one needs them too; 3.4.23 does not look", () => {
+describe("permissions in a transaction", () => {
+  it("are checked for nested transactions too, except in 3.4.23", () => {
     const nested = (key: string) =>
       create(m.RequestOp, { requestTxn: create(m.TxnRequest, { success: [put({ key })] }) });
     expect(asWriter("3.7.4", nested("e"))).toMatchObject({ succeeded: true });
@@ -36,7 +36,7 @@ describe("rights in a transaction", () => {
     expect(asWriter("3.4.23", nested("x"))).toMatchObject({ succeeded: true });
   });
 
-  it("a put with prev_kv needs the right to read; not in 3.4.23", () => {
+  it("a put with prev_kv needs read permission, except in 3.4.23", () => {
     expect(asWriter("3.7.4", put({ key: "e", prevKv: true }))).toMatchObject(DENIED);
     expect(asWriter("3.4.23", put({ key: "e", prevKv: true }))).toMatchObject({ succeeded: true });
   });
@@ -74,7 +74,7 @@ describe("a learner", () => {
   });
 });
 
-describe("a range as a stream", () => {
+describe("a streamed range", () => {
   function streamed(release: EtcdRelease, given: Partial<m.RangeRequest>) {
     const cluster = new ProbedCluster(1, { etcd: { release } });
     cluster.call(N1, "KV/Txn", { success: Array.from({ length: 40 }, (_, i) => put({ key: `k${i}` })) });
@@ -84,7 +84,7 @@ describe("a range as a stream", () => {
     return cluster.answer(call) ?? (got as m.RangeStreamResponse[]).map(({ rangeResponse }) => rangeResponse);
   }
 
-  it("comes in parts that double, and only the last has the header and the count", () => {
+  it("arrives in chunks of doubling size, and only the last has the header and the count", () => {
     expect(streamed("3.7.4", { limit: 35 })).toMatchObject([
       { header: null, kvs: { length: 10 }, count: 0 },
       { header: null, kvs: { length: 20 }, count: 0 },
@@ -92,7 +92,7 @@ describe("a range as a stream", () => {
     ]);
   });
 
-  it("cannot be sorted or filtered, and is unknown to 3.4.23", () => {
+  it("cannot be sorted or filtered, and is not supported by 3.4.23", () => {
     expect(streamed("3.7.4", { sortOrder: "DESCEND" })).toMatchObject({ code: 12 });
     expect(streamed("3.7.4", { minModRevision: 2 })).toMatchObject({ code: 12 });
     expect(streamed("3.4.23", {})).toMatchObject({ code: 12 });

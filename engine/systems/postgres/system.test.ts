@@ -18,7 +18,7 @@ describe("a client that is cut off", () => {
     const [hold] = runLabStory(sqlCase("cut", sqlLab(ADVISORY, A_HOLDS_B_WAITS), steps, 8_000, [])).view.held;
     expect((Number(hold?.to) - Number(hold?.from)) / SECOND).toBe(7_875);
   });
-  it("while it waits is granted the lock, until TCP stops sending the answer again", () => {
+  it("while waiting is granted the lock, and keeps it until TCP stops retransmitting the response", () => {
     expect(
       brokenIn(sqlLab(ADVISORY, [who(0), who(1), who(2)]), [cutOff(3, B)], 940, [
         { type: "believes", client: C, within: [930, 931] },
@@ -26,7 +26,7 @@ describe("a client that is cut off", () => {
     ).toEqual([]);
   });
   it.each(["none", "session"] as const)(
-    "is found by keep-alives that it has set, but not through a pool: %s",
+    "is detected by its own keepalive settings, but not through a pool: %s",
     (pool) => {
       const holder = psql([
         0,
@@ -41,14 +41,14 @@ describe("a client that is cut off", () => {
   );
 });
 
-it("a query that the pool has no session for ends after 120 s", () => {
+it("a query times out after 120 s when the pool has no free session", () => {
   const lab = sqlLab(ADVISORY, [psql([0, "BEGIN"]), psql([1, "SELECT 1"])], { pool: "transaction", poolSize: 1 });
   expect(
     brokenIn(lab, [], 125, [{ type: "variable", client: B, name: "1", value: "no answer", within: [121, 121.1] }]),
   ).toEqual([]);
 });
 
-it("an old primary is rewound, and its lost commit does not come back when it leads again", () => {
+it("an old primary is rewound, and its lost commit does not reappear when it is promoted again", () => {
   const clients = [
     psql([1, "UPDATE jobs SET token = 7"]),
     psql([8, "INSERT INTO jobs VALUES ('new')"]),
@@ -85,13 +85,13 @@ describe("psql", () => {
       " name | token\n------+-------\n job  |     0\n(1 row)\npostgres=*#",
     );
   });
-  it("waits for a program's lock until it is cancelled, and walks into it through the pool", () => {
+  it("waits for a program's lock until cancelled, but acquires it through the pool's shared session", () => {
     const lock = "SELECT pg_advisory_lock(hashtext('job'))";
     expect(typed(lock)).toMatch(/null$/);
     expect(typed("BEGIN", lock, "^C")).toBe("ERROR:  57014: canceling statement due to user request\npostgres=!#");
     expect(typed("\\c - - - 6432", lock)).toContain("(1 row)");
   });
-  it("ends a comment with its line", () => {
+  it("ends a comment at the end of its line", () => {
     expect(typed("-- a note\nSELECT 1 AS a -- the first\n, 2 AS b")).toContain(" 1 | 2");
   });
   it("drops no part of a backslash command silently", () => {

@@ -31,7 +31,7 @@ describe("a fuzz run of a Raft cluster", () => {
     expect(run(JSON.parse(JSON.stringify(scenario)))).toMatchObject({ commands, verdicts, events });
   });
 
-  it("uses every kind of fault, gets on with its work, and violates no property", () => {
+  it("uses every kind of fault, makes progress, and violates no property", () => {
     const results = Array.from({ length: 60 }, (_, i) => fuzzCluster(i + 1, { length: 4 * SECOND }));
     expect(results.flatMap(({ verdicts }) => verdicts.filter(({ status }) => status !== "holds"))).toEqual([]);
     const labels = new Set(results.flatMap(({ injected }) => injected.map(({ label }) => label)));

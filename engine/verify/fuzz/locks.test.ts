@@ -7,7 +7,7 @@ import { FUZZED_PROGRAMS, lockScenario } from "./locks.ts";
 describe("fuzzing the lock programs", () => {
   const results = FUZZED_PROGRAMS.map((_, i) => run(lockScenario(i + 1)));
 
-  it("tries every program within as many consecutive seeds", () => {
+  it("covers all n programs within n consecutive seeds", () => {
     const programs = results.map(({ scenario: { spec } }) => `${spec.config.lab?.system}-${spec.config.lab?.variant}`);
     expect(programs.toSorted()).toEqual(FUZZED_PROGRAMS.map(({ id }) => id).toSorted());
   });

@@ -12,12 +12,12 @@ function upshot(...rows: ([string] | [string, string])[]) {
   return summaryOf(comparedOf({ id: "tried", rows, stories }, outcomes));
 }
 
-it.each(COMPARISONS)("$id compares cases that there are, two at least", ({ stories }) => {
+it.each(COMPARISONS)("$id compares at least two cases, all of which exist", ({ stories }) => {
   expect(stories.filter((id) => LAB_STORIES.every((story) => story.id !== id))).toEqual([]);
   expect(stories.length).toBeGreaterThanOrEqual(2);
 });
 
-it("a write that the fence refused counts as kept, also where the case has become a story", () => {
+it("a write rejected by fencing counts as a saved update, also for a case that is a scripted story", () => {
   expect(upshot(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"])).toEqual({
     is: "fence",
     lost: 2,
@@ -34,7 +34,7 @@ it("does not credit fencing when it does not help", () => {
   });
 });
 
-it("where all are safe, it names what differs: idle time, wake-ups, or nothing", () => {
+it("when all cases are safe, the summary names what differs: idle time, wake-ups, or nothing", () => {
   expect(upshot(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
     is: "idle",
     least: expect.closeTo(7 * SECOND, -6),

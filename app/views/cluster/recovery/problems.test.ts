@@ -26,7 +26,7 @@ it.each([
   expect(unstarted(viewOf(cluster))).toEqual([]);
 });
 
-it("one that was never started only has to be switched on", () => {
+it("a member that was never started is listed as unstarted, not as a problem", () => {
   const view = viewOf({ voters: "n1 n2" });
   expect([unstarted(view), problemsOf(view, 1)]).toEqual([["n2"], []]);
 });

@@ -4,7 +4,7 @@ import { highlightLines } from "./highlight.ts";
 const GO = `resp, err := kv.Put(ctx, "/lock/<id>", "")\nif err != nil { /* a\nb */ return }`;
 
 describe("highlighted code", () => {
-  it("keeps every character, line by line, also those that HTML escapes", () => {
+  it("keeps every character on its line, including those that HTML escapes", () => {
     const lines = highlightLines(GO, "go").map((tokens) => tokens.map(({ text }) => text).join(""));
     expect(lines.join("\n")).toBe(GO);
   });
@@ -16,7 +16,7 @@ describe("highlighted code", () => {
     expect(lines[2]?.[0]).toEqual({ text: "b */", kind: "comment" });
   });
 
-  it("leaves a language that it does not know as it is", () => {
+  it("is left unchanged for an unknown language", () => {
     expect(highlightLines("a\nb", "pseudo")).toEqual([[{ text: "a", kind: null }], [{ text: "b", kind: null }]]);
   });
 });

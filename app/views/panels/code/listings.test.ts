@@ -11,10 +11,10 @@ const cases = [...variants.keys()].flatMap((program) =>
 const paired = cases.filter(([program]) => variants.get(program)?.against !== undefined);
 
 describe("listings", () => {
-  it("there are of every program, and of no other", () => {
+  it("exist for every program and for nothing else", () => {
     expect([...variants.keys()].toSorted()).toEqual(Object.keys(PROGRAMS).toSorted());
   });
-  it("no file lies there that no program shows", () => {
+  it("include no unused file", () => {
     const used = [...variants.values()].flatMap(({ folder, variant }) => [
       `${folder}/programs.json`,
       `${folder}/${variant}.diff`,
@@ -22,17 +22,17 @@ describe("listings", () => {
     ]);
     expect(Object.keys(LISTING_FILES).filter((path) => !used.includes(path))).toEqual([]);
   });
-  it.each(cases)("%s in %s has a line for each step, and no line for a step that is not", (program, language) => {
+  it.each(cases)("%s in %s has a line for each step, and none for an unknown step", (program, language) => {
     const named = listingOf(program, language).flatMap(({ steps }) => steps);
     expect([...new Set(named)].toSorted()).toEqual(Object.keys(programNamed(program).steps).toSorted());
   });
-  it.each(cases)("%s in %s is short enough to be read, and shows no mark or import", (program, language) => {
+  it.each(cases)("%s in %s is short enough to read, and shows no marker or import", (program, language) => {
     const lines = listingOf(program, language).map(({ text }) => text);
     expect(lines.length).toBeLessThanOrEqual(50);
     expect(lines.filter((text) => text.length > 88)).toEqual([]);
     expect(lines.filter((text) => /(?:\/\/|#) ?@|^(?:import |package |#!)/u.test(text))).toEqual([]);
   });
-  it.each(paired)("%s in %s says at lines that differ what is wrong or mended", (program, language) => {
+  it.each(paired)("%s in %s annotates differing lines with the bug or the fix", (program, language) => {
     const lines = listingOf(program, language);
     expect(lines.some(({ differs, notes }) => differs && notes.length > 0)).toBe(true);
     expect(lines.some(({ differs }) => !differs)).toBe(true);

@@ -36,7 +36,7 @@ describe("a key's history", () => {
     ]);
   });
 
-  it("a generation whose beginning compaction took is known by its create revision", () => {
+  it("a generation whose start was compacted is identified by its create revision", () => {
     expect(generationsOf({ ...key, changes: [put(4, 2, 2)] })).toEqual([{ from: 2, to: null }]);
   });
 });

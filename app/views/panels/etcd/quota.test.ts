@@ -7,11 +7,11 @@ it.each([
   ["1,000", 1_000_000],
   ["16MiB", 16_777_216],
   ["65536 B", 65_536],
-])("a quota of %j is %i bytes, and is shown so again", (typed, quotaBytes) => {
+])("a quota of %j parses to %i bytes, and formats back to the same text", (typed, quotaBytes) => {
   expect(quotaOf(typed)).toEqual({ quotaBytes });
   expect(quotaOf(quotaText(quotaBytes))).toEqual({ quotaBytes });
 });
 
-it.each(["0", "-100", "much", "9 GB", "1,5"])("%j is no quota", (typed) => {
+it.each(["0", "-100", "much", "9 GB", "1,5"])("%j is not a valid quota", (typed) => {
   expect(quotaOf(typed)).toBeNull();
 });

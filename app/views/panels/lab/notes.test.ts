@@ -14,9 +14,9 @@ const used = new Set(
 describe.each([
   ["English", en],
   ["Chinese", zh],
-] as const)("notes on lines, in %s", (_language, dictionary) => {
+] as const)("listing annotations, in %s", (_language, dictionary) => {
   const sentences = new Map(Object.entries(dictionary).filter(([key]) => key.startsWith("lab.note.")));
-  it("each has a sentence, and each sentence a line", () => {
+  it("each annotation has a text, and each text belongs to a line", () => {
     expect([...sentences.keys()].toSorted()).toEqual([...used].map((note) => `lab.note.${note}`).toSorted());
   });
   it("none is longer than 90 characters", () => {

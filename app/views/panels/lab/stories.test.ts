@@ -15,9 +15,9 @@ const storyKeys = LAB_STORIES.flatMap(({ id }) => [`labstory.${id}`, `labstory.$
 describe.each([
   ["English", en, EN],
   ["Chinese", zh, ZH],
-] as const)("the words of lock stories, in %s", (_language, dictionary, folders) => {
+] as const)("lock story strings, in %s", (_language, dictionary, folders) => {
   const keys = Object.keys(dictionary);
-  it("each story has a name and a sentence", () => {
+  it("each story has a name and a description", () => {
     expect(keys.filter((key) => key.startsWith("labstory.")).toSorted()).toEqual(storyKeys.toSorted());
   });
   it("each comparison has a name", () => {
@@ -39,13 +39,13 @@ describe.each([
     );
     expect(needed.filter((key) => !keys.includes(key))).toEqual([]);
   });
-  it("no word of a lock's folder is hidden by another with the same key", () => {
+  it("no string in a lock's folder is shadowed by another with the same key", () => {
     for (const words of Object.values(folders)) expect(dictionary).toMatchObject(words);
   });
 });
 
-describe("what a story is made of", () => {
-  it("a link may hold each lab, and each command", () => {
+describe("a story's contents", () => {
+  it("every lab and command can be stored in a link", () => {
     for (const { id, lab, steps } of LAB_STORIES) {
       expect([id, v.safeParse(ConfigSchema, labRunConfig(lab)).issues]).toEqual([id, undefined]);
       const refused = steps.filter(

@@ -72,8 +72,8 @@ const RUNS = {
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
-describe("a run that nobody scripted", () => {
-  it.each(Object.entries(RUNS))("says only what is so on its film, in both languages: %s", (_name, run) => {
+describe("narration of an unscripted run", () => {
+  it.each(Object.entries(RUNS))("makes only claims that hold in the replay, in both languages: %s", (_name, run) => {
     const replay = recordReplay(ALL_SYSTEMS, run);
     const { scenes } = endOf(run);
     expect(scenes.length).toBeGreaterThan(3);
@@ -89,7 +89,7 @@ describe("a run that nobody scripted", () => {
     }
   });
 
-  it("tells a crash, the election and the return, and how long the candidate waited", () => {
+  it("describes a crash, the election, the member's return, and how long the candidate waited", () => {
     expect(titles(RUNS.crash)).toMatchInlineSnapshot(`
       [
         "n5 asks for votes.",
@@ -104,7 +104,7 @@ describe("a run that nobody scripted", () => {
       `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5."`,
     );
   });
-  it("tells a write that the minority loses", () =>
+  it("describes a write that the minority loses", () =>
     expect(titles(RUNS.split)).toMatchInlineSnapshot(`
       [
         "n5 asks for votes.",
@@ -131,9 +131,9 @@ describe("a run that nobody scripted", () => {
         "n5 drops an entry.",
       ]
     `));
-  it("tells once of each that asks for votes in vain", () =>
+  it("mentions each candidate that cannot reach a quorum only once", () =>
     expect(titles(RUNS.minority).slice(5).sort()).toEqual(["n3 cannot reach a quorum.", "n4 cannot reach a quorum."]));
-  it("tells the console's put in four scenes, and nothing of other clients", () =>
+  it("describes the console's put in four scenes, and ignores other clients", () =>
     expect(titles(RUNS.put).slice(3)).toMatchInlineSnapshot(`
       [
         "You ask n3: put a=1",
@@ -142,7 +142,7 @@ describe("a run that nobody scripted", () => {
         "n3 answers: OK.",
       ]
     `));
-  it("tells that a put without a majority gets no answer", () =>
+  it("reports that a put without a quorum gets no response", () =>
     expect(titles(RUNS.unanswered).slice(5)).toMatchInlineSnapshot(`
       [
         "You ask n2: put a=1",
@@ -152,7 +152,7 @@ describe("a run that nobody scripted", () => {
         "etcdctl stops waiting.",
       ]
     `));
-  it("tells a lock story from its start, and lays none of its deeds on the reader", () =>
+  it("describes a lock story from its start, and attributes no scripted action to the user", () =>
     expect(titles(RUNS.pause, false)).toMatchInlineSnapshot(`
       [
         "A gets the lock.",
@@ -167,7 +167,7 @@ describe("a run that nobody scripted", () => {
       ]
     `));
 
-  it("says that a waiter's lease expires, if it was dead when the lock came to it", () => {
+  it("says that a waiter's lease expires if it had crashed before its turn for the lock", () => {
     const { spec, startsAt } = story("three-clients-mended");
     const run = { ...plot(spec, 30, [2, crash("c1")], [9, crash("c2")]), startsAt };
     expect(titles(run).filter((title) => title.endsWith("expires."))).toEqual([
@@ -184,7 +184,7 @@ describe("a run that nobody scripted", () => {
     expect(titles(RUNS.txn).filter((title) => /FAILURE|Your lease/.test(title))).toHaveLength(2);
   });
 
-  it("has the same scenes when it is played in pieces, and gone back in", async () => {
+  it("has the same scenes when played in parts and after seeking back", async () => {
     const coordinator = createCoordinator(ALL_SYSTEMS, null);
     const { commands } = perform(ALL_SYSTEMS, RUNS.split, []);
     const moments = [await coordinator.open("run", RAFT, commands, null)];
@@ -195,7 +195,7 @@ describe("a run that nobody scripted", () => {
     );
   });
 
-  it("puts each member that runs at its line of Raft's code", () => {
+  it("maps each running member to its current line of the Raft pseudocode", () => {
     const lines = lastLines(endOf(plot(RAFT, 1.5, [1, crash("n5")])));
     expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code[0])).toEqual([
       "apply what is committed",

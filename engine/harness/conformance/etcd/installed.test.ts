@@ -18,6 +18,6 @@ it("without etcd and without Go a live comparison is skipped with a line, and do
   expect(write.mock.calls).toEqual([["skipped: etcd 3.7.4 is not installed, and building it needs Go\n"]]);
 });
 
-it("what is no release is refused before anything is built", async () => {
+it("an invalid release is rejected before anything is built", async () => {
   await expect(live(["1", "--release", "newest"])).rejects.toThrow("--release takes a release");
 });

@@ -5,14 +5,14 @@ import { hashOf } from "../../../systems/etcd/core/mvcc/hash.ts";
 import { requiredRecordings } from "../../recordings.ts";
 import { etcdSuite } from "./suite.ts";
 
-describe("what a real etcd answered", () => {
-  it.each(requiredRecordings("etcd"))("%s comes out the same with one member and with three", async (name, text) => {
+describe("responses recorded from a real etcd", () => {
+  it.each(requiredRecordings("etcd"))("%s matches with one member and with three", async (name, text) => {
     expect(await etcdSuite.run(name, text)).toBeNull();
   });
 });
 
 describe("a recording that differs", () => {
-  it("is shown by its step, with what was recorded and what was answered", async () => {
+  it("is reported with its step, the recorded response and the simulated one", async () => {
     const lines = [
       { t: "meta", name: "own" },
       { n: 1, t: "call", path: "/v3/kv/put", req: { key: "YQ==" }, status: 200, res: { header: { revision: "9" } } },
@@ -23,7 +23,7 @@ describe("a recording that differs", () => {
   });
 });
 
-describe("a hash that was asked while a compaction was under way", () => {
+describe("a hash requested during a compaction", () => {
   const change = (main: number, key: string, value: string | null, createRevision: number, version: number) => ({
     main,
     sub: 0,
@@ -67,22 +67,22 @@ describe("a hash that was asked while a compaction was under way", () => {
   const before = hashOf(ALL, 4, -1);
   const after = hashOf(ALL.slice(1), 4, 3);
 
-  it("may tell of what was there before it, or after it, if no key is left", async () => {
+  it("may reflect the state before or after the compaction, if no key is left", async () => {
     expect(before).not.toBe(after);
     expect(await played(compact(false), hash(before))).toBeNull();
     expect(await played(compact(false), hash(after))).toBeNull();
   });
 
-  it("may tell nothing else", async () => {
+  it("may not have any other value", async () => {
     expect(await played(compact(false), hash(before + 1))).toContain("hashkv");
   });
 
-  it("tells of what is after it once a physical one was waited for", async () => {
+  it("reflects the state after a physical compaction has completed", async () => {
     expect(await played(compact(true), hash(before))).toContain("hashkv");
     expect(await played(compact(true), hash(after))).toBeNull();
   });
 
-  it("leaves out what is bound to go as long as a key is left", async () => {
+  it("excludes the revisions being compacted as long as a key is left", async () => {
     const more = [...ALL, change(5, "b", "1", 5, 1)];
     const b = put("Yg==", 5, "MQ==");
     expect(await played(compact(false), b, hash(hashOf(more, 5, -1), 5))).toContain("hashkv");

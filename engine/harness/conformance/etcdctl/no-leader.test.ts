@@ -77,21 +77,21 @@ describe("without a leader", () => {
     expect(await run(line)).toEqual({ stdout: "", stderr, code: 1, seconds });
   });
 
-  it("lease grant ends after 5 s, in whose words is a matter of milliseconds", async () => {
+  it("lease grant ends after 5 s, with an error text that depends on timing", async () => {
     const { stderr, code, seconds } = await run("lease grant 5");
     expect(stderr).toMatch(/^Error: failed to grant lease \(.*context deadline exceeded\)\n$/);
     expect([code, seconds]).toEqual([1, 5]);
   });
 
-  it("a transaction has no limit of its own: it hears of the member's", async () => {
+  it("a transaction has no timeout of its own, and gets the member's timeout error", async () => {
     expect(await run("txn", "\nput a 3\n\n\n")).toEqual({ stdout: "", stderr: UNKNOWN, code: 1, seconds: 7 });
   });
 
-  it("a lease's time to live is asked for again and again", async () => {
+  it("lease timetolive retries indefinitely", async () => {
     expect(await run("lease timetolive 1234")).toMatchObject({ stderr: "", code: null, seconds: 30 });
   });
 
-  it("a renewal gives up after the member's time", async () => {
+  it("a renewal fails after the member's timeout", async () => {
     const answer = { stdout: "", stderr: "Error: etcdserver: no leader\n", code: 2, seconds: 7 };
     expect(await run("lease keep-alive --once 1234")).toEqual(answer);
   });
@@ -102,7 +102,7 @@ describe("without a leader", () => {
     ["member list", /^([0-9a-f]{16}, started, m\d, .*\n){3}$/],
     ["endpoint status", / etcdserver: no leader\n$/],
     ["defrag", /^Finished defragmenting/],
-  ])("%s needs none", async (line, stdout) => {
+  ])("%s still works", async (line, stdout) => {
     const ran = await run(line);
     expect(ran).toMatchObject({ stderr: "", code: 0, seconds: 0 });
     expect(ran.stdout).toMatch(stdout);

@@ -18,8 +18,8 @@ const decimal = (hex: string): string => BigInt(`0x${hex}`).toString();
 const drawn = (hasLines: boolean, ...rows: readonly (readonly string[])[]): string =>
   drawTable({ rows, least: [], hasLines });
 
-describe("what a run happens to bring", () => {
-  it("reads the same wherever the same value stands, in hexadecimal, in decimal and in base64", () => {
+describe("a value that varies between runs", () => {
+  it("gets the same placeholder wherever it appears, in hexadecimal, decimal or base64", () => {
     const it = normaliser();
     expect(it.stdout(["lease", "grant", "9"], `lease ${LEASE} granted with TTL(9s)\n`)).toBe(
       "lease <lease:1> granted with TTL(9s)\n",
@@ -34,7 +34,7 @@ describe("what a run happens to bring", () => {
     ).toBe(`{"key":"<b64:lk/<lease:1>>","value":"${btoa("of no interest")}"}`);
   });
 
-  it("can be asked for by its placeholder, once it has appeared", () => {
+  it("can be referenced by its placeholder once it has appeared", () => {
     const it = normaliser();
     it.stdout(["lease", "grant", "9"], `lease ${LEASE} granted`);
     expect(it.expand("<lease:1> <lease:1:dec> <member:3> <ep:2>")).toBe(
@@ -51,8 +51,8 @@ describe("what a run happens to bring", () => {
   });
 });
 
-describe("rows in the order of ids", () => {
-  it("are put in the order of the members", () => {
+describe("rows sorted by id", () => {
+  it("are reordered by member", () => {
     const row = (id: string, name: string): string => `${id}, started, ${name}\n`;
     expect(normaliser(M3, M1, M2).stdout(["mem", "li"], row(M1, "m2") + row(M2, "m3") + row(M3, "m1"))).toBe(
       row("<member:1>", "m1") + row("<member:2>", "m2") + row("<member:3>", "m3"),
@@ -60,12 +60,12 @@ describe("rows in the order of ids", () => {
   });
 });
 
-describe.each([false, true])("a table, with lines: %s", (hasLines) => {
+describe.each([false, true])("a table, with borders: %s", (hasLines) => {
   const args = ["endpoint", "hashkv", "-w", "table"];
   const given = drawn(hasLines, ["ENDPOINT", "HASH"], ["127.0.0.1:2379", "3000000000"], ["127.0.0.1:23790", "9"]);
   const wanted = drawn(hasLines, ["ENDPOINT", "HASH"], ["<ep:1>", "<hash:1>"], ["<ep:2>", "<hash:2>"]);
 
-  it("is drawn anew around its placeholders", () => {
+  it("is redrawn around its placeholders", () => {
     expect(normaliser().stdout(args, given)).toBe(wanted);
   });
 
@@ -87,7 +87,7 @@ describe.each([false, true])("a table, with lines: %s", (hasLines) => {
   });
 });
 
-it("what a command line is about shows without its flags, and with beginnings for names", () => {
+it("positional arguments are extracted without flags, and command prefixes are expanded", () => {
   expect(positionalArgs(["-w", "json", "--endpoints=x", "endp", "st", "--cluster", "--", "more"])).toStrictEqual([
     "endpoint",
     "status",

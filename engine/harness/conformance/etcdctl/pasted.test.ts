@@ -40,11 +40,11 @@ describe.each(RELEASES)("pasted at etcdctl %s", (release) => {
       "a backup into a folder",
       "mkdir -p /backup && snapshot save /backup//a.db && snapshot save /tmp/a.db && put yes 1",
     ],
-  ])("%s: it runs as meant", async (_, text) => {
+  ])("%s: runs as intended", async (_, text) => {
     expect(await pasted(release, text)).toMatchObject({ keys: ["yes"], told: "" });
   });
 
-  it("a script sleeps where it says so", async () => {
+  it("a script sleeps at its sleep commands", async () => {
     expect(await pasted(release, "etcdctl put a 1\nsleep 2.5 0.1m\netcdctl put b 1")).toEqual({
       keys: ["a", "b"],
       told: "",
@@ -66,11 +66,11 @@ it.each([
   ["3.7.4", "snapshot status a.db", "Type etcdutl snapshot status"],
   ["3.4.23", "etcdutl snapshot status a.db", "has no etcdutl"],
   ["3.4.23", "downgrade cancel", "does not know that yet"],
-] as const)("%s names the way on for a line of the other release: %s", async (release, line, hint) => {
+] as const)("%s gives a hint for a command from the other release: %s", async (release, line, hint) => {
   expect((await pasted(release, line)).told).toContain(hint);
 });
 
-it("3.7.4 waits two seconds before it deletes a range, unless that is said to be meant", async () => {
+it("3.7.4 waits two seconds before it deletes a range, unless the range delete is explicit", async () => {
   expect(await pasted("3.7.4", "put a 1; del a z")).toMatchObject({ keys: [], seconds: 2 });
   expect(await pasted("3.7.4", "put a 1; del a z --range")).toEqual({ keys: [], told: "", seconds: 0 });
 });

@@ -4,7 +4,7 @@ import { withoutHelp } from "./session.ts";
 import { etcdctlSuite } from "./suite.ts";
 
 describe("sessions of a real etcdctl", () => {
-  it.each(requiredRecordings("etcdctl"))("%s comes out the same", async (name, text) => {
+  it.each(requiredRecordings("etcdctl"))("%s matches", async (name, text) => {
     expect(await etcdctlSuite.run(name, text)).toBeNull();
   });
 });
@@ -14,12 +14,12 @@ describe("a session that differs", () => {
   const played = (...steps: readonly object[]): Promise<string | null> =>
     etcdctlSuite.run("own.jsonl", [head, ...steps].map((line) => JSON.stringify(line)).join("\n"));
 
-  it("is shown by its step, with what was recorded and what was printed", async () => {
+  it("is reported with its step, the recorded output and the simulated one", async () => {
     const put = { args: ["put", "a", "b"], stdout: "KO\n", stderr: "", exit: 0 };
     expect(await played(put)).toMatch(/^step 1: .*"put".*\n {2}stdout differs from line 1 on\n +- KO\n +- \n +\+ OK/u);
   });
 
-  it("differs where help was recorded and something else came, too", async () => {
+  it("is detected when help was recorded but other output was printed", async () => {
     const [help, put] = [{ stdout: "<help>\n", stderr: "", exit: 0 }, ["put", "a", "b"]];
     expect(await played({ args: ["lease"], ...help })).toBeNull();
     expect(await played({ args: put, ...help })).toContain("stdout differs");
@@ -32,7 +32,7 @@ describe("help texts", () => {
     ["Error: unknown flag: --x\nUsage:\n  etcdctl get\n\nFlags:\n  -h\n", "Error: unknown flag: --x\n<help>\n"],
     ["Usage:\n   get\n\nError: bad\n", "<help>\nError: bad\n"],
     ["Usage: none\n", "Usage: none\n"],
-  ])("of %j there stays %j", (text, left) => {
+  ])("in %j are reduced to %j", (text, left) => {
     expect(withoutHelp(text)).toBe(left);
   });
 });

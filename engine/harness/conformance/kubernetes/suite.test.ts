@@ -5,14 +5,14 @@ import { kubernetesSuite } from "./suite.ts";
 const RECORDED = requiredRecordings("kubernetes");
 
 describe("the kubernetes suite", () => {
-  it.each(RECORDED)("%s: comes out as with the real server and client-go", async (name, text) => {
+  it.each(RECORDED)("%s: matches the real server and client-go", async (name, text) => {
     expect(await kubernetesSuite.run(name, text)).toBeNull();
   });
 
   it.each([
     ["another answer", '"code":201', '"code":200', /POST/],
     ["a deadline that is a microsecond off", '"renewDeadline":10000000', '"renewDeadline":10000001', /elector 1/],
-  ])("tells %s", async (_, from, to, told) => {
+  ])("reports %s", async (_, from, to, told) => {
     const [name = "", text = ""] = RECORDED.find(([path]) => path.includes("cut-off")) ?? [];
     expect(await kubernetesSuite.run(name, text.replace(from, to))).toMatch(told);
   });

@@ -7,13 +7,13 @@ import { parseTranscript } from "./transcript.ts";
 const OWN = join(import.meta.dirname, "testdata");
 
 /** Recorded from go.etcd.io/raft 3.7.0, of commands written for this suite. */
-describe("transcripts of our own", () => {
-  it.each(readdirSync(OWN).filter((name) => name.endsWith(".txt")))("%s comes out to the byte", (name) => {
+describe("Lockstep's own transcripts", () => {
+  it.each(readdirSync(OWN).filter((name) => name.endsWith(".txt")))("%s matches byte for byte", (name) => {
     expect(runTranscript(readFileSync(join(OWN, name), "utf8"))).toBeNull();
   });
 });
 
-describe("the form of a transcript", () => {
+describe("the transcript format", () => {
   it("has comments and blank lines between commands, continued lines, lists, and input", () => {
     const [command] = parseTranscript(
       "# note\n\nadd-nodes 3 \\\n voters=(1, 2,3) index=10 x=\ninput\n# kept\n----\nok\n\n",
@@ -32,13 +32,13 @@ describe("the form of a transcript", () => {
     });
   });
 
-  it("lets an output hold blank lines between doubled rules", () => {
+  it("allows blank lines in an output between double separators", () => {
     const [first, second] = parseTranscript("a\n----\n----\none\n\ntwo\n----\n----\n\nb\n----\nok\n");
     expect(first?.expected).toBe("one\n\ntwo\n");
     expect(second?.name).toBe("b");
   });
 
-  it("is refused in words when it is broken", () => {
+  it("reports malformed input with an error message", () => {
     expect(runTranscript("campaign 1\n")).toMatch(/line 1: no ----/);
     expect(runTranscript("campaign (\n----\n")).toMatch(/campaign/);
     expect(runTranscript("campaign 1\n----\nok\n")).toMatch(/there is no node 1/);
@@ -52,7 +52,7 @@ describe("the form of a transcript", () => {
     expect(runTranscript("fly 1\n----\nunknown command\n")).toBeNull();
   });
 
-  it("shows what was expected and what came", () => {
+  it("shows the expected and the actual output", () => {
     expect(runTranscript("add-nodes 0\n----\nnot ok\n")).toBe("line 1: add-nodes 0\n- not ok\n+ ok\n  ");
   });
 });

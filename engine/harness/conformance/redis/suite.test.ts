@@ -13,7 +13,7 @@ describe("the redis suite", () => {
     expect(await redisSuite.run(name, text)).toBeNull();
   });
 
-  it("tells each answer that differs, with its line", async () => {
+  it("reports each differing reply, with its line", async () => {
     const text = [
       CASE,
       OPEN,
@@ -25,7 +25,7 @@ describe("the redis suite", () => {
     );
   });
 
-  it("a message that was published and is not in the trace is told", async () => {
+  it("reports a published message that is missing from the trace", async () => {
     const subscribed = {
       type: "array",
       items: [
@@ -45,7 +45,7 @@ describe("the redis suite", () => {
     expect(await redisSuite.run("x", text.join("\n"))).toMatch(/nothing was expected/);
   });
 
-  it("restart: the file is what is left, whole, as after SIGKILL", async () => {
+  it("restart: only the append-only file survives, intact, as after SIGKILL", async () => {
     const text = (conf: readonly string[], reply: object): string =>
       [
         line({ i: 0, op: "case", name: "x", conf }),

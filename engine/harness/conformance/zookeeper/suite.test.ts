@@ -7,8 +7,8 @@ const trace = (...lines: readonly object[]): string =>
 const opened = { op: "open", client: "A", askedTimeout: 4000, timeout: 4000 };
 const create = { op: "request", client: "A", call: "create", args: ["/n", "v"] };
 
-describe("what a real ZooKeeper answered", () => {
-  it.each(requiredRecordings("zookeeper"))("%s comes out the same with one member and with three", (_name, text) => {
+describe("responses recorded from a real ZooKeeper", () => {
+  it.each(requiredRecordings("zookeeper"))("%s matches with one member and with three", (_name, text) => {
     expect(runTrace(text)).toBeNull();
   });
 });
@@ -27,7 +27,7 @@ describe("a request on a connection that is gone", () => {
 describe("a request that is too long for ZooKeeper", () => {
   const createOf = (length: number): object => ({ ...create, args: ["/big", "x".repeat(length)] });
 
-  it("ends the connection and changes nothing; one byte less is taken, as by the real server", () => {
+  it("closes the connection and changes nothing; one byte less is accepted, as by the real server", () => {
     const lost = [createOf(1_048_525), { op: "reply", client: "A", err: "ConnectionLoss" }];
     const back = { op: "reopen", client: "A", askedTimeout: 4000, result: "SameSession", timeout: 4000 };
     const taken = [createOf(1_048_524), { op: "reply", client: "A", err: "OK", path: "/big", zxid: 1 }];
@@ -36,7 +36,7 @@ describe("a request that is too long for ZooKeeper", () => {
 });
 
 describe("a trace that differs", () => {
-  it("is shown with what was wanted and what came, for both ensembles", () => {
+  it("is reported with the expected and the actual response, for both ensembles", () => {
     const failure = runTrace(trace(opened, create, { op: "reply", client: "A", err: "OK", path: "/m", zxid: 1 }));
     expect(failure).toMatch(/^1 member, line 2: .*"create".*\n {2}want .*"\/m".*\n {2}got {2}.*"\/n"/);
     expect(failure).toContain("3 members, line 2");

@@ -16,7 +16,7 @@ describe("a candidate", () => {
   it.each([
     ["crash", "at once", [3, 8]],
     ["pause", "when its health check fails", [46, 60]],
-  ] as const)("whose API server meets a %s goes to another %s", (type, _, within) => {
+  ] as const)("whose API server suffers a %s switches to another %s", (type, _, within) => {
     expect(
       told(lab, [at(2, { type, process: N2 })], within[1], { type: "believes", client: B, within }).problems,
     ).toEqual([]);

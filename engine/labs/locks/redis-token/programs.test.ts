@@ -11,7 +11,7 @@ describe.each([
   const params = { ttl: 3 * SECOND, work: seconds(3.5), beatEvery: 2 * SECOND };
   const lab = labOf("redis-token", "published", [who(0)], params, { servers: 1, setup: { release } });
   const story = { id: "release", lab, seed: 1, steps: [], endsAt: 5 };
-  it(`is taken, renewed and given back by ${commands.join(", ")}`, () => {
+  it(`is acquired, renewed and released by ${commands.join(", ")}`, () => {
     const sent: (string | undefined)[] = [];
     const { problems } = runLabStory(
       { ...story, expect: [{ type: "loses", client: A, within: [3.5, 3.6] }] },
@@ -28,7 +28,7 @@ describe.each([
       [],
     );
   });
-  it("is known to be lost at the next renewal", () => {
+  it("is detected as lost at the next renewal", () => {
     const steps = [at(1, { type: "clock", process: N1, driftPpm: 0, jumpUs: 60 * SECOND })];
     expect(runLabStory({ ...story, steps, expect: [{ type: "stops", client: A, within: [2, 2.1] }] }).problems).toEqual(
       [],

@@ -21,7 +21,7 @@ describe("Redisson", () => {
     ).toEqual([]);
   });
 
-  it("throws when its retries are used up and no server is there", () => {
+  it("throws when its retries are exhausted and no server is reachable", () => {
     const thrown = { type: "variable", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
     expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
   });

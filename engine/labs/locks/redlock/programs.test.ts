@@ -15,7 +15,7 @@ describe("Redlock with two of five servers silent", () => {
   it("asks in parallel, and so loses one timeout of 50 ms", () => {
     expect(broken(10 * SECOND, [{ type: "believes", client: A, within: [1.05, 1.06] }])).toEqual([]);
   });
-  it("does not take a majority for the lock when no validity is left", () => {
+  it("does not treat a majority as holding the lock when no validity time is left", () => {
     expect(
       broken(50 * MS, [
         { type: "variable-set", client: A, name: "granted", value: "3/5", within: [1, 1.1] },

@@ -24,8 +24,8 @@ function told(story: ScriptedStory, ...commands: Command[]) {
   return { waits, missed, said: scenes.flatMap(({ title, text }) => [title[0], text[0]]).join(" ") };
 }
 
-describe("a reader", () => {
-  it("makes two bosses by freezing A too, but not by crashing it", () => {
+describe("a user", () => {
+  it("gets two leaders by pausing A, but not by crashing it", () => {
     expect(told(JOB_ELECTION, { type: "pause", process: A })).toMatchObject({ waits: false, missed: [] });
     expect(told(JOB_ELECTION, { type: "crash", process: A })).toMatchObject({
       waits: true,
@@ -70,7 +70,7 @@ it.each<[string, ScriptedStory, Fact[]]>([
   ],
   ["a list", FAILURE_DETECTION, [sees(C, A), onlyThinks(B), { is: "renewed", who: A }]],
   ["a count", VERSION_COLUMN, [{ is: "row", value: "2", version: 2 }, onlyThinks(B)]],
-])("what is not so of %s is never found", (_, story, facts) => {
+])("facts that are false for %s are never found", (_, story, facts) => {
   const replay = recordReplay(ALL_SYSTEMS, story);
   expect(facts.flatMap((fact) => unrecordedIn(fact, replay))).toEqual([]);
   expect(facts.filter((fact) => firstAt(fact, replay, 0) !== null)).toEqual([]);

@@ -24,6 +24,6 @@ function wrongReads(deleted: string): number {
 }
 
 describe("a local read that misses a key", () => {
-  it("is right when a deletion of unknown outcome explains it", () => expect(wrongReads("a")).toBe(0));
-  it("is wrong when nothing does", () => expect(wrongReads("b")).toBe(1));
+  it("is valid when a delete of unknown outcome explains it", () => expect(wrongReads("a")).toBe(0));
+  it("is invalid when nothing explains it", () => expect(wrongReads("b")).toBe(1));
 });

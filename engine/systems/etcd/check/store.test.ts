@@ -126,7 +126,7 @@ function judge(model: StoreState, asked: StoreInput, response: object): StoreSta
   return after;
 }
 
-it("answers as the model does, and refuses what the model refuses", () => {
+it("the store responds as the model does, and rejects the same requests", () => {
   fc.assert(
     fc.property(fc.array(input, { minLength: 10, maxLength: 80 }), (program) => {
       const bench = new EtcdStateFixture();

@@ -43,7 +43,7 @@ function broken(
 }
 
 describe("watch guarantees", () => {
-  it("all hold when everything comes once and in order", () => {
+  it("all hold when every event arrives once and in order", () => {
     expect(broken([said(3, a1, a2), said(4, a4, b4), said(4), said(6, gone, a6), said(6)])).toEqual([]);
   });
 
@@ -70,7 +70,7 @@ describe("watch guarantees", () => {
     expect(broken([said(3, a1, a2), said(2)])).toEqual(["bookmarkable"]);
   });
 
-  it("resumable: the first event is not the first from the start on", () => {
+  it("resumable: the first event is not the first one at or after the start revision", () => {
     expect(broken([said(3, a2)])).toEqual(["resumable"]);
     expect(broken([said(6)])).toEqual(["resumable"]);
   });
@@ -85,7 +85,7 @@ describe("watch guarantees", () => {
     expect(broken([said(2, a1), said(3, { ...a2, prevKv: null })])).toEqual([]);
   });
 
-  it("is-create: version 1 for a key that was there", () => {
+  it("is-create: version 1 for a key that already existed", () => {
     const wrong = { ...a2, kv: a2.kv === null ? null : { ...a2.kv, version: 1 } };
     expect(broken([said(2, a1), said(3, wrong)])).toEqual(["is-create"]);
   });

@@ -10,7 +10,7 @@ const raise = (alarm: AlarmType, memberId = MEMBER) => ({ alarm: { action: "ACTI
 const FULL = "mvcc: database space exceeded";
 
 describe("alarms", () => {
-  it("NOSPACE: what would take room is refused, deletes, reads and compaction go on", () => {
+  it("NOSPACE: requests that need space are rejected, but deletes, reads and compaction work", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.apply(raise("NOSPACE"));
@@ -24,7 +24,7 @@ describe("alarms", () => {
     expect(bench.get("a").count).toBe(0);
   });
 
-  it("CORRUPT: all that goes through the log is refused; reads past it are answered", () => {
+  it("CORRUPT: every request through the log is rejected, but reads that bypass it are served", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.grant(1);
@@ -42,7 +42,7 @@ describe("alarms", () => {
     expect(bench.all()).toEqual(["a=1"]);
   });
 
-  it("are a member's: raised once, lowered by its id, gone with it", () => {
+  it("belong to a member: raised once, disarmed by its id, and removed with it", () => {
     const bench = new EtcdStateFixture();
     const other = "8" as MemberId;
     for (const id of [MEMBER, MEMBER, other]) bench.apply(raise("NOSPACE", id));
@@ -62,7 +62,7 @@ describe("alarms", () => {
 });
 
 describe("the quota", () => {
-  it("is looked at before and told after: the put that goes beyond it is applied all the same", () => {
+  it("is checked before apply and reported after it: the put that exceeds it is still applied", () => {
     const bench = new EtcdStateFixture({ quotaBytes: 40_000 });
     const told = Array.from({ length: 4 }, (_, i) => {
       bench.state.mvcc.commit();
@@ -72,7 +72,7 @@ describe("the quota", () => {
     expect(bench.all()).toHaveLength(4);
   });
 
-  it("does not see what is not committed: a burst goes beyond it", () => {
+  it("ignores uncommitted writes, so a burst can exceed it", () => {
     const bench = new EtcdStateFixture({ quotaBytes: 40_000 });
     const put = () => textOf(bench.apply({ put: putOf("k", "x".repeat(10_000)) }).response);
     expect([put(), put(), put()]).toEqual([null, null, null]);
@@ -81,7 +81,7 @@ describe("the quota", () => {
     expect([put(), bench.state.mvcc.pending]).toEqual([FULL, 1]);
   });
 
-  it("counts a put's key, value and 256 bytes, of a transaction the dearer branch, nested ones since 3.7.1", () => {
+  it("counts a put's key, value and 256 bytes, and a transaction's costlier branch, including nested ones since 3.7.1", () => {
     const { size } = new EtcdStateFixture().state.mvcc;
     const fits = (request: Partial<InternalRaftRequest>, bytes: number, release: EtcdRelease = NEWEST): boolean => {
       const bench = new EtcdStateFixture({ quotaBytes: size.total + bytes, release });
@@ -97,7 +97,7 @@ describe("the quota", () => {
     expect([fits(grant, 64), fits(grant, 65)]).toEqual([false, true]);
   });
 
-  it("a negative one is none", () => {
+  it("is disabled when negative", () => {
     expect(textOf(new EtcdStateFixture({ quotaBytes: -1 }).apply({ put: putOf("k") }).response)).toBeNull();
   });
 });
@@ -138,7 +138,7 @@ const request: fc.Arbitrary<Partial<InternalRaftRequest>> = fc.oneof(
 const program = fc.array(request, { maxLength: 60 });
 
 describe("state", () => {
-  it("members that apply the same have the same bytes, and so has one that took a snapshot half-way", () => {
+  it("members that apply the same entries have the same bytes, including one restored from a snapshot halfway", () => {
     fc.assert(
       fc.property(program, program, (first, second) => {
         const [a, b] = [new EtcdStateFixture(), new EtcdStateFixture()];
@@ -152,7 +152,7 @@ describe("state", () => {
     );
   });
 
-  it("a checkpoint is a moment: what comes after changes it not, and both futures are one", () => {
+  it("a checkpoint is unaffected by later changes, and resuming from it gives the same results", () => {
     fc.assert(
       fc.property(program, program, (first, second) => {
         const bench = new EtcdStateFixture();
@@ -172,7 +172,7 @@ describe("state", () => {
     );
   });
 
-  it("3.4 and 3.5 hash alike", () => {
+  it("3.4 and 3.5 compute the same hash", () => {
     fc.assert(
       fc.property(program, (requests) => {
         const [older, newer] = [new EtcdStateFixture({ release: "3.4.23" }), new EtcdStateFixture()];

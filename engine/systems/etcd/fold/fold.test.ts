@@ -64,7 +64,7 @@ describe("the keyspace", () => {
     expect(view.keys?.[0]?.changes.map(({ client }) => client)).toEqual([CONSOLE, CONSOLE, CONSOLE]);
   });
 
-  it("loses what a compaction takes, and keeps what can still be read", async () => {
+  it("drops compacted revisions, and keeps those that are still readable", async () => {
     const typed = new Typed();
     for (const line of ["put a 1", "put a 2", "put gone x", "del gone", "put b 1"]) await typed.line(line, 0.5);
     const view = await typed.line("compaction 5");
@@ -73,7 +73,7 @@ describe("the keyspace", () => {
     expect(typed.run.keyframe().notes?.filter(({ what }) => what === "etcd-compacted")).toHaveLength(1);
   });
 
-  it("follows when committed entries are lost: what was written instead is in it, what was lost is not", () => {
+  it("shows the replacement writes, not the lost ones, when committed entries are lost", () => {
     const fold = new EtcdFold(null, null);
     const applied = (id: number, index: number, key: string, revision: number, name: string): void => {
       const kv = create(KeyValue, {
@@ -109,7 +109,7 @@ describe("the keyspace", () => {
     expect(view.revision).toBe(3);
   });
 
-  it("stays what it was when every member is crashed and comes back from its disk", async () => {
+  it("is unchanged after every member crashes and recovers from disk", async () => {
     const typed = new Typed();
     const before = shownKeys(await typed.line("put a 1"));
     const members = ["n1", "n2", "n3"] as ProcessId[];
@@ -127,7 +127,7 @@ describe("a lease", () => {
     return present(leases[0], "a lease").id;
   };
 
-  it("is counted to the instant at which it ends, with its keys", async () => {
+  it("counts down to the instant at which it expires with its keys", async () => {
     const typed = new Typed();
     const id = await grant(typed, 5);
     const { leases } = await typed.line(`put k v --lease=${id}`);
@@ -142,7 +142,7 @@ describe("a lease", () => {
     expect(typed.view.leases).toEqual([]);
   });
 
-  it("is counted by nobody while nobody leads, and extended by the next leader", async () => {
+  it("does not count down without a leader, and is extended by the next leader", async () => {
     const typed = new Typed();
     await grant(typed, 20);
     typed.run.command({ type: "crash", process: typed.leader });
@@ -178,7 +178,7 @@ describe("a request's path", () => {
     return present(requests.at(-1), "a request").steps.map(({ stage }) => stage);
   };
 
-  it("of a write passes through every log, disk and store", async () => {
+  it("for a write passes through every log, disk and store", async () => {
     const way = await stages(new Typed(), "put a 1");
     const count = (stage: string): number => way.filter((each) => each === stage).length;
     expect([count("proposed"), count("durable"), count("committed"), count("applied"), count("answered")]).toEqual([
@@ -188,13 +188,13 @@ describe("a request's path", () => {
     expect(way.indexOf("applied")).toBeGreaterThan(way.indexOf("committed"));
   });
 
-  it("of a read confirms the leader and writes nothing; a serializable read does neither", async () => {
+  it("for a read confirms the leader and writes nothing; a serializable read does neither", async () => {
     const typed = new Typed();
     expect(await stages(typed, "get a")).toEqual(["received", "confirmed", "answered"]);
     expect(await stages(typed, "get a --consistency=s")).toEqual(["received", "answered"]);
   });
 
-  it("that is rejected ends with etcd's error message", async () => {
+  it("for a rejected request ends with etcd's error message", async () => {
     const typed = new Typed();
     expect(await stages(typed, "compaction 99")).toContain("refused");
     expect(typed.view.requests?.at(-1)).toMatchObject({ outcome: "failed", error: expect.stringContaining("future") });

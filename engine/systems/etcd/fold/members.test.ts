@@ -83,7 +83,7 @@ const leasesStored = ({ lessor }: EtcdState): object[] =>
     .map((id) => ({ id: leaseHex(id), ttl: lessor.grantedTtl(id) ?? 0, keys: [...lessor.keysOf(id)].sort() }))
     .sort((a, b) => a.id.localeCompare(b.id));
 
-describe("a follower that is brought up to date by a snapshot", () => {
+describe("a follower that catches up from a snapshot", () => {
   /** It misses puts, deletes, a lease's end, a new lease and a compaction, while a client watches through it. */
   function caughtUp({ compacted = true } = {}): {
     cluster: ProbedCluster;
@@ -115,7 +115,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
     return { cluster, follower, watch, restoredAt: restored() };
   }
 
-  it("shows the keys, with all that can be read of their past, and the leases that it has", () => {
+  it("shows its keys with their readable history, and its leases", () => {
     const { cluster, follower } = caughtUp();
     cluster.pass(5 * SECOND);
     const store = storeOf(cluster, follower);
@@ -138,7 +138,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
     expect([view.revision, view.compactRevision]).toEqual([store.mvcc.revision, store.mvcc.compactRevision]);
   });
 
-  it("goes on from there: the next entries are new to it", () => {
+  it("applies later entries on top of the snapshot", () => {
     const { cluster, follower } = caughtUp();
     cluster.pass(5 * SECOND);
     cluster.call(follower, "KV/Put", { key: "k1", value: "unbound" });
@@ -163,7 +163,7 @@ describe("a follower that is brought up to date by a snapshot", () => {
     expect(view.watches).toMatchObject([{ state: "synced", deliveredCount: 51 }]);
   });
 
-  it("shows a watch whose past was compacted meanwhile as ended", () => {
+  it("shows a watch as ended if its history was compacted meanwhile", () => {
     const cluster = new ProbedCluster(3, { snapshotEntries: 20 });
     const { follower } = cluster;
     const leader = present(cluster.leader, "a leader");
@@ -191,7 +191,7 @@ describe("with clocks that drift", () => {
     return present(over(), "an end") - present(shownEnd, "a count");
   }
 
-  it.each([200_000, -200_000])("by %i ppm a lease ends when its leader's clock says so, as shown", (ppm) => {
+  it.each([200_000, -200_000])("by %i ppm, a lease expires by its leader's clock, at the displayed time", (ppm) => {
     const cluster = new ProbedCluster(3);
     drift(cluster, present(cluster.leader, "a leader"), ppm);
     const before = cluster.sim.now;
@@ -204,7 +204,7 @@ describe("with clocks that drift", () => {
     expect(after).toBeLessThan(700 * MS);
   });
 
-  it("a clock that begins to drift on the way stretches what is left, and no other member's does", () => {
+  it("the remaining TTL stretches when the leader's clock starts to drift, but not another member's", () => {
     const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
     const { expiresAt: first } = shownLease(cluster);
@@ -218,7 +218,7 @@ describe("with clocks that drift", () => {
     expect(late(cluster, second)).toBeLessThan(700 * MS);
   });
 
-  it("a wall clock that jumps moves no lease: they are counted by the monotonic one", () => {
+  it("a wall clock jump affects no lease, because leases use the monotonic clock", () => {
     const cluster = new ProbedCluster(3);
     cluster.call(N1, "Lease/LeaseGrant", { id: lease(7), ttl: 20 });
     const { expiresAt } = shownLease(cluster);
@@ -240,7 +240,7 @@ describe("with clocks that drift", () => {
     expect(late(cluster, expiresAt)).toBeLessThan(700 * MS);
   });
 
-  it("a member that was switched off for good and on again has a clock of its own", () => {
+  it("a member that is retired and started again has a fresh clock", () => {
     const cluster = new ProbedCluster(3);
     drift(cluster, N1, 250_000);
     cluster.order({ type: "retire", process: N1 });
@@ -263,7 +263,7 @@ describe("a request that is too large", () => {
   const shownRequest = (cluster: ProbedCluster): RequestView => present(folded(cluster).requests?.at(-1), "a request");
   const stages = ({ steps }: RequestView): string[] => steps.map(({ stage }) => stage);
 
-  it("of more than 1.5 MiB is refused before it comes to the log, with etcd's error", () => {
+  it("is rejected above 1.5 MiB with etcd's error, before it reaches the log", () => {
     const cluster = new ProbedCluster(3);
     const value = "x".repeat(1_572_864);
     const { follower } = cluster;
@@ -367,7 +367,7 @@ describe("changes of membership", () => {
     return { cluster, wanted };
   }
 
-  it("are noted once each, whoever applies them and however often", () => {
+  it("are noted once each, however many members apply them and however often", () => {
     const { cluster, wanted } = changed();
     expect(noted(cluster)).toEqual(wanted);
   });

@@ -7,14 +7,14 @@ const ENTRIES = readFileSync(new URL("testdata/catalog.txt", import.meta.url), "
   .split("\n");
 const isListed = (entry: string) => isInCatalog(...(entry.split(" ") as [NameKind, string]));
 
-it("the filter is that of the recorded names", async () => {
+it("the filter matches the one built from the recorded names", async () => {
   const header = "/** Generated from testdata/catalog.txt by `vitest run engine/systems/postgres/core/catalog -u`. */";
   await expect(`${header}\nexport const FILTER =\n  "${filterOf(ENTRIES)}";\n`).toMatchFileSnapshot(
     "catalog-filter.ts",
   );
 });
 
-it("has every real name, and few others", () => {
+it("contains every real name, with few false positives", () => {
   expect(ENTRIES.filter((entry) => !isListed(entry))).toEqual([]);
   expect(ENTRIES.filter((entry) => isListed(`${entry}_typo`)).length / ENTRIES.length).toBeLessThan(0.01);
 });

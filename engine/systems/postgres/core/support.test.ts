@@ -57,7 +57,7 @@ it.each([
   ["SELECT id FORM t", '42601: syntax error at or near "t"'],
   ["SELECT (1 + 2", "42601: syntax error at end of input"],
   ["SELEC 1", '42601: syntax error at or near "SELEC"'],
-])("tells a mistake from what is not simulated: %s", (sql, expected) => {
+])("distinguishes invalid SQL from unsupported SQL: %s", (sql, expected) => {
   expect(answerTo(sql)).toContain(expected);
 });
 
@@ -72,7 +72,7 @@ it.each([
   ["SELECT id FROM t ORDER BY id LIMIT 1", 0],
   ["SELECT pg_try_advisory_lock(id) FROM (SELECT id FROM t ORDER BY id LIMIT 1) first", 0],
   ["SELECT 1 WHERE pg_try_advisory_lock(1)", 0],
-])("says once where the result depends on the plan: %s", (sql, notices) => {
+])("notes once that the result depends on the query plan: %s", (sql, notices) => {
   expect(answerTo(sql)).not.toContain("ERROR");
   expect(answerTo(sql).split("depends on PostgreSQL's plan").length - 1).toBe(notices);
 });

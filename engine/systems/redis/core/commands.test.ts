@@ -13,8 +13,8 @@ const server = (): ((...args: readonly string[]) => unknown) => {
   return (...args) => testbed.value("a", ...args);
 };
 
-describe("small parts", () => {
-  it("patterns: classes, ranges, escapes; many stars cost no more than pattern × text", () => {
+describe("helpers", () => {
+  it("glob patterns support classes, ranges and escapes; many stars cost at most pattern × text", () => {
     expect(globMatches("h[^e]llo*", "hallo")).toBe(true);
     expect(globMatches("h[a-b]?", "hbx")).toBe(true);
     expect(globMatches("\\*", "x")).toBe(false);
@@ -22,7 +22,7 @@ describe("small parts", () => {
     expect(globMatches("a*a*a*a*a*a*a*a*a*a*b", "a".repeat(5_000))).toBe(false);
   });
 
-  it("long doubles come out as x86 writes them", () => {
+  it("long doubles are formatted as on x86", () => {
     expect(addLongDouble("10.5", "0.1")).toEqual({ value: "10.6" });
     expect(addLongDouble("5.0e3", "2.0e2")).toEqual({ value: "5200" });
     expect(addLongDouble("0", "-0.000001")).toEqual({ value: "-0.000001" });
@@ -39,7 +39,7 @@ describe("small parts", () => {
     ]);
   });
 
-  it("a number beyond what a double holds is no score, but infinity is", () => {
+  it("a score that overflows a double is invalid, but infinity is valid", () => {
     for (const text of ["1e500", "-1e999", "1e-400"]) expect(() => double(text)).toThrow("not a valid float");
     const { POSITIVE_INFINITY, NEGATIVE_INFINITY } = Number;
     expect(["inf", "-Infinity", "0e-999", "1e-310"].map((text) => double(text))).toEqual([
@@ -50,7 +50,7 @@ describe("small parts", () => {
     ]);
   });
 
-  it("Redlock: a majority within the time that is left after drift", () => {
+  it("Redlock needs a majority within the validity time that is left after drift", () => {
     expect([1, 2, 3, 4, 5].map(quorum)).toEqual([1, 2, 2, 3, 3]);
     expect(validity(10_000, 50)).toBe(10_000 - 50 - 102);
     expect(judgeRedlock(5, 2, 10_000, 10)).toMatchObject({ type: "failed", why: "no-quorum", needed: 3 });
@@ -60,7 +60,7 @@ describe("small parts", () => {
 });
 
 describe("commands", () => {
-  it("counters are 64 bits wide, and say when they would overflow", () => {
+  it("counters are 64 bits wide, and report overflow", () => {
     const redis = server();
     redis("SET", "n", "9223372036854775806");
     redis("INCR", "n");
@@ -68,14 +68,14 @@ describe("commands", () => {
     expect(redis("INCR", "n")).toBe("ERR increment or decrement would overflow");
   });
 
-  it("texts that are not ASCII count in bytes and come back as text", () => {
+  it("non-ASCII strings are measured in bytes and returned as text", () => {
     const redis = server();
     redis("SET", "k", "naïve €");
     expect(redis("STRLEN", "k")).toBe(textToBytes("naïve €").length);
     expect(redis("GET", "k")).toBe("naïve €");
   });
 
-  it("a walk with cursors meets every key that stays, whatever comes and goes", () => {
+  it("a cursor scan returns every key that remains, despite concurrent additions and removals", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     for (let i = 0; i < 40; i += 1) testbed.ask("a", "SET", `k${i}`, "v");
     const met = new Set<string>();
@@ -92,7 +92,7 @@ describe("commands", () => {
     for (let i = 0; i < 40; i += 1) expect(met).toContain(`k${i}`);
   });
 
-  it("a key goes away at the first background cycle after its time", () => {
+  it("an expired key is removed by the first background cycle after its expiry", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.ask("a", "SET", "k", "v", "PX", "1000");
     testbed.run(900 * MS);
@@ -101,7 +101,7 @@ describe("commands", () => {
     expect(testbed.value("a", "DBSIZE")).toBe(0);
   });
 
-  it("WATCH: EXEC is refused when the key's time ran out, and not when it was over before", () => {
+  it("WATCH: EXEC aborts if the key expires after WATCH, but not if it had already expired", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
     const exec = (): unknown => {
@@ -121,7 +121,7 @@ describe("commands", () => {
     expect(exec()).toBe("array");
   });
 
-  it("WATCH: a key that was over before, goes away and is set anew has changed", () => {
+  it("WATCH: an already expired key that is removed and set again counts as changed", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
     testbed.ask("a", "SET", "k", "v", "PX", "500");
@@ -132,7 +132,7 @@ describe("commands", () => {
     expect(testbed.value("a", "EXEC")).toBe("nilarray");
   });
 
-  it("a client whose answer does not come in time loses the call and connects anew", () => {
+  it("a client whose reply times out fails the call and reconnects", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.ask("a", "PING");
     testbed.ask("a", "DEBUG", "SLEEP", "0");
@@ -161,7 +161,7 @@ describe("scripts", () => {
     expect(run("return tostring(2^53) .. ' ' .. 1e15 .. ' ' .. 0.1")).toBe("9.007199254741e+15 1e+15 0.1");
   });
 
-  it("a script that would run for ever is ended", () => {
+  it("an infinite script is terminated", () => {
     expect(run("while true do end")).toMatch(/budget of steps/);
     expect(run("local ok = pcall(function() while true do end end) while true do end")).toMatch(/budget of steps/);
     expect(run("local function f() return f() + 1 end return f()")).toMatch(/stack overflow/);
@@ -169,7 +169,7 @@ describe("scripts", () => {
     expect(run("return string.find(string.rep('a', 50000), string.rep('a-', 200) .. 'b')")).toMatch(/too complex/);
   });
 
-  it("what Lua returns becomes a reply: numbers lose their fraction, a list ends at its first nil", () => {
+  it("Lua return values become replies: numbers are truncated, and a list ends at its first nil", () => {
     const redis = new RedisTestbed({ servers: ["a"] });
     expect(redis.ask("a", "EVAL", "return {3.99, 'x', true, {ok='fine'}, nil, 4}", "0")).toEqual({
       type: "array",

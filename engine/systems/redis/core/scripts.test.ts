@@ -10,7 +10,7 @@ function run(engine: ScriptEngine, state: ScriptState, source: string) {
   return { reply, state: engine.state };
 }
 
-it("an engine that has read scripts before answers as a new one does: nothing of a script stays in it", () => {
+it("a reused engine behaves like a new one, and retains nothing from earlier scripts", () => {
   const used = new ScriptEngine();
   const scripts = [
     "local n = 0 local function f() n = n + 1 return n end f() return f()",
@@ -27,7 +27,7 @@ it("an engine that has read scripts before answers as a new one does: nothing of
   }
 });
 
-it("what lasts from script to script is in the state that is handed on", () => {
+it("everything that persists between scripts is in the returned state", () => {
   const first = run(new ScriptEngine(), SCRIPT_START, "cjson.encode_number_precision(3) return math.random(1000)");
   const [a, b] = [1, 2].map(() =>
     run(new ScriptEngine(), first.state, "return {math.random(1000), cjson.encode(1/3)}"),
@@ -36,14 +36,14 @@ it("what lasts from script to script is in the state that is handed on", () => {
   expect(a?.reply).toMatchObject({ items: [{}, { value: "0.333" }] });
 });
 
-it("format writes what is not finite as C does, whatever the kind", () => {
+it("format prints non-finite numbers as C does, for every conversion", () => {
   const source = "return string.format('%e %E %f %05g %+.1f|%6G', 1/0, -1/0, 1/0, 1/0, 1/0, 1/0)";
   expect(run(new ScriptEngine(), SCRIPT_START, source).reply).toMatchObject({
     value: "inf -INF inf   inf +inf|   INF",
   });
 });
 
-it("an error of syntax names the character that it is near, a control character by its code, and a NUL not at all", () => {
+it("a syntax error names the nearby character, gives a control character by its code, and omits a NUL", () => {
   const said = (source: string) => run(new ScriptEngine(), SCRIPT_START, source).reply;
   expect(said("$")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near '\$'$/u) });
   expect(said("\u0001")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near 'char\(1\)'$/u) });

@@ -16,14 +16,14 @@ describe("replication", () => {
     );
   });
 
-  it("a script that says it may write counts as a write on a replica, one that promises not to does not", () => {
+  it("a script that declares writes counts as a write on a replica, and one that declares no writes does not", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     testbed.run(SECOND);
     expect(testbed.value("b", "EVAL", "#!lua\nreturn 1", "0")).toMatch(/^READONLY/);
     expect(testbed.value("b", "EVAL", "#!lua flags=no-writes\nreturn 1", "0")).toBe(1);
   });
 
-  it("a replica without its primary answers nothing about its data if it was told so", () => {
+  it("a disconnected replica refuses reads when replica-serve-stale-data is no", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     testbed.ask("a", "SET", "lock", "A");
     testbed.run(SECOND);
@@ -36,7 +36,7 @@ describe("replication", () => {
     expect(testbed.value("b", "GET", "lock")).toBe("A");
   });
 
-  it("WAIT answers how many have it when its time is over, and not before", () => {
+  it("WAIT returns the number of acknowledging replicas at its timeout, and not before", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b", "c"] });
     testbed.cut("a", "c");
     testbed.ask("a", "SET", "k", "v");
@@ -46,7 +46,7 @@ describe("replication", () => {
     expect(testbed.value("a", "WAIT", "1", "300")).toBe(1);
   });
 
-  it("a replica that was away goes on from its offset; one that starts anew gets everything", () => {
+  it("a reconnecting replica resumes from its offset, and a restarted one gets a full sync", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     testbed.ask("a", "SET", "k", "1");
     testbed.run(2 * SECOND);
@@ -66,7 +66,7 @@ describe("replication", () => {
     expect(testbed.value("b", "GET", "k")).toBe("2");
   });
 
-  it("offsets count the bytes of the stream, alike on both ends", () => {
+  it("offsets count the bytes of the replication stream, equally on both ends", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     const before = testbed.ask("a", "ROLE");
     testbed.ask("a", "SET", "k", "v");
@@ -80,7 +80,7 @@ describe("replication", () => {
     expect(offset(b, 4)).toEqual(offset(a, 1));
   });
 
-  it("a key that is over is hidden by the replica and removed when the primary says so", () => {
+  it("a replica hides an expired key, and deletes it when the primary replicates the delete", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     testbed.ask("a", "DEBUG", "SET-ACTIVE-EXPIRE", "0");
     testbed.ask("a", "SET", "k", "v", "PX", "500");
@@ -92,7 +92,7 @@ describe("replication", () => {
     expect(testbed.value("b", "DBSIZE")).toBe(0);
   });
 
-  it("what a script did is passed on, not the script: chance and time come out alike", () => {
+  it("a script's effects are replicated instead of the script, so random values and times match", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     const script =
       "redis.call('sadd','s','x','y','z') redis.call('spop','s') redis.call('set','t',redis.call('time')[1])";
@@ -123,7 +123,7 @@ describe("failover", () => {
     expect(testbed.value("a", "SET", "x", "y")).toMatch(/^READONLY/);
   });
 
-  it("the replica that has most of the stream is promoted, and the others go on from where they are", () => {
+  it("the replica with the highest offset is promoted, and the others resume from their offsets", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b", "c"], downAfter: 2 * SECOND });
     testbed.ask("a", "SET", "k", "1");
     testbed.run(3 * SECOND);
@@ -142,7 +142,7 @@ describe("failover", () => {
     expect(last).toMatchObject({ state: "partial-sync", primary: "c" });
   });
 
-  it("a fencing counter is forgotten with the lock: the same number twice", () => {
+  it("a fencing counter is lost with the lock, so the same token is issued twice", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     const acquire = (server: string, token: string): string | number | null =>
       testbed.value(server, "EVAL", ACQUIRE_FENCED_SCRIPT, "2", "lock", "fence", token, "100000");
@@ -153,7 +153,7 @@ describe("failover", () => {
     expect(acquire("b", "B")).toBe(1);
   });
 
-  it("a primary without a file that restarts is empty, and empties its replicas", () => {
+  it("a primary without persistence restarts empty, and empties its replicas", () => {
     const testbed = new RedisTestbed({ servers: ["a", "b"] });
     testbed.ask("a", "SET", "k", "v");
     testbed.run(SECOND);
@@ -176,7 +176,7 @@ describe("the append-only file", () => {
     return testbed.value("a", "GET", "k");
   };
 
-  it("always: what was answered is there after a power cut; everysec: after its second; no: not for half a minute", () => {
+  it("a write survives power loss at once with appendfsync always, after 1 s with everysec, and after 30 s with no", () => {
     expect(afterPowerCut("always", 0)).toBe("v");
     expect(afterPowerCut("everysec", 100 * MS)).toBe("nil");
     expect(afterPowerCut("everysec", 1_200 * MS)).toBe("v");
@@ -184,7 +184,7 @@ describe("the append-only file", () => {
     expect(afterPowerCut("no", 31 * SECOND)).toBe("v");
   });
 
-  it("always: no answer leaves before its fsync", () => {
+  it("with appendfsync always, no reply is sent before its fsync", () => {
     const testbed = new RedisTestbed({ servers: ["a"], options: ["--appendonly", "yes", "--appendfsync", "always"] });
     testbed.ask("a", "PING");
     testbed.send("a", "SET", "k", "v");
@@ -198,7 +198,7 @@ describe("the append-only file", () => {
     expect(answered?.at).toBeGreaterThanOrEqual(ended);
   });
 
-  it("a torn end, and a transaction without its end, are cut off; times stay absolute", () => {
+  it("a torn tail and an incomplete transaction are truncated, and expiry times stay absolute", () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const options = ["--appendonly", "yes", "--appendfsync", "no"];
       const testbed = new RedisTestbed({ servers: ["a"], options, tornWrites: true, seed });
@@ -214,7 +214,7 @@ describe("the append-only file", () => {
     }
   });
 
-  it("a power cut while the file is rewritten loses nothing that the old one had", () => {
+  it("power loss during a rewrite loses nothing that the old file had", () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const options = ["--appendonly", "yes", "--appendfsync", "no"];
       const testbed = new RedisTestbed({ servers: ["a"], options, tornWrites: true, seed });
@@ -256,7 +256,7 @@ describe("the append-only file", () => {
 describe("time", () => {
   const jump = (jumpUs: number) => ({ type: "clock", process: "a" as ProcessId, driftPpm: 0, jumpUs }) as const;
 
-  it("story 14 (b): the server's clock jumps ahead and the lock ends at once; back, and it lasts longer", () => {
+  it("story 14 (b): a forward jump of the server's clock expires the lock at once, and a backward jump extends it", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.ask("a", ...acquireCommand("lock", "A", 10_000));
     testbed.does(jump(60 * SECOND));
@@ -268,7 +268,7 @@ describe("time", () => {
     expect(testbed.value("a", "GET", "lock")).toBe("B");
   });
 
-  it("a blocking pop ends by its time; one that was served leaves nothing", () => {
+  it("a blocking pop ends at its timeout, and one that was served leaves nothing behind", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     const began = testbed.now;
     expect(testbed.ask("a", "BLPOP", "q", "0.5")).toEqual({ type: "nilarray" });
@@ -278,7 +278,7 @@ describe("time", () => {
     expect(testbed.value("a", "EXISTS", "q")).toBe(0);
   });
 
-  it("DEBUG SLEEP: nobody is answered meanwhile, and all are afterwards", () => {
+  it("DEBUG SLEEP blocks all clients, and they are served afterwards", () => {
     const testbed = new RedisTestbed({ servers: ["a"] });
     testbed.send("a", "DEBUG", "SLEEP", "2");
     const began = testbed.now;
@@ -288,7 +288,7 @@ describe("time", () => {
 });
 
 describe("a run", () => {
-  it("that goes on from a checkpoint is the run that never stopped", () => {
+  it("resumed from a checkpoint equals an uninterrupted run", () => {
     const config = { servers: ["a", "b", "c"], downAfter: 2 * SECOND, options: ["--appendonly", "yes"] };
     const play = (testbed: RedisTestbed): void => {
       testbed.ask("a", "HSET", "h", "f", "2");
@@ -315,7 +315,7 @@ describe("a run", () => {
   });
 });
 
-it("a replica that is promoted before anything was written gives its sibling what it has taken since", () => {
+it("a replica promoted before any write replicates its later writes to the other replica", () => {
   const testbed = new RedisTestbed({ servers: ["a", "b", "c"] });
   testbed.run(SECOND);
   testbed.ask("b", "REPLICAOF", "NO", "ONE");

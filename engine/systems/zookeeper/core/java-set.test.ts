@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { JavaSet } from "./java-set.ts";
 
-it("is walked as a copy of Java's HashSet is (ZooKeeper 3.8.0 deleted these in this order)", () => {
+it("iterates in the order of a copied Java HashSet (ZooKeeper 3.8.0 deleted these in this order)", () => {
   const set = new JavaSet();
   const names = ["b", "a", "zz", "lock-0", "x_lock_0000000004", "c", "d", "node-15", "node-7", "Q"];
   for (const name of names) set.add(`/d/${name}`);
@@ -10,7 +10,7 @@ it("is walked as a copy of Java's HashSet is (ZooKeeper 3.8.0 deleted these in t
   expect(set.inOrderOfCopy()).toEqual(order.map((name) => (name === "/top" ? name : `/d/${name}`)));
 });
 
-it("keeps the table that it grew to when items go", () => {
+it("keeps its table size when items are removed", () => {
   const set = new JavaSet();
   const name = (n: number) => `/d/n00000000${n}`;
   for (let n = 10; n < 40; n += 1) set.add(name(n));

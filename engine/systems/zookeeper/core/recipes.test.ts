@@ -4,13 +4,13 @@ import { findByGuid, lockPath, lockQueue, parseLockNode, placeOf } from "./recip
 
 const node = (lock: string, number: number): string => `${lock}_lock_${sequenceSuffix(number)}`;
 
-it("takes a name apart, with a guid before the lock and a number below 0", () => {
+it("parses a lock node's name, including a guid prefix and a negative sequence number", () => {
   expect(parseLockNode("/locks/g1-job_lock_0000000007")).toMatchObject({ prefix: "g1-job_lock_", number: 7 });
   expect(parseLockNode(node("job", -2_147_483_648))).toMatchObject({ prefix: "job_lock_", number: -2_147_483_648 });
   expect(parseLockNode("config")).toBeNull();
 });
 
-it("orders by number and not by name, and leaves other locks out", () => {
+it("orders by sequence number instead of name, and ignores other locks", () => {
   const children = ["b-job_lock_0000000001", "a-job_lock_0000000002", node("other", 0), "a-job_lock_0000000000"];
   expect(lockQueue(children, "job").map(({ number }) => number)).toEqual([0, 1, 2]);
 });
@@ -22,7 +22,7 @@ it("keeps the order across the overflow, where order by name gives the lock to t
   expect(holder("text")).toBe(-2_147_483_648);
 });
 
-it("the first holds, the others wait for the one before, and who is not there has lost", () => {
+it("the first node holds the lock, the others wait for their predecessor, and a missing node has lost it", () => {
   const queue = lockQueue([node("job", 4), node("job", 7)], "job");
   expect(placeOf(`/locks/${node("job", 4)}`, queue)).toEqual({ type: "holder", token: 4 });
   const waiter = { type: "waiter", predecessor: `/locks/${node("job", 4)}`, ahead: 1 };
@@ -30,7 +30,7 @@ it("the first holds, the others wait for the one before, and who is not there ha
   expect(placeOf(`/locks/${node("job", 5)}`, queue)).toEqual({ type: "lost" });
 });
 
-it("finds the node of a create whose answer was lost by its guid", () => {
+it("finds its node by guid when the response to create was lost", () => {
   expect(lockPath("/locks", "job", "g7")).toBe("/locks/g7-job_lock_");
   expect(findByGuid([node("job", 1), "g7-job_lock_0000000002"], "g7")).toBe("g7-job_lock_0000000002");
 });

@@ -38,7 +38,7 @@ function holderAndWaiter(
 }
 
 describe("a session", () => {
-  it("whose client was killed ends at the first tick after its timeout, wherever its client was connected", () => {
+  it("whose client was killed expires at the first tick after its timeout, whichever server it was connected to", () => {
     for (const member of ALL) {
       const stage = holderAndWaiter({}, { servers: [member] }).until(13 * SECOND);
       stage.command({ type: "crash", process: process("A") });
@@ -51,7 +51,7 @@ describe("a session", () => {
     }
   });
 
-  it("lives on while its client pings, also over a network that loses a tenth of what members say", () => {
+  it("stays alive while its client pings, even when a tenth of the messages between members are lost", () => {
     const scripts = ALL.map(
       (server): ZkClientScript => ({ name: `c${server}`, servers: [server], timeout: 4 * SECOND, calls: [] }),
     );
@@ -60,7 +60,7 @@ describe("a session", () => {
     expect(stage.of("session-ran-out")).toEqual([]);
   });
 
-  it("is given up by a library that counts for itself after its timeout without a connection, and another one opened", () => {
+  it("is abandoned and replaced by a library that enforces the timeout itself while disconnected", () => {
     const early = { servers: ["n1"], timeout: 10 * SECOND, givesUp: true };
     const stage = holderAndWaiter({ servers: ["n3"] }, early).until(6 * SECOND);
     stage.command({ type: "crash", process: process("n1") });
@@ -75,7 +75,7 @@ describe("a session", () => {
     expect(told(stage.heard("A"), "Expired")).toEqual([]);
   });
 
-  it("outlives the leader: each has its whole timeout again, clients come back, nodes stay", () => {
+  it("survives a leader change: timeouts are reset, clients reconnect, and nodes remain", () => {
     const stage = holderAndWaiter().until(9 * SECOND);
     stage.command({ type: "crash", process: stage.leader() });
     stage.until(60 * SECOND);
@@ -85,7 +85,7 @@ describe("a session", () => {
     expect(stage.of("session-expired")).toEqual([]);
   });
 
-  it("of a client cut off with the old leader ends on the other side, and the client hears of it when the cut is mended", () => {
+  it("whose client is partitioned with the old leader expires on the other side, and the client learns that after healing", () => {
     const stage = holderAndWaiter().until(8 * SECOND);
     const old = stage.leader();
     const others = ALL.filter((id) => id !== old).map(process);
@@ -124,11 +124,11 @@ describe("a watch", () => {
     return stage.until(60 * SECOND);
   };
 
-  it("is said again on the new connection and fires", () => {
+  it("is re-registered on the new connection and fires", () => {
     expect(told(later({}).heard("B"), "NodeDeleted")).toHaveLength(1);
   });
 
-  it("that the library does not say again never fires: a waiter waits for ever", () => {
+  it("that the library does not re-register never fires, so a waiter blocks forever", () => {
     expect(told(later({ watchesAgain: false }).heard("B"), "NodeDeleted")).toEqual([]);
   });
 });
@@ -141,7 +141,7 @@ describe("requests", () => {
   const script: ZkClientScript = { name: "A", servers: ALL, calls: [[5 * SECOND, create("/q")], ...many] };
   const names = Array.from({ length: 60 }, (_, n) => `/q/n${String(n).padStart(10, "0")}`);
 
-  it("of one client are carried out once and in order, though the members' messages are lost, doubled and overtaken", () => {
+  it("from one client execute once and in order, despite lost, duplicated and reordered messages between members", () => {
     const stage = new ZkEnsembleFixture(3, [script], 100_000).until(60 * SECOND);
     const done = replies(stage.heard("A")).filter((reply) => reply !== "ConnectionLoss");
     expect(done).toEqual(["/q", ...names].slice(0, done.length));
@@ -150,7 +150,7 @@ describe("requests", () => {
     for (const zxid of zxids) expect(zxids.filter((other) => other === zxid).length).toBeLessThanOrEqual(3);
   });
 
-  it("go on from a checkpoint as in the run that never stopped", () => {
+  it("resume from a checkpoint as in an uninterrupted run", () => {
     const straight = new ZkEnsembleFixture(
       3,
       [script, { ...script, name: "B", calls: [[7 * SECOND, watch("/q")]] }],
@@ -171,7 +171,7 @@ describe("requests", () => {
     expect(JSON.stringify(broken.events)).toBe(JSON.stringify(straight.events));
   });
 
-  it("sync, then read: shows what another client wrote before, at whichever member", () => {
+  it("a read after sync sees another client's earlier write, on any member", () => {
     const stage = new ZkEnsembleFixture(3, [
       { name: "A", servers: ["n1"], calls: [[5 * SECOND, create("/s")]] },
       {

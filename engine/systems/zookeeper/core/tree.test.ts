@@ -21,14 +21,14 @@ function treeOf(overflow: "wraps" | "sticks" = "wraps", counters: Readonly<Recor
 
 const create = (path: string, mode: CreateMode = "PERSISTENT"): MultiOp => ({ call: "create", path, data: "", mode });
 
-it("a counter that wraps goes on at -2147483648", () => {
+it("a wrapping counter continues at -2147483648", () => {
   const { made } = treeOf("wraps", { "/q": LAST });
   made("/q");
   const names = [1, 2, 3].map(() => made("/q/n", "PERSISTENT_SEQUENTIAL"));
   expect(names).toEqual(["/q/n2147483647", "/q/n-2147483648", "/q/n-2147483647"]);
 });
 
-it("a counter that sticks gives the last number for ever, and goes on only within a multi (as 3.8.0 was seen to)", () => {
+it("a saturating counter repeats its last number, and advances only within a multi (as observed in 3.8.0)", () => {
   const { tree, write, made } = treeOf("sticks", { "/q": LAST });
   made("/q");
   expect([1, 2].map(() => made("/q/n", "PERSISTENT_SEQUENTIAL"))).toEqual(["/q/n2147483647", "NodeExists"]);
@@ -39,7 +39,7 @@ it("a counter that sticks gives the last number for ever, and goes on only withi
   expect(tree.stat("/q")).toMatchObject({ cversion: -6, numChildren: 4, pzxid: 1 });
 });
 
-it("children are read in order, also after some came and went since they were read first", () => {
+it("children are listed in order, also after additions and removals since the first listing", () => {
   const { tree, write, made } = treeOf();
   made("/d");
   const names = ["m", "c", "x", "a", "n", "b", "z"];
@@ -85,7 +85,7 @@ it("a multi that fails leaves no trace: nodes, counters, versions, ephemerals, c
   expect(sorted(JSON.stringify(tree.state()))).toEqual(sorted(before));
 });
 
-it("the end of a session takes its ephemeral nodes and nothing else, and a loaded tree goes on the same", () => {
+it("closing a session deletes only its ephemeral nodes, and a loaded tree behaves the same", () => {
   const { tree, made } = treeOf();
   made("/p");
   made("/p/e", "EPHEMERAL");
@@ -100,7 +100,7 @@ it("the end of a session takes its ephemeral nodes and nothing else, and a loade
   }
 });
 
-it("a checkpoint stays as it was, and trees that go on from it do not see each other's changes", () => {
+it("a checkpoint is immutable, and trees resumed from it are independent", () => {
   const { tree, made } = treeOf();
   made("/p");
   made("/p/e", "EPHEMERAL");
@@ -124,7 +124,7 @@ it("a checkpoint stays as it was, and trees that go on from it do not see each o
   expect(JSON.stringify(again.state())).toBe(before);
 });
 
-it("a container that has had children and a node that was not written for its ttl are over once they are empty", () => {
+it("a container that has had children and a TTL node that was not written in time expire once they are empty", () => {
   const { tree, made } = treeOf();
   made("/c", "CONTAINER");
   const write = (call: WriteCall, zxid: number) => tree.write(call, { session: A, zxid, time: 0, ids: [] });

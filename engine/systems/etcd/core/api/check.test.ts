@@ -17,7 +17,7 @@ const DUPLICATE = "duplicate key given in txn request";
 const TOO_MANY = "too many operations in txn request";
 
 describe("single requests", () => {
-  it("a put tells of the key first, then of the value, then of the lease", () => {
+  it("a put validates the key first, then the value, then the lease", () => {
     const wrong = { ignoreValue: true, ignoreLease: true, lease: lease(1) };
     expect(textOf(checkPut(putOf("", "v", wrong)))).toBe("key is not provided");
     expect(textOf(checkPut(putOf("k", "v", wrong)))).toBe("value is provided");
@@ -30,7 +30,7 @@ describe("single requests", () => {
     expect(textOf(checkDeleteRange(deleteOf("", "z")))).toBe("key is not provided");
   });
 
-  it("3.6: an order that is none is refused; before it is ignored", () => {
+  it("3.6: an invalid sort order is rejected; earlier releases ignore it", () => {
     const odd = rangeOf("k", { sortOrder: "UNRECOGNIZED" });
     expect(textOf(checkRange(odd, RULES))).toBe("invalid sort option");
     expect(checkRange(odd, rulesOf("3.4.23"))).toBeNull();
@@ -40,15 +40,15 @@ describe("single requests", () => {
   });
 });
 
-describe("how many operations", () => {
-  it("as many as 128 in any list, not one more", () => {
+describe("the operation limit", () => {
+  it("allows at most 128 operations in each list", () => {
     expect(txnText({ success: many(MAX_TXN_OPS, () => op.get("a")) })).toBeNull();
     for (const list of ["success", "failure"] as const)
       expect(txnText({ [list]: many(MAX_TXN_OPS + 1, () => op.get("a")) })).toBe(TOO_MANY);
     expect(txnText({ compare: many(MAX_TXN_OPS + 1, () => compareOf("a", {})) })).toBe(TOO_MANY);
   });
 
-  it("the longest list is taken from what nested ones may have", () => {
+  it("subtracts the longest list from the limit for nested transactions", () => {
     const nested = (count: number) => op.txn({ success: many(count, () => op.get("a")) });
     expect(txnText({ success: [nested(127)] })).toBeNull();
     expect(txnText({ success: [nested(128)] })).toBe(TOO_MANY);
@@ -56,7 +56,7 @@ describe("how many operations", () => {
     expect(txnText({ success: [nested(127)], failure: [op.get("a"), op.get("a")] })).toBe(TOO_MANY);
   });
 
-  it("compares need a key, operations must be one", () => {
+  it("compares need a key, and operations must contain a request", () => {
     expect(txnText({ compare: [compareOf("", {})] })).toBe("key is not provided");
     expect(
       txnText({ success: [{ requestPut: null, requestRange: null, requestDeleteRange: null, requestTxn: null }] }),
@@ -64,13 +64,13 @@ describe("how many operations", () => {
   });
 });
 
-describe("keys that are touched twice", () => {
-  it("a key is put once in a branch; the other branch does not count", () => {
+describe("duplicate keys", () => {
+  it("a key may be put only once per branch, regardless of the other branch", () => {
     expect(txnText({ success: [op.put("a"), op.put("a")] })).toBe(DUPLICATE);
     expect(txnText({ success: [op.put("a")], failure: [op.put("a")] })).toBeNull();
   });
 
-  it("a put in a deleted span clashes in either order; deletes may overlap", () => {
+  it("a put inside a deleted range conflicts in either order; deletes may overlap", () => {
     expect(txnText({ success: [op.put("b"), op.del("a", "c")] })).toBe(DUPLICATE);
     expect(txnText({ success: [op.del("a", "c"), op.put("b")] })).toBe(DUPLICATE);
     expect(txnText({ success: [op.del("a", "b"), op.put("b")] })).toBeNull();
@@ -78,12 +78,12 @@ describe("keys that are touched twice", () => {
     expect(txnText({ success: [op.del("a", "c"), op.del("b", "d")] })).toBeNull();
   });
 
-  it("a delete from a key on clashes with nothing, an inverted span neither", () => {
+  it("a from-key delete and an inverted range conflict with nothing", () => {
     expect(txnText({ success: [op.del("a", "\0"), op.put("a"), op.put("b")] })).toBeNull();
     expect(txnText({ success: [op.del("c", "a"), op.put("b"), op.put("c")] })).toBeNull();
   });
 
-  it("nested transactions clash with the level above and with each other, their branches do not", () => {
+  it("nested transactions conflict with their parent and each other, but their two branches do not", () => {
     const putting = (key: string) => op.txn({ success: [op.put(key)] });
     expect(txnText({ success: [putting("a"), op.put("a")] })).toBe(DUPLICATE);
     expect(txnText({ success: [putting("a"), putting("a")] })).toBe(DUPLICATE);
@@ -96,8 +96,8 @@ describe("keys that are touched twice", () => {
   });
 });
 
-describe("transactions that only read", () => {
-  it("have ranges alone in both branches; a nested one counts as a write", () => {
+describe("read-only transactions", () => {
+  it("have only ranges in both branches; a nested transaction counts as a write", () => {
     expect(isReadOnlyTxn(txnOf({ success: [op.get("a")], failure: [op.get("b")] }))).toBe(true);
     expect(isReadOnlyTxn(txnOf({ success: [op.get("a")], failure: [op.put("b")] }))).toBe(false);
     expect(isReadOnlyTxn(txnOf({ success: [op.txn({ success: [op.get("a")] })] }))).toBe(false);

@@ -21,19 +21,19 @@ describe("protocol buffers", () => {
     expect(hex(encode(KeyValue, kv))).toBe("0a016118ac0220012a02ff00");
   });
 
-  it("a negative int64 takes ten bytes, an id of 64 bits comes back as it was", () => {
+  it("a negative int64 takes ten bytes, and a 64-bit id round-trips", () => {
     const grant = create(LeaseGrantRequest, { ttl: -1, id: "-9223372036854775808" as LeaseId });
     const bytes = encode(LeaseGrantRequest, grant);
     expect(hex(bytes)).toBe("08ffffffffffffffffff011080808080808080808001");
     expect(decode(LeaseGrantRequest, bytes)).toEqual(grant);
   });
 
-  it("a revision beyond 32 bits comes back as it was", () => {
+  it("a revision beyond 32 bits round-trips", () => {
     const range = create(RangeRequest, { key: "k", revision: 2 ** 52 + 5 });
     expect(decode(RangeRequest, encode(RangeRequest, range))).toEqual(range);
   });
 
-  it("a message that holds itself, oneofs and packed enums come back as they were", () => {
+  it("recursive messages, oneofs and packed enums round-trip", () => {
     const inner = create(TxnRequest, {
       compare: [create(Compare, { target: "LEASE", result: "NOT_EQUAL", key: "k", lease: "7" as LeaseId })],
       success: [create(RequestOp, { requestPut: create(PutRequest, { key: "é".normalize("NFC"), value: "v" }) })],
@@ -46,14 +46,14 @@ describe("protocol buffers", () => {
     expect(decode(WatchCreateRequest, encode(WatchCreateRequest, watch))).toEqual(watch);
   });
 
-  it("the name in the .proto file is the key in snake_case, unless it is said", () => {
+  it("a field's .proto name is its key in snake_case, unless overridden", () => {
     expect(Object.entries(LeaseGrantRequest.fields).map(([key, f]) => protoName(key, f))).toEqual(["TTL", "ID"]);
     expect(protoName("createRevision", (KeyValue.fields as never)["createRevision"])).toBe("create_revision");
   });
 });
 
 describe("lease ids", () => {
-  it("are written as Go's %x does, and read back", () => {
+  it("are formatted like Go's %x, and parsed back", () => {
     expect(leaseHex("-255" as LeaseId)).toBe("-ff");
     expect(leaseFromHex("7fffffffffffffff")).toBe("9223372036854775807");
     expect(leaseFromHex("8000000000000000")).toBeNull();

@@ -48,7 +48,7 @@ class Guarded extends EtcdStateFixture {
 }
 
 describe("users and roles", () => {
-  it("what is there already, or is not, is told", () => {
+  it("empty, duplicate and unknown names are reported", () => {
     const bench = new Guarded();
     const told = (request: Given) => bench.as(null, request);
     expect(told(addUser(""))).toBe("user name is empty");
@@ -76,7 +76,7 @@ describe("users and roles", () => {
     );
   });
 
-  it("each change counts one revision; what changes nothing counts none", () => {
+  it("each change increments the auth revision, and a no-op does not", () => {
     const bench = new Guarded();
     expect(bench.state.auth.revision).toBe(1);
     bench.as(null, addUser("u"));
@@ -88,7 +88,7 @@ describe("users and roles", () => {
     expect(bench.revision, "the store's own stands").toBe(1);
   });
 
-  it("lists are in order; a deleted role is taken from who had it", () => {
+  it("lists are sorted, and a deleted role is revoked from its users", () => {
     const bench = new Guarded();
     for (const name of ["b", "a"]) bench.as(null, addUser(name));
     for (const name of ["r2", "r1"]) bench.as(null, addRole(name));
@@ -99,7 +99,7 @@ describe("users and roles", () => {
     expect(bench.apply({ authUserGet: { name: "a" } }).response).toMatchObject({ roles: ["r2"] });
   });
 
-  it("a permission for the same span replaces the one before, others stand in the order of keys", () => {
+  it("a permission for the same range replaces the previous one, and the others are sorted by key", () => {
     const bench = new Guarded();
     bench.as(null, addRole("r"));
     for (const request of [allow("r", "READ", "k"), allow("r", "READ", "a", "b"), allow("r", "WRITE", "k")])
@@ -113,7 +113,7 @@ describe("users and roles", () => {
     expect(perms()).toHaveLength(1);
   });
 
-  it("3.5: a span that is none cannot be granted; 3.4 takes it", () => {
+  it("3.5: an invalid range cannot be granted; 3.4 accepts it", () => {
     for (const [release, told] of [
       ["3.7.4", "invalid auth management"],
       ["3.4.23", null],
@@ -126,7 +126,7 @@ describe("users and roles", () => {
     }
   });
 
-  it("the role root may all, and 3.5 says so", () => {
+  it("the root role has every permission, which 3.5 lists", () => {
     for (const [release, count] of [
       ["3.7.4", 1],
       ["3.4.23", 0],
@@ -140,8 +140,8 @@ describe("users and roles", () => {
   });
 });
 
-describe("switching it on and off", () => {
-  it("needs a user root who has the role root", () => {
+describe("enabling and disabling auth", () => {
+  it("requires a root user with the root role", () => {
     const bench = new Guarded();
     expect(bench.as(null, { authEnable: {} })).toBe("root user does not exist");
     bench.as(null, addUser("root"));
@@ -151,7 +151,7 @@ describe("switching it on and off", () => {
     expect(bench.state.auth.enabled).toBe(true);
   });
 
-  it("root's user, role and their tie stay while it is on", () => {
+  it("the root user, the root role and that grant cannot be removed while auth is enabled", () => {
     const bench = new Guarded().enabled();
     expect(bench.as("root", { authUserDelete: { name: "root" } })).toBe("invalid auth management");
     expect(bench.as("root", { authRoleDelete: { role: "root" } })).toBe("invalid auth management");
@@ -160,7 +160,7 @@ describe("switching it on and off", () => {
     expect(bench.as(null, { authUserDelete: { name: "root" } })).toBeNull();
   });
 
-  it("off, anybody may do anything; disabling takes all tokens", () => {
+  it("with auth disabled everything is allowed, and disabling it invalidates all tokens", () => {
     const bench = new Guarded().enabled();
     const token = bench.state.auth.addToken("u", "abc", 9);
     expect(bench.state.auth.infoOf(token)).toMatchObject({ username: "u" });
@@ -172,8 +172,8 @@ describe("switching it on and off", () => {
   });
 });
 
-describe("who may", () => {
-  it("who says nothing has an empty name, whose users changed since has an old revision", () => {
+describe("permission checks", () => {
+  it("a request without a user name or with an old auth revision is rejected", () => {
     const bench = new Guarded().enabled();
     bench.as("root", allow("r", "WRITE", "k"));
     expect(bench.as(null, { put: putOf("k") })).toBe("user name is empty");
@@ -182,7 +182,7 @@ describe("who may", () => {
     expect(bench.as("nobody", { put: putOf("k") })).toBe("permission denied");
   });
 
-  it("a put needs to write, and to read for prev_kv; a delete too", () => {
+  it("a put or a delete needs write permission, and read permission for prev_kv", () => {
     const bench = new Guarded().enabled();
     bench.as("root", allow("r", "WRITE", "k"));
     expect(bench.as("u", { put: putOf("k", "", { prevKv: true }) })).toBe("permission denied");
@@ -191,7 +191,7 @@ describe("who may", () => {
     expect(bench.as("u", { deleteRange: { key: "k", rangeEnd: "l", prevKv: false } })).toBe("permission denied");
   });
 
-  it("a span must lie within what is granted, which may be put together of several", () => {
+  it("a range must be covered by the granted permissions, which may be combined", () => {
     const bench = new Guarded().enabled();
     const { auth } = bench.state;
     const told = (key: string, rangeEnd = "") => textOf(auth.checkRange(bench.info("u"), rangeOf(key, { rangeEnd })));
@@ -212,7 +212,7 @@ describe("who may", () => {
     expect([told("a", "\0"), told("zzz")]).toEqual([null, null]);
   });
 
-  it("of a transaction all compares and both branches, nested ones too", () => {
+  it("a transaction is checked for all compares and both branches, including nested ones", () => {
     const bench = new Guarded().enabled();
     bench.as("root", allow("r", "WRITE", "w"));
     bench.as("root", allow("r", "READ", "r"));
@@ -223,7 +223,7 @@ describe("who may", () => {
     expect(told({ success: [op.txn({ failure: [op.del("r")] })] })).toBe("permission denied");
   });
 
-  it("a lease is taken over or ended only by who may write all of its keys", () => {
+  it("attaching to or revoking a lease needs write permission for all of its keys", () => {
     const bench = new Guarded().enabled();
     bench.as("root", allow("r", "WRITE", "mine"));
     bench.grant(7);
@@ -233,7 +233,7 @@ describe("who may", () => {
     expect(bench.as("root", { leaseRevoke: { id: lease(7) } })).toBeNull();
   });
 
-  it("users and roles are root's, but one's own may be looked at", () => {
+  it("only root manages users and roles, but a user may read their own", () => {
     const bench = new Guarded().enabled();
     expect(bench.as("u", addUser("x"))).toBe("permission denied");
     expect(bench.as("u", { authUserList: {} })).toBe("permission denied");
@@ -246,7 +246,7 @@ describe("who may", () => {
 });
 
 describe("passwords and tokens", () => {
-  it("a wrong password and an unknown user fail alike; of one without a password it is said", () => {
+  it("a wrong password and an unknown user get the same error, and a user without a password gets its own", () => {
     const bench = new Guarded().enabled();
     bench.as("root", addUser("n", "pw", true));
     const told = (name: string, password: string) => textOf(bench.state.auth.checkPassword(name, password));
@@ -262,7 +262,7 @@ describe("passwords and tokens", () => {
     expect(textOf(new Guarded().state.auth.checkPassword("u", "pw"))).toBe("authentication is not enabled");
   });
 
-  it("a token is complete with the entry's index, and ends with a new password or with the user", () => {
+  it("a token includes the entry's index, and is invalidated by a password change or by deleting the user", () => {
     const bench = new Guarded().enabled();
     const { auth } = bench.state;
     const authenticate = () => {

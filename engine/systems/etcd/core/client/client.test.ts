@@ -20,7 +20,7 @@ const put = (key: string, modRevision: number) =>
 const lease = "7" as LeaseId;
 
 describe("calls", () => {
-  it("take turns between the endpoints", () => {
+  it("use the endpoints round-robin", () => {
     const bench = new EtcdClientFixture(["n1", "n2", "n3"]);
     for (let i = 0; i < 4; i += 1) {
       bench.client.call("KV/Range", { key: "a" });
@@ -29,7 +29,7 @@ describe("calls", () => {
     expect(new Set(bench.sent.slice(-3).map(({ to }) => to)).size).toBe(3);
   });
 
-  it("pick-first stays with one member, and goes to the next when that is lost", () => {
+  it("pick-first stays with one member, and moves to the next when the connection is lost", () => {
     const bench = new EtcdClientFixture(["n1", "n2"], { balance: "pick-first" });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
@@ -38,7 +38,7 @@ describe("calls", () => {
     expect(bench.sent.map(({ to }) => to)).toEqual(["n1", "n2"]);
   });
 
-  it("a read whose connection is lost is sent again, under the same ticket", () => {
+  it("a read is retried with the same ticket when its connection is lost", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const ticket = bench.client.call("KV/Range", { key: "a" });
     bench.settle();
@@ -60,7 +60,7 @@ describe("calls", () => {
     expect(bench.took("failed")).toMatchObject([{ unknown: true, error: { code: CODES.Unavailable } }]);
   });
 
-  it("a write waits for a connection, as it has surely not been sent", () => {
+  it("a write waits for a connection, because it has certainly not been sent", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.up.set("n1" as never, false);
     bench.client.call("KV/Put", { key: "a", value: "1" });
@@ -71,7 +71,7 @@ describe("calls", () => {
     expect(bench.took("failed")).toEqual([]);
   });
 
-  it("a call without a connection ends at its deadline, and cannot have happened", () => {
+  it("a call without a connection fails at its deadline, and is known to have had no effect", () => {
     const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.up.set("n1" as never, false);
     bench.client.call("KV/Put", { key: "a", value: "1" });
@@ -82,7 +82,7 @@ describe("calls", () => {
     ]);
   });
 
-  it("a deadline while it waits for the answer leaves the outcome open, and the member is told", () => {
+  it("a deadline while waiting for the response leaves the outcome unknown, and cancels the call at the member", () => {
     const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.client.call("KV/Put", { key: "a", value: "1" });
     bench.settle();
@@ -91,7 +91,7 @@ describe("calls", () => {
     expect(bench.frames("cancel")).toHaveLength(1);
   });
 
-  it("an error that is an answer ends a read too; only Unavailable is tried again", () => {
+  it("an error response also ends a read; only Unavailable is retried", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
@@ -114,7 +114,7 @@ describe("calls", () => {
     expect(bench.took("failed").map(({ unknown }) => unknown)).toEqual([false, true]);
   });
 
-  it("a connection that answers no ping is given up", () => {
+  it("a connection is closed when its ping goes unanswered", () => {
     const bench = new EtcdClientFixture(["n1"], { keepAlive: { time: 2 * SECOND, timeout: 6 * SECOND } });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
@@ -138,7 +138,7 @@ describe("calls", () => {
     expect(bench.last("call")).toMatchObject({ method: "KV/Put", metadata: { token: "t2" } });
   });
 
-  it("where authentication is off, calls go without a token", () => {
+  it("calls carry no token when authentication is disabled", () => {
     const bench = new EtcdClientFixture(["n1"], { user: { name: "root", password: "pw" } });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
@@ -146,7 +146,7 @@ describe("calls", () => {
     expect(bench.last("call")).toMatchObject({ method: "KV/Put", metadata: { token: null } });
   });
 
-  it("3.5 asks one endpoint for a token, and what it says is the end: Authenticate is not repeatable", () => {
+  it("3.5 asks one endpoint for a token and does not retry, because Authenticate is not repeatable", () => {
     const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" } });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
@@ -170,7 +170,7 @@ describe("calls", () => {
     expect(bench.last("call")).toMatchObject({ method: "KV/Range", metadata: { token: "t1" } });
   });
 
-  it("3.4 tells the last endpoint's error when none gave a token, and begins with the first again", () => {
+  it("3.4 returns the last endpoint's error when none gave a token, and starts from the first again", () => {
     const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
     bench.client.call("KV/Range", { key: "a" });
     bench.settle();
@@ -182,7 +182,7 @@ describe("calls", () => {
     expect(bench.sent.map(({ to }) => to)).toEqual(["n1", "n2", "n1"]);
   });
 
-  it("3.4 spends all of its time on an endpoint that cannot be reached (etcd issue 7012)", () => {
+  it("3.4 spends its whole timeout on an unreachable endpoint (etcd issue 7012)", () => {
     const bench = new EtcdClientFixture(["n1", "n2"], {
       user: { name: "root", password: "pw" },
       release: "3.4.23",
@@ -196,7 +196,7 @@ describe("calls", () => {
     expect(bench.took("failed")).toMatchObject([{ error: { code: CODES.DeadlineExceeded } }]);
   });
 
-  it("3.4 does not go on where authentication is off: all members say the same", () => {
+  it("3.4 tries no further endpoint when authentication is disabled, because all members agree", () => {
     const bench = new EtcdClientFixture(["n1", "n2"], { user: { name: "root", password: "pw" }, release: "3.4.23" });
     bench.client.call("KV/Put", { key: "a" });
     bench.settle();
@@ -204,7 +204,7 @@ describe("calls", () => {
     expect(bench.frames("call").map(({ method }) => method)).toEqual(["Auth/Authenticate", "KV/Put"]);
   });
 
-  it("goes on from a checkpoint as if it had never stopped", () => {
+  it("resume from a checkpoint as if uninterrupted", () => {
     const one = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     one.client.call("KV/Range", { key: "a" });
     one.client.watch("k");
@@ -217,7 +217,7 @@ describe("calls", () => {
     expect(two.client.wakeAt()).toBe(one.client.wakeAt());
   });
 
-  it("what happens after a checkpoint does not change it", () => {
+  it("a checkpoint is unaffected by later changes", () => {
     const bench = new EtcdClientFixture(["n1"], { requestTimeout: 5 * SECOND });
     bench.client.watch("k");
     bench.settle();
@@ -245,7 +245,7 @@ describe("streams", () => {
   }
   const part = { header: null, remainingBytes: 0, blob: "x", version: "" };
 
-  it("a Snapshot that has brought nothing is opened again elsewhere, with what was sent on it", () => {
+  it("a Snapshot stream that has received nothing is reopened on another endpoint, and its requests are resent", () => {
     const { bench, ticket } = saving();
     bench.lose(bench.sent[0]?.to ?? "");
     expect(bench.frames("open")).toHaveLength(2);
@@ -261,7 +261,7 @@ describe("streams", () => {
     expect(bench.took("ended")).toEqual([{ type: "ended", ticket, error: null }]);
   });
 
-  it("waits after each round through a quorum of endpoints, and has attempts without end", () => {
+  it("back off after each round through a quorum of endpoints, and retry without limit", () => {
     const { bench } = saving({}, ["n1"]);
     for (let attempt = 1; attempt <= 150; attempt += 1) {
       expect(bench.frames("open")).toHaveLength(attempt);
@@ -273,7 +273,7 @@ describe("streams", () => {
     expect(bench.took("ended")).toEqual([]);
   });
 
-  it("one that has brought a part ends with the error: another would begin at the beginning", () => {
+  it("a stream that has received data fails, because a new one would start from the beginning", () => {
     const { bench, ticket } = saving();
     bench.message(bench.last("open").call, part);
     bench.lose(bench.sent[0]?.to ?? "");
@@ -282,7 +282,7 @@ describe("streams", () => {
     expect(bench.took("ended")).toMatchObject([{ ticket, error: { code: CODES.Unavailable } }]);
   });
 
-  it("only Unavailable opens it again, and a learner's refusal if there is somebody else to ask", () => {
+  it("are reopened only on Unavailable, or on a learner's rejection if there is another endpoint", () => {
     for (const [name, endpoints, opened] of [
       ["PermissionDenied", ["n1", "n2"], 1],
       ["NotSupportedForLearner", ["n1", "n2"], 2],
@@ -303,19 +303,19 @@ describe("streams", () => {
     return bench;
   }
 
-  it("an invalid token is renewed for it", () => {
+  it("renew an invalid token", () => {
     const bench = refusedToken();
     bench.answer(bench.last("call").call, { header: null, token: "t2" });
     expect(bench.frames("open").map(({ metadata }) => metadata.token)).toEqual(["t1", "t2"]);
   });
 
-  it("without another token it ends with what it was refused for", () => {
+  it("fail with the original error when no new token can be obtained", () => {
     const bench = refusedToken();
     bench.error(bench.last("call").call, etcdError("AuthFailed"));
     expect(bench.took("ended")).toMatchObject([{ error: etcdError("InvalidAuthToken") }]);
   });
 
-  it("a deadline ends it while it waits to be opened again", () => {
+  it("end at their deadline while waiting to be reopened", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const ticket = bench.client.open("Maintenance/Snapshot", { timeout: 10 * MS });
     bench.settle();
@@ -325,7 +325,7 @@ describe("streams", () => {
     expect(bench.took("ended")).toMatchObject([{ ticket, error: { code: CODES.DeadlineExceeded } }]);
   });
 
-  it("Observe of the Election service is not opened again: no wrapper of clientv3 says that it may be", () => {
+  it("the Election service's Observe is not reopened, because no clientv3 wrapper marks it as retryable", () => {
     const bench = new EtcdClientFixture(["n1", "n2"]);
     const ticket = bench.client.open("Election/Observe");
     bench.settle();
@@ -345,14 +345,14 @@ describe("watches", () => {
     return bench;
   }
 
-  it("hand on events in order", () => {
+  it("deliver events in order", () => {
     const bench = watching();
     const events = [put("k1", 6), put("k2", 7)];
     bench.message(bench.last("open").call, create(WatchResponse, { header: header(7), events }));
     expect(bench.took("watch-events")).toMatchObject([{ events }]);
   });
 
-  it("go on after a break from the revision after the last one seen", () => {
+  it("resume after a disconnect from the revision after the last one seen", () => {
     const bench = watching();
     bench.message(bench.last("open").call, create(WatchResponse, { header: header(9), events: [put("k1", 8)] }));
     bench.lose(bench.sent[0]?.to ?? "");
@@ -360,7 +360,7 @@ describe("watches", () => {
     expect(bench.last("send").body).toMatchObject({ createRequest: { key: "k", startRevision: 9 } });
   });
 
-  it("go on after a break from where they began when nothing was seen yet", () => {
+  it("resume after a disconnect from their start revision if no event was seen", () => {
     const bench = watching();
     bench.lose(bench.sent[0]?.to ?? "");
     bench.pass(1 * SECOND);
@@ -368,7 +368,7 @@ describe("watches", () => {
     expect(bench.took("watch-closed")).toEqual([]);
   });
 
-  it("put the fragments of a response together, and forget those of a stream that broke", () => {
+  it("reassemble fragmented responses, and discard the fragments of a broken stream", () => {
     const bench = watching();
     const { call } = bench.last("open");
     bench.message(call, create(WatchResponse, { header: header(6), events: [put("k1", 6)], fragment: true }));
@@ -381,7 +381,7 @@ describe("watches", () => {
     expect(bench.last("send").body).toMatchObject({ createRequest: { startRevision: 7 } });
   });
 
-  it("a progress notification moves the place from which they go on", () => {
+  it("advance their resume revision on a progress notification", () => {
     const bench = watching();
     bench.message(bench.last("open").call, create(WatchResponse, { header: header(20) }));
     bench.lose(bench.sent[0]?.to ?? "");
@@ -389,13 +389,13 @@ describe("watches", () => {
     expect(bench.last("send").body).toMatchObject({ createRequest: { startRevision: 21 } });
   });
 
-  it("end with Compacted when what they want is gone", () => {
+  it("end with Compacted when their revision has been compacted", () => {
     const bench = watching();
     bench.message(bench.last("open").call, create(WatchResponse, { canceled: true, compactRevision: 30 }));
     expect(bench.took("watch-closed")).toMatchObject([{ error: etcdError("Compacted"), compactRevision: 30 }]);
   });
 
-  it("are created one after the other, and told apart by the member's ids", () => {
+  it("are created one at a time, and identified by the member's watch ids", () => {
     const bench = watching();
     const second = bench.client.watch("z");
     bench.client.watch("y");
@@ -408,7 +408,7 @@ describe("watches", () => {
     expect(bench.took("watch-events")).toMatchObject([{ watch: second }]);
   });
 
-  it("one that is cancelled while it is created is taken back at the member, and the last one ends the stream", () => {
+  it("a watch cancelled during creation is cancelled at the member, and cancelling the last one closes the stream", () => {
     const bench = watching();
     const second = bench.client.watch("z");
     bench.client.cancelWatch(second);
@@ -424,7 +424,7 @@ describe("watches", () => {
 describe("keep-alive", () => {
   const kept = (ttl: number) => create(LeaseKeepAliveResponse, { id: lease, ttl });
 
-  it("asks at once, and then each third of the lease's time", () => {
+  it("renews at once, and then every third of the TTL", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
@@ -436,7 +436,7 @@ describe("keep-alive", () => {
     expect(bench.frames("send")).toHaveLength(2);
   });
 
-  it("opens another stream half a second after a break", () => {
+  it("opens a new stream half a second after a disconnect", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
@@ -449,7 +449,7 @@ describe("keep-alive", () => {
     expect(bench.frames("send")).toHaveLength(2);
   });
 
-  it("without an answer within its time the lease counts as lost, by the client's own clock", () => {
+  it("treats the lease as lost after a TTL without a response, by the client's own clock", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
@@ -458,7 +458,7 @@ describe("keep-alive", () => {
     expect(bench.took("keep-alive-ended")).toMatchObject([{ lease, why: "no-answer" }]);
   });
 
-  it("a process that was paused for longer than the lease finds it lost with its next input", () => {
+  it("a process paused for longer than the TTL detects the lost lease on its next input", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
@@ -469,7 +469,7 @@ describe("keep-alive", () => {
     expect(bench.took("keep-alive-ended")).toMatchObject([{ lease, why: "no-answer" }]);
   });
 
-  it("an answer with TTL 0 ends it", () => {
+  it("stops on a response with TTL 0", () => {
     const bench = new EtcdClientFixture(["n1"]);
     bench.client.keepAlive(lease);
     bench.settle();
@@ -480,7 +480,7 @@ describe("keep-alive", () => {
 });
 
 describe("sessions and locks over the client", () => {
-  it("a session that was granted locks; closing it revokes the lease", () => {
+  it("a granted session can lock, and closing it revokes the lease", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const taken = () => concurrency.take(bench.outcomes.splice(0));
@@ -500,7 +500,7 @@ describe("sessions and locks over the client", () => {
     expect(taken()).toContainEqual({ type: "session-ended", session, why: "closed" });
   });
 
-  it("a waiter whose time is over takes its key back and is told of the deadline", () => {
+  it("a waiter that times out deletes its key and gets a deadline error", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const session = concurrency.session({ lease });
@@ -521,7 +521,7 @@ describe("sessions and locks over the client", () => {
     );
   });
 
-  it("who observes an election outlives the connection: the range is repeated, the watch goes on where it was", () => {
+  it("an election observer survives a disconnect: the range is retried, and the watch resumes", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const taken = () => concurrency.take(bench.outcomes.splice(0));
@@ -546,7 +546,7 @@ describe("sessions and locks over the client", () => {
     expect(taken()).toContainEqual(expect.objectContaining({ type: "leader", task, header: header(9) }));
   });
 
-  it("observing ends with what the member refuses, as the channel of Observe is closed", () => {
+  it("observing ends when the member rejects a request, as Observe's channel is closed", () => {
     const bench = new EtcdClientFixture(["n1"]);
     const concurrency = new Concurrency(bench.client, null);
     const task = concurrency.observe("e");

@@ -14,8 +14,8 @@ const member = (id: number, given: Partial<ClusterMember> = {}): ClusterMember =
 const three = () => new Membership([member(1), member(20), member(3)]);
 const id = (n: number) => String(n) as MemberId;
 
-describe("what may change", () => {
-  it("no id and no URL twice", () => {
+describe("membership change validation", () => {
+  it("rejects duplicate ids and URLs", () => {
     const members = three();
     expect(textOf(members.checkAdd(id(1), ["http://x"], false))).toBe("member ID already exist");
     expect(textOf(members.checkAdd(id(4), ["http://x", "http://n3:2380"], false))).toBe("Peer URLs already exists");
@@ -24,7 +24,7 @@ describe("what may change", () => {
     expect(members.checkUpdate(id(1), ["http://n1:2380"]), "its own").toBeNull();
   });
 
-  it("an id that was removed never comes back", () => {
+  it("never accepts a removed id again", () => {
     const members = three();
     members.apply({ kind: "remove", member: member(3) });
     expect(textOf(members.checkAdd(id(3), ["http://new"], false))).toBe("member not found");
@@ -43,7 +43,7 @@ describe("what may change", () => {
     expect(members.voters().map((voter) => voter.id)).toEqual(["1", "3", "4", "20"]);
   });
 
-  it("what is checked when asked is checked again when applied", () => {
+  it("repeats its checks when the change is applied", () => {
     const members = three();
     expect(textOf(members.apply({ kind: "add", member: member(1) }))).toBe("member ID already exist");
     expect(textOf(members.apply({ kind: "remove", member: member(9) }))).toBe("member not found");
@@ -65,7 +65,7 @@ describe("what may change", () => {
 });
 
 describe("ids", () => {
-  it("are listed as numbers are, not as text", () => {
+  it("are sorted numerically, not as text", () => {
     expect(
       three()
         .list()
@@ -73,7 +73,7 @@ describe("ids", () => {
     ).toEqual(["1", "3", "20"]);
   });
 
-  it("come of URLs in any order and the cluster's token, sixteen digits, positive when signed", () => {
+  it("are derived from the URLs in any order and the cluster token, as sixteen hex digits that are positive as int64", () => {
     const made = memberIdOf(["http://b", "http://a"], "t");
     expect(memberIdOf(["http://a", "http://b"], "t")).toBe(made);
     expect(memberIdOf(["http://a", "http://b"], "u")).not.toBe(made);
@@ -82,13 +82,13 @@ describe("ids", () => {
   });
 });
 
-describe("as bytes", () => {
-  it("a change comes back as it was", () => {
+describe("encoding", () => {
+  it("a change round-trips", () => {
     const change = { kind: "add", member: member(7, { name: "é", isLearner: true }) } as const;
     expect(decodeChange(encodeChange(change))).toEqual(change);
   });
 
-  it("a snapshot knows members and who was removed, alike whatever the order of coming", () => {
+  it("a snapshot holds current and removed members, regardless of the order in which they were added", () => {
     const bytesOf = (order: readonly number[]): Uint8Array => {
       const members = new Membership(order.map((n) => member(n)));
       members.apply({ kind: "remove", member: member(3) });

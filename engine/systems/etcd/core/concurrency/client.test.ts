@@ -24,7 +24,7 @@ function start() {
   return { bench, concurrency, taken, session };
 }
 
-it("a waiter that is woken by its predecessor's delete reads again, owns, and tells nobody of its own watch", () => {
+it("a waiter woken by its predecessor's delete rereads and acquires the lock, without exposing its internal watch", () => {
   const { bench, concurrency, taken, session } = start();
   const task = concurrency.lock(session, "l");
   bench.settle();
@@ -57,7 +57,7 @@ it("a waiter that is woken by its predecessor's delete reads again, owns, and te
   expect(taken()).toMatchObject([{ task: again, error: { message: "mutex: lock has already been released" } }]);
 });
 
-it("a transaction by name is run again after a conflict, also from a checkpoint", () => {
+it("a named transaction is retried after a conflict, also from a checkpoint", () => {
   const { bench, concurrency, taken } = start();
   const task = concurrency.stm("increment", "n");
   bench.settle();

@@ -40,7 +40,7 @@ function waiting(release: EtcdRelease, tryOnly = false): LockState {
 }
 
 describe("Mutex", () => {
-  it("the own key is name, slash and lease in hex, and one txn makes it and tells the owner", () => {
+  it("the key is the name, a slash and the lease in hex, and one txn creates it and reads the owner", () => {
     const { step } = beginLock("l", lease, RULES);
     expect(lockKey("l/", lease)).toBe("l/ff");
     expect(step).toMatchObject({
@@ -53,7 +53,7 @@ describe("Mutex", () => {
     });
   });
 
-  it("the first in the queue owns at once, with the header of the txn", () => {
+  it("the first in the queue acquires the lock at once, with the txn's header", () => {
     const { step } = lock(beginLock("l", lease, RULES).state, acquired(7, kv("l/ff", 7)));
     expect(step).toMatchObject({ type: "done", result: { key: "l/ff", ownRevision: 7, header: { revision: 7 } } });
   });
@@ -73,7 +73,7 @@ describe("Mutex", () => {
     expect(lock(watched.state, deleted).step).toMatchObject({ method: "KV/Range", body: { maxCreateRevision: 6 } });
   });
 
-  it("3.5 reads the own key before it owns: gone means that the session expired", () => {
+  it("3.5 rereads its own key before acquiring; a missing key means that the session expired", () => {
     const recheck = lock(waiting("3.7.4"), answer(RangeResponse, { header: header(9) }));
     expect(recheck.step).toMatchObject({ method: "KV/Range", body: { key: "l/ff" } });
     expect(lock(recheck.state, answer(RangeResponse, { header: header(9) })).step).toEqual({
@@ -84,18 +84,18 @@ describe("Mutex", () => {
     expect(kept.step).toMatchObject({ type: "done", result: { header: { revision: 10 } } });
   });
 
-  it("3.4 owns without looking, also when its key is gone", () => {
+  it("3.4 acquires the lock without checking, even when its key is gone", () => {
     expect(lock(waiting("3.4.23"), answer(RangeResponse, { header: header(9) })).step.type).toBe("done");
   });
 
-  it("a wait that fails takes the own key back, then tells why", () => {
+  it("a failed wait deletes the waiter's key, then returns the error", () => {
     const error = ownError("lost");
     const back = lock(waiting("3.7.4"), { type: "error", error });
     expect(back.step).toMatchObject({ method: "KV/DeleteRange", body: { key: "l/ff" } });
     expect(lock(back.state, answer(DeleteRangeResponse, {})).step).toEqual({ type: "failed", error });
   });
 
-  it("TryLock deletes its key when somebody else owns", () => {
+  it("TryLock deletes its key when another session holds the lock", () => {
     const back = lock(beginLock("l", lease, RULES, true).state, acquired(7, kv("l/1", 5)));
     expect(back.step).toMatchObject({ method: "KV/DeleteRange", body: { key: "l/ff" } });
     expect(lock(back.state, answer(DeleteRangeResponse, {})).step).toEqual({ type: "failed", error: MUTEX_LOCKED });
@@ -123,7 +123,7 @@ describe("Election", () => {
     });
   });
 
-  it("observe tells the leader, each new value, and starts over when its key goes", () => {
+  it("observe reports the leader and each new value, and restarts when the leader's key is deleted", () => {
     const first = observe(beginObserve("e").state, answer(RangeResponse, { header: header(3) }));
     expect(first.step).toMatchObject({ type: "watch", key: "e/", rangeEnd: "e0", startRevision: 3 });
     const events = [create(Event, { type: "PUT", kv: kv("e/1", 5, "a") }), create(Event, { kv: kv("e/2", 6) })];
@@ -185,7 +185,7 @@ describe("STM", () => {
     });
   });
 
-  it("a conflict runs the function again over what the failed commit brought, without another read", () => {
+  it("a conflict reruns the function on the values returned by the failed commit, without another read", () => {
     const { three } = toCommit("serializable");
     const failed = answer(TxnResponse, {
       header: header(12),
@@ -213,7 +213,7 @@ describe("STM", () => {
     });
   });
 
-  it("reads see the own writes, and a state that was posted goes on", () => {
+  it("reads see the transaction's own writes, and its state can be copied and resumed", () => {
     const own: StmFunction = (s) => {
       s.put("k", "mine");
       s.put("seen", s.get("k"));

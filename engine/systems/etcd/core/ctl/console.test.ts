@@ -111,13 +111,13 @@ describe("a console", () => {
     ["lease grant 9223372036854775807", { ttl: Number.MAX_SAFE_INTEGER }],
     ["compact 9223372036854775807", { revision: Number.MAX_SAFE_INTEGER }],
     ["compact -- -9223372036854775808", { revision: Number.MIN_SAFE_INTEGER }],
-  ])("a figure past what a number holds exactly goes to the member as one that it does: %s", (line, body) => {
+  ])("an integer beyond the safe range is clamped before it is sent: %s", (line, body) => {
     const desk = new Desk();
     desk.line(line);
     expect(desk.lastCall().frame.body).toMatchObject(body);
   });
 
-  it("what is typed while a command runs is its standard input, until Ctrl-D", () => {
+  it("text typed while a command runs is its standard input, until Ctrl-D", () => {
     const desk = new Desk();
     desk.line("put k");
     desk.line("first");
@@ -127,7 +127,7 @@ describe("a console", () => {
     expect(desk.lastCall().frame.body).toMatchObject({ value: "first\nsecond" });
   });
 
-  it("a line typed ahead runs next, and is nobody's input", () => {
+  it("a line typed ahead runs next, and is not used as standard input", () => {
     const desk = new Desk();
     for (const line of ["put a 1", "put b 2"]) desk.line(line);
     expect(desk.lastCall().frame).toMatchObject({ body: { key: "a" } });
@@ -137,7 +137,7 @@ describe("a console", () => {
     expect([desk.stdout, desk.stderr, desk.code]).toEqual(["OK\nOK\n", "", 0]);
   });
 
-  it("with nobody listening it gives up after the command's time, and the address is named", () => {
+  it("fails after the command timeout when nothing is listening, and names the address", () => {
     const desk = new Desk();
     desk.line("get k --endpoints=nobody:1 --command-timeout=3s");
     desk.pass(2 * SECOND);
@@ -147,7 +147,7 @@ describe("a console", () => {
     expect([desk.stderr, desk.code]).toEqual([`${hint}Error: context deadline exceeded\n`, 1]);
   });
 
-  it("with TLS nobody answers: an address without a scheme is spoken to as the flag says", () => {
+  it("TLS endpoints do not connect, and an address without a scheme follows --insecure-transport", () => {
     const reached = ["https://n1:2379", "n1:2379", "http://n1:2379"].map((endpoint) => {
       const desk = new Desk();
       desk.line(`get k --insecure-transport=false --endpoints=${endpoint}`);
@@ -156,7 +156,7 @@ describe("a console", () => {
     expect(reached).toEqual([false, false, true]);
   });
 
-  it("Ctrl-C ends a command that has no way of its own with it, and the next one can be typed", () => {
+  it("Ctrl-C ends a command that has no signal handler, and the next command can be typed", () => {
     const desk = new Desk();
     desk.line("watch k");
     desk.ask({ do: "interrupt" });
@@ -165,7 +165,7 @@ describe("a console", () => {
     expect([desk.stdout, desk.code]).toEqual(["etcdctl version: 3.4.23\nAPI version: 3.4\n", 0]);
   });
 
-  it("a sleep outlasts a checkpoint, and Ctrl-C ends it with what was to follow", () => {
+  it("a sleep survives a checkpoint, and Ctrl-C cancels it and the commands after it", () => {
     const desk = new Desk();
     desk.line("sleep 2; echo woke; sleep 9; echo never");
     const checkpoint = structuredClone(desk.console.checkpoint());
@@ -176,7 +176,7 @@ describe("a console", () => {
     expect([desk.stdout, desk.code, desk.wakeAt]).toEqual(["woke\n", 130, null]);
   });
 
-  it("a password that members refuse ends it before the command", () => {
+  it("a rejected password fails before the command runs", () => {
     const desk = new Desk();
     desk.line("--user=ann:wrong get k");
     expect(desk.lastCall().frame).toMatchObject({
@@ -193,7 +193,7 @@ describe("a console", () => {
     expect(desk.stderr).toBe("Error: etcdserver: authentication failed, invalid user ID or password\n");
   });
 
-  it("a new member is told of by the answer to member add alone: no other member's list is asked for", () => {
+  it("member add prints the new cluster from its response alone, without requesting a member list", () => {
     const desk = new Desk();
     desk.line("etcdctl member add n4 --peer-urls=http://n4:2380");
     const old = create(Member, { id: "1" as never, name: "n1", peerUrls: ["http://n1:2380"] });
@@ -219,7 +219,7 @@ describe("a console", () => {
     expect([desk.stderr, desk.code]).toEqual(["Error: context deadline exceeded\n", 2]);
   });
 
-  it("variables set alone on a line stay, and a flag beside one is an error", () => {
+  it("variables assigned on their own line persist, and setting the matching flag too is an error", () => {
     const desk = new Desk();
     desk.line("ETCDCTL_WRITE_OUT=json");
     desk.line("get k");
@@ -230,7 +230,7 @@ describe("a console", () => {
     expect(desk.stderr).toContain('conflicting environment variable "ETCDCTL_WRITE_OUT"');
   });
 
-  it("continued from a checkpoint, a transaction that is half typed ends as it would have", () => {
+  it("a half-typed transaction completes identically after resuming from a checkpoint", () => {
     const desk = new Desk();
     desk.line("txn -i");
     desk.line('value("k") = "1"');

@@ -7,13 +7,13 @@ import { urlsProblem } from "../ctl/urls.ts";
 import { toolRulesOf } from "../ctl/rules.ts";
 
 describe("Go's %q", () => {
-  it("escapes what does not print, and bytes that are no UTF-8 one by one", () => {
+  it("escapes unprintable characters, and invalid UTF-8 byte by byte", () => {
     expect(quoteBytes('\x00\x01\xff\x7f\n\x80"$')).toBe(String.raw`"\x00\x01\xff\x7f\n\x80\"$"`);
     expect(quote("é 鍵 🔒 \u200b \x1b[0m \x7f")).toBe('"é 鍵 🔒 \\u200b \\x1b[0m \\x7f"');
     expect(quoteBytes("\xed\xa0\x80")).toBe(String.raw`"\xed\xa0\x80"`);
   });
 
-  it("is read back, in double quotes with escapes and in back quotes without", () => {
+  it("is parsed back, with escapes in double quotes and without them in backquotes", () => {
     expect(scanQuoted(String.raw`"a\tb\"\x41\u00e9" rest`)).toEqual({ value: `a\tb"A${fromText("é")}`, rest: " rest" });
     expect(scanQuoted("`a\\t`)")).toEqual({ value: "a\\t", rest: ")" });
     expect(scanQuoted('"never closed')).toBeNull();
@@ -36,12 +36,12 @@ describe("Go's numbers", () => {
     expect(parseUint64("-1", 16).ok).toBe(false);
   });
 
-  it("booleans are written in six ways each", () => {
+  it("each boolean has six spellings", () => {
     expect(parseBool("T")).toEqual({ ok: true, value: true });
     expect(parseBool("yes")).toMatchObject({ error: 'strconv.ParseBool: parsing "yes": invalid syntax' });
   });
 
-  it("durations have units, and what is not zero is not lost", () => {
+  it("durations need units, and a nonzero duration never rounds to zero", () => {
     expect(parseDuration("1h2m3.5s")).toEqual({ ok: true, value: 3_723_500_000 });
     expect(parseDuration("1ns")).toEqual({ ok: true, value: 1 });
     expect(parseDuration("5")).toMatchObject({ error: 'time: missing unit in duration "5"' });

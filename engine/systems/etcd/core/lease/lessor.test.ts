@@ -18,7 +18,7 @@ function leading(count: number, ttl = 10): Lessor {
 describe("granting", () => {
   const lessor = new Lessor(2);
 
-  it("raises what is shorter to the minimum, also zero and less", () => {
+  it("raises a TTL below the minimum to the minimum, including zero and negative TTLs", () => {
     for (const [id, ttl, granted] of [
       [1, 0, 2],
       [2, -5, 2],
@@ -29,20 +29,20 @@ describe("granting", () => {
       expect(lessor.grant(lease(id), ttl, 0)).toEqual({ id: lease(id), ttl: granted });
   });
 
-  it("refuses what is too long, an id that is taken, and none", () => {
+  it("rejects a TTL that is too large, an id in use, and id 0", () => {
     expect(lessor.grant(lease(6), MAX_LEASE_TTL, 0)).toMatchObject({ ttl: 9_000_000_000 });
     expect(textOf(lessor.grant(lease(7), MAX_LEASE_TTL + 1, 0))).toBe("too large lease TTL");
     expect(textOf(lessor.grant(lease(1), 60, 0))).toBe("lease already exists");
     expect(textOf(lessor.grant(lease(0), 60, 0))).toBe("requested lease not found");
   });
 
-  it("negative ids are ids", () => {
+  it("accepts negative ids", () => {
     expect(lessor.grant(lease(-15), 60, 0)).toMatchObject({ id: "-15" });
   });
 });
 
 describe("revoking", () => {
-  it("deletes the keys in the order of bytes, in one revision", () => {
+  it("deletes the keys in byte order, in one revision", () => {
     const bench = new EtcdStateFixture();
     bench.grant(7);
     for (const key of ["b", "\xff", "a"]) bench.put(key, "1", { lease: lease(7) });
@@ -55,7 +55,7 @@ describe("revoking", () => {
     expect(textOf(bench.revoke(7).response)).toBe("requested lease not found");
   });
 
-  it("makes no revision when no key hangs on it", () => {
+  it("creates no revision when no key is attached", () => {
     const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.put("a", "1", { lease: lease(7) });
@@ -64,7 +64,7 @@ describe("revoking", () => {
     expect([bench.revision, bench.all()]).toEqual([3, ["a=2"]]);
   });
 
-  it("a transaction's put moves a key to its lease, and only that ends it", () => {
+  it("a transaction's put moves a key to its lease, and only revoking that lease deletes the key", () => {
     const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.grant(8);
@@ -77,8 +77,8 @@ describe("revoking", () => {
   });
 });
 
-describe("counting", () => {
-  it("only the leader counts: others know no end and end nothing", () => {
+describe("expiry", () => {
+  it("only the leader tracks expiry; followers have no deadline and expire nothing", () => {
     const lessor = new Lessor(2);
     lessor.grant(lease(1), 10, 0);
     expect(lessor.expiresAt(lease(1))).toBeNull();
@@ -86,13 +86,13 @@ describe("counting", () => {
     expect(lessor.renew(lease(1), 0)).toBeNull();
   });
 
-  it("a lease is over when its whole time has passed, not before", () => {
+  it("a lease expires when its full TTL has passed, not before", () => {
     const lessor = leading(1);
     expect(lessor.takeExpired(10 * SECOND - 1, RETRY)).toEqual([]);
     expect(lessor.takeExpired(10 * SECOND, RETRY)).toEqual(["1"]);
   });
 
-  it("renewing begins its time anew, until it is over", () => {
+  it("renewing restarts the TTL, unless the lease has expired", () => {
     const lessor = leading(1);
     expect(lessor.renew(lease(1), 9 * SECOND)).toBe(10);
     expect(lessor.takeExpired(18 * SECOND, RETRY)).toEqual([]);
@@ -101,7 +101,7 @@ describe("counting", () => {
     expect(lessor.renew(lease(9), 0)).toBeNull();
   });
 
-  it("what is left is told in whole seconds, cut", () => {
+  it("the remaining TTL is truncated to whole seconds", () => {
     const lessor = leading(1);
     expect(lessor.remainingTtl(lease(1), SECOND / 2)).toBe(9);
     expect(lessor.remainingTtl(lease(1), 10 * SECOND + SECOND / 2)).toBe(0);
@@ -109,14 +109,14 @@ describe("counting", () => {
     expect(lessor.remainingTtl(lease(9), 0)).toBeNull();
   });
 
-  it("a revocation that came to nothing is proposed again after the request timeout", () => {
+  it("a lost revocation is proposed again after the request timeout", () => {
     const lessor = leading(1);
     expect(lessor.takeExpired(10 * SECOND, RETRY)).toEqual(["1"]);
     expect(lessor.takeExpired(16 * SECOND, RETRY)).toEqual([]);
     expect(lessor.takeExpired(17 * SECOND, RETRY)).toEqual(["1"]);
   });
 
-  it("sixteen revocations are on their way at once; each that came through makes room for one", () => {
+  it("at most sixteen revocations are in flight, and each completed one frees a slot", () => {
     const lessor = leading(20);
     const first = lessor.takeExpired(10 * SECOND, RETRY);
     expect(first).toHaveLength(16);
@@ -127,7 +127,7 @@ describe("counting", () => {
     expect(lessor.takeMore(10 * SECOND, RETRY)).toEqual(["18", "19", "20"]);
   });
 
-  it("one look finds five hundred, the earliest ends first", () => {
+  it("one scan finds at most five hundred expired leases, earliest first", () => {
     const lessor = leading(600);
     lessor.grant(lease(1000), 5, 0);
     const done: LeaseId[] = [];
@@ -143,7 +143,7 @@ describe("counting", () => {
     expect(lessor.takeExpired(10 * SECOND, RETRY)).toHaveLength(16);
   });
 
-  it("ids are listed by their end", () => {
+  it("ids are listed in expiry order", () => {
     const lessor = leading(2);
     lessor.grant(lease(3), 5, 0);
     expect(lessor.ids()).toEqual(["3", "1", "2"]);
@@ -151,14 +151,14 @@ describe("counting", () => {
 });
 
 describe("a change of leader", () => {
-  it("gives every lease its full time and one election timeout more", () => {
+  it("resets every lease to its full TTL plus one election timeout", () => {
     const lessor = new Lessor(2);
     lessor.grant(lease(1), 10, 0);
     lessor.promote(ELECTION, 100 * SECOND);
     expect(lessor.expiresAt(lease(1))).toBe(111 * SECOND);
   });
 
-  it("who leads no more ends nothing, though it had begun to", () => {
+  it("stops the old leader from revoking leases, even those that it had started on", () => {
     const lessor = leading(20);
     lessor.takeExpired(10 * SECOND, RETRY);
     lessor.demote();
@@ -167,7 +167,7 @@ describe("a change of leader", () => {
     expect(lessor.takeExpired(20 * SECOND, RETRY)).toEqual([]);
   });
 
-  it("a thousand leases that would end together are spread: at most 750 in any second", () => {
+  it("spreads a thousand leases that would expire together to at most 750 per second", () => {
     const lessor = new Lessor(2);
     for (let i = 1; i <= 4_000; i += 1) lessor.grant(lease(i), 10, 0);
     lessor.promote(0, 0);
@@ -178,7 +178,7 @@ describe("a change of leader", () => {
     expect(Math.max(...seconds.values())).toBeLessThanOrEqual(751);
   });
 
-  it("fewer are not spread", () => {
+  it("does not spread fewer leases", () => {
     const lessor = new Lessor(2);
     for (let i = 1; i <= 999; i += 1) lessor.grant(lease(i), 10, 0);
     lessor.promote(0, 0);
@@ -186,10 +186,10 @@ describe("a change of leader", () => {
   });
 });
 
-describe("checkpoints of what is left", () => {
+describe("checkpoints of the remaining TTL", () => {
   const LONG = 3_600;
 
-  it("come every five minutes for leases with more than that left, and who leads next counts from them", () => {
+  it("are taken every five minutes for leases with more than that left, and the next leader resumes from them", () => {
     const lessor = leading(1, LONG);
     lessor.grant(lease(2), 300, 0);
     expect(lessor.takeCheckpoints(299 * SECOND)).toEqual([]);
@@ -201,13 +201,13 @@ describe("checkpoints of what is left", () => {
     expect(lessor.expiresAt(lease(1))).toBe((1_000 + 3_299 + 1) * SECOND);
   });
 
-  it("one that was just renewed has nothing to tell", () => {
+  it("are skipped for a lease that was just renewed", () => {
     const lessor = leading(1, LONG);
     lessor.renew(lease(1), 300 * SECOND);
     expect(lessor.takeCheckpoints(300 * SECOND)).toEqual([]);
   });
 
-  it("a renewal is to be told when a checkpoint stands, and counts in full from then on", () => {
+  it("must be cleared by a renewal, which restores the full TTL", () => {
     const lessor = leading(1, LONG);
     lessor.setRemaining(lease(1), 100, 0);
     expect(lessor.isCheckpointed(lease(1))).toBe(true);
@@ -216,7 +216,7 @@ describe("checkpoints of what is left", () => {
     expect(lessor.isCheckpointed(lease(1))).toBe(false);
   });
 
-  it("a thousand at most in one entry", () => {
+  it("are limited to a thousand per entry", () => {
     const lessor = leading(1_500, LONG);
     expect(lessor.takeCheckpoints(301 * SECOND)).toHaveLength(1_000);
     expect(lessor.takeCheckpoints(301 * SECOND)).toHaveLength(500);
@@ -224,7 +224,7 @@ describe("checkpoints of what is left", () => {
 });
 
 describe("state", () => {
-  it("goes on from a checkpoint as if it had never stopped", () => {
+  it("resumes from a checkpoint as if uninterrupted", () => {
     const lessor = leading(40);
     const first = lessor.takeExpired(10 * SECOND, RETRY);
     const other = new Lessor(2);
@@ -234,7 +234,7 @@ describe("state", () => {
     expect(other.checkpoint()).toEqual(lessor.checkpoint());
   });
 
-  it("a checkpoint knows nothing of what came after it", () => {
+  it("a checkpoint is unaffected by later changes", () => {
     const lessor = leading(1);
     const saved = lessor.checkpoint();
     lessor.attach(lease(1), "a");

@@ -49,7 +49,7 @@ class Bench {
 }
 
 describe("the backend's commit", () => {
-  it("comes every 100 ms while there is something to commit", () => {
+  it("runs every 100 ms while changes are pending", () => {
     const bench = new Bench();
     const before = bench.size;
     bench.apply({ put: putOf("a", "x".repeat(50_000)) }, 130 * MS);
@@ -62,7 +62,7 @@ describe("the backend's commit", () => {
     expect(bench.wakes).toEqual([200 * MS, 300 * MS]);
   });
 
-  it("asks for no wake when nothing was written", () => {
+  it("sets no timer when nothing was written", () => {
     const bench = new Bench();
     bench.member.woke(at(1 * SECOND));
     bench.apply({ txn: txnOf({ success: [op.get("a")] }) }, 2 * SECOND);
@@ -79,7 +79,7 @@ describe("the backend's commit", () => {
     expect(bench.member.state.mvcc.pending).toBe(0);
   });
 
-  it("goes on over a checkpoint", () => {
+  it("still happens after resuming from a checkpoint", () => {
     const bench = new Bench();
     bench.apply({ put: putOf("a", "x".repeat(50_000)) }, 130 * MS);
     const resumed = new Bench();

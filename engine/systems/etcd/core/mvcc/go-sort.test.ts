@@ -71,18 +71,18 @@ const sorted = (figures: string, down: boolean, shifts: typeof SHIFTS_GO_1_19): 
   return rows.map(({ place }) => DIGITS[place]).join("");
 };
 
-describe("what compares as equal", () => {
+describe("elements that compare equal", () => {
   for (const { figures, down, old, now } of SORTED)
-    it(`${figures} ${down ? "downwards" : "upwards"} is left as Go leaves it`, () => {
+    it(`${figures} sorted ${down ? "descending" : "ascending"} end up in the same order as in Go`, () => {
       expect([sorted(figures, down, SHIFTS_GO_1_19), sorted(figures, down, SHIFTS_GO_1_21)]).toEqual([old, now]);
     });
 
-  it("keeps its order among twelve", () => {
+  it("keep their order in a list of twelve", () => {
     expect(sorted("121212121212", false, SHIFTS_GO_1_19)).toBe("02468a13579b");
   });
 });
 
-it("any list comes out sorted, with every row once", () => {
+it("any list is sorted, with every row exactly once", () => {
   for (let length = 0; length < 400; length += 7) {
     const rows = Array.from({ length }, (_, i) => (i * 7_919) % (1 + (length % 23)));
     const result = [...rows];

@@ -13,7 +13,7 @@ describe("revisions", () => {
     expect([mvcc.revision, mvcc.compactRevision]).toEqual([1, -1]);
   });
 
-  it("counts transactions that changed something: no reads, no deletes of nothing, no failed compares", () => {
+  it("only transactions that change something increment it: not reads, empty deletes or failed compares", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.del("nothing");
@@ -22,7 +22,7 @@ describe("revisions", () => {
     expect(bench.revision).toBe(2);
   });
 
-  it("all changes of one transaction share one, in the order of their sub-revisions", () => {
+  it("all changes of a transaction share one revision, ordered by sub-revision", () => {
     const bench = new EtcdStateFixture();
     const { changes } = bench.apply({ txn: { compare: [], success: [op.put("b"), op.put("a")], failure: [] } });
     expect(changes.map(({ main, sub, kv }) => [main, sub, kv.key])).toEqual([
@@ -42,7 +42,7 @@ describe("revisions", () => {
     expect(bench.get("a", { revision: 4 }).kvs).toEqual([]);
   });
 
-  it("a delete of a span deletes in the order of bytes, and gives what there was", () => {
+  it("a range delete removes keys in byte order, and returns the previous values", () => {
     const bench = new EtcdStateFixture();
     for (const key of ["b", "a\xff", "a", "c"]) bench.put(key, key);
     const { changes, response } = bench.apply({ deleteRange: { key: "a", rangeEnd: "c", prevKv: true } });
@@ -62,18 +62,18 @@ describe("reads", () => {
   bench.compact(3);
   const read = (revision: number) => bench.state.range(rangeOf("a", { rangeEnd: "\0", revision }));
 
-  it("revision 0 and less is now", () => {
+  it("revision 0 or less reads the current revision", () => {
     expect(read(0)).toMatchObject({ count: 3 });
     expect(read(-4)).toMatchObject({ count: 3 });
   });
 
-  it("above now is a future revision, below the compacted one compacted, the compacted one itself is fine", () => {
+  it("future and compacted revisions are errors, but the compaction revision itself is readable", () => {
     expect(textOf(read(6))).toBe("mvcc: required revision is a future revision");
     expect(textOf(read(2))).toBe("mvcc: required revision has been compacted");
     expect(read(3)).toMatchObject({ count: 2, header: { revision: 5 } });
   });
 
-  it("an end of \\0 is from the key on, an empty one the key alone, an inverted span is empty", () => {
+  it("a range end of \\0 means from the key onwards, an empty one means the key alone, and an inverted range is empty", () => {
     expect(bench.get("b", EVERYTHING).count).toBe(2);
     expect(bench.get("b").count).toBe(1);
     expect(bench.get("b", { rangeEnd: "a" }).count).toBe(0);
@@ -81,7 +81,7 @@ describe("reads", () => {
 });
 
 describe("compaction", () => {
-  it("keeps what is live at the revision, and what came behind it", () => {
+  it("keeps the keys that are live at the revision, and all later changes", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.put("a", "2");
@@ -94,7 +94,7 @@ describe("compaction", () => {
     expect(bench.state.mvcc.keyCount).toBe(2);
   });
 
-  it("the same or a lower revision again is compacted, one that is to come a future one; 0 can be once", () => {
+  it("rejects a repeated or lower revision as compacted and a higher one as future; revision 0 works once", () => {
     const bench = new EtcdStateFixture();
     expect(textOf(bench.compact(0))).toBeNull();
     expect(textOf(bench.compact(0))).toBe("mvcc: required revision has been compacted");
@@ -102,7 +102,7 @@ describe("compaction", () => {
     expect(textOf(bench.compact(-1))).toBe("mvcc: required revision has been compacted");
   });
 
-  it("3.5.16: a tombstone at the compacted revision itself stays; before, it went", () => {
+  it("3.5.16: keeps a tombstone at the compaction revision itself; earlier releases removed it", () => {
     for (const [release, left] of [
       ["3.7.4", 1],
       ["3.4.23", 0],
@@ -128,7 +128,7 @@ describe("compaction", () => {
     expect(bench.all(4)).toEqual(["a=2", "b=1"]);
   });
 
-  it("commits, and so does a defragmentation: their size tells of all before them", () => {
+  it("commits pending writes, as does a defragmentation, so the size includes them", () => {
     const bench = new EtcdStateFixture();
     const { mvcc } = bench.state;
     const empty = mvcc.size;
@@ -143,7 +143,7 @@ describe("compaction", () => {
     expect([mvcc.pending, mvcc.size.total]).toEqual([0, total]);
   });
 
-  it("what is pending stays so over a checkpoint, and is committed in a store that was restored", () => {
+  it("pending writes stay pending across a checkpoint, and are committed in a restored store", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "x".repeat(50_000));
     const resumed = new EtcdStateFixture();
@@ -156,7 +156,7 @@ describe("compaction", () => {
     expect([restored.state.mvcc.pending, restored.state.mvcc.size]).toEqual([0, bench.state.mvcc.size]);
   });
 
-  it("frees pages, and a defragmentation gives them back", () => {
+  it("frees pages, which a defragmentation reclaims", () => {
     const bench = new EtcdStateFixture();
     for (let i = 0; i < 50; i += 1) bench.put("a", "x".repeat(4_000));
     bench.state.mvcc.commit();
@@ -193,7 +193,7 @@ describe("HashKV", () => {
   bench.del("b");
   const tombstone = { main: 5, sub: 0, dead: true, kv: { key: "b" } };
 
-  it("covers each change up to the asked revision", () => {
+  it("covers each change up to the requested revision", () => {
     const { mvcc } = bench.state;
     expect(mvcc.hash(0)).toEqual({
       hash: hashOf([put(2, "a", "1"), put(3, "a", "2", 2, 2), put(4, "b", "1"), tombstone]),
@@ -204,7 +204,7 @@ describe("HashKV", () => {
     expect(textOf(mvcc.hash(6))).toBe("mvcc: required revision is a future revision");
   });
 
-  it("of what is compacted only what is still each key's newest counts, no tombstones: alike in 3.4 and 3.5", () => {
+  it("hashes only each key's newest compacted revision, without tombstones, in both 3.4 and 3.5", () => {
     for (const release of ["3.4.23", "3.7.4"] as const) {
       const other = new EtcdStateFixture({ release });
       other.state.mvcc.resume(bench.state.mvcc.checkpoint());
@@ -219,7 +219,7 @@ describe("HashKV", () => {
     }
   });
 
-  it("3.4 refuses the compacted revision itself, 3.5.10 takes it; below it both refuse", () => {
+  it("3.4 rejects the compaction revision itself and 3.5.10 accepts it; both reject lower ones", () => {
     const text = "mvcc: required revision has been compacted";
     for (const [release, at] of [
       ["3.4.23", text],

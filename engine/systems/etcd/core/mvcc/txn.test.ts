@@ -24,37 +24,37 @@ describe("compares", () => {
     expect(holds(compareOf("a", { target, result: "GREATER" }))).toBe(true);
   });
 
-  it("on a missing key all but the value count as 0", () => {
+  it("on a missing key, every target except the value counts as 0", () => {
     for (const target of ["VERSION", "CREATE", "MOD", "LEASE"] as const)
       expect(holds(compareOf("zz", { target, result: "EQUAL" }))).toBe(true);
   });
 
-  it("on a missing key no compare of values is true, not even that they differ", () => {
+  it("on a missing key, every value compare is false, even not-equal", () => {
     for (const result of ["EQUAL", "NOT_EQUAL", "GREATER", "LESS"] as const)
       expect(holds(compareOf("zz", { target: "VALUE", result, value: "x" }))).toBe(false);
   });
 
-  it("on a span all keys must satisfy it; an empty span is as one missing key", () => {
+  it("on a range, all keys must satisfy it, and an empty range acts as one missing key", () => {
     expect(holds(compareOf("a", { rangeEnd: "c", target: "VERSION", result: "GREATER", version: 0 }))).toBe(true);
     expect(holds(compareOf("a", { rangeEnd: "c", target: "VERSION", result: "GREATER", version: 1 }))).toBe(false);
     expect(holds(compareOf("x", { rangeEnd: "z", target: "CREATE", result: "EQUAL" }))).toBe(true);
     expect(holds(compareOf("x", { rangeEnd: "z", target: "VALUE", result: "NOT_EQUAL", value: "q" }))).toBe(false);
   });
 
-  it("a result that none knows holds, a target that none knows is equal", () => {
+  it("an unrecognised result is true, and an unrecognised target compares equal", () => {
     expect(holds(compareOf("a", { result: "UNRECOGNIZED", version: 99 }))).toBe(true);
     expect(holds(compareOf("a", { target: "UNRECOGNIZED", result: "EQUAL" }))).toBe(true);
     expect(holds(compareOf("a", { target: "UNRECOGNIZED", result: "LESS" }))).toBe(false);
   });
 
-  it("all must hold; none at all does", () => {
+  it("all must hold, and an empty list holds", () => {
     expect(holds()).toBe(true);
     expect(holds(compareOf("a", { version: 2 }), compareOf("b", { version: 2 }))).toBe(false);
   });
 });
 
-describe("what runs", () => {
-  it("answers carry the revision so far: the new one only from the first change on", () => {
+describe("execution", () => {
+  it("responses carry the revision so far, which is the new one only from the first change onwards", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { header, responses } = bench.txn({ success: [op.get("a"), op.put("b", "1"), op.get("a")] });
@@ -64,7 +64,7 @@ describe("what runs", () => {
     expect(third?.responseRange?.header?.revision).toBe(3);
   });
 
-  it("reads see what operations before them did, and so does prev_kv", () => {
+  it("reads and prev_kv see the effects of earlier operations", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { responses } = bench.txn({
@@ -76,7 +76,7 @@ describe("what runs", () => {
     expect(responses[3]?.responseRange?.count).toBe(0);
   });
 
-  it("delete all from a key on, then put: both events at one revision, and the key is new", () => {
+  it("a from-key delete and then a put give both events at one revision, and a new key", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     const { changes } = bench.apply({ txn: txnOf({ success: [op.del("a", "\0"), op.put("a", "2")] }) });
@@ -84,7 +84,7 @@ describe("what runs", () => {
     expect(bench.get("a").kvs).toMatchObject([{ createRevision: 3, version: 1 }]);
   });
 
-  it("a nested transaction's compares see the store before the whole, its reads do not", () => {
+  it("a nested transaction's compares see the store before the outer transaction, but its reads see the changes", () => {
     const bench = new EtcdStateFixture();
     const inner = { compare: [compareOf("a", { target: "VERSION", version: 0 })], success: [op.get("a")], failure: [] };
     const { responses } = bench.txn({ success: [op.put("a", "1"), op.txn(inner)] });
@@ -93,7 +93,7 @@ describe("what runs", () => {
     expect(responses[1]?.responseTxn?.header?.revision).toBe(0);
   });
 
-  it("a put without a lease takes the key off its lease; ignore_lease leaves it there", () => {
+  it("a put without a lease detaches the key from its lease, unless ignore_lease is set", () => {
     const bench = new EtcdStateFixture();
     bench.grant(7);
     bench.put("a", "1", { lease: lease(7) });
@@ -105,7 +105,7 @@ describe("what runs", () => {
   });
 });
 
-describe("what is refused before anything runs", () => {
+describe("validation before execution", () => {
   const refused = (success: readonly ReturnType<typeof op.put>[], bench = new EtcdStateFixture()): string | null => {
     const { revision } = bench;
     const text = textOf(bench.apply({ txn: txnOf({ success }) }).response);
@@ -113,14 +113,14 @@ describe("what is refused before anything runs", () => {
     return text;
   };
 
-  it("ignore_value on a key that an operation before it makes: the key is not found", () => {
+  it("ignore_value on a key that an earlier operation creates fails with key not found", () => {
     expect(refused([op.put("a", "1"), op.put("b", "", { ignoreValue: true })])).toBe("key not found");
     expect(refused([op.put("a", "1"), op.txn({ success: [op.put("a", "", { ignoreValue: true })] })])).toBe(
       "key not found",
     );
   });
 
-  it("an unknown lease fails the whole, on the path that is taken only", () => {
+  it("an unknown lease fails the whole transaction, but only in the branch that is taken", () => {
     const bad = op.put("b", "", { lease: lease(9) });
     expect(refused([op.put("a", "1"), bad])).toBe("requested lease not found");
     const bench = new EtcdStateFixture();
@@ -140,7 +140,7 @@ describe("what is refused before anything runs", () => {
     );
   });
 
-  it("a put that keeps what an operation before it deletes: a real one panics", () => {
+  it("ignore_value on a key that an earlier operation deletes fails with key not found (real etcd panics)", () => {
     const bench = new EtcdStateFixture();
     bench.put("b", "1");
     const keeping = op.put("b", "", { ignoreValue: true });
@@ -151,13 +151,13 @@ describe("what is refused before anything runs", () => {
     expect(bench.txn({ success: [keeping, op.del("c", "\0")] }).succeeded).toBe(true);
   });
 
-  it("3.6: of two faults that of the operation before is told; before, that of a put", () => {
+  it("3.6: of two errors, the earlier operation's is returned; earlier releases return the put's", () => {
     const faulty = [op.get("a", { revision: 99 }), op.put("a", "", { ignoreValue: true })];
     expect(refused(faulty)).toBe("mvcc: required revision is a future revision");
     expect(refused(faulty, new EtcdStateFixture({ release: "3.4.23" }))).toBe("key not found");
   });
 
-  it("a put tells of the lease first; before 3.6, in a transaction of the key", () => {
+  it("a put checks the lease first; before 3.6, a put in a transaction checks the key first", () => {
     const bench = new EtcdStateFixture();
     const both = { ignoreValue: true, lease: lease(9) };
     expect(

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { EMPTY_HISTORY, entered, shownLine, walked } from "./history.ts";
 
-it("history goes up and down, and back to what was being typed", () => {
+it("history moves up and down, and restores the unfinished input", () => {
   const history = entered(entered(entered(EMPTY_HISTORY, "one"), "two"), "two");
   expect(history.lines).toEqual(["one", "two"]);
   const up = walked(history, -1, "dra");

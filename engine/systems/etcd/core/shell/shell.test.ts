@@ -76,7 +76,7 @@ class Desk {
 
 const pasted = (text: string) => new Desk().paste(text);
 
-describe("a pasted line runs as the person meant it", () => {
+describe("a pasted line runs as intended", () => {
   it.each([
     "put a 1",
     "etcdctl put a 1",
@@ -152,18 +152,18 @@ describe("a pasted line runs as the person meant it", () => {
     expect([desk.ran, desk.said]).toEqual([[["put", "a", "1"]], []]);
   });
 
-  it("the members' addresses are there, as documents have them", () => {
+  it("the ENDPOINTS variable is predefined as the members' addresses, as tutorials assume", () => {
     expect(pasted("etcdctl --endpoints=$ENDPOINTS member list").ran).toEqual([
       ["--endpoints=n1:2379,n2:2379", "member", "list"],
     ]);
   });
 
-  it("variables in front of a command are its own, those alone on a line stay", () => {
+  it("variables before a command apply only to it, and those on their own line persist", () => {
     const { env } = pasted("export A=1\nB=2 get a\nget a");
     expect(env).toEqual([{ A: "1", B: "2" }, { A: "1" }]);
   });
 
-  it("what is quoted stays as it is", () => {
+  it("quoted text is unchanged", () => {
     expect(pasted(`put 'a\u00a0 $x' "c \\"d\\" \\n" e\\ f '' "it's"`).ran).toEqual([
       ["put", "a\u00a0 $x", 'c "d" \\n', "e f", "", "it's"],
     ]);
@@ -226,7 +226,7 @@ describe("a pasted text of several lines", () => {
     expect(pasted(text).ran).toEqual(three);
   });
 
-  it("&& and || look at how the one before ended", () => {
+  it("&& and || use the previous command's exit code", () => {
     expect(pasted("false && put a 1\nfalse || put b 1\ntrue || put c 1\ntrue && get $?").ran).toEqual([
       ["put", "b", "1"],
       ["get", "0"],
@@ -253,7 +253,7 @@ describe("a pasted text of several lines", () => {
   });
 });
 
-describe("a transaction is one, however it was written down", () => {
+describe("a transaction runs as one command, however it is written", () => {
   const BODY = 'mod("k") > "0"\n\nput k yes\n\nput k no\n\n';
   const lines = ['mod("k") > "0"', "put k yes", "put k no"];
   it.each([
@@ -291,13 +291,13 @@ describe("a transaction is one, however it was written down", () => {
     expect(desk.paste("EOF").read).toEqual(lines);
   });
 
-  it("variables in a here-document have their values, unless its end is quoted", () => {
+  it("variables in a here-document are expanded, unless its delimiter is quoted", () => {
     expect(pasted("V=1; put k <<EOF\n$V \\$V\nEOF").read).toEqual(["1 $V\n"]);
     expect(pasted("V=1; put k <<'EOF'\n$V\nEOF").read).toEqual(["$V\n"]);
   });
 });
 
-describe("what cannot run says why, and the rest of the paste does not run", () => {
+describe("a line that cannot run is explained, and the rest of the paste is skipped", () => {
   it.each([
     ["watch a &", "background"],
     ["put a $(date)", "substitution"],
@@ -317,13 +317,13 @@ describe("what cannot run says why, and the rest of the paste does not run", () 
     expect(desk.paste("put d 4").ran).toEqual([["put", "d", "4"]]);
   });
 
-  it("also when it is the tool that cannot read its line", () => {
+  it("including a line that the tool itself cannot parse", () => {
     const desk = pasted("txn --wrong\n\nput b 2");
     expect([desk.read, desk.said]).toEqual([["put b 2"], []]);
     expect(pasted("get --wrong\nput b 2").ran).toEqual([["get", "--wrong"]]);
   });
 
-  it("a comment alone is told to be one; a quote that is open, too", () => {
+  it("a comment-only line and an unclosed quote each get a hint", () => {
     expect(pasted("# put a value").said).toEqual(["comment"]);
     const desk = pasted("put a it's");
     expect([desk.ran, desk.said]).toEqual([[], ["open"]]);
@@ -331,7 +331,7 @@ describe("what cannot run says why, and the rest of the paste does not run", () 
   });
 });
 
-describe("signs that only look like those of a shell are taken as they stand, with a hint", () => {
+describe("lookalikes of shell characters are taken literally, with a hint", () => {
   it.each([
     ["put greeting “hello world”", ["put", "greeting", "“hello", "world”"], "“", '"'],
     ["put greeting ‘hello’", ["put", "greeting", "‘hello’"], "‘", "'"],

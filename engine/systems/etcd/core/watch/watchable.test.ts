@@ -47,8 +47,8 @@ class Watching {
   }
 }
 
-describe("what a watch is told", () => {
-  it("one that starts now hears of each transaction behind the revision of its answer", () => {
+describe("watch events", () => {
+  it("a watch from the current revision receives every transaction after its creation revision", () => {
     const w = new Watching();
     w.put("a", "1");
     expect(w.watch("a")).toMatchObject({ created: true, watchId: 0, header: { revision: 2 } });
@@ -73,14 +73,14 @@ describe("what a watch is told", () => {
     });
   });
 
-  it("all of its changes of one transaction come together, in their order", () => {
+  it("all matching changes of one transaction arrive together, in order", () => {
     const w = new Watching();
     w.watch("a", { rangeEnd: "c" });
     w.apply({ txn: txnOf({ success: [op.put("b"), op.put("x"), op.put("a")] }) });
     expect(w.heard()).toEqual(["0 @2: +b@2 +a@2"]);
   });
 
-  it("a key, a span, a prefix and from a key on; an empty key is the first", () => {
+  it("a watch can cover a key, a range, a prefix or all keys from one onwards; an empty key is the smallest key", () => {
     const w = new Watching();
     w.watch("b");
     w.watch("a", { rangeEnd: "b" });
@@ -98,7 +98,7 @@ describe("what a watch is told", () => {
     ]);
   });
 
-  it("filters leave out puts or deletes, and an answer without events is none; unknown filters filter nothing", () => {
+  it("filters omit puts or deletes, empty responses are not sent, and unknown filters are ignored", () => {
     const w = new Watching();
     w.watch("a", { filters: ["NOPUT"] });
     w.watch("a", { filters: ["NODELETE"] });
@@ -108,7 +108,7 @@ describe("what a watch is told", () => {
     expect(w.heard()).toEqual(["1 @2: +a@2", "2 @2: +a@2", "0 @3: -a@3", "2 @3: -a@3"]);
   });
 
-  it("prev_kv is the value before; not for a new key, and not when it is compacted", () => {
+  it("prev_kv is the previous value, and is absent for a new key or a compacted value", () => {
     const w = new Watching();
     w.put("a", "1");
     w.put("a", "2");
@@ -128,7 +128,7 @@ describe("what a watch is told", () => {
 });
 
 describe("starting in the past or in the future", () => {
-  it("from a past revision it hears of all since, in one go with the revision of now, and then of what comes", () => {
+  it("a watch from a past revision receives its history in one response at the current revision, then new events", () => {
     const w = new Watching();
     for (const value of ["1", "2", "3"]) w.put("a", value);
     w.watch("a", { startRevision: 3 });
@@ -140,14 +140,14 @@ describe("starting in the past or in the future", () => {
     expect(w.heard()).toEqual(["0 @5: +a@3 +a@4 +a@5", "0 @6: +a@6"]);
   });
 
-  it("from a future revision it hears of nothing before", () => {
+  it("a watch from a future revision receives no earlier events", () => {
     const w = new Watching();
     w.watch("a", { startRevision: 4 });
     for (let i = 0; i < 4; i += 1) w.put("a");
     expect(w.heard()).toEqual(["0 @4: +a@4", "0 @5: +a@5"]);
   });
 
-  it("from a compacted one it is told so, with no revision, and keeps its id until its client gives it up", () => {
+  it("a watch from a compacted revision gets a compaction response with no revision, and keeps its id until cancelled", () => {
     const w = new Watching();
     for (let i = 0; i < 3; i += 1) w.put("a");
     w.bench.compact(3);
@@ -161,7 +161,7 @@ describe("starting in the past or in the future", () => {
     expect(w.watch("a", { watchId: 7 })).toMatchObject({ watchId: 7, canceled: false });
   });
 
-  it("3.5.18: from the compacted revision itself a delete at it is heard of; before, it was lost", () => {
+  it("3.5.18: a watch from the compaction revision receives a delete at that revision; earlier releases lost it", () => {
     for (const [release, heard] of [
       ["3.7.4", ["0 @3: -a@3"]],
       ["3.4.23", []],
@@ -176,7 +176,7 @@ describe("starting in the past or in the future", () => {
     }
   });
 
-  it("3.5.24: a negative revision is refused as compacted; before, it waits for nothing and is told of compaction", () => {
+  it("3.5.24: a negative revision is rejected as compacted; earlier releases accept it", () => {
     const w = new Watching();
     expect(w.watch("a", { startRevision: -1 })).toMatchObject({
       watchId: -1,
@@ -189,7 +189,7 @@ describe("starting in the past or in the future", () => {
 });
 
 describe("catching up", () => {
-  it("a thousand revisions at a time, never part of one, none twice, none missed", () => {
+  it("sends a thousand revisions at a time, without splitting, repeating or skipping any", () => {
     const w = new Watching();
     for (let i = 0; i < 2_500; i += 1) w.apply({ txn: txnOf({ success: [op.put("a"), op.put("b")] }) });
     w.watch("a", { rangeEnd: "c", startRevision: 1 });
@@ -208,7 +208,7 @@ describe("catching up", () => {
     expect(seen).toHaveLength(5_003);
   });
 
-  it("what it does not watch does not count", () => {
+  it("does not count revisions of unwatched keys towards the batch", () => {
     const w = new Watching();
     for (let i = 0; i < 3_000; i += 1) w.put("other");
     w.put("a");
@@ -218,7 +218,7 @@ describe("catching up", () => {
     expect(w.watchable.lags).toBe(false);
   });
 
-  it("512 watches at a time; who still lags stands behind the others", () => {
+  it("syncs 512 watches at a time, and moves those that still lag to the back", () => {
     const w = new Watching();
     for (let i = 0; i < 1_500; i += 1) w.put("a");
     w.watch("a", { startRevision: 1 });
@@ -235,7 +235,7 @@ describe("catching up", () => {
 });
 
 describe("ids", () => {
-  it("automatic ones rise and do not come again, not even after a cancel, and step over chosen ones", () => {
+  it("automatic ids increase, are not reused even after a cancel, and skip ids that the client chose", () => {
     const w = new Watching();
     w.watch("a", { watchId: 1 });
     expect([w.watch("a").watchId, w.watch("a").watchId]).toEqual([0, 2]);
@@ -243,7 +243,7 @@ describe("ids", () => {
     expect(w.watch("a").watchId).toBe(3);
   });
 
-  it("a taken one is refused, created and canceled at once; the first watch stays", () => {
+  it("a duplicate id gets a response that is both created and canceled, and the first watch remains", () => {
     const w = new Watching();
     w.watch("a", { watchId: 5 });
     expect(w.watch("b", { watchId: 5 })).toMatchObject({
@@ -256,7 +256,7 @@ describe("ids", () => {
     expect(w.heard()).toEqual(["5 @2: +a@2"]);
   });
 
-  it("streams have their own; a closed one's watches hear nothing", () => {
+  it("are per stream, and a closed stream's watches receive nothing", () => {
     const w = new Watching();
     w.watchable.openStream("t");
     expect([w.watch("a").watchId, w.watch("a", {}, "t").watchId]).toEqual([0, 0]);
@@ -266,11 +266,11 @@ describe("ids", () => {
     expect(w.watchable.count).toBe(1);
   });
 
-  it("an unknown one cannot be canceled, and nothing is answered", () => {
+  it("canceling an unknown id fails without a response", () => {
     expect(new Watching().watchable.cancel("s", 3)).toBeNull();
   });
 
-  it("an empty span is refused, from a key on is not", () => {
+  it("an empty range is rejected, but a from-key range is not", () => {
     const w = new Watching();
     for (const rangeEnd of ["b", "a"])
       expect(w.watch("b", { rangeEnd })).toMatchObject({ watchId: -1, cancelReason: "mvcc: watcher range is empty" });
@@ -291,7 +291,7 @@ describe("progress", () => {
     expect(w.watchable.progress("s")).not.toBeNull();
   });
 
-  it("3.5.22: none while a watch waits for a revision that is still to come; 3.4 answers", () => {
+  it("3.5.22: no progress is sent while a watch waits for a future revision; 3.4 sends it", () => {
     const progressOf = (release: EtcdRelease): readonly (number | null)[] => {
       const it = new Watching(release);
       it.watch("a", { startRevision: 3, progressNotify: true });
@@ -330,8 +330,8 @@ describe("progress", () => {
   });
 });
 
-describe("a store that a snapshot replaced", () => {
-  it("all catch up, each from what it wants next; what they were told does not come again", () => {
+describe("a store replaced by a snapshot", () => {
+  it("every watch catches up from its next revision, without repeated events", () => {
     const w = new Watching();
     w.put("a", "1");
     w.watch("a");
@@ -347,7 +347,7 @@ describe("a store that a snapshot replaced", () => {
     expect(w.heard()).toEqual(["0 @6: +a@4 +a@5 +a@6", "0 @7: +a@7"]);
   });
 
-  it("3.5.22: one from a future revision still hears of nothing before it", () => {
+  it("3.5.22: a watch from a future revision still receives no earlier events", () => {
     const w = new Watching();
     w.watch("a", { startRevision: 9 });
     const ahead = new EtcdStateFixture();
@@ -359,7 +359,7 @@ describe("a store that a snapshot replaced", () => {
     expect(w.heard()).toEqual(["0 @9: +a@9"]);
   });
 
-  it("when what is next is compacted, it is told so", () => {
+  it("a watch whose next revision is compacted gets a compaction response", () => {
     const w = new Watching();
     w.watch("a");
     const ahead = new EtcdStateFixture();
@@ -373,7 +373,7 @@ describe("a store that a snapshot replaced", () => {
 });
 
 describe("state", () => {
-  it("goes on from a checkpoint as if it had never stopped: who is told what, in which order", () => {
+  it("resumes from a checkpoint with the same deliveries in the same order", () => {
     const w = new Watching();
     for (let i = 0; i < 2_100; i += 1) w.put(`k${i % 3}`);
     // The first created is the last to be synced.

@@ -9,7 +9,7 @@ const span: fc.Arbitrary<MvccKeyRange> = fc.record({
   rangeEnd: fc.oneof(fc.constant(""), fc.constant("\0"), letters),
 });
 
-it("finds just those that hold a key, whatever was added and taken out", () => {
+it("finds exactly the watchers whose range contains a key, after any additions and removals", () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(span, fc.boolean())), fc.array(letters), (added, keys) => {
       const group = new WatcherGroup<MvccKeyRange>();

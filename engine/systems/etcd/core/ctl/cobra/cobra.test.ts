@@ -21,14 +21,14 @@ const FLAGS = [
 ];
 
 describe("flags", () => {
-  it("stand anywhere, the last one counts, and -- ends them", () => {
+  it("may appear anywhere, the last one wins, and -- ends them", () => {
     expect(parseFlags(FLAGS, ["a", "--limit=1", "-wjson", "-l", "--limit", "2", "--", "--prefix"])).toMatchObject({
       values: { limit: 2, "write-out": "json", listen: true, prefix: false },
       words: ["a", "--prefix"],
     });
   });
 
-  it("a list that is given again grows, and its first value replaces the default", () => {
+  it("a repeated list flag appends, and its first value replaces the default", () => {
     expect(parseFlags(FLAGS, [])).toMatchObject({ values: { endpoints: ["127.0.0.1:2379"] } });
     expect(parseFlags(FLAGS, ["--endpoints=a,b", '--endpoints="c,d"'])).toMatchObject({
       values: { endpoints: ["a", "b", "c,d"] },
@@ -36,7 +36,7 @@ describe("flags", () => {
     expect(parseFlags(FLAGS, ["--endpoints="])).toMatchObject({ values: { endpoints: [] } });
   });
 
-  it("each mistake has pflag's words", () => {
+  it("each error has pflag's message", () => {
     const error = (...args: string[]) => (parseFlags(FLAGS, args) as { readonly error?: string }).error;
     expect(error("--frob")).toBe("unknown flag: --frob");
     expect(error("-lz")).toBe("unknown shorthand flag: 'z' in -z");
@@ -56,45 +56,48 @@ describe("commands", () => {
     return found.type === "run" ? found.path.map(nameOf).join(" ") : found.type;
   };
 
-  it("a beginning that only one has is enough, an exact name wins", () => {
+  it("a unique prefix is enough, and an exact name wins", () => {
     expect(named("g", "a")).toBe("etcdctl get");
     expect(named("mem", "li")).toBe("etcdctl member list");
     expect(named("user", "add", "x")).toBe("etcdctl user add");
     expect(named("m", "list")).toBe("unknown");
   });
 
-  it("a flag that is not known where it stands hides the next word", () => {
+  it("a flag that is unknown at its position consumes the next argument", () => {
     expect(resolve(ETCDCTL, ["--prefix", "get", "a"])).toMatchObject({
       error: expect.stringMatching(/^unknown command "a" for "etcdctl"/),
     });
     expect(named("-w", "get", "put", "a", "b")).toBe("etcdctl put");
   });
 
-  it("guesses go by letters that differ, and by how a name begins, letter case aside", () => {
+  it("suggestions use edit distance and prefixes, ignoring case", () => {
     expect(resolve(ETCDCTL, ["PUT"])).toMatchObject({
       error: 'unknown command "PUT" for "etcdctl"\n\nDid you mean this?\n\tget\n\tput\n\tauth\n',
     });
   });
 
-  it("a family shows its usage, whatever follows", () => {
+  it("a command group shows its usage, whatever follows", () => {
     expect(named("lease", "frob")).toBe("help");
     expect(named("lease")).toBe("help");
   });
 
-  it.each(["etcdctl", "etcdutl"] as const)("each command of %s has a program, and each program a command", (tool) => {
-    const names = (of: CobraCommand, above: string): string[] => [
-      ...(of.runnable ? [`${above}${nameOf(of)}`] : []),
-      ...of.commands.flatMap((one) => names(one, `${above}${nameOf(of)} `)),
-    ];
-    const all = RELEASES.flatMap((release) => treeOf(tool, toolRulesOf(release)).commands)
-      .flatMap((of) => names(of, ""))
-      .filter((name) => name !== "help");
-    expect(new Set(Object.keys(COMMANDS[tool]))).toEqual(new Set(all));
-  });
+  it.each(["etcdctl", "etcdutl"] as const)(
+    "each command of %s has an implementation, and each implementation a command",
+    (tool) => {
+      const names = (of: CobraCommand, above: string): string[] => [
+        ...(of.runnable ? [`${above}${nameOf(of)}`] : []),
+        ...of.commands.flatMap((one) => names(one, `${above}${nameOf(of)} `)),
+      ];
+      const all = RELEASES.flatMap((release) => treeOf(tool, toolRulesOf(release)).commands)
+        .flatMap((of) => names(of, ""))
+        .filter((name) => name !== "help");
+      expect(new Set(Object.keys(COMMANDS[tool]))).toEqual(new Set(all));
+    },
+  );
 });
 
 describe("usage", () => {
-  it("cells of neighbouring lines share a column, up to the next stop of eight", () => {
+  it("cells of adjacent lines align in a column, padded to the next multiple of eight", () => {
     expect(align("a\tx\nlong enough\ty\n\n\tb\tz\n")).toBe("a\t\tx\nlong enough\ty\n\n\tb\tz\n");
   });
 
@@ -106,7 +109,7 @@ describe("usage", () => {
     expect(localFlags([ETCDCTL, GET]).map(({ name }) => name)).toContain("help");
   });
 
-  it("requests of a transaction show cobra's own", () => {
+  it("requests inside a transaction show cobra's default usage", () => {
     expect(usage([txnRequests(OLD), GET])).toContain(
       '      --consistency string   Linearizable(l) or Serializable(s) (default "l")\n',
     );
