@@ -39,9 +39,10 @@ test("a wrong answer is played out, and Try again brings back the question with 
   await openScene(page, "kubernetes-lease", 3);
   const heading = page.getByRole("heading", { level: 1 });
   await expect(heading).toContainText("both in charge");
+  await expect(page).toHaveTitle(/^Kubernetes leader election .* · Two pods, both in charge · Lockstep$/);
   await button(page, "Isolate A").click();
   await expect(heading).toHaveText("Kubernetes leader election (Lease, client-go)");
-  await expect(page).toHaveTitle(/^Kubernetes leader election/);
+  await expect(page).toHaveTitle("Kubernetes leader election (Lease, client-go) · Lockstep");
   await expect(page.getByRole("status")).toContainText(WRONG);
   await toTheEnd(page);
   await expect(scene(page)).toContainText("B gets the job.");

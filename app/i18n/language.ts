@@ -59,16 +59,12 @@ function sentenceOf(phrase: DictionaryEntry, rules: Intl.PluralRules, count: Par
 /** Splits a string at its placeholders and fills them. Returns null if a value is missing. */
 function fill(sentence: string, value: (name: string) => string | null): readonly SentencePart[] | null {
   const parts: SentencePart[] = [];
-  let from = 0;
-  for (const match of sentence.matchAll(/\{(\w+)\}/gu)) {
-    const name = match[1] ?? "";
-    const filled = value(name);
+  // The pattern has one group, so the odd pieces are the placeholders' names.
+  for (const [i, piece] of sentence.split(/\{(\w+)\}/u).entries()) {
+    const filled = i % 2 === 0 ? piece : value(piece);
     if (filled === null) return null;
-    if (match.index > from) parts.push(sentence.slice(from, match.index));
-    parts.push({ name, value: filled });
-    from = match.index + match[0].length;
+    if (piece !== "") parts.push(i % 2 === 0 ? piece : { name: piece, value: filled });
   }
-  if (from < sentence.length) parts.push(sentence.slice(from));
   return parts;
 }
 
@@ -91,7 +87,6 @@ function createLanguage(lang: Lang): Language {
     }
     return format.format(value);
   };
-  const plain = (value: ParamValue): string => (typeof value === "number" ? String(value) : value);
 
   const phrase = (key: string): DictionaryEntry | undefined => {
     if (Object.hasOwn(dictionary, key)) return dictionary[key as TextKey];
@@ -103,12 +98,7 @@ function createLanguage(lang: Lang): Language {
     const params: Readonly<Record<string, ParamValue>> = args[0] ?? {};
     const known = phrase(key);
     if (known === undefined) return ""; // the dictionary is still loading
-    const sentence = sentenceOf(known, rules, params["count"]);
-    const parts = fill(sentence, (name) => {
-      const value = params[name];
-      return value === undefined ? "" : plain(value);
-    });
-    return joinParts(parts ?? [sentence]);
+    return joinParts(fill(sentenceOf(known, rules, params["count"]), (name) => String(params[name] ?? "")) ?? []);
   };
 
   const translate = (prefix: KeyPrefix, name: string, params: UntypedParams): readonly SentencePart[] => {
@@ -122,7 +112,7 @@ function createLanguage(lang: Lang): Language {
       if (place?.[2] === "0") return text("entry.none");
       if (place?.[1] === "0") return text("entry.missing");
       if (place !== null) return text("entry.place", { term: place[1] ?? "", index: place[2] ?? "" });
-      return plain(raw);
+      return String(raw);
     };
     for (const key of [`${prefix}.${name}`, `${prefix}.${name}.plain`]) {
       const known = phrase(key);

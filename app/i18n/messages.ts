@@ -25,6 +25,11 @@ export function localize(text: Localized, lang: Lang): string {
   return inLang(text, lang) || text[0] || text[1];
 }
 
+/** Names a story by its topic and then its title. A title that the user's action has disproved is already the topic. */
+export function topicAndTitle(topic: Localized, title: Localized, lang: Lang): string {
+  return [...new Set([topic, title].map((text) => oneLine(localize(text, lang))))].join(" · ");
+}
+
 /** Removes the line breaks that titles have for the story page's narrow column. */
 export function oneLine(title: string): string {
   return title.replaceAll(/(?<=[\u3000-\uffef])\n/g, "").replaceAll("\n", " ");

@@ -4,8 +4,8 @@ import { type Language, languageOf, loadLang, onLoaded } from "./language.ts";
 import { currentLang, useLang } from "./store.ts";
 
 /** Call this before the first render. The part of English that the sandbox needs first is already bundled. */
-export async function prepareLang(lang = currentLang()): Promise<void> {
-  if (lang !== "en") await loadLang(lang);
+export async function prepareLang(): Promise<void> {
+  if (currentLang() !== "en") await loadLang(currentLang());
 }
 
 export function useLanguage(): Language {

@@ -1,8 +1,8 @@
 /** The SDK's command type. `scripts/build/sdk.mjs` replaces it with one generated from the engine's schema. */
-import type { Command as EngineCommand, ProcessId } from "../../engine/index.ts";
+import type { Command, ProcessId } from "../../engine/index.ts";
 
 /** A host page uses plain strings as process ids. */
 type Plain<T> = T extends ProcessId ? string : T extends object ? { readonly [Key in keyof T]: Plain<T[Key]> } : T;
 
 /** Any simulation command. A process may also be named `leader`, `holder`, or by a client's letter. */
-export type Command = Plain<EngineCommand>;
+export type StageCommand = Plain<Command>;

@@ -3,14 +3,14 @@
  * fallback without JavaScript. The iframe is in the light DOM, because frames cannot find each other in shadow DOM.
  */
 import { addressIn, lookOf, mount, type MountOptions, SITE, type Stage, type StageMethods } from "./embed.ts";
-import type { EventOf, Events } from "./protocol.ts";
+import type { EventOf, StageEventMap } from "./protocol.ts";
 
 export interface StoryElement extends HTMLElement, Omit<StageMethods, "until"> {
   /** Reading this creates the iframe. */
   readonly ready: Promise<Stage>;
 }
 
-type Bubbling = { [Type in keyof Events as `lockstep-${Type}`]: CustomEvent<EventOf<Type>> };
+type Bubbling = { [Type in keyof StageEventMap as `lockstep-${Type}`]: CustomEvent<EventOf<Type>> };
 
 declare global {
   interface HTMLElementTagNameMap {

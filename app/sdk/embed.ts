@@ -1,9 +1,9 @@
 /** The host page's side of the embed protocol. It has no dependencies, and must fit in 3 kB with the element. */
 import {
   type Answer,
-  type Command,
+  type StageCommand,
   type EventOf,
-  type Events,
+  type StageEventMap,
   type Mark,
   type Options,
   type Position,
@@ -15,7 +15,7 @@ import {
 export type * from "./protocol.ts";
 
 type Fields<Type> = Omit<Extract<Request, { type: Type }>, "type">;
-type AnyEvent = { [Type in keyof Events]: EventOf<Type> }[keyof Events];
+type AnyEvent = { [Type in keyof StageEventMap]: EventOf<Type> }[keyof StageEventMap];
 
 /** A refused request rejects with an error that has `rule` and `figures`. */
 export interface StageMethods {
@@ -28,11 +28,11 @@ export interface StageMethods {
   step(how?: Fields<"step">): Promise<Position>;
   open(what: Fields<"open">): Promise<Position>;
   set(settings: Settings): Promise<Position>;
-  do(command: Command): Promise<Position>;
+  do(command: StageCommand): Promise<Position>;
   link(): Promise<string>;
   picture(how: Fields<"picture">): Promise<Blob>;
   /** Plays until a matching event. Rejects if the run stops first, or after `within` simulated seconds. */
-  until<Type extends keyof Events>(
+  until<Type extends keyof StageEventMap>(
     type: Type,
     test?: (event: EventOf<Type>) => boolean,
     limit?: { readonly within?: number },
@@ -45,7 +45,7 @@ export interface Stage extends StageMethods {
   ready: EventOf<"ready">;
   now: Position;
   /** @returns a function that unsubscribes */
-  on<Type extends keyof Events>(type: Type, listener: (event: EventOf<Type>) => unknown): () => void;
+  on<Type extends keyof StageEventMap>(type: Type, listener: (event: EventOf<Type>) => unknown): () => void;
   on(type: "*", listener: (event: AnyEvent) => unknown): () => void;
   /** Also removes the iframe. */
   close(): void;

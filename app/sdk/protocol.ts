@@ -2,9 +2,11 @@
  * The messages between a host page and an embed. docs/reference/embed-api.md has an example of each. Changes within a
  * version are only additive. Times are simulated seconds since the story's start.
  */
-import type { Command } from "./command.ts";
+import type { StageCommand } from "./command.ts";
 
-export type { Command };
+export type { StageCommand };
+/** @deprecated Use `StageCommand`. */
+export type Command = StageCommand;
 
 export const VERSION = 1;
 
@@ -48,7 +50,7 @@ export type Request =
     }
   | { readonly type: "open"; readonly story?: string; readonly s?: string }
   | ({ readonly type: "set" } & Settings)
-  | { readonly type: "do"; readonly command: Command }
+  | { readonly type: "do"; readonly command: StageCommand }
   | { readonly type: "picture"; readonly as: "svg" | "png"; readonly width?: number };
 
 /** Included in every event and every `done` reply. */
@@ -67,7 +69,7 @@ export interface Refusal {
   readonly figures: Readonly<Record<string, unknown>>;
 }
 
-export interface Events {
+export interface StageEventMap {
   readonly ready: {
     readonly version: number;
     readonly title: string;
@@ -86,7 +88,7 @@ export interface Events {
   readonly committed: { readonly index: number; readonly value: string | null };
   readonly "rule-broken": { readonly rule: string; readonly why: string };
   readonly verdict: { readonly says: string };
-  readonly acted: { readonly command: Command; readonly by: "reader" | "host" };
+  readonly acted: { readonly command: StageCommand; readonly by: "reader" | "host" };
   readonly height: { readonly px: number };
   readonly key: { readonly key: string; readonly keyCode: number };
   /** The reader asked for the full page, which a sandboxed frame cannot open. */
@@ -97,10 +99,15 @@ export interface Events {
   readonly unloaded: object;
 }
 
-export type StageEvent = { [Type in keyof Events]: { readonly type: Type } & Events[Type] }[keyof Events];
+/** @deprecated Use `StageEventMap`. */
+export type Events = StageEventMap;
+
+export type StageEvent = {
+  [Type in keyof StageEventMap]: { readonly type: Type } & StageEventMap[Type];
+}[keyof StageEventMap];
 /** An older name, kept for compatibility. */
 export type { StageEvent as News };
-export type EventOf<Type extends keyof Events> = { readonly type: Type } & Events[Type] & Position;
+export type EventOf<Type extends keyof StageEventMap> = { readonly type: Type } & StageEventMap[Type] & Position;
 
 export type Answer = { readonly id: number | string | null } & (
   | ({ readonly type: "done"; readonly value?: string | Blob } & Position)

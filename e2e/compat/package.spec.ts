@@ -46,10 +46,12 @@ test("a program that uses every released type still compiles", async () => {
   const source = `
     import type { Stage, Verbs, Placing, Options, Settings, Mark, Request, Position } from "lockstep/embed";
     import type { Refusal, Events, EventOf, News, Answer, Command } from "lockstep/embed";
-    import type { StageMethods, MountOptions, StageEvent } from "lockstep/embed";
+    import type { StageMethods, MountOptions, StageEvent, StageCommand, StageEventMap } from "lockstep/embed";
     import type { StoryElement } from "lockstep/embed/element";
     import type { Deck } from "lockstep/embed/reveal";
-    import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";`;
+    import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";
+    const toNewNames = (command: Command, events: Events): [StageCommand, StageEventMap] => [command, events];
+    const toOldNames = (command: StageCommand, events: StageEventMap): [Command, Events] => [command, events];`;
   const uses = Object.entries(FIELDS).map(
     ([type, names]) => `${JSON.stringify(words(names))} satisfies (keyof ${type})[];`,
   );

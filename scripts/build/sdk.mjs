@@ -38,7 +38,7 @@ async function writeModules(folder) {
   const { CommandSchema } = await importSource("engine/sim/commands/schema.ts");
   write(
     join(folder, "command.d.ts"),
-    `export type Command =\n  ${CommandSchema.options.map(typeOf).join("\n  | ")};\n`,
+    `export type StageCommand =\n  ${CommandSchema.options.map(typeOf).join("\n  | ")};\n`,
   );
 }
 

@@ -5,14 +5,16 @@ import { virtualModule } from "./virtual-module.mjs";
 
 /**
  * `virtual:course` lists the stories that have scenes. The first replay is inlined. The others are imported from the
- * site's `replays/`, so the page can be built without running them.
+ * site's `replays/`, so the page can be built without running them. `virtual:course/topics` has their topics, which
+ * would not fit in the first page's budget.
  *
  * @returns {import("vite").Plugin}
  */
 export function course() {
   return {
-    ...virtualModule("course", async () => {
+    ...virtualModule("course", async (id) => {
       const { COURSE, replayOf } = await loadStories();
+      if (id.endsWith("/topics")) return topicsOf(COURSE);
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
       const index = indexOf(COURSE, (story, i) =>
@@ -32,13 +34,12 @@ export function course() {
  * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
 export function bundledCourse(replays) {
+  const stories = replays.map(({ story }) => story);
   return virtualModule("course", (id) => {
+    if (id.endsWith("/topics")) return topicsOf(stories);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return `export default ${literal(replay)};`;
-    return indexOf(
-      replays.map(({ story }) => story),
-      (story) => `import("virtual:course/${story.id}")`,
-    );
+    return indexOf(stories, (story) => `import("virtual:course/${story.id}")`);
   });
 }
 
@@ -52,6 +53,12 @@ function indexOf(stories, loader) {
       `{ id: "${story.id}", title: ${JSON.stringify(story.script.title)}, load: async () => ${loader(story, i)} }`,
   );
   return `export const COURSE = [${rows.join()}];`;
+}
+
+/** @param {readonly import("../../engine/story/story.ts").ScriptedStory[]} stories */
+function topicsOf(stories) {
+  const rows = stories.map(({ id, script }) => ({ id, topic: script.topic, title: script.title }));
+  return `export const TOPICS = ${JSON.stringify(rows)};`;
 }
 
 /**

@@ -1,20 +1,18 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { MS, present, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
-import type { TimeSpan } from "../../../engine/replay.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
-import type { Playback, RunInfo } from "../../playback/playback.ts";
+import type { RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
-import { imageBlob, rasterize } from "../export/canvas.ts";
-import { captureSpan, captureStill } from "../export/capture.ts";
-import { framesOf, PLAIN_SECONDS, SECONDS_MAX, secondsOf, VIDEO_FRAMES_A_SECOND } from "../export/clip.ts";
-import type { Appearance } from "../export/draw/style.ts";
-import { GIF_FRAMES_A_SECOND, gifOf } from "../export/gif.ts";
+import { animationOf, type AnimationRequest } from "../export/animation.ts";
+import { imageBlob } from "../export/canvas.ts";
+import { captureStill } from "../export/capture.ts";
+import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/clip.ts";
 import { snapshotOf } from "../export/snapshot.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
@@ -54,7 +52,9 @@ export function Save({ info, masked, onOpenFile }: Props) {
     }
   };
   const replay = (request: AnimationRequest): void =>
-    void save(`${name}.${request.as}`, (onProgress) => animationOf(playback, request, appearance, onProgress));
+    request.as === "webm" && !("VideoEncoder" in globalThis)
+      ? stop(strings.failed(strings.noVideo))
+      : void save(`${name}.${request.as}`, (onProgress) => animationOf(playback, request, appearance, onProgress));
   return (
     <section className={css["save"]}>
       <h3>{strings.export}</h3>
@@ -181,38 +181,4 @@ function useJob(strings: typeof MESSAGES.en) {
     }
   };
   return { ...state, stop, save };
-}
-
-interface AnimationRequest extends TimeSpan {
-  readonly as: "gif" | "webm";
-  readonly seconds: number;
-}
-
-/** @param onProgress receives the progress from 0 to 1, and cancels the export by throwing */
-async function animationOf(
-  playback: Playback,
-  { as, seconds, ...span }: AnimationRequest,
-  appearance: Appearance,
-  onProgress: (part: number) => void,
-): Promise<Blob> {
-  if (as === "webm" && !("VideoEncoder" in globalThis)) throw new Error(MESSAGES[appearance.lang].noVideo);
-  const [perSecond, width] = as === "gif" ? [GIF_FRAMES_A_SECOND, 800] : [VIDEO_FRAMES_A_SECOND, 1_280];
-  const frames = framesOf(
-    await captureSpan(playback, span, appearance.lang, seconds),
-    span,
-    appearance,
-    perSecond * seconds,
-  );
-  let done = 0;
-  const paint = (svg: string): Promise<CanvasRenderingContext2D> => {
-    done += 1;
-    onProgress(done / frames.length);
-    return rasterize(svg, width);
-  };
-  if (as === "webm") return await (await import("../export/webm.ts")).webmOf(frames, perSecond, paint);
-  const gif = await gifOf(frames, async (svg) => {
-    const context = await paint(svg);
-    return context.getImageData(0, 0, width, context.canvas.height);
-  });
-  return new Blob([gif], { type: "image/gif" });
 }

@@ -4,15 +4,10 @@ import { useStore } from "zustand";
 import { intersects } from "../../../engine/explain.ts";
 import type { Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import type { DiagramModel, LoadedChart } from "./model.ts";
+import type { DiagramProps } from "./model.ts";
 import css from "./view.module.css";
 
-interface Props {
-  readonly model: DiagramModel;
-  readonly charted: LoadedChart;
-}
-
-export function Steps({ model, charted: { narrator }, unseen }: Props & { readonly unseen?: boolean }) {
+export function Steps({ model, charted: { narrator }, unseen }: DiagramProps & { readonly unseen?: boolean }) {
   const answer = useStore(model.store, (state) => state.answer);
   return answer === null ? null : (
     <ol className={unseen ? "heard" : css["steps"]}>
@@ -23,7 +18,7 @@ export function Steps({ model, charted: { narrator }, unseen }: Props & { readon
   );
 }
 
-export function Lists({ model, charted }: Props) {
+export function Lists({ model, charted }: DiagramProps) {
   const { reader, narrator, ribbons } = charted;
   const { strings } = narrator;
   const answer = useStore(model.store, (state) => state.answer);
@@ -77,7 +72,7 @@ function Table<Item>({
   title,
   items,
   rowOf,
-}: Props & { readonly title: string; readonly items: readonly Item[]; readonly rowOf: (item: Item) => Row }) {
+}: DiagramProps & { readonly title: string; readonly items: readonly Item[]; readonly rowOf: (item: Item) => Row }) {
   const { strings } = narrator;
   const [wanted, setPage] = useState(0);
   const pages = Math.ceil(items.length / PAGE);

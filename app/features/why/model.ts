@@ -26,6 +26,12 @@ export interface LoadedChart {
   readonly ribbons: readonly Ribbon[];
 }
 
+/** The props of the components that show a loaded chart. */
+export interface DiagramProps {
+  readonly model: DiagramModel;
+  readonly charted: LoadedChart;
+}
+
 export interface DiagramState {
   readonly charted: LoadedChart | null;
   /** The fraction of the run that has been charted. Null unless the user is waiting for it. */

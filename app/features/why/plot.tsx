@@ -3,12 +3,12 @@ import { useStore } from "zustand";
 import { Button } from "../../shared/ui/button.tsx";
 import { heightFor } from "./draw/context.ts";
 import { DiagramCanvas } from "./diagram-canvas.ts";
-import type { DiagramModel, LoadedChart } from "./model.ts";
+import type { DiagramModel, DiagramProps } from "./model.ts";
 import { Steps } from "./lists.tsx";
 import css from "./view.module.css";
 
 /** The diagram's canvas, with a tooltip for the selected event. */
-export function Plot({ model, charted }: { readonly model: DiagramModel; readonly charted: LoadedChart }) {
+export function Plot({ model, charted }: DiagramProps) {
   const { reader, narrator } = charted;
   const [canvas, tip, keys] = [useRef<HTMLCanvasElement>(null), useRef<HTMLDivElement>(null), useId()];
   const [hasCaptions, setHasCaptions] = useState(true);

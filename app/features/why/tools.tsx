@@ -4,14 +4,12 @@ import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { LINEAR } from "./axis.ts";
-import type { LoadedChart, DiagramModel } from "./model.ts";
+import type { DiagramProps } from "./model.ts";
 import { diagramImage } from "./image.ts";
 import { saveTrace } from "./trace-file.ts";
 import css from "./view.module.css";
 
-interface Props {
-  readonly model: DiagramModel;
-  readonly charted: LoadedChart;
+interface Props extends DiagramProps {
   readonly isList: boolean;
   readonly onList: () => void;
 }

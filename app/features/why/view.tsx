@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
-import type { LoadedChart, DiagramModel } from "./model.ts";
+import type { DiagramProps, DiagramModel } from "./model.ts";
 import { Lists } from "./lists.tsx";
 import { Plot } from "./plot.tsx";
 import { Tools } from "./tools.tsx";
@@ -58,15 +58,7 @@ export function DiagramView({ model, strings, onClose }: Props & { readonly onCl
 
 const OFFERED = 3;
 
-function Suggestions({
-  model,
-  charted: { narrator },
-  but,
-}: {
-  readonly model: DiagramModel;
-  readonly charted: LoadedChart;
-  readonly but: string;
-}) {
+function Suggestions({ model, charted: { narrator }, but }: DiagramProps & { readonly but: string }) {
   const suggestions = useStore(model.store, (state) => state.suggestions).filter(
     ({ title }) => narrator.phrase(title) !== but,
   );

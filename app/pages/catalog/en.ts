@@ -9,6 +9,9 @@ export type EndingStrings = {
   ) => readonly [string, ...(string | false)[]];
 };
 
+const tally = ({ value, meant }: { readonly value: string | number; readonly meant: number }): string =>
+  `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`;
+
 const ENDINGS: EndingStrings = {
   "two-leaders-of-a-term": () => ["two leaders in one term"],
   "no-leader": () => ["no leader"],
@@ -40,14 +43,8 @@ const ENDINGS: EndingStrings = {
   ],
   "not-found": ({ who }) => [`${who} runs, and is not listed`],
   "all-found": () => ["watchers are up to date"],
-  counted: ({ value, meant }) => [
-    "the count is right",
-    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
-  ],
-  miscounted: ({ value, meant }) => [
-    "the count is wrong",
-    `${value} after ${meant} ${meant === 1 ? "increment" : "increments"}`,
-  ],
+  counted: (ending) => ["the count is right", tally(ending)],
+  miscounted: (ending) => ["the count is wrong", tally(ending)],
   finished: ({ count, of }) => [`${count} of ${of} finish`],
 };
 
@@ -79,7 +76,8 @@ export const EN = {
   legend: {
     holds: "has the lock",
     leads: "leads",
-    wrong: "stale claim",
+    wrong: "stale holder",
+    deposed: "stale leader",
     unaware: "still the holder on the servers",
     value: "a value",
     stored: "on disk",

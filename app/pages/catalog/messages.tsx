@@ -7,13 +7,12 @@ import type { Localized } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { type Language, languageOf, loadLang } from "../../i18n/language.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
-import { EN as EN_OF_STORY } from "../../views/story/en.ts";
-import { ZH as ZH_OF_STORY } from "../../views/story/zh.ts";
+import { STORY_MESSAGES, type StoryStrings } from "../../views/story/messages.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";
 
 export type CatalogStrings = typeof EN & {
-  readonly view: typeof EN_OF_STORY;
+  readonly view: StoryStrings;
   readonly sandbox: Language;
   /** Picks this language's text, without line breaks. */
   readonly of: (both: Localized) => string;
@@ -21,23 +20,13 @@ export type CatalogStrings = typeof EN & {
 
 export type Translate<What = string> = (strings: CatalogStrings) => What;
 
-async function whole(lang: Lang): Promise<Language> {
+async function stringsOf(lang: Lang, own: typeof EN): Promise<CatalogStrings> {
   await loadLang(lang);
-  return languageOf(lang);
+  return { ...own, view: STORY_MESSAGES[lang], sandbox: languageOf(lang), of: (text) => oneLine(localize(text, lang)) };
 }
 
-export const ENGLISH: CatalogStrings = {
-  ...EN,
-  view: EN_OF_STORY,
-  sandbox: await whole("en"),
-  of: (text) => oneLine(localize(text, "en")),
-};
-export const CHINESE: CatalogStrings = {
-  ...ZH,
-  view: ZH_OF_STORY,
-  sandbox: await whole("zh-CN"),
-  of: (text) => oneLine(localize(text, "zh-CN")),
-};
+export const ENGLISH = await stringsOf("en", EN);
+export const CHINESE = await stringsOf("zh-CN", ZH);
 
 export function Bilingual({ render }: { readonly render: Translate<ReactNode> }) {
   return (

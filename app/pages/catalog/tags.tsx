@@ -1,8 +1,9 @@
 /** The title and meta tags of a static page, for search engines and link previews. */
 import { renderToStaticMarkup } from "react-dom/server";
 import type { RunOutcome } from "../../../engine/outcomes.ts";
+import { topicAndTitle } from "../../i18n/messages.ts";
 import { storyPath } from "../../shared/url/site.ts";
-import { termOf, textOf, titleOf } from "./entry.ts";
+import { isStory, termOf, textOf, titleOf } from "./entry.ts";
 import { type CatalogStrings, CHINESE, ENGLISH, type Translate } from "./messages.tsx";
 import { previewPath, verdictOf } from "./posters.ts";
 
@@ -11,12 +12,11 @@ export function tagsOf(outcome: RunOutcome, own: CatalogStrings, url: string | u
     url === undefined
       ? {}
       : { "og:url": url + storyPath(outcome.id, own.sandbox.lang), ...imageTags(outcome, own, url) };
-  return tags(
-    (strings) => titleOf(outcome, strings),
-    `${textOf(outcome, own)} (${termOf(outcome, own)})`,
-    own,
-    preview,
-  );
+  const title: Translate = (strings) =>
+    isStory(outcome)
+      ? topicAndTitle(outcome.script.topic, outcome.script.title, strings.sandbox.lang)
+      : titleOf(outcome, strings);
+  return tags(title, `${textOf(outcome, own)} (${termOf(outcome, own)})`, own, preview);
 }
 
 type Tags = Readonly<Record<string, string>>;

@@ -26,7 +26,7 @@ interface Lane {
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
 /** A round trip of waiting precedes every grant. Waits shorter than this fraction of the run are not drawn. */
-const TOO_SHORT = 0.008;
+export const TOO_SHORT = 0.008;
 
 function lanesIn({ seen, endsAt }: RunOutcome): Lane[] {
   const lanes: readonly Lane[] =
@@ -34,7 +34,9 @@ function lanesIn({ seen, endsAt }: RunOutcome): Lane[] {
   const isDrawn = ({ kind, from, to }: LaneBand): boolean =>
     kind === "waits" || kind === "unaware" ? to - from > TOO_SHORT * endsAt : kind in ENGLISH.legend;
   const isServer = "replay" in seen && seen.replay.programs.length === 0;
-  return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn) }));
+  // The legend tells a stale leader from a stale lock holder.
+  const named = (band: LaneBand): LaneBand => (isServer && band.kind === "wrong" ? { ...band, kind: "deposed" } : band);
+  return lanes.map(({ name, bands }) => ({ name, isServer, bands: bands.filter(isDrawn).map(named) }));
 }
 
 /** A run in simulated time. `axis` is the length of the axis that it shares with other runs. */

@@ -30,7 +30,8 @@ export const ZH: typeof EN = {
   legend: {
     holds: "持有锁",
     leads: "担任领导者",
-    wrong: "只是自以为如此",
+    wrong: "过期的持有者",
+    deposed: "过期的领导者",
     unaware: "锁还记在它名下",
     value: "一个值",
     stored: "已落盘",

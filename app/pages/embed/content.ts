@@ -4,12 +4,12 @@
  */
 import type { ReactNode } from "react";
 import type { Playback } from "../../playback/playback.ts";
-import type { Events, Mark, Refusal } from "../../sdk/protocol.ts";
+import type { StageEventMap, Mark, Refusal } from "../../sdk/protocol.ts";
 
-export type PauseReason = Events["paused"]["why"];
+export type PauseReason = StageEventMap["paused"]["why"];
 
 export interface ContentStatus {
-  readonly step: Events["step"] | null;
+  readonly step: StageEventMap["step"] | null;
   /** Set if the run has a reason of its own to be paused. */
   readonly stopped: PauseReason | null;
   readonly verdict: string | null;
@@ -23,7 +23,7 @@ export interface EmbedContent {
   readonly view: ReactNode;
   /** False once the host has sent as many commands as this run accepts. */
   readonly acceptsCommands: boolean;
-  about(): Omit<Events["ready"], "version">;
+  about(): Omit<StageEventMap["ready"], "version">;
   status(): ContentStatus;
   /** Shows the poster frame that the options ask for. */
   showPoster(): Promise<void>;

@@ -1,7 +1,7 @@
 /** Turns changes of the embed's state into protocol events. An event is sent only when its contents have changed. */
 import { clientName, SECOND } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
-import { type Events, type StageEvent, type Position, VERSION } from "../../sdk/protocol.ts";
+import { type StageEventMap, type StageEvent, type Position, VERSION } from "../../sdk/protocol.ts";
 import type { EmbedContent } from "./content.ts";
 import type { FrameState } from "./state.ts";
 
@@ -16,7 +16,7 @@ export function positionOf({ playback }: EmbedContent): Position {
 export class Reporter {
   readonly #send: (event: StageEvent & Position) => void;
   /** The last contents of each event, as JSON. */
-  readonly #last = new Map<keyof Events, string>();
+  readonly #last = new Map<keyof StageEventMap, string>();
   #show: EmbedContent | null = null;
   #before: Position | null = null;
   #tickedMs = 0;
@@ -73,7 +73,11 @@ export class Reporter {
     this.#sendIfChanged("rule-broken", rule === null || why === null ? null : { rule, why }, position);
   }
 
-  #sendIfChanged<Type extends keyof Events>(type: Type, fields: Events[Type] | null, position: Position): void {
+  #sendIfChanged<Type extends keyof StageEventMap>(
+    type: Type,
+    fields: StageEventMap[Type] | null,
+    position: Position,
+  ): void {
     const json = JSON.stringify(fields);
     if (fields !== null && json !== this.#last.get(type))
       this.#send({ ...({ type, ...fields } as StageEvent), ...position });

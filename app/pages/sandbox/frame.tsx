@@ -13,7 +13,7 @@ import LatestEvents from "../../views/panels/latest-events.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { Transport } from "../../views/panels/transport.tsx";
 import { Header } from "./header.tsx";
-import PageKeys from "./page-keys.ts";
+import { usePageKeys } from "./page-keys.ts";
 import css from "./pages.module.css";
 import { type Panel, SidePanels } from "./side.tsx";
 import { useChoice } from "./use-choice.ts";
@@ -56,6 +56,7 @@ export function Frame({ panels: own, first, writesIn }: Props) {
   const show = useCallback((id: string) => choose(id, "page"), [choose]);
   const toWriting = useCallback(() => choose(writesIn, "page"), [choose, writesIn]);
 
+  usePageKeys(keys, openHelp);
   return (
     <div className={css["page"]} data-tall={narrow && tall ? "" : undefined}>
       <Header onHelp={openHelp} />
@@ -68,7 +69,6 @@ export function Frame({ panels: own, first, writesIn }: Props) {
           {hasDisabledRules ? <RulesOff /> : null}
           {needsRecovery ? <Problems onTab={show} /> : null}
         </Suspense>
-        <PageKeys on={keys} onHelp={openHelp} />
         <div className={css["hands"]}>
           <Suspense fallback={null}>{started ? <StageTools /> : null}</Suspense>
           <Suspense fallback={null}>{started ? <Branches /> : null}</Suspense>

@@ -10,6 +10,7 @@ import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { type SandboxKind, subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { Brand } from "../../shared/ui/brand.tsx";
 import { Button } from "../../shared/ui/button.tsx";
+import controls from "../../shared/ui/controls.module.css";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { chooseTheme, THEMES, useTheme } from "../../shared/ui/theme.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
@@ -144,6 +145,7 @@ function Subjects() {
         <button
           key={id}
           type="button"
+          className={controls["tab"]}
           aria-current={id === subject ? "page" : undefined}
           aria-busy={id === loading}
           onClick={() => void open(id)}

@@ -22,6 +22,7 @@ const KINDS: readonly FlightKind[] = [
   "request",
   "response",
 ];
+const MARKS = ["ring", "beat", "term", "volatile", "committed"] as const;
 
 interface Props {
   readonly keys: boolean;
@@ -84,21 +85,11 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
             <li>
               <GlyphIcon kind="lost" /> {text("help.mark.lost")}
             </li>
-            <li>
-              <MarkIcon mark="ring" /> {text("help.mark.ring")}
-            </li>
-            <li>
-              <MarkIcon mark="beat" /> {text("help.mark.beat")}
-            </li>
-            <li>
-              <MarkIcon mark="term" /> {text("help.mark.term")}
-            </li>
-            <li>
-              <MarkIcon mark="volatile" /> {text("help.mark.volatile")}
-            </li>
-            <li>
-              <MarkIcon mark="committed" /> {text("help.mark.committed")}
-            </li>
+            {MARKS.map((mark) => (
+              <li key={mark}>
+                <MarkIcon mark={mark} /> {text(`help.mark.${mark}`)}
+              </li>
+            ))}
           </ul>
         </Part>
       </div>

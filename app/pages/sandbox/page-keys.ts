@@ -1,6 +1,7 @@
 /** The sandbox's keyboard shortcuts. They do not apply inside dialogs, or to keys that the focused control uses. */
 import { useEffect } from "react";
 import type { StepKind } from "../../../engine/index.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { crashLeader } from "../../playback/playback.ts";
 
@@ -25,50 +26,31 @@ function openTab(place: number): boolean {
   return tab !== undefined;
 }
 
-interface Props {
-  readonly on: boolean;
-  readonly onHelp: () => void;
+/** @returns whether the key is a shortcut */
+function runShortcut({ key, altKey, shiftKey }: KeyboardEvent, player: LivePlayback, onHelp: () => void): boolean {
+  const kind: StepKind = altKey ? "role" : shiftKey ? "message" : "event";
+  if (key === " ") player.toggle();
+  else if (key === "ArrowRight") void player.step(kind);
+  else if (key === "ArrowLeft") void player.stepBack(kind);
+  else if (key === "?") onHelp();
+  else if (key.toLowerCase() === "l") crashLeader(player);
+  else if (key.toLowerCase() === "h") void player.dispatch({ type: "heal" });
+  else return /^[1-4]$/.test(key) && openTab(Number(key) - 1);
+  return true;
 }
 
-export default function PageKeys({ on, onHelp }: Props) {
+/** @param on whether the shortcuts are enabled. The help key always is. */
+export function usePageKeys(on: boolean, onHelp: () => void): void {
   const player = usePlayer();
   useEffect(() => {
-    const act = (event: KeyboardEvent): boolean => {
-      const kind: StepKind = event.altKey ? "role" : event.shiftKey ? "message" : "event";
-      switch (event.key) {
-        case " ":
-          player.toggle();
-          return true;
-        case "ArrowRight":
-          void player.step(kind);
-          return true;
-        case "ArrowLeft":
-          void player.stepBack(kind);
-          return true;
-        case "?":
-          onHelp();
-          return true;
-        case "l":
-        case "L":
-          crashLeader(player);
-          return true;
-        case "h":
-        case "H":
-          void player.dispatch({ type: "heal" });
-          return true;
-        default:
-          return /^[1-4]$/.test(event.key) && openTab(Number(event.key) - 1);
-      }
-    };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;
       if (!on && event.key !== "?") return;
       if (event.altKey && !event.key.startsWith("Arrow")) return;
       if (keyIsTaken(event.target, event.key)) return;
-      if (act(event)) event.preventDefault();
+      if (runShortcut(event, player, onHelp)) event.preventDefault();
     };
     window.addEventListener("keydown", onKeyDown);
     return () => window.removeEventListener("keydown", onKeyDown);
   }, [on, onHelp, player]);
-  return null;
 }

@@ -36,8 +36,13 @@ export function SidePanels({ panels, first, choice, choose }: Props) {
   useEffect(() => player.tabOpened(shown), [player, shown]);
 
   const rules = named("rules");
-  const content = (
-    <>
+  return (
+    <Tabs
+      label={text("tab.list")}
+      tabs={TABS.map((id) => ({ id, title: text(`tabs.${id}`) }))}
+      value={tab}
+      onChange={(to) => choose(topOf(to), "page", {})}
+    >
       {panels
         .filter((panel) => panel.tab === tab)
         .map((panel) => (
@@ -54,15 +59,7 @@ export function SidePanels({ panels, first, choice, choose }: Props) {
           {rules.title}
         </button>
       )}
-    </>
-  );
-  return (
-    <Tabs
-      label={text("tab.list")}
-      tabs={TABS.map((id) => ({ id, title: text(`tabs.${id}`), content }))}
-      value={tab}
-      onChange={(to) => choose(topOf(to), "page", {})}
-    />
+    </Tabs>
   );
 }
 

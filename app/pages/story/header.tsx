@@ -6,7 +6,7 @@ import { Brand } from "../../shared/ui/brand.tsx";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
-import css from "../../views/story/page.module.css";
+import "../../shared/styles/header.css";
 
 export function Header() {
   const strings = useStoryStrings();
@@ -26,8 +26,8 @@ export function Header() {
   const fail = (error: unknown): void => player.reportError(error);
   const roomy = useMedia("(min-width: 56rem)");
   return (
-    <header className={css["head"]}>
-      <a className={css["brand"]} href={siteUrl("")}>
+    <header className="head">
+      <a className="brand" href={siteUrl("")}>
         <Brand />
         <span>Lockstep</span>
       </a>

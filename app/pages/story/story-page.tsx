@@ -1,6 +1,7 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
 import { COURSE } from "virtual:course";
 import { Suspense, useEffect } from "react";
+import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
@@ -20,8 +21,8 @@ export function StoryPage() {
   const { title, heading } = useReplayState(({ chapter }) => chapter);
   const compared = useReplayState((state) => state.compared);
   useEffect(() => {
-    document.title = `${strings.of(title)} · Lockstep`;
-  }, [strings, title]);
+    document.title = `${topicAndTitle(script.topic, title, strings.lang)} · Lockstep`;
+  }, [strings, script, title]);
   return (
     <div className={css["page"]}>
       <Header />

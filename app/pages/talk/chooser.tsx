@@ -1,5 +1,5 @@
 /** The story picker, shown when a talk's URL names no valid story. */
-import { COURSE } from "virtual:course";
+import { TOPICS } from "virtual:course/topics";
 import { useState } from "react";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -19,12 +19,12 @@ export function Chooser({ unknown }: { readonly unknown: readonly string[] }) {
       {unknown.length === 0 ? null : <p role="alert">{talkStrings.unknown(unknown.join().slice(0, 60))}</p>}
       <p>{talkStrings.chooseHow}</p>
       <div>
-        {COURSE.map(({ id, title }) => (
+        {TOPICS.map(({ id, topic, title }) => (
           <label key={id}>
             <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
             <b>{chosen.indexOf(id) + 1 || null}</b>
             <span>
-              {oneLine(strings.of(title))} <small>{id}</small>
+              {strings.of(topic)} <small>{`${oneLine(strings.of(title))} · ${id}`}</small>
             </span>
           </label>
         ))}

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from "react";
-import { lengthOf } from "../../../engine/replay.ts";
 import { lanesOf } from "../../views/story/timeline/bands.ts";
 import { Lanes } from "../../views/story/timeline/lanes.tsx";
+import { Playhead } from "../../views/story/timeline/playhead.tsx";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import "../../shared/ui/css.ts";
@@ -16,17 +16,8 @@ export function RunLanes({ children }: { readonly children?: ReactNode }) {
   return (
     <div className={css["lanes"]} data-all={main === 0 ? "" : undefined} style={{ "--lanes": main || lanes.length }}>
       <Lanes />
-      <Ahead />
+      <Playhead />
       {children}
-    </div>
-  );
-}
-
-function Ahead() {
-  const passed = useReplayState(({ playbackTime, timeScale }) => playbackTime / lengthOf(timeScale));
-  return (
-    <div className={css["ahead"]}>
-      <i style={{ translate: `${100 * passed}%` }} />
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** Starts a talk (`?present&story=a,b,c` or `talk.html`), which plays several stories under a clicker's control. */
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { oneLine } from "../../i18n/messages.ts";
+import { topicAndTitle } from "../../i18n/messages.ts";
 import { setLang } from "../../i18n/store.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
@@ -41,8 +41,8 @@ function AudienceView({ talk, minutes }: { readonly talk: Talk; readonly minutes
   const stop = useStore(presentation.progress, (direction) => direction.stop);
   const { title } = useStore(presentation.store, ({ chapter }) => chapter);
   useEffect(() => {
-    document.title = `${oneLine(strings.of(title))} · Lockstep`;
-  }, [title, strings]);
+    document.title = `${topicAndTitle(presentation.story.script.topic, title, strings.lang)} · Lockstep`;
+  }, [presentation, title, strings]);
   useEffect(() => {
     // Store the position in the URL, so that a reload resumes the talk.
     setFragmentParam("stop", String(talk.stopsBefore(presentation) + stop + 1));

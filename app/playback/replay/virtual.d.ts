@@ -7,3 +7,9 @@ declare module "virtual:course" {
     readonly load: () => Promise<{ readonly default: unknown }>;
   }[];
 }
+
+/** The same stories, for lists that name each by its topic. */
+declare module "virtual:course/topics" {
+  type Localized = readonly [string, string];
+  export const TOPICS: readonly { readonly id: string; readonly topic: Localized; readonly title: Localized }[];
+}

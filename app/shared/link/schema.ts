@@ -67,29 +67,17 @@ const ParamEntries = {
   orders: v.exactOptional(v.pipe(v.array(OrderSchema), v.maxLength(50))),
 };
 
+/** Unlike `v.partial`, this allows a field to be missing but not `undefined`. */
+function optionalEntries<Entries extends Record<string, v.GenericSchema>>(entries: Entries) {
+  const optional = Object.entries(entries).map(([name, schema]) => [name, v.exactOptional(schema)]);
+  return Object.fromEntries(optional) as { [Name in keyof Entries]: v.ExactOptionalSchema<Entries[Name], undefined> };
+}
+
 const ClientSchema = v.strictObject({
   startAt: Span,
-  params: v.exactOptional(
-    v.strictObject({
-      lock: v.exactOptional(LockName),
-      ttl: v.exactOptional(Span),
-      work: v.exactOptional(Span),
-      writes: v.exactOptional(ParamEntries.writes),
-      beatFirst: v.exactOptional(MaybeSpan),
-      beatEvery: v.exactOptional(Span),
-      retry: v.exactOptional(Span),
-      limit: v.exactOptional(MaybeSpan),
-      ownDeadline: v.exactOptional(v.boolean()),
-      replicas: v.exactOptional(ParamEntries.replicas),
-      servers: v.exactOptional(ParamEntries.servers),
-      rounds: v.exactOptional(ParamEntries.rounds),
-      twice: ParamEntries.twice,
-      options: OptionValues,
-      orders: ParamEntries.orders,
-    }),
-  ),
-  variant: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
-  program: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+  params: v.exactOptional(v.strictObject(optionalEntries(ParamEntries))),
+  variant: v.exactOptional(Word),
+  program: v.exactOptional(Word),
   server: v.exactOptional(integer(0, 8)),
 });
 
@@ -97,7 +85,7 @@ const ClientSchema = v.strictObject({
 const LabSchema = v.pipe(
   v.strictObject({
     system: v.picklist(LAB_SYSTEMS),
-    variant: v.pipe(v.string(), v.maxLength(40)),
+    variant: Word,
     lock: LockName,
     servers: integer(1, 9),
     fenced: v.boolean(),
@@ -108,7 +96,7 @@ const LabSchema = v.pipe(
     setup: v.exactOptional(
       v.strictObject({
         ...ReleaseEntries,
-        release: v.exactOptional(v.pipe(v.string(), v.maxLength(40))),
+        release: v.exactOptional(Word),
         options: OptionValues,
         checkpoints: v.exactOptional(v.boolean()),
         durable: v.exactOptional(v.boolean()),

@@ -1,12 +1,11 @@
 import type { ComponentProps } from "react";
 import css from "./controls.module.css";
 
-type Props = Omit<ComponentProps<"button">, "className" | "type"> & {
+type Props = Omit<ComponentProps<"button">, "className"> & {
   /** `solid` is the primary action, and `quiet` a secondary one. */
   readonly look?: "solid" | "quiet";
   /** For an icon-only button, which needs an `aria-label`. */
   readonly square?: boolean;
-  readonly type?: "button" | "submit";
 };
 
 export function Button({ look, square, type = "button", ...rest }: Props) {

@@ -1,17 +1,16 @@
-import { type ChangeEvent, type ComponentProps, type ReactNode, type Ref, useId } from "react";
+import { type ComponentProps, type ReactNode, useId } from "react";
 import "./css.ts";
 import css from "./controls.module.css";
 
-type InputProps = Omit<ComponentProps<"input">, "onChange" | "className" | "ref"> & {
+type InputProps = Omit<ComponentProps<"input">, "onChange" | "className"> & {
   readonly label: string;
   readonly onChange: (value: string) => void;
   readonly problem?: string | null;
   readonly what?: string;
   readonly bare?: boolean;
-  readonly ref?: Ref<HTMLInputElement>;
 };
 
-export function TextField({ label, onChange, problem = null, what, bare = false, ref, ...rest }: InputProps) {
+export function TextField({ label, onChange, problem = null, what, bare = false, ...rest }: InputProps) {
   const id = useId();
   const note = useId();
   const description = problem ?? what;
@@ -22,14 +21,13 @@ export function TextField({ label, onChange, problem = null, what, bare = false,
       </label>
       <input
         {...rest}
-        ref={ref}
         id={id}
         className={css["input"]}
         autoComplete="off"
         spellCheck={false}
         aria-invalid={problem !== null}
         aria-describedby={description === undefined ? undefined : note}
-        onChange={(event: ChangeEvent<HTMLInputElement>) => onChange(event.target.value)}
+        onChange={(event) => onChange(event.target.value)}
       />
       {description === undefined ? null : (
         <span

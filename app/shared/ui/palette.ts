@@ -1,30 +1,6 @@
-import { useSyncExternalStore } from "react";
-
 /** Resolves the CSS colour tokens for canvases. They are cached until the theme, contrast or font size changes. */
-const TOKENS = [
-  "paper",
-  "raised",
-  "sunk",
-  "line",
-  "line-strong",
-  "mark",
-  "ink",
-  "ink-2",
-  "ink-3",
-  "leading",
-  "leading-ink",
-  "leading-wash",
-  "asking",
-  "asking-wash",
-  "following",
-  "keeping",
-  "danger",
-  "accent",
-  "on-term",
-  "focus",
-] as const;
-
-export type ColorToken = (typeof TOKENS)[number];
+import { useSyncExternalStore } from "react";
+import { COLOR_TOKENS, type ColorToken } from "../styles/color-tokens.ts";
 
 export interface Palette extends Readonly<Record<ColorToken, string>> {
   /** The colour of the nth item in a series, such as a term. Neighbours contrast with each other. */
@@ -52,7 +28,10 @@ function resolve(): Palette {
     probe.style.setProperty("color", `var(${property})`);
     return getComputedStyle(probe).color;
   };
-  const tokens = Object.fromEntries(TOKENS.map((token) => [token, colour(`--${token}`)])) as Record<ColorToken, string>;
+  const tokens = Object.fromEntries(COLOR_TOKENS.map((token) => [token, colour(`--${token}`)])) as Record<
+    ColorToken,
+    string
+  >;
   const root = getComputedStyle(document.documentElement);
   const font = root.getPropertyValue("--font").trim();
   const mono = root.getPropertyValue("--mono").trim();

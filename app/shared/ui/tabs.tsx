@@ -1,33 +1,34 @@
 import { type KeyboardEvent, type ReactNode, Suspense, useId } from "react";
 import css from "./controls.module.css";
 
-export interface Tab {
-  readonly id: string;
-  readonly title: string;
-  readonly content: ReactNode;
-}
-
 interface Props {
   readonly label: string;
-  readonly tabs: readonly Tab[];
+  readonly tabs: readonly { readonly id: string; readonly title: string }[];
   readonly value: string;
   readonly onChange: (id: string) => void;
+  /** The open tab's content. */
+  readonly children: ReactNode;
 }
 
 /**
  * Tabs that follow the ARIA authoring practices: one tab stop, with arrows, Home and End to switch. Only the open tab
  * is rendered, so its content can load on demand.
  */
-export function Tabs({ label, tabs, value, onChange }: Props) {
+export function Tabs({ label, tabs, value, onChange, children }: Props) {
   const base = useId();
-  const open = tabs.find(({ id }) => id === value) ?? tabs[0];
-  if (open === undefined) return null;
   const tabId = (id: string): string => `${base}-tab-${id}`;
   const panelId = `${base}-panel`;
 
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-    const to = tabs[placeFor(event.key, tabs.indexOf(open), tabs.length)];
+    const to =
+      tabs[
+        placeFor(
+          event.key,
+          tabs.findIndex(({ id }) => id === value),
+          tabs.length,
+        )
+      ];
     if (to === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -45,10 +46,9 @@ export function Tabs({ label, tabs, value, onChange }: Props) {
             role="tab"
             id={tabId(id)}
             className={css["tab"]}
-            data-state={id === open.id ? "active" : "inactive"}
-            aria-selected={id === open.id}
-            aria-controls={id === open.id ? panelId : undefined}
-            tabIndex={id === open.id ? 0 : -1}
+            aria-selected={id === value}
+            aria-controls={id === value ? panelId : undefined}
+            tabIndex={id === value ? 0 : -1}
             onClick={() => onChange(id)}
           >
             {title}
@@ -56,14 +56,14 @@ export function Tabs({ label, tabs, value, onChange }: Props) {
         ))}
       </div>
       <div
-        key={open.id}
+        key={value}
         role="tabpanel"
         id={panelId}
         className={css["panel"]}
-        aria-labelledby={tabId(open.id)}
+        aria-labelledby={tabId(value)}
         tabIndex={0}
       >
-        <Suspense fallback={null}>{open.content}</Suspense>
+        <Suspense>{children}</Suspense>
       </div>
     </div>
   );

@@ -3,7 +3,8 @@
  * list share these paths, which fit a 20 × 20 box centred on the origin.
  */
 import type { FlightKind } from "../../../engine/index.ts";
-import type { Palette, ColorToken } from "../../shared/ui/palette.ts";
+import type { ColorToken } from "../../shared/styles/color-tokens.ts";
+import type { Palette } from "../../shared/ui/palette.ts";
 
 export interface GlyphStroke {
   readonly d: string;

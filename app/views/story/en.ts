@@ -139,3 +139,5 @@ export const EN = {
   leads: (id: string, term: number) => `${id} leads term ${term}`,
   split: "isolated",
 };
+
+export type StoryText = typeof EN;

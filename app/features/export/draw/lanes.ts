@@ -5,15 +5,16 @@ import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../..
 import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { lanesOf } from "../../../views/story/timeline/bands.ts";
 import type { StoryLane } from "../../../views/story/timeline/lane.ts";
-import { type Color, type DrawStyle, HATCHING } from "./style.ts";
+import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
+import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 type LabelledBand = LaneBand & { readonly label: string };
 
 /** A style with a fill is a box. Any other is a line, which may start with a marker or lie above the lane. */
 interface BandStyle {
-  readonly edge: Color;
-  readonly fill?: Color | "hatching";
+  readonly edge: ColorToken;
+  readonly fill?: ColorToken | "hatching";
   readonly dashes?: string;
   readonly sign?: "dot" | "cross";
   readonly above?: true;

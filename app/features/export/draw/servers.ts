@@ -17,7 +17,8 @@ import {
   timerLeft,
   visibleMessages,
 } from "../../../views/story/stage/server-state.ts";
-import { type Color, type DrawStyle, HATCHING } from "./style.ts";
+import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
+import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 
 /** With more messages than this, there is no room for labels. */
@@ -70,7 +71,9 @@ function heartbeats(
   );
 }
 
-const DISCS: Readonly<Record<string, readonly [edge: Color, wash: Color, word: Color, dashes?: string]>> = {
+const DISCS: Readonly<
+  Record<string, readonly [edge: ColorToken, wash: ColorToken, word: ColorToken, dashes?: string]>
+> = {
   leader: ["leading", "leading-wash", "leading-ink"],
   asks: ["asking", "asking-wash", "asking"],
   unheard: ["danger", "danger-wash", "danger", "5 3"],

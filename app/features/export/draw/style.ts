@@ -6,6 +6,7 @@ import type { Lang } from "../../../i18n/lang.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import type { EN } from "../../../views/story/en.ts";
 import { STORY_MESSAGES } from "../../../views/story/messages.ts";
+import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";
 import { escaped, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 
@@ -14,33 +15,7 @@ export interface Appearance {
   readonly theme: "light" | "dark";
 }
 
-const COLORS = [
-  "paper",
-  "raised",
-  "sunk",
-  "line",
-  "line-strong",
-  "mark",
-  "ink",
-  "ink-2",
-  "on-term",
-  "following",
-  "leading",
-  "leading-ink",
-  "leading-wash",
-  "asking",
-  "asking-wash",
-  "keeping",
-  "keeping-wash",
-  "danger",
-  "danger-wash",
-  "accent",
-  "accent-wash",
-] as const;
-
-export type Color = (typeof COLORS)[number];
-
-export interface DrawStyle extends Readonly<Record<Color, string>> {
+export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
   readonly lang: Lang;
   readonly strings: typeof EN;
   /** Picks this language's text, without line breaks. */
@@ -52,10 +27,10 @@ export interface DrawStyle extends Readonly<Record<Color, string>> {
 export const HATCHING = "url(#hatching)";
 
 export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
-  const colors = Object.fromEntries(COLORS.map((name) => [name, rgbOf(declared(name), theme)]));
+  const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(declared(name), theme)]));
   const [step = 0, first = 0] = (declared("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
   return {
-    ...(colors as Record<Color, string>),
+    ...(colors as Record<ColorToken, string>),
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),

@@ -3,7 +3,7 @@ import { cross } from "d3-array";
 import { type ChartInterval, intersects } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import type { ColorToken } from "../../../shared/ui/palette.ts";
+import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
 import type { Ribbon } from "../ribbons.ts";
 import { type DrawContext, isFree } from "./context.ts";
 import { type Paint, segment } from "./renderer.ts";

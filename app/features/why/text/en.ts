@@ -199,7 +199,7 @@ export const EN = {
     "Filled band: leads; dashed: asks for votes",
     "Green outline: thinks it has the lock",
     "Green wedge: the time left on its lease",
-    "Red hatching: a stale claim",
+    "Red hatching: a stale holder or leader",
     "Violet or grey wedge: election timer",
     "Small box: a log entry, in its term’s colour",
     "Small bar: waits for its disk",

@@ -1,13 +1,11 @@
 /** The script of the static pages. It runs in the head, so language and theme are set before the first paint. */
-import { imageBlob } from "../../../features/export/canvas.ts";
-import { snapshotOf } from "../../../features/export/snapshot.ts";
 import { pickLang } from "../../../i18n/lang.ts";
-import { saveFile } from "../../../shared/ui/save-file.ts";
-import { currentTheme, resolvedTheme } from "../../../shared/ui/theme.ts";
+import { currentTheme } from "../../../shared/ui/theme.ts";
 import { parseParams, queryParam, setQuery, withAppearance } from "../../../shared/url/location.ts";
 import { LANG_PARAMETER } from "../../../shared/url/site.ts";
 import { all, one, queryValue } from "./document.ts";
 import { initSearch } from "./results.ts";
+import { addSaveButtons } from "./save-buttons.ts";
 
 currentTheme();
 showLanguage();
@@ -60,23 +58,4 @@ function initLanguageSwitch(): void {
 function propagateAppearance(): void {
   if ((queryParam("lang") ?? queryParam("theme")) === null) return;
   for (const link of all<HTMLAnchorElement>("a:not([lang])")) link.href = withAppearance(link.href);
-}
-
-/** Adds the buttons that save a comparison as an image. They need JavaScript, so they are not in the HTML. */
-function addSaveButtons(chart: HTMLElement): void {
-  const buttons = (["svg", "png"] as const).map((as) =>
-    Object.assign(document.createElement("button"), {
-      textContent: `↓ ${as.toUpperCase()}`,
-      onclick: async () =>
-        saveFile(await imageBlob(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
-    }),
-  );
-  const row = Object.assign(document.createElement("p"), { className: "saves" });
-  row.append(...buttons);
-  chart.after(row);
-}
-
-function withHeading(chart: HTMLElement): DOMRect {
-  const { x, y, width } = one("main").getBoundingClientRect();
-  return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
 }

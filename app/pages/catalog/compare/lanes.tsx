@@ -6,13 +6,12 @@ import { clampedRatio } from "../../../../engine/replay.ts";
 import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
-import { Marks, RunThumbnail } from "../thumbnail.tsx";
+import { Marks, RunThumbnail, TOO_SHORT } from "../thumbnail.tsx";
 import { type ComparisonRow, type LabCase, loses } from "./compared.ts";
 
 const LANES_MAX = 5;
-/** As fractions of the axis: the narrowest band with a label, and the shortest wait that is more than a round trip. */
+/** The narrowest band with a label, as a fraction of the axis. */
 const LABELLED_MIN = 0.2;
-const WAIT_MIN = 0.008;
 
 export const programsOf = ({ seen }: LabCase): readonly ProgramLane[] => ("lanes" in seen ? seen.lanes : []);
 
@@ -68,7 +67,7 @@ function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
   return bands.map((band) => {
     const { kind, from, to } = band;
     const width = (to - from) / axis;
-    if ((kind === "waits" || kind === "unaware") && width < WAIT_MIN) return null;
+    if ((kind === "waits" || kind === "unaware") && width < TOO_SHORT) return null;
     return (
       <g key={`${kind} ${from} ${to}`}>
         <Marks

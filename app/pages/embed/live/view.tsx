@@ -1,9 +1,9 @@
 import { lazy, Suspense } from "react";
+import { dataUrlOf } from "../../../features/export/canvas.ts";
 import { lanesOfCase } from "../../../features/export/case.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { useRunState, RunIdContext } from "../../../playback/live/use.ts";
-import { resolvedTheme } from "../../../shared/ui/theme.ts";
-import { useMedia } from "../../../shared/ui/use-media.ts";
+import { useResolvedTheme } from "../../../shared/ui/theme.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { useStoryStrings } from "../../../views/story/messages.ts";
 import { PlaybackProvider } from "../../playback-provider.tsx";
@@ -54,14 +54,12 @@ export function LiveView({ player, subject, show }: Props) {
 function Poster({ subject }: Pick<Props, "subject">) {
   const strings = useStoryStrings();
   const [measure, size] = useSize();
-  useMedia("(prefers-color-scheme: dark)");
+  const theme = useResolvedTheme();
   if (subject.outcome === null) return null;
-  const svg = size && lanesOfCase(subject.outcome, { lang: strings.lang, theme: resolvedTheme() }, size);
+  const svg = size && lanesOfCase(subject.outcome, { lang: strings.lang, theme }, size);
   return (
     <div ref={measure} className={css["poster"]}>
-      {svg && (
-        <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={describeRun(subject, strings).verdict ?? ""} />
-      )}
+      {svg && <img src={dataUrlOf(svg)} alt={describeRun(subject, strings).verdict ?? ""} />}
     </div>
   );
 }

@@ -13,7 +13,8 @@ import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.
 import { PlaybackContext } from "../../../playback/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import { Stage } from "../../../views/story/stage/stage.tsx";
-import { formatInstant, useStoryStrings } from "../../../views/story/messages.ts";
+import { useStoryStrings } from "../../../views/story/messages.ts";
+import { Slider } from "../../../views/story/timeline/playhead.tsx";
 import { TurnControls } from "../../../views/story/turn-controls.tsx";
 import { useTalkStrings } from "../../talk/messages.ts";
 import { RunLanes } from "../../talk/run-lanes.tsx";
@@ -45,7 +46,7 @@ export function StoryView({ presentation }: Props) {
         </StageViewport>
         {timeline ? (
           <div className={css["time"]}>
-            <RunLanes>{hasControls ? <Slider /> : null}</RunLanes>
+            <RunLanes>{hasControls ? <Slider steps={100} /> : null}</RunLanes>
           </div>
         ) : null}
         {caption ? <Caption /> : null}
@@ -70,24 +71,6 @@ function Caption() {
         <b>{now && of(now.title)}</b> {currentCaption && of(currentCaption)}
       </p>
     </div>
-  );
-}
-
-function Slider() {
-  const [strings, player] = [useStoryStrings(), useReplayPlayback()];
-  const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
-  return (
-    <input
-      type="range"
-      className={css["slider"]}
-      value={useReplayState(({ playbackTime }) => Math.round((100 * playbackTime) / length))}
-      aria-label={strings.shownMoment}
-      aria-valuetext={formatInstant(strings, player.state.at, 3)}
-      onChange={({ target }) => {
-        player.pause();
-        player.scrub((target.valueAsNumber / 100) * length);
-      }}
-    />
   );
 }
 

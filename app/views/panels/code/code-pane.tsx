@@ -19,7 +19,6 @@ export interface CodeLine {
 
 export interface Cursor {
   readonly client: ProcessId;
-  readonly thread: string;
   readonly step: string;
   readonly waits: ThreadView["waits"];
 }

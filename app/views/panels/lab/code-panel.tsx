@@ -40,7 +40,7 @@ function Code({ lab }: { readonly lab: LabView }) {
   const cursors = lab.clients
     .filter((client) => client.program === program)
     .flatMap(({ id, threads }): Cursor[] =>
-      threads.flatMap(({ name, step, waits }) => (step === null ? [] : [{ client: id, thread: name, step, waits }])),
+      threads.flatMap(({ step, waits }) => (step === null ? [] : [{ client: id, step, waits }])),
     );
   const toggle = (step: string): void => {
     const next = new Set(breakpoints);

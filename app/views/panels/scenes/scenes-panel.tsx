@@ -1,8 +1,8 @@
 /** The Story tab, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
-import { COURSE } from "virtual:course";
+import { TOPICS } from "virtual:course/topics";
 import { useContext, useState } from "react";
 import { clientName, type Command, type RunScene } from "../../../../engine/index.ts";
-import { localize, oneLine } from "../../../i18n/messages.ts";
+import { topicAndTitle } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../playback/store/mirror.ts";
@@ -58,15 +58,15 @@ function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
       .reverse()
       .flatMap((scene) => describeScene(scene).like ?? []),
   );
-  const stories = [...ids].flatMap((id) => COURSE.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
+  const stories = [...ids].flatMap((id) => TOPICS.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
   return stories.length === 0 ? null : (
     <div className={css["part"]}>
       <h2>{panel.related}</h2>
       <div className={css["links"]}>
-        {stories.map(({ id, title }) => (
+        {stories.map(({ id, topic, title }) => (
           // Open a new tab, so that the run is kept.
           <SiteLink key={id} to={`story/${id}/`} target="_blank">
-            {oneLine(localize(title, lang))}
+            {topicAndTitle(topic, title, lang)}
           </SiteLink>
         ))}
       </div>

@@ -15,9 +15,7 @@ import {
   type StoryScript,
   valueAt,
 } from "../../../../engine/replay.ts";
-import type { EN } from "../en.ts";
-
-type StoryStrings = typeof EN;
+import type { StoryText } from "../en.ts";
 
 /** Without a command, the button is disabled. */
 type Fault = readonly [label: string, command: Command | null | undefined];
@@ -33,7 +31,7 @@ export function toggle({ id: process, liveness }: Pick<ServerSnapshot, "id" | "l
 }
 
 export function buttonsAt(
-  strings: StoryStrings,
+  strings: StoryText,
   { staging }: StoryScript,
   replay: Replay,
   at: Micros,
@@ -43,7 +41,7 @@ export function buttonsAt(
   return open || victim === undefined ? ofServers(strings, replay, at, open) : ofProgram(strings, victim, replay, at);
 }
 
-function ofServers(strings: StoryStrings, replay: Replay, at: Micros, open: boolean): Fault[] {
+function ofServers(strings: StoryText, replay: Replay, at: Micros, open: boolean): Fault[] {
   const leader = activeLeader(replay, at);
   const away = serversAt(replay, at).find(({ liveness }) => liveness !== "running");
   const faults = [crash(strings, replay, at)];
@@ -57,7 +55,7 @@ function ofServers(strings: StoryStrings, replay: Replay, at: Micros, open: bool
   return faults;
 }
 
-function crash(strings: StoryStrings, replay: Replay, at: Micros): Fault {
+function crash(strings: StoryText, replay: Replay, at: Micros): Fault {
   const [leader, primary] = [activeLeader(replay, at), primaryAt(replay, at)];
   if (leader !== null) return [strings.crashLeader, toggle(leader)];
   if (primary !== null) return [strings.lab.crashPrimary, { type: "crash", process: primary }];
@@ -67,7 +65,7 @@ function crash(strings: StoryStrings, replay: Replay, at: Micros): Fault {
   return hostsAt(replay, at).length > 0 ? [strings.lab.crashServer, any] : [strings.crashLeader, null];
 }
 
-function ofProgram(strings: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Fault[] {
+function ofProgram(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Fault[] {
   const { id: process, liveness } = program;
   const name = clientName(process);
   const back: Fault = [strings.bringBack(name), toggle(program)];

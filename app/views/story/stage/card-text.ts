@@ -15,24 +15,23 @@ import {
   rowAt,
   secondsLeft,
 } from "../../../../engine/replay.ts";
-import type { EN } from "../en.ts";
+import type { StoryText } from "../en.ts";
 
-type StoryStrings = typeof EN;
 type Card = readonly [says: string, verdict: string];
 
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
-export function stringsFor<All extends StoryStrings>(words: All, { lab }: Replay): All {
+export function stringsFor<All extends StoryText>(words: All, { lab }: Replay): All {
   const own = words.lab.prizes[lab?.goal ?? "lock"];
   return { ...words, ...own, says: { ...words.says, ...own.says } };
 }
 
 /** The names of the actual holders, or an empty string. */
-export function holderNames({ lab }: StoryStrings, replay: Replay, at: Micros): string {
+export function holderNames({ lab }: StoryText, replay: Replay, at: Micros): string {
   const names = programsAt(replay, at).flatMap(({ id, place }) => (place === 0 ? clientName(id) : []));
   return rowAt(replay, at) !== null ? "" : names.length > CARDS_MAX ? lab.programs(names.length) : lab.names(names);
 }
 
-export function cardText(defaults: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
+export function cardText(defaults: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const strings = stringsFor(defaults, replay);
   const { id, believes, liveness, state } = program;
   if (isDown(liveness)) return [strings.lab.crashed, leftBehind(strings, program, at)];
@@ -45,7 +44,7 @@ export function cardText(defaults: StoryStrings, program: ProgramSnapshot, repla
     : ofContender(strings, program, replay, at);
 }
 
-function ofContender(strings: StoryStrings, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
+function ofContender(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { id, state } = program;
   if (state === "acquiring") return [strings.says.wants, ""];
   if (state === "waiting") return [strings.says.waits, queueText(strings, program, replay)];
@@ -60,19 +59,19 @@ function ofContender(strings: StoryStrings, program: ProgramSnapshot, replay: Re
   return [strings.says.lost, refused ? strings.writeRefused : wroteSince ? strings.tooLate : left];
 }
 
-function queueText(strings: StoryStrings, { place, watches = "all" }: ProgramSnapshot, { programs }: Replay): string {
+function queueText(strings: StoryText, { place, watches = "all" }: ProgramSnapshot, { programs }: Replay): string {
   if (place === 0) return strings.notToldYet;
   if (programs.length > 2 && watches !== "all") return strings.lab.watches(clientName(watches));
   return place === 1 ? strings.nextInLine : "";
 }
 
-function leftBehind({ lab }: StoryStrings, { place, lease }: ProgramSnapshot, at: Micros): string {
+function leftBehind({ lab }: StoryText, { place, lease }: ProgramSnapshot, at: Micros): string {
   if (place !== 0) return "";
   return lab.stillHas(lease === null || lease.endsAt <= at ? null : Math.max(1, secondsLeft(lease, at)));
 }
 
 function verdict(
-  strings: StoryStrings,
+  strings: StoryText,
   { id, place, lease, liveness }: ProgramSnapshot,
   replay: Replay,
   at: Micros,
@@ -92,7 +91,7 @@ function verdict(
   return renewed === null ? strings.yesFor(left) : strings.yesRenewed(Math.floor((at - renewed) / SECOND));
 }
 
-function ofObserver(strings: StoryStrings, { id }: ProgramSnapshot, replay: Replay, at: Micros): Card {
+function ofObserver(strings: StoryText, { id }: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { lab } = strings;
   const { whom } = observedBy(replay, id, at);
   const dead = programsAt(replay, at).find((one) => whom.includes(one.id) && isDown(one.liveness));
@@ -103,12 +102,12 @@ function ofObserver(strings: StoryStrings, { id }: ProgramSnapshot, replay: Repl
   ];
 }
 
-export function observedText({ lab }: StoryStrings, { whom, text }: ReturnType<typeof observedBy>): string {
+export function observedText({ lab }: StoryText, { whom, text }: ReturnType<typeof observedBy>): string {
   return whom.length === 0 ? text : lab.names(whom.map(clientName));
 }
 
 function ofCounter(
-  { lab, yes }: StoryStrings,
+  { lab, yes }: StoryText,
   { id, believes, place, state }: ProgramSnapshot,
   replay: Replay,
   at: Micros,

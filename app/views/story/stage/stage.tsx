@@ -1,18 +1,15 @@
 /** A story's stage. It shows the lock between its clients, or the servers and their data. */
-import { clientName } from "../../../../engine/index.ts";
-import { CARDS_MAX, hasFile, hostsAt, programsAt, rowAt, valueAt } from "../../../../engine/replay.ts";
+import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
 import { SceneNumber } from "../scene-number.tsx";
 import { buttonsAt, isOpen } from "./actions.ts";
-import { holderNames, stringsFor } from "./card-text.ts";
-import { fileAt } from "./file-state.ts";
 import { LockQueueTable } from "./lists.tsx";
+import { LockStatusBadge, Queue, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
 import css from "./stage.module.css";
 import { Servers } from "./servers.tsx";
-import fileCss from "./programs.module.css";
 
 let extra: typeof import("./extra-views.ts") | undefined;
 
@@ -94,84 +91,6 @@ function FaultButtons({ open }: { readonly open: boolean }) {
         </button>
       ))}
       <small>{strings.clickServer}</small>
-    </div>
-  );
-}
-
-const SIGNS = {
-  lead: "M3 24V2h15l-4 5.5 4 5.5H3",
-  listing: "M0 5h3m3 0h14M0 12h3m3 0h14M0 19h3m3 0h14",
-  version: "M8 3 5 21M15 3l-3 18M2 8.5h17M1 15.5h17",
-};
-
-/** Shows the lock (or other goal) with its actual holder, and the queue for it. */
-function LockStatusBadge() {
-  const replay = useReplayState((state) => state.replay);
-  const strings = stringsFor(useStoryStrings(), replay);
-  const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
-  const row = useReplayState(({ at }) => rowAt(replay, at));
-  const prize = replay.lab?.goal ?? "lock";
-  const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
-  return (
-    <p className={css["lock"]} data-prize={prize}>
-      <svg viewBox="0 0 20 24" aria-hidden>
-        {prize === "lock" ? <rect y="10" width="20" height="14" rx="3" /> : null}
-        <path d={prize === "lock" ? shackle : SIGNS[prize]} />
-      </svg>
-      <span>
-        {strings.theLock} <b>{row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders))}</b>
-        {row === null ? null : <small>{strings.lab.version(row.version)}</small>}
-      </span>
-    </p>
-  );
-}
-
-/** The front of the queue with its ordering numbers, if the story has a label for them. */
-function Queue() {
-  const strings = useStoryStrings();
-  const { replay, at } = useReplayFrame();
-  const called = useReplayPlayback().story.script.staging?.order;
-  if (called === undefined) return null;
-  const queue = programsAt(replay, at)
-    .flatMap(({ id, order }) => (order === undefined ? [] : { id, order }))
-    .sort((a, b) => a.order - b.order);
-  return (
-    <ol className={css["queue"]} aria-label={strings.lab.line}>
-      {queue.slice(0, CARDS_MAX).map(({ id, order }) => (
-        <li key={id}>
-          <b>{clientName(id)}</b> {strings.of(called)} {order}
-        </li>
-      ))}
-      {queue.length > CARDS_MAX ? <li data-more="">+{queue.length - CARDS_MAX}</li> : null}
-    </ol>
-  );
-}
-
-/** The shared file that the lock protects. */
-function SharedFile() {
-  const strings = useStoryStrings();
-  const fenced = useReplayState(({ replay, at }) => valueAt(replay.fenced, at));
-  const last = useReplayState(({ replay, at }) => fileAt(replay, at).last);
-  const lost = useReplayState(({ replay, at }) => fileAt(replay, at).lost);
-  const token = last?.token ?? null;
-  return (
-    <div
-      className={fileCss["file"]}
-      role="group"
-      aria-label={strings.file}
-      data-lost-update={lost === undefined ? undefined : ""}
-      data-fenced={fenced ? "" : undefined}
-    >
-      <small>{strings.file}</small>
-      <b>{last === undefined ? strings.empty : strings.update(clientName(last.client))}</b>
-      <span>
-        {lost === undefined ? null : (
-          <>
-            <s>{strings.update(clientName(lost.client))}</s> {strings.lost}
-          </>
-        )}
-        {fenced ? (token === null ? strings.checksNumbers : strings.takesFrom(token)) : null}
-      </span>
     </div>
   );
 }

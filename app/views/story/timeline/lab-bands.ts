@@ -13,15 +13,13 @@ import {
   spansOf,
   valueAt,
 } from "../../../../engine/replay.ts";
-import type { EN } from "../en.ts";
+import type { StoryText } from "../en.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
 import { levelOf } from "../stage/file-state.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
-type StoryStrings = typeof EN;
-
 /** @param servers the lane with the servers' elections and crashes */
-export function labLanes(replay: Replay, defaults: StoryStrings, servers: StoryLane): StoryLane[] {
+export function labLanes(replay: Replay, defaults: StoryText, servers: StoryLane): StoryLane[] {
   const strings = stringsFor(defaults, replay);
   const thin = replay.programs.length > CARDS_MAX;
   const programs = replay.programs.map((program) => ({
@@ -62,7 +60,7 @@ function beliefOf({ believes, place, state, liveness }: ProgramSample) {
 function beliefBands(
   { endsAt, lab, programs }: Replay,
   { id, samples }: ProgramReplay,
-  strings: StoryStrings,
+  strings: StoryText,
 ): StoryBand[] {
   const name = clientName(id);
   const waits = lab?.goal === "version" ? strings.getLock : strings.waits;
@@ -81,7 +79,7 @@ function beliefBands(
   }));
 }
 
-function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, strings: StoryStrings): StoryBand[] {
+function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, strings: StoryText): StoryBand[] {
   const { endsAt, cuts } = replay;
   const labels = { frozen: strings.roles.paused, split: strings.split };
   return [
@@ -94,13 +92,13 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
   ];
 }
 
-function sightBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryStrings): StoryBand[] {
+function sightBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryText): StoryBand[] {
   return spansOf(variables, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );
 }
 
-function fileBands({ writes, endsAt }: Replay, strings: StoryStrings): StoryBand[] {
+function fileBands({ writes, endsAt }: Replay, strings: StoryText): StoryBand[] {
   return writes.map(({ at, client, taken, lostUpdate }) => ({
     from: at,
     to: writes.find((next) => next.at > at && next.taken)?.at ?? endsAt,
@@ -117,7 +115,7 @@ function rowBands({ lab, endsAt }: Replay): StoryBand[] {
   }));
 }
 
-function primaryBands(replay: Replay, strings: StoryStrings): StoryBand[] {
+function primaryBands(replay: Replay, strings: StoryText): StoryBand[] {
   const primaries = instantsOf(replay).map((at) => [at, primaryAt(replay, at)] as const);
   return spansOf(primaries, replay.endsAt, (id) => id ?? false).map(({ key, ...span }) => ({
     ...span,

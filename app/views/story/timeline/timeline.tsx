@@ -2,13 +2,14 @@
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
 import { lengthOf, segmentAt, type TimeScale, type TimeSpan } from "../../../../engine/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
-import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import WhySuggestion from "../../why-button/suggestion.tsx";
 import { formatInstant, formatSpan, useStoryStrings } from "../messages.ts";
 import { SceneNumber } from "../scene-number.tsx";
 import { Lanes } from "./lanes.tsx";
+import { Playhead, Slider } from "./playhead.tsx";
 import css from "./timeline.module.css";
 
 export function Timeline() {
@@ -17,10 +18,10 @@ export function Timeline() {
     <section className={css["time"]} aria-label={strings.time}>
       <Transport />
       <div className={css["chart"]}>
-        <Slider />
+        <Slider steps={400} />
         <SpeedSegments />
         <Lanes />
-        <Playhead />
+        <Playhead waits={useReplayState(isAsking)} />
         <SceneMarks />
       </div>
     </section>
@@ -61,47 +62,6 @@ function Transport() {
         </button>
       ) : null}
       <WhySuggestion />
-    </div>
-  );
-}
-
-const SLIDER_STEPS = 400;
-
-function Slider() {
-  const strings = useStoryStrings();
-  const player = useReplayPlayback();
-  const length = useReplayState(({ timeScale }) => lengthOf(timeScale));
-  const step = useReplayState(({ playbackTime }) => Math.round((SLIDER_STEPS * playbackTime) / length));
-  return (
-    <input
-      type="range"
-      className={css["slider"]}
-      max={SLIDER_STEPS}
-      value={step}
-      aria-label={strings.shownMoment}
-      aria-valuetext={formatInstant(strings, player.state.at, 3)}
-      onChange={({ target }) => {
-        player.pause();
-        player.scrub((target.valueAsNumber / SLIDER_STEPS) * length);
-      }}
-    />
-  );
-}
-
-/** Dims the timeline after the playhead, or hides it while the story waits for the reader. */
-function Playhead() {
-  const strings = useStoryStrings();
-  const { playbackTime, timeScale } = useReplayFrame();
-  const waits = useReplayState(isAsking);
-  return (
-    <div className={css["window"]} aria-hidden>
-      <div
-        className={css["ahead"]}
-        data-waits={waits ? "" : undefined}
-        style={{ translate: `${(100 * playbackTime) / lengthOf(timeScale)}%` }}
-      >
-        {waits ? strings.upToYou : null}
-      </div>
     </div>
   );
 }

@@ -1,0 +1,41 @@
+/** Renders part of a playback as a GIF or WebM file, in the browser. */
+import type { TimeSpan } from "../../../engine/replay.ts";
+import type { Playback } from "../../playback/playback.ts";
+import { rasterize } from "./canvas.ts";
+import { captureSpan } from "./capture.ts";
+import { framesOf, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
+import type { Appearance } from "./draw/style.ts";
+import { GIF_FRAMES_A_SECOND, gifOf } from "./gif.ts";
+
+export interface AnimationRequest extends TimeSpan {
+  readonly as: "gif" | "webm";
+  readonly seconds: number;
+}
+
+/** @param onProgress receives the progress from 0 to 1, and cancels the export by throwing */
+export async function animationOf(
+  playback: Playback,
+  { as, seconds, ...span }: AnimationRequest,
+  appearance: Appearance,
+  onProgress: (part: number) => void,
+): Promise<Blob> {
+  const [perSecond, width] = as === "gif" ? [GIF_FRAMES_A_SECOND, 800] : [VIDEO_FRAMES_A_SECOND, 1_280];
+  const frames = framesOf(
+    await captureSpan(playback, span, appearance.lang, seconds),
+    span,
+    appearance,
+    perSecond * seconds,
+  );
+  let done = 0;
+  const paint = (svg: string): Promise<CanvasRenderingContext2D> => {
+    done += 1;
+    onProgress(done / frames.length);
+    return rasterize(svg, width);
+  };
+  if (as === "webm") return await (await import("./webm.ts")).webmOf(frames, perSecond, paint);
+  const gif = await gifOf(frames, async (svg) => {
+    const context = await paint(svg);
+    return context.getImageData(0, 0, width, context.canvas.height);
+  });
+  return new Blob([gif], { type: "image/gif" });
+}

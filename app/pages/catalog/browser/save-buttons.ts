@@ -1,0 +1,24 @@
+import { imageBlob } from "../../../features/export/canvas.ts";
+import { snapshotOf } from "../../../features/export/snapshot.ts";
+import { saveFile } from "../../../shared/ui/save-file.ts";
+import { resolvedTheme } from "../../../shared/ui/theme.ts";
+import { one } from "./document.ts";
+
+/** Adds the buttons that save a comparison as an image. They need JavaScript, so they are not in the HTML. */
+export function addSaveButtons(chart: HTMLElement): void {
+  const buttons = (["svg", "png"] as const).map((as) =>
+    Object.assign(document.createElement("button"), {
+      textContent: `↓ ${as.toUpperCase()}`,
+      onclick: async () =>
+        saveFile(await imageBlob(snapshotOf(withHeading(chart), resolvedTheme()), as), `comparison.${as}`),
+    }),
+  );
+  const row = Object.assign(document.createElement("p"), { className: "saves" });
+  row.append(...buttons);
+  chart.after(row);
+}
+
+function withHeading(chart: HTMLElement): DOMRect {
+  const { x, y, width } = one("main").getBoundingClientRect();
+  return new DOMRect(x, y, width, chart.getBoundingClientRect().bottom - y);
+}
