@@ -56,7 +56,7 @@ async function inFirefox(program: string, { search, hash }: URL): Promise<Seen> 
     response.setHeader("content-type", TYPES[extname(file)] ?? "image/png");
     void servedAs(file).then((body) => response.end(body));
   });
-  const told = new Promise<Seen>((resolve) => {
+  const reported = new Promise<Seen>((resolve) => {
     server.on("request", ({ url = "/" }) => {
       const seen = new URL(url, "http://localhost").searchParams.get("seen");
       if (seen !== null) resolve(JSON.parse(seen) as Seen);
@@ -71,7 +71,7 @@ async function inFirefox(program: string, { search, hash }: URL): Promise<Seen> 
   const ended = once(firefox, "exit");
   const silent = ended.then(() => Promise.reject(new Error("Firefox ended, and had told nothing")));
   try {
-    return await Promise.race([told, silent]);
+    return await Promise.race([reported, silent]);
   } finally {
     firefox.kill();
     await ended;

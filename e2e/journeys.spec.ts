@@ -233,10 +233,10 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
 test("leadership is transferred to a member, and a snapshot replaces its log entries", async ({ page }) => {
   await openCluster(page);
   const { id, term } = await currentLeader(page);
-  const heir = id === "n2" ? "n3" : "n2";
-  await menuOf(page, heir, "Transfer leadership to it");
-  await expect(member(page, heir)).toHaveAccessibleName(`${heir}: leader, term ${term + 1}`);
-  await menuOf(page, heir, "Take a snapshot");
+  const successor = id === "n2" ? "n3" : "n2";
+  await menuOf(page, successor, "Transfer leadership to it");
+  await expect(member(page, successor)).toHaveAccessibleName(`${successor}: leader, term ${term + 1}`);
+  await menuOf(page, successor, "Take a snapshot");
   await expect.poll(async () => (await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
 });
 

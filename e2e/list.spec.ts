@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import { test as withErrors } from "@playwright/test";
-import { ALL_STORIES, COURSE } from "../engine/story/catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { expect, test } from "./harness.ts";
 
 test("the list is one small response, and every story and case has a page", async ({ page, request }) => {
@@ -38,7 +38,7 @@ test("by keyboard: a search shows its cases on one axis with their endings, and 
   await expect(row("published")).toBeVisible();
   await expect(row("mended")).toHaveCount(0);
   await page.getByRole("searchbox").fill("paxos");
-  await expect(page.getByRole("status")).toContainText(`${COURSE.length} stories and`);
+  await expect(page.getByRole("status")).toContainText(`${NARRATED_STORIES.length} stories and`);
   for (const q of await page.locator('.search a[href*="q="]').allTextContents()) {
     await page.getByRole("searchbox").fill(q);
     await expect(page.locator(".rows a").first(), q).toBeVisible();
@@ -78,7 +78,7 @@ test.describe("without JavaScript", () => {
     await page.locator("#redlock summary").click();
     await expect(page.locator("#redlock .row .ending").first()).toBeVisible();
     await page.getByRole("link", { name: "Start here" }).click();
-    await expect(page.locator("ol li")).toHaveCount(COURSE[0]?.script.scenes.length ?? 0);
+    await expect(page.locator("ol li")).toHaveCount(NARRATED_STORIES[0]?.script.scenes.length ?? 0);
     await expect(page.locator('ol [lang="zh-CN"]').first()).toBeHidden();
     await page.locator('a[lang="zh-CN"]').click();
     await expect(page.locator('ol [lang="zh-CN"]').first()).toBeVisible();

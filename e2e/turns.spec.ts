@@ -95,7 +95,7 @@ test("a talk offers a retry, which returns to the turn's stop", async ({ page })
 });
 
 test("a modified case drops the case's text, in the sandbox and in an embed of its link", async ({ page, hosts }) => {
-  const words = /Three clients, one lock|They hold the lock in turn/;
+  const titlePattern = /Three clients, one lock|They hold the lock in turn/;
   const embed = async (link: string): Promise<FrameLocator> => {
     await page.goto(hosts.page(hosts.frame(new URL(link).hash.slice(1))));
     const frame = page.frameLocator("iframe");
@@ -103,17 +103,17 @@ test("a modified case drops the case's text, in the sandbox and in an embed of i
     return frame;
   };
   await page.goto("/?sandbox=locks");
-  await expect(page.getByRole("banner")).toContainText(words);
+  await expect(page.getByRole("banner")).toContainText(titlePattern);
   const asWritten = await shareLink(page);
   await page.keyboard.press("Escape");
   await member(page, "n2").click();
-  await expect(page.getByRole("banner")).not.toContainText(words);
+  await expect(page.getByRole("banner")).not.toContainText(titlePattern);
   const changed = await shareLink(page);
-  await expect((await embed(changed)).locator("main")).not.toContainText(words);
+  await expect((await embed(changed)).locator("main")).not.toContainText(titlePattern);
   const frame = await embed(asWritten);
-  await expect(frame.getByRole("heading", { level: 1 })).toContainText(words);
+  await expect(frame.getByRole("heading", { level: 1 })).toContainText(titlePattern);
   await member(frame, "n2").click();
-  await expect(frame.locator("main")).not.toContainText(words);
+  await expect(frame.locator("main")).not.toContainText(titlePattern);
 });
 
 test("a PostgreSQL run shows no Raft terminology", async ({ page, hosts }) => {

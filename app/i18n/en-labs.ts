@@ -2,7 +2,7 @@
 import { EN_OF_LOCKS } from "../../engine/strings.ts";
 
 export const enLabs = {
-  ...Object.fromEntries(Object.values(EN_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),
+  ...Object.fromEntries(Object.values(EN_OF_LOCKS).flatMap((strings) => Object.entries<string>(strings))),
   "lock.queue": "Lock queue",
   "lock.queue.none": "No client has requested the lock yet.",
   "lock.foreign": "a key of unknown origin",

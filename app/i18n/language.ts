@@ -102,11 +102,11 @@ function createLanguage(lang: Lang): Language {
   };
 
   const translate = (prefix: KeyPrefix, name: string, params: UntypedParams): readonly SentencePart[] => {
-    const value = (figure: string): string | null => {
-      const raw = params[figure];
+    const value = (paramName: string): string | null => {
+      const raw = params[paramName];
       if (raw === null || raw === undefined || raw === "") return null;
-      if (figure === "rule") return translateText("rule", String(raw), params);
-      if (figure === "role") return sentenceOf(phrase(`role.${raw}`) ?? String(raw), rules, null);
+      if (paramName === "rule") return translateText("rule", String(raw), params);
+      if (paramName === "role") return sentenceOf(phrase(`role.${raw}`) ?? String(raw), rules, null);
       // The engine sends a log position as "term/index", which each language spells out.
       const place = typeof raw === "string" ? /^(\d+)\/(\d+)$/u.exec(raw) : null;
       if (place?.[2] === "0") return text("entry.none");
@@ -123,11 +123,11 @@ function createLanguage(lang: Lang): Language {
     // No form has all its parameters, so show the string with gaps, or else the name itself.
     const known = phrase(`${prefix}.${name}.plain`) ?? phrase(`${prefix}.${name}`);
     if (known !== undefined)
-      return fill(sentenceOf(known, rules, params["count"]), (figure) => value(figure) ?? "–") ?? [name];
+      return fill(sentenceOf(known, rules, params["count"]), (paramName) => value(paramName) ?? "–") ?? [name];
     const bare = { what: name, rule: name, process: params["process"] ?? null };
     const fallback = bare.process === null ? phrase(`${prefix}.unknown.plain`) : undefined;
     const sentence = sentenceOf(fallback ?? phrase(`${prefix}.unknown`) ?? name, rules, null);
-    return fill(sentence, (figure) => String(bare[figure as keyof typeof bare] ?? "–")) ?? [name];
+    return fill(sentence, (paramName) => String(bare[paramName as keyof typeof bare] ?? "–")) ?? [name];
   };
   const translateText = (prefix: KeyPrefix, name: string, params: UntypedParams): string =>
     joinParts(translate(prefix, name, params));

@@ -2,7 +2,7 @@
 import { ZH_OF_LOCKS } from "../../engine/strings.ts";
 
 export const zhLabs = {
-  ...Object.fromEntries(Object.values(ZH_OF_LOCKS).flatMap((words) => Object.entries<string>(words))),
+  ...Object.fromEntries(Object.values(ZH_OF_LOCKS).flatMap((strings) => Object.entries<string>(strings))),
   "lock.queue": "等锁的队列",
   "lock.queue.none": "还没有人申请这把锁。",
   "lock.foreign": "来历不明的键",

@@ -1,14 +1,17 @@
-import { COURSE } from "virtual:course";
+import { NARRATED_STORIES } from "virtual:stories";
 import { present } from "../../engine/index.ts";
 import type { StoryBundle } from "../playback/replay/state.ts";
 import { loadExtraViews } from "../views/story/stage/stage.tsx";
 
 /** The ids of the stories that have scenes, in the order of the course. */
-export const STORY_IDS = COURSE.map(({ id }) => id);
+export const STORY_IDS = NARRATED_STORIES.map(({ id }) => id);
 
 /** Loads a story together with the views that it may need, so that its first frame is complete. */
 export async function loadStoryBundle(id: string): Promise<StoryBundle> {
   const index = STORY_IDS.indexOf(id);
-  const [bundle] = await Promise.all([present(COURSE[index], "such a story").load(), index > 0 && loadExtraViews()]);
+  const [bundle] = await Promise.all([
+    present(NARRATED_STORIES[index], "such a story").load(),
+    index > 0 && loadExtraViews(),
+  ]);
   return bundle.default as StoryBundle;
 }

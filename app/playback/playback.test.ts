@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { type Command, present, type ProcessId, SECOND } from "../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { COURSE } from "../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink } from "../shared/link/link.ts";
@@ -22,7 +22,7 @@ afterEach(() => Promise.all(opened.splice(0).map((player) => player.close())));
 
 function bundleOf(id: string) {
   const story = present(
-    COURSE.find((each) => each.id === id),
+    NARRATED_STORIES.find((each) => each.id === id),
     id,
   );
   return { story, replay: recordReplay(ALL_SYSTEMS, story) };

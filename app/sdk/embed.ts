@@ -178,9 +178,9 @@ function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"re
     set: (fields) => ask({ type: "set", ...fields }),
     picture: (fields) => ask({ type: "picture", ...fields }),
     on(type: string, listener: (event: never) => unknown) {
-      const hear = (event: AnyEvent): unknown => (type === "*" || type === event.type) && listener(event as never);
-      listeners.add(hear);
-      return () => listeners.delete(hear);
+      const onEvent = (event: AnyEvent): unknown => (type === "*" || type === event.type) && listener(event as never);
+      listeners.add(onEvent);
+      return () => listeners.delete(onEvent);
     },
     until(type, test = () => true, { within = Infinity } = {}) {
       let limit = Infinity;

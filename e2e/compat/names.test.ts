@@ -8,7 +8,7 @@ import { readParameters } from "../../app/shared/url/parameters.ts";
 import { readFaults } from "../../engine/gateway/faults/file.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
-import { ALL_STORIES, COURSE } from "../../engine/story/catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import manifest from "../../package.json";
 import { COMMAND_TYPES, LOCK_FOLDERS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
 
@@ -31,7 +31,9 @@ it("story ids and scene numbers", () => {
       ALL_STORIES.map(({ id }) => id),
     ),
   ).toEqual([]);
-  expect(Object.fromEntries(COURSE.map(({ id, script }) => [id, script.scenes.length]))).toMatchObject(SCENE_COUNTS);
+  expect(Object.fromEntries(NARRATED_STORIES.map(({ id, script }) => [id, script.scenes.length]))).toMatchObject(
+    SCENE_COUNTS,
+  );
 });
 
 it("command types", () => expect(missing(COMMAND_TYPES, Object.keys(COMMANDS))).toEqual([]));

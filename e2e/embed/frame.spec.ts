@@ -1,5 +1,5 @@
 import { AxeBuilder } from "@axe-core/playwright";
-import { COURSE } from "../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { leader, members } from "../cluster.ts";
 import { eventsOf, expect, test } from "./host.ts";
 
@@ -10,7 +10,7 @@ test("ten plain iframes share one download, show ten posters with their own titl
   page,
   hosts,
 }) => {
-  const ids = [...COURSE.slice(0, 9).map(({ id }) => id), "three-clients-mended"];
+  const ids = [...NARRATED_STORIES.slice(0, 9).map(({ id }) => id), "three-clients-mended"];
   let workers = 0;
   page.on("worker", () => (workers += 1));
   await page.goto(hosts.page(ids.map((id) => hosts.frame(`story=${id}`)).join("")));

@@ -1,6 +1,6 @@
 import type { Locator } from "@playwright/test";
 import { stopsOf } from "../../app/playback/replay/stops.ts";
-import { COURSE } from "../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { leader } from "../cluster.ts";
 import { DIST, expect, test } from "./host.ts";
 
@@ -23,7 +23,7 @@ test("a deck of ten slides and three stories runs from a local file by clicker a
   await expect(page.locator("section:has(.fragment)")).toHaveCount(3);
   const stories = await page.locator("section").evaluateAll((all) => all.map((slide) => slide.dataset["lockstep"]));
   const places = stories.flatMap((id, slide) => {
-    const script = COURSE.find((story) => story.id === id)?.script;
+    const script = NARRATED_STORIES.find((story) => story.id === id)?.script;
     return script === undefined ? [{ slide, stop: 0 }] : stopsOf(script).map((_, i) => ({ slide, stop: i + 1 }));
   });
   const walk = async (way: typeof places, key: string) => {

@@ -39,7 +39,10 @@ function lockstepEtcd(...args: readonly string[]): string[] {
   return [process.execPath, LOCKSTEP, "etcd", "--seed", "7", "--out", runFile(), ...args];
 }
 
-const ended = (code: number, words: string): Ended => ({ code, output: expect.stringContaining(words) as never });
+const ended = (code: number, outputPart: string): Ended => ({
+  code,
+  output: expect.stringContaining(outputPart) as never,
+});
 
 for (const [name, says, command] of CLIENTS) {
   const tag = name === "etcd3" ? ["@quick"] : [];

@@ -8,8 +8,8 @@ const GZIP: object = { "grpc.default_compression_algorithm": 2 };
 const client = new Etcd3({ hosts, grpcOptions: GZIP });
 
 const watcher = await client.watch().key("count").create();
-const [[told]] = await Promise.all([once(watcher, "put"), client.put("count").value(1)]);
-assert.equal(String(told.value), "1");
+const [[putEvent]] = await Promise.all([once(watcher, "put"), client.put("count").value(1)]);
+assert.equal(String(putEvent.value), "1");
 await watcher.cancel();
 
 await client.stm().transact(async (tx) => await tx.put("count").value(Number(await tx.get("count")) + 1));

@@ -4,14 +4,14 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../engine/index.ts";
 import * as redissonEn from "../../engine/labs/locks/redisson/en.ts";
 import * as redissonZh from "../../engine/labs/locks/redisson/zh.ts";
-import { COURSE } from "../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { chapterOf, type Localized } from "../../engine/replay.ts";
 import { languagesFor, listingOf } from "../../app/views/panels/code/listings.ts";
 
 /** The words of the chapter that tells this future, or of the first chapter. */
 function chapterText(id: string, future?: string): Localized {
   const { script } = present(
-    COURSE.find((story) => story.id === id),
+    NARRATED_STORIES.find((story) => story.id === id),
     id,
   );
   const first = script.scenes.findIndex((scene) => scene.branch === future);

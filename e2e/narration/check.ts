@@ -58,14 +58,14 @@ export function problemsOf({
     const outcome = OUTCOMES[story.id];
     if (turn === undefined) return [];
     if (outcome === undefined) return "The test does not know this story's outcome.";
-    const hasActed = replay.userActions.some(({ at }) => at > from);
+    const hasUserActions = replay.userActions.some(({ at }) => at > from);
     if (turn.doneAt !== null)
       return turn.doneAt <= chapter.to && results(outcome, turn.doneAt, 0)[0]
         ? []
         : "The turn is done without its outcome.";
     if (results(outcome, from, replay.endsAt).includes(true))
       return "The outcome is reached, and the turn is not done.";
-    return hasActed === isAnsweredWrongly(narration) ? [] : "A wrong answer gets no retry.";
+    return hasUserActions === isAnsweredWrongly(narration) ? [] : "A wrong answer gets no retry.";
   });
   const isCovered =
     replay.userActions.every(({ at }) => chapter.from <= at && at <= chapter.to) &&

@@ -40,7 +40,7 @@ export class Explorer {
   }
 
   /** The buttons that are enabled, and a click on each server. The key L repeats the first button. */
-  get offered(): Command[] {
+  get availableCommands(): Command[] {
     const { story, state } = this.player;
     const { replay, at, chapter, scene } = state;
     const buttons = buttonsAt(EN, story.script, replay, at, isOpen(chapter.scenes[scene], replay));

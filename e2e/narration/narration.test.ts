@@ -9,7 +9,7 @@ import { rngFor } from "../../engine/base/rng.ts";
 import { type Command, present, type ProcessId } from "../../engine/index.ts";
 import { CARDS_MAX, cutOff, type ScriptedStory, type StoryScene } from "../../engine/replay.ts";
 import { pick } from "../../engine/sim/commands/random-fault.ts";
-import { COURSE } from "../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { problemsOf } from "./check.ts";
 import { Explorer } from "./explore.ts";
 
@@ -18,7 +18,9 @@ const PAIRS = 2;
 /** One in so many scenes is in the sample. */
 const SAMPLE = 24;
 
-const SCENES = COURSE.flatMap((story) => story.script.scenes.map((_, index) => ({ story, index, n: index + 1 })));
+const SCENES = NARRATED_STORIES.flatMap((story) =>
+  story.script.scenes.map((_, index) => ({ story, index, n: index + 1 })),
+);
 /** One run of fifty clients takes as long as the rest of the sample. */
 const isCheap = ({ spec }: ScriptedStory): boolean => (spec.config.lab?.clients.length ?? 0) <= CARDS_MAX;
 const chosen = SCENES.filter(
@@ -36,13 +38,13 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
   const enter = async (): Promise<Command[]> => {
     await explorer.open(index);
     explorer.seek(explorer.player.state.scene, way);
-    return explorer.offered;
+    return explorer.availableCommands;
   };
-  const offered = await enter();
-  expect(offered).not.toEqual([]);
+  const availableCommands = await enter();
+  expect(availableCommands).not.toEqual([]);
   const problems: string[] = [];
   /* oxlint-disable no-await-in-loop */
-  for (const command of IS_FULL ? offered : []) {
+  for (const command of IS_FULL ? availableCommands : []) {
     await enter();
     problems.push(...(await explorer.act(command)), ...(await explorer.recover()));
   }
@@ -52,7 +54,7 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
     // The second action comes at once, or at some point of what follows the first.
     if (pair > 0 || rng.below(2) > 0)
       explorer.seek(scene + rng.below(chapter.scenes.length - scene), rng.below(100) / 100);
-    problems.push(...(await explorer.act(pick(rng, explorer.offered))), ...(await explorer.recover()));
+    problems.push(...(await explorer.act(pick(rng, explorer.availableCommands))), ...(await explorer.recover()));
   }
   /* oxlint-enable no-await-in-loop */
   expect([...new Set(problems)]).toEqual([]);
@@ -61,7 +63,7 @@ it.each(chosen)("$story.id, scene $n", { timeout: 600_000 }, async ({ story, ind
 const crash = (id: string): Command => ({ type: "crash", process: id as ProcessId });
 const storyOf = (id: string) =>
   present(
-    COURSE.find((story) => story.id === id),
+    NARRATED_STORIES.find((story) => story.id === id),
     id,
   );
 
@@ -77,8 +79,8 @@ async function after(story: ScriptedStory, ...commands: (Command | "cut off A")[
     problems.push(...(await explorer.act(command === "cut off A" ? cut : command)));
     player.scrub(player.state.playbackTime + (command !== "cut off A" && command.type === "heal" ? 60 : 0));
   }
-  const told = player.state.chapter.scenes.map(({ title, text }) => `${title[0]} ${text[0]}`).join(" ");
-  return { explorer, player, problems, told };
+  const narrationText = player.state.chapter.scenes.map(({ title, text }) => `${title[0]} ${text[0]}`).join(" ");
+  return { explorer, player, problems, told: narrationText };
 }
 
 describe("a wrong answer is played out, and can be retried", () => {
@@ -88,8 +90,8 @@ describe("a wrong answer is played out, and can be retried", () => {
     ["kubernetes-lease", ["cut off A"], /A stops by itself.*B gets the job.*No other client claims it/],
     ["job-election", [crash("c1")], /You crashed A.*B gets the job\. A’s lease has expired/],
   ])("%s", async (id, commands, consequence) => {
-    const { explorer, player, problems, told } = await after(storyOf(id), ...commands);
-    expect(told).toMatch(consequence);
+    const { explorer, player, problems, told: narrationText } = await after(storyOf(id), ...commands);
+    expect(narrationText).toMatch(consequence);
     expect(isAnsweredWrongly(player.state)).toBe(true);
     expect([...problems, ...(await explorer.recover())]).toEqual([]);
     expect(player.state.chapter).toMatchObject({ waits: false, missed: [] });
@@ -100,8 +102,8 @@ it.each([
   [["n1"], /etcdctl gets its answer\. It prints “OK”|etcdctl reports an error/],
   [["n1", "n2"], /Quorum is lost.*etcdctl reports an error/],
 ])("a put whose servers %j crash is followed to its end", async (ids, fate) => {
-  const { problems, told } = await after(storyOf("one-put"), ...ids.map(crash));
-  expect(told).toMatch(fate);
+  const { problems, told: narrationText } = await after(storyOf("one-put"), ...ids.map(crash));
+  expect(narrationText).toMatch(fate);
   expect(problems).toEqual([]);
 });
 

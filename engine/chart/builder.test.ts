@@ -25,10 +25,10 @@ describe("a chart", () => {
   });
 
   it("is the same if building was interrupted while the run advanced", () => {
-    const charter = new ChartBuilder();
-    expect(charter.chart(RUN, () => true)).toBeTypeOf("number");
-    chartOf({ ...RUN, until: 12 * SECOND }, charter);
-    expect(chartOf(RUN, charter)).toEqual(WHOLE);
+    const builder = new ChartBuilder();
+    expect(builder.chart(RUN, () => true)).toBeTypeOf("number");
+    chartOf({ ...RUN, until: 12 * SECOND }, builder);
+    expect(chartOf(RUN, builder)).toEqual(WHOLE);
   });
 
   it("shows the recovered entries after a crash that lost their unsynced replacements", () => {
@@ -47,10 +47,10 @@ describe("a chart", () => {
   });
 
   it("is rebuilt when earlier commands change", () => {
-    const charter = new ChartBuilder();
-    chartOf({ ...RUN, commands: [] }, charter);
-    expect(chartOf(RUN, charter).bands).toEqual(WHOLE.bands);
-    expect(chartOf({ ...RUN, commands: [] }, charter).notes.filter(isFault)).toEqual([]);
+    const builder = new ChartBuilder();
+    chartOf({ ...RUN, commands: [] }, builder);
+    expect(chartOf(RUN, builder).bands).toEqual(WHOLE.bands);
+    expect(chartOf({ ...RUN, commands: [] }, builder).notes.filter(isFault)).toEqual([]);
   });
 
   it.each([0, 21 * SECOND, RUN.until])(

@@ -5,7 +5,7 @@ import { NO_LIMIT } from "../scenario/position.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
-import { perform } from "../story/perform.ts";
+import { runPlot } from "../story/run-plot.ts";
 import type { RecordedAction } from "../story/replay.ts";
 import { plotOf } from "../story/story-data.ts";
 import { ChartBuilder } from "./builder.ts";
@@ -19,7 +19,7 @@ export function runOf(id: string, future?: string, own: readonly RecordedAction[
     ),
     future,
   );
-  const { commands, endsAt } = perform(ALL_SYSTEMS, plot, own);
+  const { commands, endsAt } = runPlot(ALL_SYSTEMS, plot, own);
   return { spec: plot.spec, commands, until: endsAt, around: 0 };
 }
 

@@ -46,8 +46,8 @@ describe("the ShiViz format", () => {
     const clocks = new Map<string, Record<string, number>>();
     for (const { host, id, clock } of events) {
       const [row, known] = [messages.ended.indexOf(id), { ...clocks.get(host) }];
-      const heard = messages.lost[row] === 0 ? events[(messages.sent[row] ?? 0) - 1]?.clock : {};
-      for (const [other, time] of Object.entries(heard ?? {})) known[other] = Math.max(known[other] ?? 0, time);
+      const senderClock = messages.lost[row] === 0 ? events[(messages.sent[row] ?? 0) - 1]?.clock : {};
+      for (const [other, time] of Object.entries(senderClock ?? {})) known[other] = Math.max(known[other] ?? 0, time);
       expect(clock).toEqual({ ...known, [host]: (known[host] ?? 0) + 1 });
       clocks.set(host, clock);
     }

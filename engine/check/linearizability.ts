@@ -37,7 +37,7 @@ export interface SequentialModel<State, Input, Output> {
    */
   readonly progress?: {
     of(state: State): number;
-    told(output: Output): number | null;
+    reportedProgress(output: Output): number | null;
   };
 }
 
@@ -212,7 +212,7 @@ class LinearizedSet {
   readonly #bits: Uint32Array;
   readonly #answered: readonly boolean[];
   /** Operations whose output reports the model's progress, sorted by that value. */
-  readonly #told: readonly { readonly index: number; readonly figure: number }[];
+  readonly #reportedProgress: readonly { readonly index: number; readonly value: number }[];
   /** All reporting operations before this position are linearized. */
   #first = 0;
 
@@ -223,13 +223,13 @@ class LinearizedSet {
     this.#bits = new Uint32Array((history.length + 31) >>> 5);
     this.#answered = history.map(({ output }) => output !== null);
     this.missing = this.#answered.filter(Boolean).length;
-    this.#told = history
+    this.#reportedProgress = history
       .flatMap(({ output, call }, index) => {
-        const reported = output === null ? null : (progress?.told(output as never) ?? null);
-        return reported === null ? [] : [{ index, figure: reported, call }];
+        const reported = output === null ? null : (progress?.reportedProgress(output as never) ?? null);
+        return reported === null ? [] : [{ index, value: reported, call }];
       })
       // Among ties the latest call comes first, because that is the one to report if it does not fit.
-      .sort((a, b) => a.figure - b.figure || b.call - a.call);
+      .sort((a, b) => a.value - b.value || b.call - a.call);
   }
 
   has(index: number): boolean {
@@ -257,11 +257,15 @@ class LinearizedSet {
   /** A pending operation, other than `index`, that reports less than this progress; null if there is none. */
   earlier(index: number, progress: number | undefined): number | null {
     if (progress === undefined) return null;
-    while (this.#first < this.#told.length && this.has(this.#told[this.#first]?.index as number)) this.#first += 1;
-    for (let i = this.#first; i < this.#told.length; i += 1) {
-      const told = this.#told[i] as { readonly index: number; readonly figure: number };
-      if (told.figure >= progress) return null;
-      if (told.index !== index && !this.has(told.index)) return told.index;
+    while (
+      this.#first < this.#reportedProgress.length &&
+      this.has(this.#reportedProgress[this.#first]?.index as number)
+    )
+      this.#first += 1;
+    for (let i = this.#first; i < this.#reportedProgress.length; i += 1) {
+      const reportedProgress = this.#reportedProgress[i] as { readonly index: number; readonly value: number };
+      if (reportedProgress.value >= progress) return null;
+      if (reportedProgress.index !== index && !this.has(reportedProgress.index)) return reportedProgress.index;
     }
     return null;
   }

@@ -7,22 +7,27 @@ import { runLabStory } from "../verify/lab-story.ts";
 import { LAB_STORIES } from "./all-stories.ts";
 import { backingSystemOf } from "./catalog.ts";
 
-type Traced = TraceEvent<Told>;
+type Traced = TraceEvent<TracedEvent>;
 
 interface Run {
   readonly view: LabView;
   readonly trace: readonly Traced[];
 }
 
-type Told = { readonly type: string } & Readonly<Record<string, unknown>>;
+type TracedEvent = { readonly type: string } & Readonly<Record<string, unknown>>;
 
 /** Whether an event before the overlap has the given type and satisfies `is`. */
-function happened({ trace }: Run, { event }: Overlap, type: string, is: (told: Told) => boolean = () => true): boolean {
+function happened(
+  { trace }: Run,
+  { event }: Overlap,
+  type: string,
+  is: (tracedEvent: TracedEvent) => boolean = () => true,
+): boolean {
   return trace.some((one) => one.id < event && one.event.type === type && is(one.event));
 }
 
 /** The notification that the second client received at the moment when it began to believe, or null. */
-function heard({ trace }: Run, overlap: Overlap): Told | null {
+function heard({ trace }: Run, overlap: Overlap): TracedEvent | null {
   const news = trace.findLast(({ id, process, event }) => {
     return id < overlap.event && process === overlap.second && event.type === "notified";
   });
@@ -72,14 +77,16 @@ const HOLDS: Readonly<Record<string, (run: Run, overlap: Overlap) => boolean>> =
   misread: (run, overlap) => heard(run, overlap) === null && run.view.variant === "by-text",
 };
 
-const holdsOf = ({ changed }: Told): number[] => (changed as { holds: object[] }[]).map(({ holds }) => holds.length);
-const hasGone = ({ gone }: Told): boolean => (gone as unknown[]).length > 0;
+const holdsOf = ({ changed }: TracedEvent): number[] =>
+  (changed as { holds: object[] }[]).map(({ holds }) => holds.length);
+const hasGone = ({ gone }: TracedEvent): boolean => (gone as unknown[]).length > 0;
 /** Measured from the last row change before the takeover. A lock table's TTL is 10 s in every story. */
 const wasLeftAlone = ({ trace }: Run, { event, from }: Overlap): boolean =>
   from - (trace.filter((one) => one.id < event && one.event.type === "pg-rows").at(-2)?.at ?? from) > 9_900_000;
 
 const IN_SQL: typeof HOLDS = {
-  "same-session": (run, overlap) => happened(run, overlap, "pg-sessions", (told) => holdsOf(told).includes(2)),
+  "same-session": (run, overlap) =>
+    happened(run, overlap, "pg-sessions", (tracedEvent) => holdsOf(tracedEvent).includes(2)),
   "session-ended": (run, overlap) => happened(run, overlap, "pg-sessions", hasGone),
   released: (run, overlap) => !happened(run, overlap, "pg-sessions", hasGone) && run.view.variant === "autocommit",
   forgotten: ({ view }, { from }) => (view.primaries[1]?.from ?? from) < from,

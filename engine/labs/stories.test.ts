@@ -72,11 +72,11 @@ describe("the queue", () => {
   );
   it("at ZooKeeper wakes no waiter while others arrive, if each watches its predecessor", () => {
     const story = storyOf("fifty-mended");
-    const told = runLabStory({
+    const storyResult = runLabStory({
       ...story,
       expect: [{ type: "watch-events", what: "NodeDeleted", count: 0, until: 9.9 }],
     });
-    expect(told.problems).toEqual([]);
+    expect(storyResult.problems).toEqual([]);
   });
   it("of the Lock service has keys that are named by the lock and the lease in hex", () => {
     const { view } = runLabStory({ ...storyOf("service-queue"), endsAt: 7 });

@@ -164,7 +164,7 @@ it("a run file written in chunks has the same text", async () => {
 describe("client identity", () => {
   it("a new process avoids the slot of an ended one that has a fault", async () => {
     const opened: GatewayInput[] = [];
-    const board = new ConnectionManager((said) => opened.push(...said.filter(({ input }) => input.do === "open")));
+    const board = new ConnectionManager((inputs) => opened.push(...inputs.filter(({ input }) => input.do === "open")));
     // No process has such an id, so each counts as ended.
     const visit = async (n: number): Promise<string | undefined> => {
       board.connect(new Socket(), "n1" as ProcessId, { pid: 2 ** 30 + n, name: "etcdctl" }, () => undefined);

@@ -180,9 +180,9 @@ describe("HTTP/1", () => {
   it("serves allowed hosts, and explains --allow-host to others", async () => {
     const ports = await Ports.listen([0], undefined, ["Host.Docker.Internal"]);
     // `/version` needs only a member that answers pings.
-    const board = new ConnectionManager((said) =>
+    const board = new ConnectionManager((inputs) =>
       board.receive(
-        said.flatMap(({ input }) => ("connection" in input ? { is: "pong", connection: input.connection } : [])),
+        inputs.flatMap(({ input }) => ("connection" in input ? { is: "pong", connection: input.connection } : [])),
       ),
     );
     ports.manager = board;

@@ -205,7 +205,7 @@ export class TestCluster {
   run(operations: readonly RandomOperation[]): this {
     for (const operation of operations) {
       this.#count += 1;
-      this.#perform(operation);
+      this.#applyOperation(operation);
       const every = this.#options.restoreEvery ?? 0;
       if (every > 0 && this.#count % every === 0) for (const member of this.#members) this.#replace(member);
       this.#check();
@@ -250,7 +250,7 @@ export class TestCluster {
     };
   }
 
-  #perform([kind, a, b]: RandomOperation): void {
+  #applyOperation([kind, a, b]: RandomOperation): void {
     const member = this.#members[a % this.#members.length];
     assert(member !== undefined, "there is a member");
     const other = this.#members[b % this.#members.length]?.id ?? member.id;

@@ -31,18 +31,18 @@ describe("a lab in a run", () => {
   it.each(LAB_STORIES.filter(({ id }) => stories.has(id)).map((story) => [story.id, story] as const))(
     "%s replays from its commands to the same view and hash, and so does going on from a checkpoint",
     async (_id, story) => {
-      const told = runLabStory(story);
+      const storyResult = runLabStory(story);
       const spec = { seed: story.seed, config: labRunConfig(story.lab) };
-      const run = new Run(spec, told.commands, 500, ALL_SYSTEMS);
+      const run = new Run(spec, storyResult.commands, 500, ALL_SYSTEMS);
       const end = story.lab.warmUp + story.endsAt * SECOND;
       await run.advance(end);
       const { hash } = run;
       // The checkers keep the whole history, and the page only its end.
-      const resource = told.view.resource && {
-        ...told.view.resource,
-        writes: told.view.resource.writes.slice(-WRITES_SHOWN),
+      const resource = storyResult.view.resource && {
+        ...storyResult.view.resource,
+        writes: storyResult.view.resource.writes.slice(-WRITES_SHOWN),
       };
-      const view = { ...told.view, resource };
+      const view = { ...storyResult.view, resource };
       expect(run.keyframe().parts?.lab?.fields).toEqual(view);
       for (const at of [(story.endsAt * SECOND) / 2, 3 * SECOND]) {
         run.seek(story.lab.warmUp + at);

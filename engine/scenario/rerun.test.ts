@@ -19,12 +19,12 @@ function withLatency(ms: number): RunSpec {
 
 const SPEC = withLatency(8);
 
-function anew(spec: RunSpec, commands: readonly TimedCommand[]) {
+function rerunWith(spec: RunSpec, commands: readonly TimedCommand[]) {
   return present(rerunCommands(ALL_SYSTEMS, { spec, commands, at: SECOND, eventsMax: 100_000 }), "a short run");
 }
 
 /** Drops one heartbeat in flight, and holds, duplicates and releases another. */
-async function meddled(): Promise<Run> {
+async function runWithFaults(): Promise<Run> {
   const run = new Run(SPEC);
   await run.advance(500 * MS);
   const beats = () => (run.keyframe().flights ?? []).filter(({ kind }) => kind === "heartbeat").map(({ id }) => id);
@@ -43,9 +43,9 @@ async function meddled(): Promise<Run> {
 
 describe("commands rerun by time", () => {
   it("give the same record where nothing has changed, with marks and without", async () => {
-    const { commands, position } = await meddled();
-    for (const told of [commands, markMessages(ALL_SYSTEMS, SPEC, commands)])
-      expect(anew(SPEC, told)).toStrictEqual({ commands, n: position.n, leftOut: [] });
+    const { commands, position } = await runWithFaults();
+    for (const commandList of [commands, markMessages(ALL_SYSTEMS, SPEC, commands)])
+      expect(rerunWith(SPEC, commandList)).toStrictEqual({ commands, n: position.n, leftOut: [] });
   });
 
   it("give the same record for lock stories that drop and hold TCP segments", () => {
@@ -53,7 +53,7 @@ describe("commands rerun by time", () => {
     expect(stories.length).toBeGreaterThan(3);
     for (const { id } of stories) {
       const { spec, commands } = recordOf(id);
-      expect({ id, ...anew(spec, markMessages(ALL_SYSTEMS, spec, commands)) }).toMatchObject({
+      expect({ id, ...rerunWith(spec, markMessages(ALL_SYSTEMS, spec, commands)) }).toMatchObject({
         id,
         commands,
         leftOut: [],
@@ -65,9 +65,9 @@ describe("commands rerun by time", () => {
     ["would have arrived by then", 2, -1],
     ["is sent later", 12, 1],
   ])("match the same message when it %s", async (_, latency, sign) => {
-    const marked = markMessages(ALL_SYSTEMS, SPEC, (await meddled()).commands);
+    const marked = markMessages(ALL_SYSTEMS, SPEC, (await runWithFaults()).commands);
     const spec = withLatency(latency);
-    const { commands, n, leftOut } = anew(spec, marked);
+    const { commands, n, leftOut } = rerunWith(spec, marked);
     expect(leftOut).toStrictEqual([]);
     expect(markMessages(ALL_SYSTEMS, spec, commands).map(({ mark }) => mark)).toStrictEqual(
       marked.map(({ mark }) => mark),
@@ -77,25 +77,30 @@ describe("commands rerun by time", () => {
   });
 
   it("do not trust an unmarked message id once the run has diverged", async () => {
-    const { commands } = await meddled();
-    const retold = anew(
+    const { commands } = await runWithFaults();
+    const rerunResult = rerunWith(
       SPEC,
       commands.map((recorded) => ({ ...recorded, n: recorded.n + 1 })),
     );
-    expect(retold).toMatchObject({ commands: [], leftOut: commands.map(() => ({ why: null })) });
+    expect(rerunResult).toMatchObject({ commands: [], leftOut: commands.map(() => ({ why: null })) });
   });
 
   it("borrow a lock story's marks when they have none", () => {
     const story = recordOf("missed-delete-published");
     const { spec, commands } = story;
-    const tale = { spec, commands: commands.map(({ at, command }) => ({ at, command })), at: 0, eventsMax: 100_000 };
-    expect(rerunCommands(ALL_SYSTEMS, tale)?.leftOut).toHaveLength(2);
-    expect(rerunCommands(ALL_SYSTEMS, { ...tale, story })?.commands).toMatchObject(tale.commands);
+    const rerunRequest = {
+      spec,
+      commands: commands.map(({ at, command }) => ({ at, command })),
+      at: 0,
+      eventsMax: 100_000,
+    };
+    expect(rerunCommands(ALL_SYSTEMS, rerunRequest)?.leftOut).toHaveLength(2);
+    expect(rerunCommands(ALL_SYSTEMS, { ...rerunRequest, story })?.commands).toMatchObject(rerunRequest.commands);
   });
 
   it("skip and list those that are rejected or not found", () => {
     const mark = { from: N1, to: "n2" as ProcessId, kind: "TimeoutNow", after: 0, count: 1 };
-    const { commands, leftOut } = anew(SPEC, [
+    const { commands, leftOut } = rerunWith(SPEC, [
       { at: 100 * MS, command: { type: "drop", message: 1 }, mark },
       { at: 200 * MS, command: { type: "restart", process: N1 } },
       { at: 1_500 * MS, command: { type: "crash", process: N1 } },

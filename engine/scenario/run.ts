@@ -64,7 +64,7 @@ export class Run {
   /** The trace event of the last violation encountered, or 0. */
   #stoppedAt = 0;
   #breakpoints: ReadonlySet<string> = new Set();
-  #brokeAt: BreakpointHit | null = null;
+  #breakpointHit: BreakpointHit | null = null;
 
   constructor(
     spec: RunSpec,
@@ -138,8 +138,8 @@ export class Run {
   }
 
   /** The breakpoint at which the last `advance` stopped; null when it did not. */
-  get brokeAt(): BreakpointHit | null {
-    return this.#brokeAt;
+  get breakpointHit(): BreakpointHit | null {
+    return this.#breakpointHit;
   }
 
   /** Runs to time `to`, or until `expired` returns true, executing recorded commands on the way. */
@@ -176,8 +176,8 @@ export class Run {
     if (refusal !== null) return refusal;
     const isRecorded = this.guard?.admit(command, { ...before, hash }) ?? true;
     const recorded = isRecorded ? [{ n: before.n, at: before.at, command }] : [];
-    const hasFuture = before.commands < this.#commands.length;
-    if (comparePositions(before, this.#head) < 0 || (hasFuture && this.#commands !== this.#planned))
+    const hasLaterCommands = before.commands < this.#commands.length;
+    if (comparePositions(before, this.#head) < 0 || (hasLaterCommands && this.#commands !== this.#planned))
       this.#fork(before, recorded);
     else this.#commands.splice(before.commands, NO_LIMIT, ...recorded);
     this.#live.done = this.#commands.length;
@@ -196,7 +196,7 @@ export class Run {
   async #run(to: Micros, expired: () => boolean): Promise<boolean> {
     const live = this.#live;
     const limit = { n: NO_LIMIT, at: to, commands: NO_LIMIT };
-    this.#brokeAt = null;
+    this.#breakpointHit = null;
     if (live.labSteps !== null) live.labSteps.breakpoints = this.#breakpoints;
     for (let next = live.next(this.#commands, limit); next !== null; next = live.next(this.#commands, limit)) {
       if (next !== "round") live.redo(next, this.#remote ?? live.inline);
@@ -206,8 +206,8 @@ export class Run {
       else await this.#remoteRound(this.#remote);
       // oxlint-disable-next-line no-await-in-loop
       if (!this.guard?.end && this.#checkpoints.isDue(live.sim.n)) this.#checkpoints.add(await this.#checkpoint());
-      this.#brokeAt = live.labSteps?.takeHit() ?? null;
-      if (expired() || this.#brokeAt !== null || this.#mustStop(live)) return false;
+      this.#breakpointHit = live.labSteps?.takeHit() ?? null;
+      if (expired() || this.#breakpointHit !== null || this.#mustStop(live)) return false;
     }
     return true;
   }

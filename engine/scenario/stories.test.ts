@@ -5,7 +5,7 @@ import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
 import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
 import { ofRule } from "../story/cases.ts";
-import { perform } from "../story/perform.ts";
+import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";
 import { plotOf } from "../story/story-data.ts";
 import { ruleScenario } from "../verify/rule-story.ts";
@@ -18,7 +18,7 @@ import { commandsOf } from "./stories/story.ts";
 
 describe.each(STORIES)("$id", (story) => {
   it("without the rule: the expected invariant is violated and the anomaly occurs", async () => {
-    const run = await tellStory(story, "broken");
+    const run = await runStory(story, "broken");
     expect(run.keyframe().violation?.rule ?? null).toBe(story.expect.violation);
     expect(runScenario(ruleScenario(story, "broken")).failures).toEqual([]);
     expect(run.keyframe().leaderships?.leaderships.map(({ leader }) => leader)).toEqual(story.expect.leaders);
@@ -26,23 +26,23 @@ describe.each(STORIES)("$id", (story) => {
   });
 
   it("with the rule: the same commands cause no violation and no anomaly", async () => {
-    const run = await tellStory(story, "kept");
+    const run = await runStory(story, "kept");
     expect(run.keyframe().violation).toBeNull();
     expect(runScenario(ruleScenario(story, "kept")).failures).toEqual([]);
     expect(run.commands).toHaveLength(story.commands.length);
   });
 
   it("as a recording: replays to the same hash from the start and from an intermediate checkpoint", async () => {
-    const told = await tellStory(story, "broken");
+    const actual = await runStory(story, "broken");
     const { spec, commands } = recordOf(story.id);
     const opened = new Run(spec, commands, 20);
     opened.replay(0, 0);
     // A violation of a rule that nobody switched off stops it once.
     for (let i = 0; i < 2; i += 1) await opened.advance(story.endsAt);
-    expect(opened.hash).toBe(told.hash);
+    expect(opened.hash).toBe(actual.hash);
     opened.seek(story.endsAt / 2);
     for (let i = 0; i < 2; i += 1) await opened.advance(story.endsAt);
-    expect(opened.hash).toBe(told.hash);
+    expect(opened.hash).toBe(actual.hash);
   });
 
   it("is short, begins with its settings, and lists its commands in time order", () => {
@@ -60,14 +60,14 @@ describe.each(STORIES)("$id", (story) => {
 
 it("figure-8: x is on a majority, and y is applied in its place", async () => {
   const story = STORIES.find(({ id }) => id === "figure-8");
-  const { members = [], logs = {} } = (await tellStory(present(story, "it"), "broken")).keyframe();
+  const { members = [], logs = {} } = (await runStory(present(story, "it"), "broken")).keyframe();
   expect(members.map(({ id }) => logs[id]?.cells[1]?.label)).toEqual(["x", "y", "x"]);
   expect(members.map(({ value }) => value)).toEqual([null, "y", "x"]);
 });
 
 it("every rule that can be disabled has a story, and belongs to Raft or the replica", () => {
-  const told = STORIES.flatMap(({ rule }) => (rule === null ? [] : [rule]));
-  expect([...told].sort()).toEqual([...BROKEN_RULES].sort());
+  const actual = STORIES.flatMap(({ rule }) => (rule === null ? [] : [rule]));
+  expect([...actual].sort()).toEqual([...BROKEN_RULES].sort());
   expect([...Object.keys(RAFT_RULES), "answer-before-fsync"].sort()).toEqual([...BROKEN_RULES].sort());
 });
 
@@ -121,8 +121,8 @@ describe("disabling a rule", () => {
   });
 });
 
-async function tellStory(story: RuleStory, telling: StoryVariant): Promise<Run> {
-  const run = new Run(story.spec, perform(REGISTER_ONLY, plotOf(ofRule(story), telling), []).commands);
+async function runStory(story: RuleStory, variant: StoryVariant): Promise<Run> {
+  const run = new Run(story.spec, runPlot(REGISTER_ONLY, plotOf(ofRule(story), variant), []).commands);
   // A violation of a rule that is kept stops a run once on the way.
   for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);
   return run;

@@ -439,10 +439,10 @@ describe("an invalid command", () => {
 
   it.each(refusals)("%s: is rejected with a reason and changes nothing", (_what, command, rule) => {
     const before = JSON.stringify(sim.state());
-    const told = events.length;
+    const eventCount = events.length;
     expect(order(command)).toMatchObject({ rule });
     expect(JSON.stringify(sim.state())).toBe(before);
-    expect(events).toHaveLength(told);
+    expect(events).toHaveLength(eventCount);
   });
 
   it("crashing what is down, and writing through a member that is down", () => {

@@ -119,10 +119,10 @@ export class Traffic implements SegmentTransport {
   }
 
   mend(links: readonly LinkEnds[]): void {
-    const mended = links.filter((link) => this.network.isCut(link));
-    if (mended.length === 0) return;
-    this.#core.emit(null, { type: "mended", links: mended });
-    for (const { from, to } of mended) {
+    const healed = links.filter((link) => this.network.isCut(link));
+    if (healed.length === 0) return;
+    this.#core.emit(null, { type: "mended", links: healed });
+    for (const { from, to } of healed) {
       const link = this.network.link(from, to);
       link.cut = false;
       this.connections.healed(link);

@@ -11,11 +11,11 @@ import type { ScriptedStory, Story } from "./story-data.ts";
 const BASICS = [...LOCK_STORIES.slice(0, 2), ...RAFT_STORIES.slice(0, 3)];
 
 /** The scripted stories, in teaching order. The site opens with the first. */
-export const COURSE: readonly ScriptedStory[] = [
+export const NARRATED_STORIES: readonly ScriptedStory[] = [
   ...new Set([...BASICS, ...RAFT_STORIES, ...ETCD_STORIES, ...LOCK_STORIES, ...USE_STORIES, ...TODAY_STORIES]),
 ].map((story) => standardize(story, STORY_ALIASES));
 
 export const ALL_STORIES: readonly Story[] = [
-  ...COURSE,
-  ...CASES.filter(({ id }) => COURSE.every((story) => story.id !== id)),
+  ...NARRATED_STORIES,
+  ...CASES.filter(({ id }) => NARRATED_STORIES.every((story) => story.id !== id)),
 ];

@@ -123,15 +123,15 @@ function place(script: StoryScript, sceneIndexes: readonly number[], replay: Rep
     const at = Math.min(due, (early?.at ?? due + 1) - 1);
     const next = sceneIndexes.includes(index + 1) ? script.scenes[index + 1] : undefined;
     const nextAt = next === undefined ? null : instantOf(next.when, replay, at);
-    const actedAt = replay.userActions.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
+    const userActionAt = replay.userActions.find((action) => action.at > at)?.at ?? Number.POSITIVE_INFINITY;
     // A user action may delay what the scene announces, and its aside ends the scene's invariants.
     const trueAt = witnessedAt(claims, replay, {
       from: at,
-      to: nextAt === null || actedAt < nextAt ? replay.endsAt : nextAt,
+      to: nextAt === null || userActionAt < nextAt ? replay.endsAt : nextAt,
     });
     const ownEnd = Math.max((until ?? 0) * SECOND, at + (turn === undefined ? tailOf(script) : 0));
     const endsAt = turn === undefined && next !== undefined ? (nextAt ?? at) : ownEnd;
-    if (trueAt === null || violatedAt(claims, replay, { from: at, to: Math.min(endsAt, actedAt) }) !== null) break;
+    if (trueAt === null || violatedAt(claims, replay, { from: at, to: Math.min(endsAt, userActionAt) }) !== null) break;
     if (turn === undefined) {
       placed.push({ ...scene, at, index, trueAt, endsAt: nextAt });
       from = at;
@@ -181,8 +181,8 @@ function consequences(
     const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
     return consequencesIn(replay, { from, to: replay.userActions[i + 1]?.at ?? replay.endsAt }, withLock);
   });
-  const actedAt = replay.userActions.at(-1)?.at ?? 0;
-  if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > actedAt)) return events;
+  const userActionAt = replay.userActions.at(-1)?.at ?? 0;
+  if (!isWrong || !hasSingleLock(replay) || events.some(({ at }) => at > userActionAt)) return events;
   // A wrong answer that changes nothing ends with the lock's status, if the servers are available.
   const at = Math.round(Math.max(...narrated.map((aside) => aside.at)) + tailOf(script));
   return at < replay.endsAt && isServing(replay, at) ? [...events, lockStatus(replay, at)] : events;

@@ -5,7 +5,7 @@ import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { holds, type Predicate } from "../verify/predicate.ts";
 import { all, any, type Fact, holdsAt, not } from "./facts.ts";
-import { perform } from "./perform.ts";
+import { runPlot } from "./run-plot.ts";
 import { recordReplay } from "./record-replay.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
 
@@ -45,7 +45,7 @@ it("a fact that duplicates a predicate has its value at every instant, and takes
   const own = actions.map(([ms, command]) => ({ at: ms * MS, command }));
   const replay = recordReplay(ALL_SYSTEMS, STALE_READ, own);
   const seen = PAIRS.map(() => new Set<string>());
-  perform(ALL_SYSTEMS, STALE_READ, own, {
+  runPlot(ALL_SYSTEMS, STALE_READ, own, {
     listener: () => undefined,
     afterInstant(at, { state }) {
       for (const [i, [fact, predicate]] of PAIRS.entries())

@@ -4,7 +4,7 @@ import { SECOND } from "../base/units.ts";
 import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command } from "../sim/command.ts";
-import { ALL_STORIES, COURSE } from "./catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
 import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, partitionsOf } from "./facts.ts";
 import { recordReplay } from "./record-replay.ts";
@@ -17,7 +17,7 @@ import { STALE_READ } from "./scripts/raft/stale-read.ts";
 import { plotOf, type ScriptedStory } from "./story-data.ts";
 import { readingSeconds } from "./time-scale.ts";
 
-describe.each(COURSE)("$id", ({ script: { scenes, cases = {} } }) => {
+describe.each(NARRATED_STORIES)("$id", ({ script: { scenes, cases = {} } }) => {
   it("has four to eight scenes, which are read within two minutes", () => {
     expect([4, 5, 6, 7, 8]).toContain(scenes.length);
     expect(scenes.reduce((sum, scene) => sum + readingSeconds(scene), 0)).toBeLessThan(120);

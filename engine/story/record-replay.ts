@@ -8,7 +8,7 @@ import { RunExecution } from "../scenario/execution.ts";
 import { Fold } from "../scenario/fold/fold.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { perform } from "./perform.ts";
+import { runPlot } from "./run-plot.ts";
 import { ReplayRecorder } from "./recorder.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import type { Plot } from "./story-data.ts";
@@ -20,7 +20,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
   const recorder = new ReplayRecorder(plot.startsAt);
-  const { own, refused, leftOut, endsAt } = perform(registry, plot, shifted(actions, plot.startsAt), {
+  const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shifted(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
@@ -50,7 +50,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
 
 /** The data for a link to one moment of the replay. */
 export function recordingAt(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
-  const { commands } = perform(registry, plot, shifted(actions, plot.startsAt));
+  const { commands } = runPlot(registry, plot, shifted(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new RunExecution(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));

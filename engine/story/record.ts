@@ -2,10 +2,10 @@
 import type { RecordedStory } from "../scenario/stories/story.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { caseNamed } from "./cases.ts";
-import { perform } from "./perform.ts";
+import { runPlot } from "./run-plot.ts";
 
 /** The recorded commands of a case without user actions, for golden runs, benchmarks and tests. */
 export function recordOf(id: string): RecordedStory {
   const story = caseNamed(id);
-  return { spec: story.spec, commands: perform(ALL_SYSTEMS, story, []).commands };
+  return { spec: story.spec, commands: runPlot(ALL_SYSTEMS, story, []).commands };
 }

@@ -5,7 +5,7 @@ import { A, B, N1, N2 } from "../labs/stories/parts.ts";
 import { Run } from "../scenario/run.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
-import { ALL_STORIES, COURSE } from "./catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";
 import { always, never, type SceneClaim, temporalOf } from "./claims.ts";
 import { firstAt, holdsAt, programsAt } from "./facts.ts";
@@ -34,7 +34,7 @@ function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[])
 const does = (seconds: number, command: Command): RecordedAction => ({ at: Math.round(seconds * SECOND), command });
 const crashes = (seconds: number, process: ProcessId): RecordedAction => does(seconds, { type: "crash", process });
 
-const CHAPTERS = COURSE.flatMap((story) =>
+const CHAPTERS = NARRATED_STORIES.flatMap((story) =>
   story.script.scenes.flatMap(({ chapter }, i) =>
     i === 0 || chapter !== undefined ? [[story.id, i + 1, story] as const] : [],
   ),
@@ -84,11 +84,11 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
 
   it("keeps its heading after an action that changes nothing, and the heading's claims are recorded", () => {
     const { chapter: chapterStart } = story.script.scenes[number - 1] as StoryScene;
-    const acted: typeof replay = {
+    const withUserAction: typeof replay = {
       ...replay,
       userActions: [...replay.userActions, does(replay.endsAt / SECOND, { type: "heal" })],
     };
-    expect(headingsOf(story.script, number - 1, acted, chapter.to).heading).toEqual(
+    expect(headingsOf(story.script, number - 1, withUserAction, chapter.to).heading).toEqual(
       chapterStart?.heading ?? story.script.title,
     );
     const claims = chapterStart?.headingClaims ?? story.script.titleClaims;

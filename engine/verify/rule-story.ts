@@ -3,13 +3,13 @@ import { commandsOf, type RuleStory, type StoryVariant } from "../scenario/stori
 import { commandsAt } from "./fault.ts";
 import type { Scenario } from "./scenario.ts";
 
-export function ruleScenario(story: RuleStory, telling: StoryVariant): Scenario {
+export function ruleScenario(story: RuleStory, variant: StoryVariant): Scenario {
   const { spec, endsAt, expect } = story;
-  const violated = telling === "broken" && ({ expect: "violated" } as const);
+  const violated = variant === "broken" && ({ expect: "violated" } as const);
   return {
     spec,
     endsAt,
-    faults: commandsOf(story, telling).map(({ at, command }) => commandsAt(at, command)),
+    faults: commandsOf(story, variant).map(({ at, command }) => commandsAt(at, command)),
     properties: [
       { is: "no-anomaly", anomaly: expect.harm, ...violated },
       { is: "invariants", ...(expect.violation !== null && violated) },

@@ -97,17 +97,17 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
 export function whyRefused(reader: ChartReader, note: Note): Reasons {
   const { event, process, figures } = note;
   const timeout = timeoutBefore(reader, event);
-  const grounds = groundsOf(reader, note);
+  const causes = causesOf(reader, note);
   return {
     title: { kind: "whyRefused", who: process ?? "", other: String(figures["for"]) },
     gist: { kind: "rule", note },
-    steps: [...(grounds.length > 0 ? grounds : [timeout?.silencer]), timeout?.step, stepAt(reader, event)],
+    steps: [...(causes.length > 0 ? causes : [timeout?.silencer]), timeout?.step, stepAt(reader, event)],
     ends: [[event, timeout?.since ?? note.at]],
   };
 }
 
 /** The reason for a refusal: the voter's earlier vote, or the log entry that the candidate lacks. */
-function groundsOf(reader: ChartReader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
+function causesOf(reader: ChartReader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
   if (figures["rule"] === "one-vote-a-term") {
     const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
     const vote = reader

@@ -5,7 +5,7 @@ import type { ResourceWrite } from "../trace/lab-view.ts";
 import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
-import { hindrance } from "./waiting.ts";
+import { obstacleStep } from "./waiting.ts";
 
 /** The nearest client event on this event's causal chain, or 0 if a timer comes first. */
 export function requestBefore(reader: ChartReader, event: number): number {
@@ -193,7 +193,11 @@ export function whyStillBelieves(
   return {
     title: { kind: "whyBelieves", who },
     gist: { kind: "unaware", who },
-    steps: [stepAt(reader, began, { kind: "getsLock", who }), ...endOf(reader, own), hindrance(reader, lane, at, at)],
+    steps: [
+      stepAt(reader, began, { kind: "getsLock", who }),
+      ...endOf(reader, own),
+      obstacleStep(reader, lane, at, at),
+    ],
     ends: [[reader.serverEventAt(own.to), own.to - 1], [began]],
   };
 }

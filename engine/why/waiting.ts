@@ -11,8 +11,8 @@ export function whyWaits(reader: ChartReader, { lane, began }: ChartBand, at: Mi
   const [who, other] = [reader.id(lane), reader.id(holder?.lane ?? -1)];
   // Servers that elect no leader, such as Redis, need no majority to expire a key.
   const quorum = reader.chart.bands.some(({ kind }) => kind === "leads") ? quorumAt(reader, at) : undefined;
-  const own = hindrance(reader, lane, at, at);
-  const holders = holder && hindrance(reader, holder.lane, holder.from, at);
+  const own = obstacleStep(reader, lane, at, at);
+  const holders = holder && obstacleStep(reader, holder.lane, holder.from, at);
   const stuck: AnswerPhrase | undefined = holders && { kind: quorum?.lost ? "stuckNoMajority" : "stuck", who: other };
   const gist = stuck ?? quorum?.lost ?? own?.phrase ?? (holder && { kind: "hasLock", who: other });
   if (gist === undefined) return undefined;
@@ -27,7 +27,12 @@ export function whyWaits(reader: ChartReader, { lane, began }: ChartBand, at: Mi
 }
 
 /** The fault that keeps a client from the servers at `at`. A crash after `since` counts: it has forgotten its lock. */
-export function hindrance(reader: ChartReader, lane: number, since: Micros, at: Micros): ExplanationStep | undefined {
+export function obstacleStep(
+  reader: ChartReader,
+  lane: number,
+  since: Micros,
+  at: Micros,
+): ExplanationStep | undefined {
   const { bands, cuts } = reader.chart;
   const outage = bands.findLast(
     (band) =>

@@ -16,12 +16,12 @@ export interface Charting {
 const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export function createCharting(): Charting {
-  const charter = new ChartBuilder();
+  const builder = new ChartBuilder();
   return {
     async chart(wanted, budgetMs) {
       await yieldToEventLoop();
       const until = performance.now() + budgetMs;
-      return charter.chart(wanted, () => performance.now() >= until);
+      return builder.chart(wanted, () => performance.now() >= until);
     },
     async without(...wanted) {
       await yieldToEventLoop();

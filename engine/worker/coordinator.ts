@@ -9,7 +9,7 @@ import { nextHighlight } from "../scenario/highlights.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import { Run } from "../scenario/run.ts";
 import type { Command, Recorded } from "../sim/command.ts";
-import { perform } from "../story/perform.ts";
+import { runPlot } from "../story/run-plot.ts";
 import { resume } from "../story/resume.ts";
 import type {
   Coordinator,
@@ -92,7 +92,7 @@ export function createCoordinator(
       placement: run.isRemote ? "workers" : "inline",
       workers: threads !== "none",
       branches: run.branches.length,
-      brokeAt: run.brokeAt,
+      breakpointHit: run.breakpointHit,
       goal,
     };
   }
@@ -208,7 +208,7 @@ export function createCoordinator(
         return { ...updateOf(opened), furthest: opened.run.furthest() };
       }),
 
-    commandsOf: async (plot) => perform(registry, plot, []).commands,
+    commandsOf: async (plot) => runPlot(registry, plot, []).commands,
 
     recording: (runId): Promise<RunRecording> =>
       enqueue(runId, ({ run }) => {

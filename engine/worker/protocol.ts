@@ -68,7 +68,7 @@ export interface RunUpdate {
   /** Number of other branches. */
   readonly branches: number;
   /** The breakpoint at which time stopped in this call; null when it did not. */
-  readonly brokeAt: BreakpointHit | null;
+  readonly breakpointHit: BreakpointHit | null;
   /** The link position still being replayed to; null after arrival or any other move. */
   readonly goal: Goal | null;
 }

@@ -10,8 +10,8 @@ export const loadStories = () => importSource("scripts/build/story-data.ts");
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildReplays({ out, files }) {
-  const { COURSE, replayOf } = await loadStories();
-  const replays = COURSE.map(replayOf);
+  const { NARRATED_STORIES, replayOf } = await loadStories();
+  const replays = NARRATED_STORIES.map(replayOf);
   write(join(out, "replays.json"), JSON.stringify(replays));
   for (const replay of replays)
     write(join(files, `replays/${replay.story.id}.js`), `export default ${literal(replay)};`);

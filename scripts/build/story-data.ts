@@ -1,13 +1,13 @@
 /** Runs the stories for the build. */
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
-import { ALL_STORIES, COURSE } from "../../engine/story/catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import type { RunOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import type { Replay } from "../../engine/story/replay.ts";
 import type { ScriptedStory } from "../../engine/story/story-data.ts";
 
-export { COURSE };
+export { NARRATED_STORIES };
 
 export interface BuiltReplay {
   readonly story: ScriptedStory;

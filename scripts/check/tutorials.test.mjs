@@ -79,11 +79,11 @@ export const MY_SCRIPT: ScriptedStory = {
 
 const PLAY = `
 import { ALL_SYSTEMS } from "./engine/scenario/systems.ts";
-import { COURSE } from "./engine/story/catalog.ts";
+import { NARRATED_STORIES } from "./engine/story/catalog.ts";
 import { layOut } from "./engine/story/chapter.ts";
 import { recordReplay } from "./engine/story/record-replay.ts";
 
-const story = COURSE.find(({ id }) => id === "my-script")!;
+const story = NARRATED_STORIES.find(({ id }) => id === "my-script")!;
 const { scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story));
 console.log(JSON.stringify({ branches: Object.keys(story.branches), texts: scenes.map(({ text }) => text[0]) }));
 `;
@@ -95,7 +95,7 @@ const INLINE_COMMAND = {
     'nudge: { range: {}, check: () => null, carryOut() {}, storms: "no", words: { "command.nudge": ["Nudge", "推"] } }',
 };
 
-const TELL = `
+const RUN_STORIES_SCRIPT = `
 import { en } from "./app/i18n/en.ts";
 import { zh } from "./app/i18n/zh.ts";
 import { COMPARISONS, LAB_STORIES } from "./engine/lab-stories.ts";
@@ -205,7 +205,7 @@ beforeAll(async () => {
     add(`app/i18n/${language}-labs.ts`, '"labstory.my-pause": "Mine"');
     add(`engine/labs/locks/etcd-fair/${language}.ts`, '"labstory.my-story": "Mine"');
   }
-  writeFileSync(join(copy, "tell.ts"), TELL);
+  writeFileSync(join(copy, "tell.ts"), RUN_STORIES_SCRIPT);
   const config = {
     extends: "./tsconfig.base.json",
     compilerOptions: { types: ["node", "vite/client"], lib: ["ES2023", "DOM", "DOM.Iterable"], jsx: "react-jsx" },

@@ -14,7 +14,7 @@ import { chapterOf, type ScriptedStory, type Story, type TimeSpan } from "../../
 import { rerunCommands } from "../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
-import { perform } from "../../engine/story/perform.ts";
+import { runPlot } from "../../engine/story/run-plot.ts";
 import { solved } from "../../engine/story/solved.ts";
 
 export * from "../../app/features/export/gif.ts";
@@ -49,7 +49,7 @@ export async function find(request: PictureRequest): Promise<Found> {
   const story = storyNamed(request.source);
   if (story === undefined) return await ofRun(await read(request.source), request);
   if (story.script !== undefined) return ofScript({ ...story, script: story.script }, request);
-  return await ofRun({ ...perform(ALL_SYSTEMS, story, []), spec: story.spec, story }, request);
+  return await ofRun({ ...runPlot(ALL_SYSTEMS, story, []), spec: story.spec, story }, request);
 }
 
 /** Uses the chapter of the named scene, or else the first chapter. */

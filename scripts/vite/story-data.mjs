@@ -4,8 +4,8 @@ import { literal, loadStories } from "../build/stories.mjs";
 import { virtualModule } from "./virtual-module.mjs";
 
 /**
- * `virtual:course` lists the stories that have scenes. The first replay is inlined. The others are imported from the
- * site's `replays/`, so the page can be built without running them. `virtual:course/topics` has their topics, which
+ * `virtual:stories` lists the stories that have scenes. The first replay is inlined. The others are imported from the
+ * site's `replays/`, so the page can be built without running them. `virtual:stories/topics` has their topics, which
  * would not fit in the first page's budget.
  *
  * @returns {import("vite").Plugin}
@@ -13,11 +13,11 @@ import { virtualModule } from "./virtual-module.mjs";
 export function course() {
   return {
     ...virtualModule("course", async (id) => {
-      const { COURSE, replayOf } = await loadStories();
-      if (id.endsWith("/topics")) return topicsOf(COURSE);
+      const { NARRATED_STORIES, replayOf } = await loadStories();
+      if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The query keeps a browser from using a cached replay of another version.
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js?${hashSources(["engine"])}", import.meta.url)`;
-      const index = indexOf(COURSE, (story, i) =>
+      const index = indexOf(NARRATED_STORIES, (story, i) =>
         i === 0 ? `({ default: ${literal(replayOf(story))} })` : `load("${story.id}")`,
       );
       return `const load = (id) => import(/* @vite-ignore */ ${url}.href);\n${index}`;
@@ -29,7 +29,7 @@ export function course() {
 }
 
 /**
- * `virtual:course` for the single-file pages, with each replay as a chunk.
+ * `virtual:stories` for the single-file pages, with each replay as a chunk.
  *
  * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
@@ -39,7 +39,7 @@ export function bundledCourse(replays) {
     if (id.endsWith("/topics")) return topicsOf(stories);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return `export default ${literal(replay)};`;
-    return indexOf(stories, (story) => `import("virtual:course/${story.id}")`);
+    return indexOf(stories, (story) => `import("virtual:stories/${story.id}")`);
   });
 }
 
@@ -52,10 +52,10 @@ function indexOf(stories, loader) {
     (story, i) =>
       `{ id: "${story.id}", title: ${JSON.stringify(story.script.title)}, load: async () => ${loader(story, i)} }`,
   );
-  return `export const COURSE = [${rows.join()}];`;
+  return `export const NARRATED_STORIES = [${rows.join()}];`;
 }
 
-/** @param {readonly import("../../engine/story/story.ts").ScriptedStory[]} stories */
+/** @param {readonly import("../../engine/story/story-data.ts").ScriptedStory[]} stories */
 function topicsOf(stories) {
   const rows = stories.map(({ id, script }) => ({ id, topic: script.topic, title: script.title }));
   return `export const TOPICS = ${JSON.stringify(rows)};`;

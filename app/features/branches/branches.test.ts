@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { both, DEFAULT_CONFIG, present, SECOND } from "../../../engine/index.ts";
 import { activeLeader, cutOff, type RecordedAction } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
-import { COURSE } from "../../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { compareBranches } from "../../../engine/story/compare-branches.ts";
 import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";
 import { solved } from "../../../engine/story/solved.ts";
@@ -17,7 +17,7 @@ import { nameOf, textOf } from "./names.ts";
 await loadLang("en");
 const storyOf = (id: string) =>
   present(
-    COURSE.find((story) => story.id === id),
+    NARRATED_STORIES.find((story) => story.id === id),
     id,
   );
 

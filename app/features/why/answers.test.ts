@@ -15,7 +15,7 @@ import { Narrator } from "./text/narrator.ts";
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 
 /** Without the lengths of waits: they are the seed's. */
-function told(run: ChartRequest, question: Question): string[] {
+function answerLines(run: ChartRequest, question: Question): string[] {
   const reader = new ChartReader(chartOf(run));
   const narrator = new Narrator(reader, languageOf("en"), 0);
   const { title, gist, steps } = present(explain(reader, question, run.until), "an answer");
@@ -24,7 +24,7 @@ function told(run: ChartRequest, question: Question): string[] {
   );
 }
 
-async function inquiryInto(run: ChartRequest, charter = new ChartBuilder()): Promise<DiagramModel> {
+async function inquiryInto(run: ChartRequest, builder = new ChartBuilder()): Promise<DiagramModel> {
   const position = { at: 0, end: run.until, origin: 0, playing: false, isOver: false, event: null };
   const source = {
     recording: async () => ({ ...run, n: 0, at: 0, hash: "" }),
@@ -34,7 +34,7 @@ async function inquiryInto(run: ChartRequest, charter = new ChartBuilder()): Pro
     toggle() {},
   };
   const charts = {
-    chart: async (wanted: ChartRequest) => chartOf(wanted, charter),
+    chart: async (wanted: ChartRequest) => chartOf(wanted, builder),
     without: async (wanted: ChartRequest, left: readonly number[]) => chartWithout(wanted, left),
   };
   const model = new DiagramModel(source, charts, languageOf("en"));
@@ -57,7 +57,7 @@ function drawn({ state }: DiagramModel, title = ""): string {
 
 describe("an answer", () => {
   it("for Figure 8's election names the timer and the logs", () => {
-    expect(told(runOf("figure-8"), { about: "leader" })).toMatchInlineSnapshot(`
+    expect(answerLines(runOf("figure-8"), { about: "leader" })).toMatchInlineSnapshot(`
       [
         "Why did n2 win term 5?",
         "Its election timer fired first, and its last entry is from a newer term.",
@@ -70,7 +70,7 @@ describe("an answer", () => {
     `);
   });
   it("for Figure 8 explains how a committed entry was lost", () => {
-    expect(told(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
+    expect(answerLines(runOf("figure-8"), { about: "breach" })).toMatchInlineSnapshot(`
       [
         "Why does the new leader lack “x”?",
         "It was marked as committed, yet the new leader did not have it.",
@@ -84,7 +84,7 @@ describe("an answer", () => {
     `);
   });
   it("for the lost update includes the pause, the expiry and both writes", () => {
-    expect(told(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
+    expect(answerLines(runOf("pause-open-write"), { about: "lost-write" })).toMatchInlineSnapshot(`
       [
         "Why was B’s update lost?",
         "A wrote after B, without having the lock. The file accepted the write.",
@@ -99,13 +99,13 @@ describe("an answer", () => {
     "for a partition that heals at %i µs includes the partition, the other leader and the healing",
     (at) => {
       const run = runOf("minority", undefined, [{ at, command: { type: "heal" } }]);
-      expect(told(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
+      expect(answerLines(run, { about: "lost-write" }).slice(2).join("|")).toMatch(
         /^A partition separates n1 and n5 from[^|]*\|n1 and n5 have “b”[^|]*\|n2 wins term 2 without “b”\.\|[^|]+\|n\d adopts n\d’s log/u,
       );
     },
   );
   it("for a missing leader distinguishes a pending timer from a missing quorum", () => {
-    expect(told(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
+    expect(answerLines(runOf("figure-8"), { about: "leader", at: SECOND })).toMatchInlineSnapshot(`
       [
         "Why is there no leader?",
         "No server asks for votes until its election timer fires.",
@@ -113,21 +113,23 @@ describe("an answer", () => {
         "n2’s election timer fires next, in ….",
       ]
     `);
-    expect(told(runOf("servers-away-published"), { about: "leader" })).toContain("No server is running.");
+    expect(answerLines(runOf("servers-away-published"), { about: "leader" })).toContain("No server is running.");
   });
   it("for an expired lease begins with its last renewal", () => {
-    expect(told(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
+    expect(answerLines(runOf("lease-and-leader"), { about: "expiry" }).slice(2).join()).toMatch(
       /keep-alive.*No renewal follows.*lease expires/u,
     );
   });
   it("does not blame a partition that the holder survived, and blames the crash that lost the lock", () => {
     const run = runOf("redlock-majority-forgets-published");
-    expect(told(run, { about: "expiry" }).join()).not.toContain("cuts");
+    expect(answerLines(run, { about: "expiry" }).join()).not.toContain("cuts");
     const at = present(chartOf(run).overlaps[0], "an overlap").from;
-    expect(told(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
+    expect(answerLines(run, { about: "holder", at }).join()).toMatch(/n\d crashes.*no longer have A’s lock/u);
   });
   it("says “an unknown owner” for a key that belongs to no program", () => {
-    expect(told(runOf("service-no-lease"), { about: "expiry" }).join()).toContain("An unknown owner’s TTL runs out.");
+    expect(answerLines(runOf("service-no-lease"), { about: "expiry" }).join()).toContain(
+      "An unknown owner’s TTL runs out.",
+    );
   });
   it("is absent for a subject that is not in the run", () => {
     const reader = new ChartReader(chartOf(runOf("figure-8")));
@@ -150,7 +152,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
     it("explains every kind of event with the trace's causal chain, in a few complete sentences in both languages", () => {
       const run = runOf(id);
       const [trace, reader] = [traceOf(run), new ChartReader(chartOf(run))];
-      const voices = (["en", "zh-CN"] as const).map((lang) => new Narrator(reader, languageOf(lang), 0));
+      const narrators = (["en", "zh-CN"] as const).map((lang) => new Narrator(reader, languageOf(lang), 0));
       const kinds = new Map(trace.map((traced) => [traced.event.type, traced]));
       expect(kinds.size).toBeGreaterThanOrEqual(20);
       for (const { id: event, at } of kinds.values()) {
@@ -160,7 +162,7 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
           expect(chain.slice(1)).toEqual(chain.slice(0, -1).map((link) => trace[link - 1]?.cause));
         expect(steps.length).toBeOneOf([1, 2, 3, 4, 5, 6]);
         expect(steps.filter((step) => !(step.at <= at))).toEqual([]);
-        const sentences = voices.flatMap((narrator) =>
+        const sentences = narrators.flatMap((narrator) =>
           [gist, ...steps.map(({ phrase }) => phrase)].map((phrase) => narrator.phrase(phrase)),
         );
         expect(sentences.join()).not.toMatch(/undefined|NaN|Infinity/u);

@@ -35,12 +35,12 @@ function runWith(story: string, at: number, seconds: number, own: (Command | Tim
     ...commands.filter((one) => one.at < at),
     ...own.map((one) => ("at" in one ? one : { at, command: one })),
   ];
-  const retold = present(
+  const rerunResult = present(
     rerunCommands(ALL_SYSTEMS, { spec, commands: told, at: until, eventsMax: 1e6 }),
     "a short run",
   );
-  expect(retold.leftOut).toEqual([]);
-  return { spec, commands: retold.commands, until, around: 0 };
+  expect(rerunResult.leftOut).toEqual([]);
+  return { spec, commands: rerunResult.commands, until, around: 0 };
 }
 
 async function ask(run: ChartRequest, question: Question) {

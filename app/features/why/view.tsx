@@ -56,7 +56,7 @@ export function DiagramView({ model, strings, onClose }: Props & { readonly onCl
   );
 }
 
-const OFFERED = 3;
+const SUGGESTIONS_MAX = 3;
 
 function Suggestions({ model, charted: { narrator }, but }: DiagramProps & { readonly but: string }) {
   const suggestions = useStore(model.store, (state) => state.suggestions).filter(
@@ -64,7 +64,7 @@ function Suggestions({ model, charted: { narrator }, but }: DiagramProps & { rea
   );
   return (
     <div role="group" aria-label={narrator.strings.questions} className={css["offers"]}>
-      {suggestions.slice(0, OFFERED).map(({ title, question }) => (
+      {suggestions.slice(0, SUGGESTIONS_MAX).map(({ title, question }) => (
         <Button key={title.kind} onClick={() => void model.ask(question)}>
           {narrator.phrase(title)}
         </Button>

@@ -9,8 +9,8 @@ const ANNOUNCE_MS = 150;
 
 export const engine = new IdleEngine(async () => {
   await takeSlot();
-  const saying = setInterval(keepSlot, ANNOUNCE_MS);
-  const started = await startEngine().finally(() => clearInterval(saying));
+  const announceTimer = setInterval(keepSlot, ANNOUNCE_MS);
+  const started = await startEngine().finally(() => clearInterval(announceTimer));
   useFrame.setState({ workersBlocked: started.inPageBecause !== null });
   return started;
 });

@@ -1,5 +1,5 @@
 /** The story page: the scenes' text beside the stage, and the timeline below. */
-import { COURSE } from "virtual:course";
+import { NARRATED_STORIES } from "virtual:stories";
 import { Suspense, useEffect } from "react";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { isOver } from "../../playback/replay/state.ts";
@@ -40,7 +40,7 @@ export function StoryPage() {
         <Offers />
         {compared === undefined ? <Timeline /> : null}
         <p className={css["real"]}>
-          {id === COURSE[0]?.id
+          {id === NARRATED_STORIES[0]?.id
             ? strings.realLock
             : `${strings.of(script.topic)} · ${system === undefined ? strings.realRaft : strings.lab.real(system)}`}{" "}
           <a href={siteUrl("LICENSES.txt")}>{strings.licences}</a>
@@ -81,7 +81,7 @@ function Offers() {
   const later = script.scenes.flatMap(({ chapter }, index) =>
     chapter !== undefined && index > first ? [{ ...chapter, index }] : [],
   );
-  const next = COURSE[COURSE.findIndex((story) => story.id === id) + 1];
+  const next = NARRATED_STORIES[NARRATED_STORIES.findIndex((story) => story.id === id) + 1];
   return (
     <div className={css["offers"]} data-due={due ? "" : undefined}>
       {/* Keyed by position, so that the focus stays on the first button. */}

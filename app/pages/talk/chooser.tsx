@@ -1,5 +1,5 @@
 /** The story picker, shown when a talk's URL names no valid story. */
-import { TOPICS } from "virtual:course/topics";
+import { TOPICS } from "virtual:stories/topics";
 import { useState } from "react";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";

@@ -5,9 +5,9 @@
 import { wrap } from "comlink";
 import type { Coordinator } from "../../../engine/index.ts";
 import { startCoordinatorWorker } from "../../../engine/worker/start.ts";
-import { type Engine, EngineFailure, messageOf, type ProgramName, withTimeout } from "./engine.ts";
+import { type Engine, EngineFailure, messageOf, type EngineBundleName, withTimeout } from "./engine.ts";
 
-export async function connectProgram(name: ProgramName, program: string, fallback = loadInPage): Promise<Engine> {
+export async function connectProgram(name: EngineBundleName, program: string, fallback = loadInPage): Promise<Engine> {
   try {
     return await connectWorker(name, program);
   } catch (error) {
@@ -16,7 +16,7 @@ export async function connectProgram(name: ProgramName, program: string, fallbac
   }
 }
 
-async function connectWorker(name: ProgramName, program: string): Promise<Engine> {
+async function connectWorker(name: EngineBundleName, program: string): Promise<Engine> {
   const worker = startCoordinatorWorker(program);
   let lastError: string | null = null;
   const refused = new Promise<never>((_resolve, reject) => {
@@ -53,7 +53,7 @@ async function firstAnswer(coordinator: Pick<Coordinator, "close">): Promise<voi
 }
 
 /** Loaded on demand, because nearly every page can start a worker. */
-async function loadInPage(name: ProgramName): Promise<Coordinator> {
+async function loadInPage(name: EngineBundleName): Promise<Coordinator> {
   const { inPageCoordinator } = await (name === "register"
     ? import("../../../engine/worker/in-page.ts")
     : import("../../../engine/worker/in-page-systems.ts"));

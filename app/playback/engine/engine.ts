@@ -2,14 +2,14 @@
 import type { Coordinator, RunSpec } from "../../../engine/index.ts";
 
 /** The worker bundle: the small Raft-only one for the first page, or the one with every system. */
-export type ProgramName = "register" | "systems";
+export type EngineBundleName = "register" | "systems";
 
-export function programFor({ config }: RunSpec): ProgramName {
+export function programFor({ config }: RunSpec): EngineBundleName {
   return config.lab === undefined && (config.system ?? "register") === "register" ? "register" : "systems";
 }
 
 export interface Engine {
-  readonly name: ProgramName;
+  readonly name: EngineBundleName;
   readonly coordinator: Coordinator;
   /** Why the engine runs on the main thread. Null if it runs in a worker. */
   readonly inPageBecause: string | null;
@@ -18,7 +18,7 @@ export interface Engine {
   readonly dispose: () => void;
 }
 
-export type Connect = (name: ProgramName) => Promise<Engine>;
+export type Connect = (name: EngineBundleName) => Promise<Engine>;
 
 /** How long a link is replayed before its run is first shown, and then between progress updates. */
 export const PROGRESS_INTERVAL_MS = 200;

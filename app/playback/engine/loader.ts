@@ -1,7 +1,7 @@
 /** Loads engines on demand, and shares them within a page. */
 import type { Coordinator } from "../../../engine/index.ts";
 import type { Compute } from "../playback.ts";
-import { type Connect, type Engine, EngineFailure, type ProgramName, withTimeout } from "./engine.ts";
+import { type Connect, type Engine, EngineFailure, type EngineBundleName, withTimeout } from "./engine.ts";
 
 export async function startEngine(): Promise<Engine> {
   const [{ connectProgram }, program] = await Promise.all([
@@ -13,7 +13,7 @@ export async function startEngine(): Promise<Engine> {
 
 /** Keeps one engine per worker entry point. An engine that failed to start or was disposed restarts on its next use. */
 export function cacheEngines(connect: Connect): Connect {
-  const cache = new Map<ProgramName, Promise<Engine>>();
+  const cache = new Map<EngineBundleName, Promise<Engine>>();
   return async (name) => {
     const starting = cache.get(name) ?? connect(name);
     cache.set(name, starting);

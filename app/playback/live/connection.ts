@@ -10,7 +10,7 @@ import {
   type Engine,
   EngineFailure,
   messageOf,
-  type ProgramName,
+  type EngineBundleName,
   withTimeout,
 } from "../engine/engine.ts";
 
@@ -52,7 +52,7 @@ export class EngineConnection {
   }
 
   /** Calls an engine that runs this worker bundle, and starts one if needed. Errors are returned, not thrown. */
-  async ask<T>(name: ProgramName, ask: (engine: Engine) => Promise<T>): Promise<T | Error> {
+  async ask<T>(name: EngineBundleName, ask: (engine: Engine) => Promise<T>): Promise<T | Error> {
     return await this.#queue(async () => {
       try {
         const engine = this.engine?.name === name ? this.engine : await this.#connect(name);

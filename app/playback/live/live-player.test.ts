@@ -71,7 +71,7 @@ class Scripted implements Coordinator {
       placement: this.placement,
       workers: true,
       branches: 0,
-      brokeAt: null,
+      breakpointHit: null,
       goal: this.goals.get(runId) ?? null,
     };
   }
@@ -517,14 +517,14 @@ describe("links, with the real engine", () => {
     const body = { v: ENGINE_VERSION, ...SPEC, commands: [], at: 0, n: 0, hash: HASH, ...part };
     return `#s=1.${deflateRawSync(JSON.stringify(body)).toString("base64url")}`;
   };
-  const said = (runId: string) => readRunState(runId).problems.filter(({ kind }) => kind !== "no-workers");
+  const problemsOf = (runId: string) => readRunState(runId).problems.filter(({ kind }) => kind !== "no-workers");
 
   it("does not compare a hash computed with another hash recipe", async () => {
     const { player } = setup("recipe", { connect });
     await player.loadLink(forge({ recipe: HASH_RECIPE }));
-    expect(said("recipe")).toMatchObject([{ kind: "diverged" }]);
+    expect(problemsOf("recipe")).toMatchObject([{ kind: "diverged" }]);
     await player.loadLink(forge({ recipe: HASH_RECIPE + 1 }));
-    expect(said("recipe")).toStrictEqual([]);
+    expect(problemsOf("recipe")).toStrictEqual([]);
   });
 
   it("replays an older engine's commands by time, and shows a notice until another run opens", async () => {
@@ -533,11 +533,11 @@ describe("links, with the real engine", () => {
     expect(await player.loadLink(forge({ v: 7, commands: [crash, crash], n: 1_000, at: 500_000 }))).toBeNull();
     const { at, members } = readRunState("older").view;
     expect([at, members.get(n1())?.liveness]).toStrictEqual([500_000, "crashed"]);
-    expect(said("older")).toMatchObject([
+    expect(problemsOf("older")).toMatchObject([
       { kind: "retold", by: "older", leftOut: [{ why: { rule: "already-down" } }] },
     ]);
     await player.restart(SPEC);
-    expect(said("older")).toStrictEqual([]);
+    expect(problemsOf("older")).toStrictEqual([]);
   });
 
   it("a link identifies the message that a command drops", async () => {
@@ -673,9 +673,9 @@ describe("starting from a URL", () => {
   it("a run requested while a story is being recorded takes precedence", async () => {
     const { player } = setup("restless");
     await player.restart(SPEC);
-    const telling = player.openStory("figure-8");
+    const storyOpening = player.openStory("figure-8");
     const opened = player.restart({ ...SPEC, seed: 5 });
-    expect(await Promise.all([telling, opened])).toStrictEqual([false, true]);
+    expect(await Promise.all([storyOpening, opened])).toStrictEqual([false, true]);
     expect(readRunState("restless").spec?.seed).toBe(5);
   });
 

@@ -119,7 +119,7 @@ export class LivePlayer implements PlayerInternals {
       isEdited = false,
       spec,
       recordEndsAt,
-      acted,
+      actionTimes,
       branches,
       compared,
     } = readRunState(this.runId);
@@ -128,7 +128,7 @@ export class LivePlayer implements PlayerInternals {
       view: { speed, tab: this.#tab, story },
       title: loadedStory?.title,
       isEdited,
-      revision: acted,
+      revision: actionTimes,
       branches,
       compared,
       span: { from: 0, to: (recordEndsAt ?? end) - origin },
@@ -234,9 +234,12 @@ export class LivePlayer implements PlayerInternals {
       coordinator.dispatch(key, command, readRunState(this.runId).loadedStory?.plot),
     );
     if (answer === null) return null;
-    const { acted } = readRunState(this.runId);
+    const { actionTimes } = readRunState(this.runId);
     if (answer.refused === null)
-      patchRunState(this.runId, { isEdited: true, acted: [...acted.slice(-ACTION_TIMES_MAX), answer.update.delta.at] });
+      patchRunState(this.runId, {
+        isEdited: true,
+        actionTimes: [...actionTimes.slice(-ACTION_TIMES_MAX), answer.update.delta.at],
+      });
     this.show(answer.update);
     if (answer.refused === null) this.#autoSpeed.forget();
     if (answer.leftOut !== undefined) this.#reportSkipped(answer.leftOut);
@@ -381,7 +384,7 @@ export class LivePlayer implements PlayerInternals {
           isEdited: setting.isEdited,
           compared: undefined,
           playing: playing && goal === null,
-          acted: [],
+          actionTimes: [],
           view: EMPTY_MIRROR,
           refused: null,
           // Notices about the previous run no longer apply.
@@ -425,7 +428,7 @@ export class LivePlayer implements PlayerInternals {
     const isAtHead = after.n >= facts.headN && after.at >= facts.headAt;
     const furthest = ahead === undefined ? (isAtHead ? after : known) : applyDelta(known, ahead);
     patchRunState(this.runId, { ...facts, view: after, furthest });
-    if (facts.brokeAt !== null && playing) this.pause();
+    if (facts.breakpointHit !== null && playing) this.pause();
     // During playback the frame loop schedules its own redraws.
     this.#frames.invalidate(!playing);
     if (playing && after.violation !== null && after.violation.event !== view.violation?.event) this.#stopAt(after);

@@ -69,16 +69,17 @@ async function withStory(decoded: LinkResult<SharedRun>): Promise<LinkResult<Pla
 
 async function reinterpret(player: PlayerInternals, run: Playable): Promise<LinkResult<Playable>> {
   const { spec, commands, at, currentPlot } = run;
-  const retold = await player.connection.ask("systems", async ({ coordinator }) => {
+  const rerunResult = await player.connection.ask("systems", async ({ coordinator }) => {
     const story = currentPlot && { spec: currentPlot.spec, commands: await coordinator.commandsOf(currentPlot) };
     return await present(
       coordinator.rerunCommands?.({ spec, commands, at, story, eventsMax: LINK_LIMITS.events }),
       "a program that tells anew",
     );
   });
-  if (retold instanceof Error) return { ok: false, problem: notReplayable(player, retold) };
-  if (retold === null) return { ok: false, problem: { why: "too-large", of: "events", limit: LINK_LIMITS.events } };
-  return { ok: true, value: { ...run, ...retold } };
+  if (rerunResult instanceof Error) return { ok: false, problem: notReplayable(player, rerunResult) };
+  if (rerunResult === null)
+    return { ok: false, problem: { why: "too-large", of: "events", limit: LINK_LIMITS.events } };
+  return { ok: true, value: { ...run, ...rerunResult } };
 }
 
 async function show(player: PlayerInternals, run: Playable, plays: boolean): Promise<LinkProblem | null> {

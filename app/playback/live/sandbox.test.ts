@@ -77,9 +77,9 @@ it.each([
 
 it("a speed chosen while a lock story loads is kept, but an earlier one is replaced by the story's", async () => {
   const { player, state } = await open("?sandbox");
-  const telling = player.openStory("pause-open-write");
+  const opening = player.openStory("pause-open-write");
   player.setSpeed(0.01);
-  await telling;
+  await opening;
   expect(state().speed).toBe(0.01);
   await player.openStory("pause-open-write");
   expect(state().speed).toBe(1);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
-import { perform } from "../../../engine/story/perform.ts";
+import { runPlot } from "../../../engine/story/run-plot.ts";
 import { isAsWritten, storyNamed } from "./stories.ts";
 
 // Between them they have every kind of step: timed, at a program's line, at the leader, a lost and a delayed message.
@@ -17,7 +17,7 @@ describe.each([
   const { spec, startsAt } = story;
 
   it("counts as the unmodified story only with the story's seed and exactly its commands", () => {
-    const { commands } = perform(ALL_SYSTEMS, story, []);
+    const { commands } = runPlot(ALL_SYSTEMS, story, []);
     const pause = { n: 1, at: startsAt + SECOND, command: { type: "pause", process: "c2" as ProcessId } } as const;
     expect(isAsWritten(story, spec, commands)).toBe(true);
     expect(isAsWritten(story, spec, [...commands, pause])).toBe(false);
@@ -31,7 +31,7 @@ it.each([
   ["pause-open-write", true],
 ])("an engine 8 link to %s counts as the unmodified story: %s", (id, expected) => {
   const story = present(storyNamed(id), "a story");
-  const { commands } = perform(ALL_SYSTEMS, story, []);
+  const { commands } = runPlot(ALL_SYSTEMS, story, []);
   expect(isAsWritten(story, story.spec, commands)).toBe(true);
   expect(isAsWritten(story, { ...story.spec, engine: 8 }, commands)).toBe(expected);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present, type ProcessId } from "../../../engine/index.ts";
 import { activeLeader, serversAt } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
-import { COURSE } from "../../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { computeInPage } from "../testing.ts";
 import { Presentation } from "./presentation.ts";
@@ -11,7 +11,7 @@ import { sceneIndex } from "./state.ts";
 
 function presentationOf(id: string): Presentation {
   const story = present(
-    COURSE.find((one) => one.id === id),
+    NARRATED_STORIES.find((one) => one.id === id),
     id,
   );
   return new Presentation({ story, replay: recordReplay(ALL_SYSTEMS, story) }, computeInPage, { autoplay: true });
@@ -24,12 +24,12 @@ const placeOf = ({ state }: Presentation) => ({
   playing: state.playing,
 });
 
-const STILLS = COURSE.flatMap(({ id, script }) =>
+const STILLS = NARRATED_STORIES.flatMap(({ id, script }) =>
   script.scenes.flatMap(({ still }, index) => (still === undefined ? [] : { id, index })),
 );
 
 describe("a clicker", () => {
-  it.each(COURSE.map(({ id }) => id))(
+  it.each(NARRATED_STORIES.map(({ id }) => id))(
     "stops at every scene of %s, and at the same instants on the way back",
     async (id) => {
       const presentation = presentationOf(id);

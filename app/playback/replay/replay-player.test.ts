@@ -19,31 +19,31 @@ const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as c
 
 describe("a story", () => {
   it("shows the poster frame, rewinds, and plays four scenes without an engine", () => {
-    const told = player(() => Promise.reject(new Error("asked")));
-    told.pass(1.9);
-    expect(told.state.scene).toBe(2);
-    told.pass(0.8);
+    const storyPlayer = player(() => Promise.reject(new Error("asked")));
+    storyPlayer.pass(1.9);
+    expect(storyPlayer.state.scene).toBe(2);
+    storyPlayer.pass(0.8);
     const seen = new Set<number>();
-    for (; told.state.playing; told.pass(0.1)) seen.add(told.state.scene);
+    for (; storyPlayer.state.playing; storyPlayer.pass(0.1)) seen.add(storyPlayer.state.scene);
     expect([...seen]).toEqual([0, 1, 2, 3]);
-    expect(isOver(told.state)).toBe(true);
+    expect(isOver(storyPlayer.state)).toBe(true);
   });
 
   it("with reduced motion waits for play, and then starts from the beginning", () => {
-    const told = player(computeInPage, false);
-    told.pass(10);
-    expect(told.state.scene).toBe(2);
-    told.toggle();
-    expect(told.state).toMatchObject({ scene: 0, playing: true });
+    const storyPlayer = player(computeInPage, false);
+    storyPlayer.pass(10);
+    expect(storyPlayer.state.scene).toBe(2);
+    storyPlayer.toggle();
+    expect(storyPlayer.state).toMatchObject({ scene: 0, playing: true });
   });
 
   it("steps through all its scenes with a clicker, forwards and back to the same positions", async () => {
-    const told = player();
-    await told.show(0);
-    const titles = [title(told)];
+    const storyPlayer = player();
+    await storyPlayer.show(0);
+    const titles = [title(storyPlayer)];
     for (const step of [1, 1, 1, 1, 1, 1, 1, -1, -1, -1, -1, -1, -1, -1]) {
-      await told.show(told.state.scene + step);
-      titles.push(title(told));
+      await storyPlayer.show(storyPlayer.state.scene + step);
+      titles.push(title(storyPlayer));
     }
     expect(titles.slice(0, 8)).toEqual(TWO_OWNERS.script.scenes.map((scene) => scene.title[0]));
     expect(titles).toEqual(titles.toReversed());
@@ -52,28 +52,28 @@ describe("a story", () => {
 
 describe("a user action", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
-    const told = player();
-    const { at } = told.state;
-    const both = [told.dispatch(crash("n1")), told.dispatch(crash("n2"))];
-    told.pass(5);
-    expect(told.state.at).toBe(at);
+    const storyPlayer = player();
+    const { at } = storyPlayer.state;
+    const both = [storyPlayer.dispatch(crash("n1")), storyPlayer.dispatch(crash("n2"))];
+    storyPlayer.pass(5);
+    expect(storyPlayer.state.at).toBe(at);
     await Promise.all(both);
-    expect(told.state.replay.userActions.map((action) => action.at)).toEqual([at + 1, at + 2]);
-    expect(title(told)).toBe("You crashed n2.");
+    expect(storyPlayer.state.replay.userActions.map((action) => action.at)).toEqual([at + 1, at + 2]);
+    expect(title(storyPlayer)).toBe("You crashed n2.");
   });
 
   it("in the past discards the user's later actions", async () => {
-    const told = player();
-    await told.dispatch(crash("n1"));
-    await told.show(1);
-    await told.dispatch(crash("n3"));
-    expect(told.state.replay.userActions.map(({ command }) => command)).toEqual([crash("n3")]);
+    const storyPlayer = player();
+    await storyPlayer.dispatch(crash("n1"));
+    await storyPlayer.show(1);
+    await storyPlayer.dispatch(crash("n3"));
+    expect(storyPlayer.state.replay.userActions.map(({ command }) => command)).toEqual([crash("n3")]);
   });
 
   it("that fails in the engine is reported, and the story keeps playing", async () => {
-    const told = player(() => Promise.reject(new Error("no engine")));
-    await told.dispatch(crash("n1"));
-    expect(told.state).toMatchObject({ failed: true, pending: null, playing: true });
+    const storyPlayer = player(() => Promise.reject(new Error("no engine")));
+    await storyPlayer.dispatch(crash("n1"));
+    expect(storyPlayer.state).toMatchObject({ failed: true, pending: null, playing: true });
   });
 });
 
@@ -87,13 +87,13 @@ it.each([
 });
 
 it("a card shows the same number of seconds as its scene's text", () => {
-  const told = new ReplayPlayer(
+  const storyPlayer = new ReplayPlayer(
     { story: FAILURE_DETECTION, replay: recordReplay(ALL_SYSTEMS, FAILURE_DETECTION) },
     computeInPage,
     { autoplay: false },
   );
-  told.enterScene(told.state.replay, 3);
-  const { replay: shown, at, chapter, scene } = told.state;
+  storyPlayer.enterScene(storyPlayer.state.replay, 3);
+  const { replay: shown, at, chapter, scene } = storyPlayer.state;
   expect(chapter.scenes[scene]?.text[0]).toContain("5 seconds");
   expect(programsAt(shown, at).flatMap((program) => cardText(EN, program, shown, at))).toContain(
     "Lease expires in 5 s.",

@@ -39,7 +39,7 @@ import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import {
   isFinished,
   isOver,
-  type Playhead,
+  type ReplayPlayhead,
   playhead,
   type ReplayState,
   sceneEntry,
@@ -337,7 +337,7 @@ export class ReplayPlayer implements ReplayPlayback {
     this.store.setState({ ...next, ...playhead(next.timeScale, playbackTime), playing, posterAge: null });
   }
 
-  #layOut(replay: Replay, index: number): Omit<ReplayState, keyof Playhead | "playing" | "posterAge"> {
+  #layOut(replay: Replay, index: number): Omit<ReplayState, keyof ReplayPlayhead | "playing" | "posterAge"> {
     const chapter = layOut(this.story.script, index, replay);
     const timeScale = timeScaleOf(chapter, this.story.script.speed);
     return { replay, chapter, timeScale, atBaseSpeed: [], pending: null, failed: false, undone: null, isHinted: false };

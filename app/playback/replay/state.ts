@@ -81,9 +81,9 @@ export function sceneEntry(
   return timeScale.find((segment) => segment.scene === scene)?.starts ?? 0;
 }
 
-export type Playhead = Pick<ReplayState, "playbackTime" | "at" | "scene" | "compared">;
+export type ReplayPlayhead = Pick<ReplayState, "playbackTime" | "at" | "scene" | "compared">;
 
-export function playhead(timeScale: TimeScale, wanted: number): Playhead {
+export function playhead(timeScale: TimeScale, wanted: number): ReplayPlayhead {
   const playbackTime = Math.max(0, Math.min(wanted, lengthOf(timeScale)));
   return {
     playbackTime,

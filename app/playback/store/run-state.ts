@@ -47,7 +47,7 @@ export interface RunState {
   /** The panel that the last link or story asked to open. Each request is a new object. */
   readonly linkTab?: { readonly id: string | undefined };
   /** The times of the user's own actions, excluding those of a story or link. */
-  readonly acted: readonly Micros[];
+  readonly actionTimes: readonly Micros[];
   readonly view: Mirror;
   /** The view at the furthest point simulated, which covers the whole run. */
   readonly furthest: Mirror;
@@ -63,7 +63,7 @@ export interface RunState {
   /** The index of the branch that is being compared with this one. */
   readonly compared?: number | undefined;
   /** The breakpoint at which the run paused, if any. */
-  readonly brokeAt: BreakpointHit | null;
+  readonly breakpointHit: BreakpointHit | null;
   /** The position that a link is replaying to. Null once it is reached or cancelled. */
   readonly goal: Goal | null;
   readonly playing: boolean;
@@ -89,7 +89,7 @@ export function emptyRunState(id: RunId): RunState {
     id,
     status: "opening",
     spec: { seed: 0, config: DEFAULT_CONFIG },
-    acted: [],
+    actionTimes: [],
     view: EMPTY_MIRROR,
     furthest: EMPTY_MIRROR,
     headAt: 0,
@@ -98,7 +98,7 @@ export function emptyRunState(id: RunId): RunState {
     placement: "workers",
     workers: true,
     branches: 0,
-    brokeAt: null,
+    breakpointHit: null,
     goal: null,
     playing: false,
     speed: DEFAULT_SPEED,

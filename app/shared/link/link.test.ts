@@ -286,8 +286,8 @@ describe("a hostile link", () => {
   });
 
   it("non-finite, fractional and unsafe numbers are rejected as a seed", () => {
-    for (const figure of ["NaN", "Infinity", "-0.5", "1e400", "1e999", "9007199254740993"])
-      expect(decodeLink(forgeText(JSON.stringify(plain).replace('"seed":1', `"seed":${figure}`))).ok).toBe(false);
+    for (const numberText of ["NaN", "Infinity", "-0.5", "1e400", "1e999", "9007199254740993"])
+      expect(decodeLink(forgeText(JSON.stringify(plain).replace('"seed":1', `"seed":${numberText}`))).ok).toBe(false);
   });
 });
 

@@ -35,7 +35,7 @@ function currentReleaseUrl(mark: string): string {
 function addBanner(): void {
   const banner = document.createElement("aside");
   const made = document.createElement("span");
-  const anew = document.createElement("a");
+  const rerunLink = document.createElement("a");
   // The Content-Security-Policy only allows styles set through the DOM. The banner is one line at any width.
   Object.assign(banner.style, {
     display: "flex",
@@ -48,19 +48,19 @@ function addBanner(): void {
     whiteSpace: "nowrap",
   });
   Object.assign(made.style, { overflow: "hidden", textOverflow: "ellipsis" });
-  anew.style.color = "inherit";
+  rerunLink.style.color = "inherit";
   Object.assign(document.body.style, { display: "grid", gridTemplate: "auto minmax(0, 1fr) / minmax(0, 1fr)" });
-  banner.append(made, anew);
+  banner.append(made, rerunLink);
   document.body.prepend(banner);
 
   const translate = (): void => {
-    const words = document.documentElement.lang.startsWith("zh") ? MESSAGES["zh-CN"] : MESSAGES.en;
-    banner.ariaLabel = words.label;
-    made.textContent = words.made;
-    anew.textContent = words.anew;
+    const messages = document.documentElement.lang.startsWith("zh") ? MESSAGES["zh-CN"] : MESSAGES.en;
+    banner.ariaLabel = messages.label;
+    made.textContent = messages.made;
+    rerunLink.textContent = messages.anew;
   };
   const updateHref = (): void => {
-    anew.href = currentReleaseUrl("anew&");
+    rerunLink.href = currentReleaseUrl("anew&");
   };
   translate();
   updateHref();

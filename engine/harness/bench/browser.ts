@@ -70,6 +70,6 @@ export async function taskSeconds(cdp: CDPSession): Promise<number> {
 /** The private (unshared) memory of a process, as Linux reports it. */
 export function privateMb(pid: number): number {
   const text = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");
-  const kb = [...text.matchAll(/^Private_(?:Clean|Dirty):\s+(\d+) kB/gm)].map(([, figure]) => Number(figure));
+  const kb = [...text.matchAll(/^Private_(?:Clean|Dirty):\s+(\d+) kB/gm)].map(([, kilobytes]) => Number(kilobytes));
   return kb.reduce((sum, one) => sum + one, 0) / 1_000;
 }

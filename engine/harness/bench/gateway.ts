@@ -26,8 +26,8 @@ interface Load {
 
 export function gatewayBenchmarks(): readonly Benchmark[] {
   const [node, page, real] = [once(inNode), once(inPage), once(onRealEtcd)];
-  const beside = (ours: () => Promise<Load>, figure: keyof Load) => async (): Promise<Measurement> => {
-    const [value, theirs] = [(await ours())[figure], (await real())?.[figure]];
+  const beside = (ours: () => Promise<Load>, metric: keyof Load) => async (): Promise<Measurement> => {
+    const [value, theirs] = [(await ours())[metric], (await real())?.[metric]];
     return {
       value,
       note:

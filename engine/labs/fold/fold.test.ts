@@ -44,19 +44,19 @@ describe("view deltas", () => {
       const story = storyOf(id);
       const fold = new LabFold(story.lab);
       let view = fold.keyframe().fields;
-      let clientsTold = 0;
-      let tellings = 0;
+      let clientRowsSent = 0;
+      let deltaCount = 0;
       runLabStory(story, (event) => {
         fold.add(event);
         const delta = fold.delta();
         if (delta === null) return;
-        tellings += 1;
-        clientsTold += delta.rows?.clients?.length ?? 0;
+        deltaCount += 1;
+        clientRowsSent += delta.rows?.clients?.length ?? 0;
         view = applyPart(view, delta, false);
       });
       expect(view).toEqual(fold.view());
       // An event changes one client. Including every client in each delta would far exceed this bound.
-      expect(clientsTold).toBeLessThan((tellings * story.lab.clients.length) / 2);
+      expect(clientRowsSent).toBeLessThan((deltaCount * story.lab.clients.length) / 2);
     },
   );
 

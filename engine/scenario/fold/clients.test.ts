@@ -7,44 +7,44 @@ import { Notes } from "./notes.ts";
 
 const [C1] = ["c1"] as readonly string[] as readonly [ProcessId];
 
-function oneClient(): { readonly clients: Clients; readonly tell: (event: AnyEvent) => void } {
+function oneClient(): { readonly clients: Clients; readonly emit: (event: AnyEvent) => void } {
   const clients = new Clients(new Notes({ notes: [], faults: [], landmarks: [] }), {
     clients: [newClient(C1)],
     owners: [],
   });
-  const tell = (event: AnyEvent): void => {
+  const emit = (event: AnyEvent): void => {
     const client = clients.draft(C1);
     if (client !== null) clients.add({ id: 1, cause: 0, at: 5, process: C1, incarnation: 1, event }, client, event);
   };
-  return { clients, tell };
+  return { clients, emit };
 }
 
 const asked = (request: number): ClientEvent => ({ type: "write-asked", request, value: `v${request}`, member: null });
 const done = (request: number): ClientEvent => ({ type: "write-done", request, value: `v${request}` });
 
 it.each(["takeChanges", "all", "state"] as const)("a view published by %s is never mutated", (how) => {
-  const { clients, tell } = oneClient();
-  tell(asked(1));
-  const told = clients[how]();
-  const then = structuredClone(told);
-  tell(done(1));
-  tell(asked(2));
-  expect(told).toStrictEqual(then);
+  const { clients, emit } = oneClient();
+  emit(asked(1));
+  const clientViews = clients[how]();
+  const then = structuredClone(clientViews);
+  emit(done(1));
+  emit(asked(2));
+  expect(clientViews).toStrictEqual(then);
   expect(clients.takeChanges()[0]?.writes.map(({ outcome }) => outcome)).toStrictEqual(["done", "pending"]);
 });
 
 it("an unchanged list keeps its identity when another field changes", () => {
-  const { clients, tell } = oneClient();
-  tell(asked(1));
+  const { clients, emit } = oneClient();
+  emit(asked(1));
   const [before] = clients.takeChanges();
-  tell({ type: "client-step", step: "idle", member: null, request: null });
+  emit({ type: "client-step", step: "idle", member: null, request: null });
   const [after] = clients.takeChanges();
   expect(after?.writes).toBe(before?.writes);
 });
 
 it("evicts the oldest requests beyond the display limit", () => {
-  const { clients, tell } = oneClient();
-  for (let request = 1; request <= 25; request += 1) tell(asked(request));
+  const { clients, emit } = oneClient();
+  for (let request = 1; request <= 25; request += 1) emit(asked(request));
   const writes = clients.takeChanges()[0]?.writes ?? [];
   expect([writes.length, writes[0]?.request, writes.at(-1)?.request]).toStrictEqual([20, 6, 25]);
 });

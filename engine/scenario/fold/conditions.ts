@@ -61,9 +61,9 @@ export class Conditions {
       }
       case "mended": {
         const before = this.view.cuts;
-        const mended = new Set(event.links.map(linkKey));
-        this.view = { ...this.view, cuts: before.filter((link) => !mended.has(link)) };
-        return this.#noteLinks(traced, "mended", event.links, [...mended]);
+        const healed = new Set(event.links.map(linkKey));
+        this.view = { ...this.view, cuts: before.filter((link) => !healed.has(link)) };
+        return this.#noteLinks(traced, "mended", event.links, [...healed]);
       }
       case "founded":
         this.view = { ...this.view, recovery: { lost: [], restoreCount: this.view.recovery.restoreCount + 1 } };

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import { A, at } from "../../labs/stories/parts.ts";
 import { caseNamed } from "../cases.ts";
-import { COURSE } from "../catalog.ts";
+import { NARRATED_STORIES } from "../catalog.ts";
 import { plotOf, type Story } from "../story-data.ts";
 import type { CaseOutcome, StoryEnding, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";
@@ -68,7 +68,7 @@ it("a client's lane is marked wrong when the lock passes to the other client", (
   ]);
 });
 
-it.each(COURSE)("$id: reaches every scene, including those after the user's turn", (story) => {
+it.each(NARRATED_STORIES)("$id: reaches every scene, including those after the user's turn", (story) => {
   const { chapters } = outcomeOf(story) as StoryOutcome;
   expect(chapters.flatMap(({ scenes }) => scenes.flatMap(({ index }) => index ?? []))).toEqual([
     ...story.script.scenes.keys(),

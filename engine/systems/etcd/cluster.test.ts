@@ -170,7 +170,7 @@ describe("a client that stops reading", () => {
   const putMany = (cluster: ProbedCluster, from: number, to: number): void => {
     for (let i = from; i < to; i += 1) cluster.call(N1, "KV/Put", { key: "a", value });
   };
-  const told = (count: number): string[] => Array.from({ length: count }, (_, i) => `PUT a@${i + 2}`);
+  const putEvents = (count: number): string[] => Array.from({ length: count }, (_, i) => `PUT a@${i + 2}`);
 
   it("fills its window; after 128 buffered responses its watch becomes a victim, and later misses no events", () => {
     const cluster = new ProbedCluster(1);
@@ -179,16 +179,16 @@ describe("a client that stops reading", () => {
     putMany(cluster, 0, 400);
     const window = Math.ceil((WINDOW_BYTES - 40) / (1_001 + 80));
     // Its answer to the create request is on its way too.
-    expect(eventsOf(stream)).toEqual(told(window));
+    expect(eventsOf(stream)).toEqual(putEvents(window));
     const slowed = () => cluster.events.flatMap(({ event }) => (event.type === "etcd-watch-slowed" ? [event] : []));
     expect(slowed()).toMatchObject([{ slow: true }]);
     cluster.resumeReading(stream);
     cluster.pass(1 * SECOND);
-    expect(eventsOf(stream)).toEqual(told(400));
+    expect(eventsOf(stream)).toEqual(putEvents(400));
     expect(slowed()).toMatchObject([{ slow: true }, { slow: false }]);
     putMany(cluster, 400, 420);
     cluster.pass(100 * MS);
-    expect(eventsOf(stream)).toEqual(told(420));
+    expect(eventsOf(stream)).toEqual(putEvents(420));
   });
 
   it("blocks no other stream and no write", () => {
@@ -198,7 +198,7 @@ describe("a client that stops reading", () => {
     const quick = cluster.watch(N1, { key: "a" });
     putMany(cluster, 0, 300);
     cluster.pass(100 * MS);
-    expect(eventsOf(quick)).toEqual(told(300));
+    expect(eventsOf(quick)).toEqual(putEvents(300));
     expect(eventsOf(slow).length).toBeLessThan(80);
   });
 
@@ -211,7 +211,7 @@ describe("a client that stops reading", () => {
     cluster.resumeReading(stream);
     cluster.pass(1 * SECOND);
     const seen = eventsOf(stream);
-    expect(seen).toEqual(told(seen.length));
+    expect(seen).toEqual(putEvents(seen.length));
     expect(stream.got.at(-1)).toMatchObject({ canceled: true, compactRevision: 290 });
   });
 });

@@ -19,7 +19,7 @@ const ASKS: ReadonlySet<PgMessage["type"]> = new Set([
 ]);
 
 /** A label for a query's last statement: its advisory lock function, its locking clause, or else its verb. */
-function gist(sql: string): string {
+function summarizeSql(sql: string): string {
   const last = sql.split(";").findLast((part) => part.trim() !== "") ?? "";
   return (/pg_\w*advisory\w+|FOR UPDATE/i.exec(last) ?? /\w+/.exec(last))?.[0] ?? "";
 }
@@ -33,7 +33,7 @@ export function describePostgres(data: unknown): Described {
 export function callIn(data: unknown): CallInfo {
   const message = data as PgMessage;
   return {
-    name: message.type === "pg-query" ? gist(message.sql) : message.type.replace("pg-", ""),
+    name: message.type === "pg-query" ? summarizeSql(message.sql) : message.type.replace("pg-", ""),
     number: "n" in message ? message.n : null,
   };
 }

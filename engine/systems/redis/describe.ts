@@ -8,7 +8,7 @@ const SHOWN = 32;
 export function describeRedis(data: unknown): Described {
   const message = data as ClientCommand | RedisServerMessage | { readonly type: string };
   if (message.type === "cmd" && "args" in message)
-    return plain("request", 0, { value: commandWords(message.args).slice(0, SHOWN) });
+    return plain("request", 0, { value: commandLabel(message.args).slice(0, SHOWN) });
   if (message.type === "reply" && "reply" in message) {
     const { reply } = message;
     return plain("response", 0, { value: "value" in reply ? String(reply.value).slice(0, SHOWN) : reply.type });
@@ -17,7 +17,7 @@ export function describeRedis(data: unknown): Described {
 }
 
 /** Labels a script by the commands that it calls, because scripts are long and all begin alike. */
-function commandWords(args: readonly string[]): string {
+function commandLabel(args: readonly string[]): string {
   const [name = "", script = "", , ...rest] = args;
   if (name.toUpperCase() !== "EVAL") return args.join(" ");
   const calls = new Set(

@@ -98,11 +98,11 @@ export function drawStore(style: DrawStyle, { replay, at }: ReplayFrame, box: Re
     lines
       .slice(-Math.floor((screen.height - 8) / LINE))
       .map((line, i) => text(line, box.x + 10, box.y + 14 + i * LINE, { ...mono, bold: line.startsWith("$") })),
-    facts.map(([what = "", figure = ""], i) => {
+    facts.map(([what = "", value = ""], i) => {
       const y = box.y + screen.height + 18 + 24 * i;
       return [
         text(what, box.x, y, { size: 15, bold: true, fill: style.ink, room: box.width - 90 }),
-        text(figure, box.x + box.width, y, { size: 13, fill: style["ink-2"], anchor: "end" }),
+        text(value, box.x + box.width, y, { size: 13, fill: style["ink-2"], anchor: "end" }),
       ];
     }),
   ];

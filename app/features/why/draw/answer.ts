@@ -125,8 +125,8 @@ export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
 function placesFor({ gfx, band }: DrawContext, [x, y]: XY, text: string, type: CanvasTextStyle): Caption[] {
   return (text === "" ? [0] : [400, 280, 170]).flatMap((room) => {
     const lines = wrapped(gfx, text, room, type);
-    const words = Math.max(...lines.map((line) => gfx.measure(line, type)));
-    const [width, height] = [2 * DISC + (words && words + 12), lines.length * LEADING + 4];
+    const textWidth = Math.max(...lines.map((line) => gfx.measure(line, type)));
+    const [width, height] = [2 * DISC + (textWidth && textWidth + 12), lines.length * LEADING + 4];
     const tops = [4, 22, 46, 72, 100, 135].flatMap((gap) => [y - band / 2 - gap - height, y + band / 2 + gap]);
     return tops.flatMap((top) =>
       [0, 30].flatMap((aside): Caption[] => [

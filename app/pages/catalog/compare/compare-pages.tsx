@@ -50,11 +50,11 @@ export function comparePages(outcomes: readonly RunOutcome[]): Page[] {
 
 function describeSummary(compared: ComparisonResult, strings: CatalogStrings): string {
   const { compare } = strings;
-  const upshot = summaryOf(compared);
-  if (upshot.is === "fence") return compare.fence(upshot.lost, upshot.saved, upshot.of);
-  if (upshot.is === "wrong") return compare.wrong(upshot.count, upshot.of, ...whereAndHow(compared, strings));
-  if (upshot.is === "safe") return compare.safe(upshot.of);
-  return (upshot.is === "idle" ? compare.idle : compare.wakeUps)(upshot.least, upshot.most);
+  const summary = summaryOf(compared);
+  if (summary.is === "fence") return compare.fence(summary.lost, summary.saved, summary.of);
+  if (summary.is === "wrong") return compare.wrong(summary.count, summary.of, ...whereAndHow(compared, strings));
+  if (summary.is === "safe") return compare.safe(summary.of);
+  return (summary.is === "idle" ? compare.idle : compare.wakeUps)(summary.least, summary.most);
 }
 
 /** Names the systems that fail, unless all do, and their verdict, if they all share one. */

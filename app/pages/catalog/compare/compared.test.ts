@@ -6,7 +6,7 @@ import { comparedOf, goesWrong, summaryOf } from "./compared.ts";
 import { COMPARE_EN } from "./en.ts";
 import { describeCell } from "./settings.ts";
 
-function upshot(...rows: ([string] | [string, string])[]) {
+function summarize(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
   const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
   return summaryOf(comparedOf({ id: "tried", rows, stories }, outcomes));
@@ -18,7 +18,7 @@ it.each(COMPARISONS)("$id compares at least two cases, all of which exist", ({ s
 });
 
 it("a write rejected by fencing counts as a saved update, also for a case that is a scripted story", () => {
-  expect(upshot(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"])).toEqual({
+  expect(summarize(["pause-open-write", "pause-fenced-write"], ["pause-redis-token", "pause-redis-counted"])).toEqual({
     is: "fence",
     lost: 2,
     saved: 2,
@@ -27,7 +27,7 @@ it("a write rejected by fencing counts as a saved update, also for a case that i
 });
 
 it("does not credit fencing when it does not help", () => {
-  expect(upshot(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
+  expect(summarize(["waiter-dies-published", "waiter-dies-published-fenced"], ["waiter-dies-mended"])).toEqual({
     is: "wrong",
     count: 1,
     of: 2,
@@ -35,13 +35,13 @@ it("does not credit fencing when it does not help", () => {
 });
 
 it("when all cases are safe, the summary names what differs: idle time, wake-ups, or nothing", () => {
-  expect(upshot(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
+  expect(summarize(["holder-dies-redis-token"], ["holder-dies-zookeeper"])).toEqual({
     is: "idle",
     least: expect.closeTo(7 * SECOND, -6),
     most: expect.closeTo(28 * SECOND, -6),
   });
-  expect(upshot(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
-  expect(upshot(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
+  expect(summarize(["txn-herd"], ["mutex-queue"])).toEqual({ is: "wake-ups", least: 4, most: 6 });
+  expect(summarize(["holder-ends-fair"], ["holder-ends-redis-token"])).toEqual({ is: "safe", of: 2 });
 });
 
 const caseOf = (story: string) =>

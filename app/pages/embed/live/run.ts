@@ -1,6 +1,6 @@
 /** Finds the run that an embed's options name, and its title, without starting an engine. */
 import { CASES } from "virtual:cases";
-import { COURSE } from "virtual:course";
+import { NARRATED_STORIES } from "virtual:stories";
 import type { RunSpec } from "../../../../engine/index.ts";
 import type { CaseOutcome } from "../../../../engine/outcomes.ts";
 import { languageOf } from "../../../i18n/language.ts";
@@ -30,7 +30,7 @@ export async function embedRunOf(options: EmbedOptions): Promise<EmbedRun | null
     options.link === undefined ? null : (await import("../../../shared/link/link.ts")).decodeLink(options.link);
   if (linked?.ok) return { story: await writtenStoryIn(linked.value), spec: linked.value.spec, outcome: null };
   const { story = options.sandbox === "locks" ? FIRST_LOCK_STORY : undefined } = options;
-  if (story !== undefined && !CASES.has(story) && COURSE.every(({ id }) => id !== story)) return null;
+  if (story !== undefined && !CASES.has(story) && NARRATED_STORIES.every(({ id }) => id !== story)) return null;
   return { story, spec: specOf(options, FIRST_SPEC.seed), outcome: JSON.parse(CASES.get(story ?? "") ?? "null") };
 }
 
@@ -50,7 +50,7 @@ export function describeRun(
   const story = isEdited ? undefined : subject.story;
   const { find } = languageOf(strings.lang);
   const ofCase = (part: string): string | null => find(`labstory.${story}${part}`) ?? find(`story.${story}${part}`);
-  const scriptTitle = COURSE.find(({ id }) => id === story)?.title;
+  const scriptTitle = NARRATED_STORIES.find(({ id }) => id === story)?.title;
   const system = find(`lab.system.${config.lab?.system}`) ?? (config.system === "etcd" ? "etcd" : "Raft");
   const ending = outcome && describeEnding(outcome.ending, CATALOG_MESSAGES[strings.lang]);
   return {

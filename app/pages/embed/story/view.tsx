@@ -108,8 +108,8 @@ function NextAction() {
   const [asks, isWrong] = [useReplayState(isAsking), useReplayState(isAnsweredWrongly)];
   const [finished, failed] = [useReplayState(isFinished), useReplayState((state) => state.failed)];
   const all = player.story.script.scenes;
-  const offered = all.findIndex(({ chapter }, index) => chapter !== undefined && index > first);
-  const [offer, left] = [all[offered]?.chapter, waits ? undefined : missed[0]];
+  const nextOfferIndex = all.findIndex(({ chapter }, index) => chapter !== undefined && index > first);
+  const [offer, left] = [all[nextOfferIndex]?.chapter, waits ? undefined : missed[0]];
   const button = (label: string, act: () => unknown) => (
     <button type="button" onClick={act}>
       {label}
@@ -123,5 +123,5 @@ function NextAction() {
       </>
     );
   if (left !== undefined) return button(strings.backTo(left + 1), () => player.open(left));
-  return finished && offer !== undefined ? button(strings.of(offer.label), () => player.open(offered)) : null;
+  return finished && offer !== undefined ? button(strings.of(offer.label), () => player.open(nextOfferIndex)) : null;
 }

@@ -3,8 +3,8 @@ import { type Command, DEFAULT_CONFIG, type ProcessId, type RunScene, type RunSp
 import { holdsAt, type Plot } from "../../../../engine/replay.ts";
 import { RunExecution } from "../../../../engine/scenario/execution.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
-import { ALL_STORIES, COURSE } from "../../../../engine/story/catalog.ts";
-import { perform } from "../../../../engine/story/perform.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "../../../../engine/story/catalog.ts";
+import { runPlot } from "../../../../engine/story/run-plot.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
@@ -33,7 +33,7 @@ const typed = (text: string): Command => ({ type: "console", client: id("c2"), i
 const txn = (value: string) => typed(`txn\nvalue("a") = "${value}"\n\nput b 1\n\nput c 1\n`);
 
 function endOf(run: Plot): Mirror {
-  const { commands, endsAt } = perform(ALL_SYSTEMS, run, []);
+  const { commands, endsAt } = runPlot(ALL_SYSTEMS, run, []);
   const live = new RunExecution(run.spec, null, ALL_SYSTEMS);
   while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
@@ -82,7 +82,7 @@ describe("narration of an unscripted run", () => {
       const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
       expect(chinese.title).toMatch(/\p{Script=Han}/u);
       expect(title + words + chinese.title + chinese.words).not.toMatch(/undefined|null|NaN|–|\{/);
-      expect(COURSE.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
+      expect(NARRATED_STORIES.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
       // A film has one picture of an instant: after the last deed in it.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
       expect([title, claims.filter((fact) => !holdsAt(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
@@ -186,7 +186,7 @@ describe("narration of an unscripted run", () => {
 
   it("has the same scenes when played in parts and after seeking back", async () => {
     const coordinator = createCoordinator(ALL_SYSTEMS, null);
-    const { commands } = perform(ALL_SYSTEMS, RUNS.split, []);
+    const { commands } = runPlot(ALL_SYSTEMS, RUNS.split, []);
     const moments = [await coordinator.open("run", RAFT, commands, null)];
     moments.push(await coordinator.advance("run", 3_500_000, ALL), await coordinator.seek("run", 1_300_000));
     moments.push(await coordinator.advance("run", 2_000_000, ALL), await coordinator.advance("run", 4_000_000, ALL));

@@ -1,5 +1,5 @@
 /** The Story tab, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
-import { TOPICS } from "virtual:course/topics";
+import { TOPICS } from "virtual:stories/topics";
 import { useContext, useState } from "react";
 import { clientName, type Command, type RunScene } from "../../../../engine/index.ts";
 import { topicAndTitle } from "../../../i18n/messages.ts";

@@ -23,7 +23,7 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
 export function useSceneText(): (scene: RunScene) => DescribedScene {
   const language = useLanguage();
   const runId = useRunId();
-  const acted = useRunState((state) => state.acted);
+  const acted = useRunState((state) => state.actionTimes);
   const inLab = useView(({ lab }) => lab !== null);
   return useCallback(
     (scene) => describeScene(withProgramNames(scene, runId), language, acted.includes(scene.at), inLab),

@@ -20,9 +20,9 @@ import type { StoryText } from "../en.ts";
 type Card = readonly [says: string, verdict: string];
 
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
-export function stringsFor<All extends StoryText>(words: All, { lab }: Replay): All {
-  const own = words.lab.prizes[lab?.goal ?? "lock"];
-  return { ...words, ...own, says: { ...words.says, ...own.says } };
+export function stringsFor<All extends StoryText>(baseStrings: All, { lab }: Replay): All {
+  const own = baseStrings.lab.prizes[lab?.goal ?? "lock"];
+  return { ...baseStrings, ...own, says: { ...baseStrings.says, ...own.says } };
 }
 
 /** The names of the actual holders, or an empty string. */

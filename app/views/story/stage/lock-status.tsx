@@ -20,13 +20,13 @@ export function LockStatusBadge() {
   const strings = stringsFor(useStoryStrings(), replay);
   const holders = useReplayState(({ at }) => holderNames(strings, replay, at));
   const row = useReplayState(({ at }) => rowAt(replay, at));
-  const prize = replay.lab?.goal ?? "lock";
+  const goal = replay.lab?.goal ?? "lock";
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
-    <p className={css["lock"]} data-prize={prize}>
+    <p className={css["lock"]} data-goal={goal}>
       <svg viewBox="0 0 20 24" aria-hidden>
-        {prize === "lock" ? <rect y="10" width="20" height="14" rx="3" /> : null}
-        <path d={prize === "lock" ? shackle : SIGNS[prize]} />
+        {goal === "lock" ? <rect y="10" width="20" height="14" rx="3" /> : null}
+        <path d={goal === "lock" ? shackle : SIGNS[goal]} />
       </svg>
       <span>
         {strings.theLock} <b>{row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders))}</b>
@@ -40,8 +40,8 @@ export function LockStatusBadge() {
 export function Queue() {
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
-  const called = useReplayPlayback().story.script.staging?.order;
-  if (called === undefined) return null;
+  const orderLabel = useReplayPlayback().story.script.staging?.order;
+  if (orderLabel === undefined) return null;
   const queue = programsAt(replay, at)
     .flatMap(({ id, order }) => (order === undefined ? [] : { id, order }))
     .sort((a, b) => a.order - b.order);
@@ -49,7 +49,7 @@ export function Queue() {
     <ol className={css["queue"]} aria-label={strings.lab.line}>
       {queue.slice(0, CARDS_MAX).map(({ id, order }) => (
         <li key={id}>
-          <b>{clientName(id)}</b> {strings.of(called)} {order}
+          <b>{clientName(id)}</b> {strings.of(orderLabel)} {order}
         </li>
       ))}
       {queue.length > CARDS_MAX ? <li data-more="">+{queue.length - CARDS_MAX}</li> : null}

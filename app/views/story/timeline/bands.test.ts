@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
-import { COURSE } from "../../../../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { layoutLane, linearAxis } from "../../../shared/draw/lanes.ts";
 import { EN } from "../en.ts";
@@ -9,7 +9,7 @@ import { lanesOf } from "./bands.ts";
 
 it.each(["lease", "lease-and-leader"])("%s: the holder's band shows its lease draining", (id) => {
   const story = present(
-    COURSE.find((each) => each.id === id),
+    NARRATED_STORIES.find((each) => each.id === id),
     id,
   );
   const replay = recordReplay(ALL_SYSTEMS, story);

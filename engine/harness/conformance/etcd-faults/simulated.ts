@@ -56,7 +56,7 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
     const spec = { ...gatewaySpec(seed, PORTS, release), ...(engine !== undefined && { engine }) };
     this.#run = new Run(spec, [], NO_LIMIT, ALL_SYSTEMS);
     this.#session = new GatewaySession(this.#run, () => this.#nowMs);
-    this.#connections = new ConnectionManager((said) => this.#session.receive(said));
+    this.#connections = new ConnectionManager((inputs) => this.#session.receive(inputs));
   }
 
   connect(member: number): Duplex {
@@ -101,9 +101,9 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
       if (this.#nowMs > LIMIT_MS) throw new Error(`the condition has not ended after ${LIMIT_MS} ms of simulated time`);
       const before = this.#activity;
       this.#nowMs = Math.min(this.#nowMs + stepMs, this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY);
-      const heard = await this.#session.turn();
-      this.#connections.receive(heard);
-      this.#activity += heard.length;
+      const outputs = await this.#session.turn();
+      this.#connections.receive(outputs);
+      this.#activity += outputs.length;
       for (; (this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY) <= this.#nowMs; this.#activity += 1)
         this.#timers.pop()?.fire?.();
       const isBusy = this.#activity > before;

@@ -237,10 +237,10 @@ const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ","
  * an unnamed member unsorted, and treat the first member's id as a header line.
  */
 export function renormalised(args: readonly string[], recorded: string): string {
-  const mended = recorded
+  const corrected = recorded
     .replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ")
     .replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
-  return inOrder(args, mended);
+  return inOrder(args, corrected);
 }
 
 /** Sorts the output by placeholder. */

@@ -37,13 +37,13 @@ export class PostgresRecorder {
 
   async runStep(step: PostgresStep, awaited: StepOutcome): Promise<StepOutcome> {
     await this.#do(step);
-    const isHeard = (): boolean =>
+    const hasAllResponses = (): boolean =>
       Object.entries(awaited.heard).every(
         ([conn, { length }]) => (this.#wires.get(conn)?.answers.length ?? 0) >= length,
       );
     const rests = async (): Promise<boolean> => {
       const { sessions, areChecked } = await this.#observe();
-      return isHeard() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
+      return hasAllResponses() && areChecked && isDeepStrictEqual(sessions, awaited.sessions);
     };
     await until(rests, REST_WITHIN_MS);
     // A woken session may start a new wait, with a new deadlock check.

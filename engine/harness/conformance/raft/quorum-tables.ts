@@ -19,8 +19,8 @@ export class QuorumTables {
 
   #vote(incoming: Half, outgoing: Half, votes: ReadonlyMap<NodeId, boolean> | string): string {
     if (typeof votes === "string") return votes;
-    const words = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" };
-    return `${words[jointVoteResult(incoming, outgoing, votes)]}\n`;
+    const resultNames = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" };
+    return `${resultNames[jointVoteResult(incoming, outgoing, votes)]}\n`;
   }
 
   #committed(incoming: Half, outgoing: Half, acks: ReadonlyMap<NodeId, LogIndex> | string): string {

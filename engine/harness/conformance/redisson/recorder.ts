@@ -85,8 +85,8 @@ export class RedissonRecorder {
 
   async #open(line: ClientLine): Promise<void> {
     const by = `c${this.#clients.size + 1}`;
-    const isStruck = this.#program.some((one) => one.op === "fault" && one.process === by);
-    const jvm = isStruck ? new Jvm(this.#environment.classPath) : this.#environment.jvm;
+    const isFaultTarget = this.#program.some((one) => one.op === "fault" && one.process === by);
+    const jvm = isFaultTarget ? new Jvm(this.#environment.classPath) : this.#environment.jvm;
     const [{ variant, ttl, fairLockWaitTimeout, replica }] = this.#program;
     const [n1, n2] = this.#ports.map((port) => `redis://127.0.0.1:${port}`);
     const settings = { ...line, client: by, lock: LOCK_NAME, variant, ttl, fairLockWaitTimeout, replica, n1, n2 };
@@ -97,7 +97,7 @@ export class RedissonRecorder {
     });
     this.#processes.set(by, jvm);
     this.#clients.set(line, send);
-    this.#cleanUps.push(() => (isStruck ? jvm.signal("SIGKILL") : send("close")));
+    this.#cleanUps.push(() => (isFaultTarget ? jvm.signal("SIGKILL") : send("close")));
     await until(() => first !== undefined, READY_WITHIN_MS);
     if (first !== "open") throw new Error(`Redisson did not start: ${first ?? "no output"}`);
   }

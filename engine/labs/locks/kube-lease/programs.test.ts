@@ -7,7 +7,7 @@ import type { LabStory, StoryStep } from "../../story-data.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 import { leaseLab } from "./labs.ts";
 
-function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
+function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
   return runLabStory({ id: "lease", lab, seed: LEADER_IS_N1, steps, endsAt, expect: expected });
 }
 
@@ -18,14 +18,14 @@ describe("a candidate", () => {
     ["pause", "when its health check fails", [46, 60]],
   ] as const)("whose API server suffers a %s switches to another %s", (type, _, within) => {
     expect(
-      told(lab, [at(2, { type, process: N2 })], within[1], { type: "believes", client: B, within }).problems,
+      runSteps(lab, [at(2, { type, process: N2 })], within[1], { type: "believes", client: B, within }).problems,
     ).toEqual([]);
   });
 
   it("that comes back after a crash waits out its own old Lease", () => {
     const steps = [at(1, { type: "crash", process: A }), at(2, { type: "restart", process: A })];
     expect(
-      told(leaseLab("published", [who(0)]), steps, 22, { type: "believes", client: A, nth: 1, within: [17, 22] })
+      runSteps(leaseLab("published", [who(0)]), steps, 22, { type: "believes", client: A, nth: 1, within: [17, 22] })
         .problems,
     ).toEqual([]);
   });

@@ -84,8 +84,10 @@ export const PUBLISHED: Program<Timestamp, RedisRequest> = {
       act: ({ params, mine }) => ({ do: "call", request: { args: ["GETSET", params.lock, mine ?? ""] } }),
       then: (l, got, here) => {
         if (got.type !== "answer") return { to: "pause" };
-        const gave = valueOf(got.body);
-        return wonTakeover(l.shown ?? "", gave === null ? null : String(gave)) ? owns(l, here) : { to: "pause" };
+        const replyValue = valueOf(got.body);
+        return wonTakeover(l.shown ?? "", replyValue === null ? null : String(replyValue))
+          ? owns(l, here)
+          : { to: "pause" };
       },
     },
     pause: {

@@ -47,9 +47,9 @@ export function acquireStep(
     act: (l) => ({ do: "call", request: { args: command(l) } }),
     then: (l, got, here) => {
       if (got.type !== "answer") return { to: "pause" };
-      const gave = valueOf(got.body);
-      if (gave === null) return { to: "pause", set: { state: "waiting" } };
-      const number = numberIn(gave);
+      const replyValue = valueOf(got.body);
+      if (replyValue === null) return { to: "pause", set: { state: "waiting" } };
+      const number = numberIn(replyValue);
       const set = { beats: here.mono, number };
       if (l.params.replicas > 0) return { to: "wait", set };
       const next = owns(l, here, number);

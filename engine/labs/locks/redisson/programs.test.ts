@@ -8,7 +8,7 @@ import { runLabStory } from "../../../verify/lab-story.ts";
 import { redissonLab } from "./labs.ts";
 import { NOT_WRITTEN } from "./library/settings.ts";
 
-function told(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
+function runSteps(lab: LabConfig, steps: readonly StoryStep[], endsAt: number, ...expected: LabStory["expect"]) {
   return runLabStory({ id: "redisson", lab, seed: 1, steps, endsAt, expect: expected });
 }
 
@@ -17,17 +17,17 @@ describe("Redisson", () => {
   it("renews at the new primary after a failover, and its waiter is woken there", () => {
     const lab = redissonLab("watchdog", [who(0), who(1)], { ttl: seconds(9), work: seconds(14) }, { servers: 3 });
     expect(
-      told(lab, crash, 15, { type: "woken", client: B, within: [14, 14.1] }, { type: "no-overlap" }).problems,
+      runSteps(lab, crash, 15, { type: "woken", client: B, within: [14, 14.1] }, { type: "no-overlap" }).problems,
     ).toEqual([]);
   });
 
   it("throws when its retries are exhausted and no server is reachable", () => {
     const thrown = { type: "variable", client: A, name: "exception", value: NOT_WRITTEN, within: [9, 9.1] } as const;
-    expect(told(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
+    expect(runSteps(redissonLab("watchdog", [who(3)]), crash, 10, thrown).problems).toEqual([]);
   });
 
   it("queues the fair lock's waiters behind the holder, whatever characters its name has", () => {
-    const { queue } = told(redissonLab("fair", [who(0), who(2), who(1)], {}, { lock: "订单{7}" }), [], 3).view;
+    const { queue } = runSteps(redissonLab("fair", [who(0), who(2), who(1)], {}, { lock: "订单{7}" }), [], 3).view;
     expect(queue.map(({ client }) => client)).toEqual([A, C, B]);
   });
 

@@ -8,9 +8,9 @@ import { runs } from "../facts.ts";
 import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, OVERLAP, waits, wrote } from "./parts.ts";
 
 function candidates(ownDeadline: boolean) {
-  const figures = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
+  const lockParams = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
   const writes = Array.from({ length: 12 }, (_, i) => i * 3 * SECOND);
-  return labOf("etcd-election", "mended", [who(0), who(1)], { ...figures, writes }, { lock: "job" });
+  return labOf("etcd-election", "mended", [who(0), who(1)], { ...lockParams, writes }, { lock: "job" });
 }
 
 const CUT_OFF: Fact = { is: "unreachable", who: A };

@@ -18,7 +18,7 @@ import { THUNDERING_HERD } from "./thundering-herd.ts";
 import { VERSION_COLUMN } from "./version-column.ts";
 
 /** Returns the narration of a run with one user command every 2 s, starting at 4 s. */
-function told(story: ScriptedStory, ...commands: Command[]) {
+function narrate(story: ScriptedStory, ...commands: Command[]) {
   const own = commands.map((command, i) => ({ at: (4 + 2 * i) * SECOND, command }));
   const { waits, missed, scenes } = layOut(story.script, 0, recordReplay(ALL_SYSTEMS, story, own));
   return { waits, missed, said: scenes.flatMap(({ title, text }) => [title[0], text[0]]).join(" ") };
@@ -26,21 +26,21 @@ function told(story: ScriptedStory, ...commands: Command[]) {
 
 describe("a user", () => {
   it("gets two leaders by pausing A, but not by crashing it", () => {
-    expect(told(JOB_ELECTION, { type: "pause", process: A })).toMatchObject({ waits: false, missed: [] });
-    expect(told(JOB_ELECTION, { type: "crash", process: A })).toMatchObject({
+    expect(narrate(JOB_ELECTION, { type: "pause", process: A })).toMatchObject({ waits: false, missed: [] });
+    expect(narrate(JOB_ELECTION, { type: "crash", process: A })).toMatchObject({
       waits: true,
       said: expect.stringContaining("You crashed A."),
     });
   });
 
   it("if the replica catches up first, the narration says that the lock survives the primary's crash", () => {
-    const { missed, said } = told(REDIS_LOCK, { type: "heal" }, { type: "crash", process: N1 });
+    const { missed, said } = narrate(REDIS_LOCK, { type: "heal" }, { type: "crash", process: N1 });
     expect(missed).toEqual([3, 4]);
     expect(said).toContain("n2 takes over. It knows that the lock is A’s.");
   });
 
   it("the narration mentions no votes for servers without elections", () => {
-    const { said } = told(REDIS_LOCK, { type: "crash", process: N2 });
+    const { said } = narrate(REDIS_LOCK, { type: "crash", process: N2 });
     expect(said).toContain("n1 is the primary.");
     expect(said).not.toMatch(/vote|majority/);
   });

@@ -9,9 +9,9 @@ import { runs } from "../facts.ts";
 import { believes, called, cut, expired, holds, labPlot, onlyThinks, OVERLAP, waits } from "./parts.ts";
 
 const [N4, N5] = ["n4" as ProcessId, "n5" as ProcessId];
-const FIGURES = { ...LONG, ttl: 30 * SECOND, beatFirst: null, retry: 1 * SECOND };
-const TWO = labOf("redis-token", "published", [who(0.5), who(1.5)], FIGURES, { servers: 2 });
-const FIVE = labOf("redlock", "published", [who(0.1), who(3)], FIGURES, { servers: 5 });
+const LOCK_PARAMS = { ...LONG, ttl: 30 * SECOND, beatFirst: null, retry: 1 * SECOND };
+const TWO = labOf("redis-token", "published", [who(0.5), who(1.5)], LOCK_PARAMS, { servers: 2 });
+const FIVE = labOf("redlock", "published", [who(0.1), who(3)], LOCK_PARAMS, { servers: 5 });
 const NO_PRIMARY = not({ is: "primary" });
 
 export const REDIS_LOCK: ScriptedStory = {

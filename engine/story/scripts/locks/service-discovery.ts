@@ -9,8 +9,8 @@ import { believes, called, cut, expired, holds, labPlot, onlyThinks, sees, waits
 
 function services(variant: string): Plot {
   const clients = [who(0), who(2), who(1, {}, { variant: "follower" })];
-  const figures = { ...LONG, ttl: 5 * SECOND, beatFirst: 1.5 * SECOND, beatEvery: 1.5 * SECOND };
-  return labPlot(labOf("etcd-uses", variant, clients, figures, { lock: "/services/shop" }), 14, [
+  const lockParams = { ...LONG, ttl: 5 * SECOND, beatFirst: 1.5 * SECOND, beatEvery: 1.5 * SECOND };
+  return labPlot(labOf("etcd-uses", variant, clients, lockParams, { lock: "/services/shop" }), 14, [
     at(3.5, cut(A, SERVERS)),
     at(10, { type: "heal" }),
   ]);

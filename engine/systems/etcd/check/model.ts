@@ -68,7 +68,7 @@ export const ETCD_MODEL: SequentialModel<StoreState, StoreInput, StoreOutput> = 
   initial: EMPTY_STORE,
   step,
   identity: ({ chain }) => `${chain[0]}/${chain[1]}`,
-  progress: { of: ({ revision }) => revision, told: (output) => output.header?.revision ?? null },
+  progress: { of: ({ revision }) => revision, reportedProgress: (output) => output.header?.revision ?? null },
 };
 
 /**

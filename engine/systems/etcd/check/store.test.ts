@@ -106,10 +106,10 @@ const FIELDS = {
 } as const;
 
 /** Runs one step of the store, and appends the watch responses to `told`. */
-function step(bench: EtcdStateFixture, watchable: Watchable, asked: StoreInput, told: WatchDelivery[]): object {
+function step(bench: EtcdStateFixture, watchable: Watchable, asked: StoreInput, deliveries: WatchDelivery[]): object {
   if (asked.method === "KV/Range") return bench.state.range(asked.body);
   const { response, changes } = bench.apply({ [FIELDS[asked.method]]: asked.body });
-  told.push(...watchable.notify(changes));
+  deliveries.push(...watchable.notify(changes));
   return response;
 }
 
@@ -171,7 +171,7 @@ it("each watch receives all matching events from its start, in order, atomically
       const bench = new EtcdStateFixture();
       const watchable = new Watchable(bench.state.mvcc, RULES);
       watchable.openStream("s");
-      const told: WatchDelivery[] = [];
+      const deliveries: WatchDelivery[] = [];
       const starts = new Map<number, MvccKeyRange & { readonly from: number }>();
       let model: StoreState = EMPTY_STORE;
       for (const [i, [asked, syncs]] of steps.entries()) {
@@ -186,13 +186,13 @@ it("each watch receives all matching events from its start, in order, atomically
           if (!answer.canceled) starts.set(answer.watchId, { from, key: k, rangeEnd });
         }
         if (!sane(asked)) continue;
-        const response = step(bench, watchable, asked, told);
+        const response = step(bench, watchable, asked, deliveries);
         if (!isError(response)) model = ETCD_MODEL.step(model, asked, response as StoreOutput) as StoreState;
-        if (syncs) told.push(...watchable.sync());
+        if (syncs) deliveries.push(...watchable.sync());
       }
-      while (watchable.lags) told.push(...watchable.sync());
+      while (watchable.lags) deliveries.push(...watchable.sync());
       for (const [id, start] of starts) {
-        const responses = told.map(({ response }) => response).filter(({ watchId }) => watchId === id);
+        const responses = deliveries.map(({ response }) => response).filter(({ watchId }) => watchId === id);
         const past = eventsOf(model).filter(
           ({ kv }) => kv !== null && kv.modRevision >= start.from && contains(start, kv.key),
         );
@@ -207,10 +207,10 @@ const plain = ({ type, kv }: Event): string => JSON.stringify([type, kv?.key, kv
 
 /** The errors in what a watch received. A watch that is cancelled by compaction has received all earlier events. */
 function faultIn(responses: readonly WatchResponse[], past: readonly Event[]): string | null {
-  const heard = responses.flatMap(({ events }) => events);
+  const receivedEvents = responses.flatMap(({ events }) => events);
   const isEnded = responses.some(({ canceled }) => canceled);
-  if (!isEnded && heard.length !== past.length) return `${heard.length} events of ${past.length}`;
-  for (const [i, event] of heard.entries()) {
+  if (!isEnded && receivedEvents.length !== past.length) return `${receivedEvents.length} events of ${past.length}`;
+  for (const [i, event] of receivedEvents.entries()) {
     const right = past[i];
     if (plain(event) !== (right === undefined ? null : plain(right))) return `event ${i} is ${plain(event)}`;
     if (event.prevKv !== null && !sameKv(event.prevKv, right?.prevKv ?? null))

@@ -28,7 +28,7 @@ const last: StoreState = [
 
 const [a1, a2, a4, b4, gone, a6] = eventsOf(last) as [m.Event, m.Event, m.Event, m.Event, m.Event, m.Event];
 
-const said = (revision: number, ...events: m.Event[]): WatchResponseSeen => ({
+const responseAt = (revision: number, ...events: m.Event[]): WatchResponseSeen => ({
   header: create(m.ResponseHeader, { revision }),
   events,
 });
@@ -44,49 +44,51 @@ function broken(
 
 describe("watch guarantees", () => {
   it("all hold when every event arrives once and in order", () => {
-    expect(broken([said(3, a1, a2), said(4, a4, b4), said(4), said(6, gone, a6), said(6)])).toEqual([]);
+    expect(
+      broken([responseAt(3, a1, a2), responseAt(4, a4, b4), responseAt(4), responseAt(6, gone, a6), responseAt(6)]),
+    ).toEqual([]);
   });
 
   it("filter: an event of another key, or of a kind that was filtered out", () => {
-    expect(broken([said(4, b4)], { key: "a", rangeEnd: "", startRevision: 4 })).toContain("filter");
-    expect(broken([said(5, gone)], { filters: ["NODELETE"], startRevision: 5 })).toContain("filter");
+    expect(broken([responseAt(4, b4)], { key: "a", rangeEnd: "", startRevision: 4 })).toContain("filter");
+    expect(broken([responseAt(5, gone)], { filters: ["NODELETE"], startRevision: 5 })).toContain("filter");
   });
 
   it("ordered: a revision that is older than one seen", () => {
-    expect(broken([said(3, a2), said(2, a1)])).toContain("ordered");
+    expect(broken([responseAt(3, a2), responseAt(2, a1)])).toContain("ordered");
   });
 
   it("unique: an event that comes twice", () => {
-    expect(broken([said(2, a1), said(3, a2), said(3, a2)])).toContain("unique");
+    expect(broken([responseAt(2, a1), responseAt(3, a2), responseAt(3, a2)])).toContain("unique");
   });
 
   it("atomic: a revision that is split over two responses", () => {
-    expect(broken([said(4, a4), said(4, b4)], { startRevision: 4 })).toEqual(["atomic"]);
+    expect(broken([responseAt(4, a4), responseAt(4, b4)], { startRevision: 4 })).toEqual(["atomic"]);
   });
 
   it("bookmarkable: an event at or below a notified progress revision, or progress that decreases", () => {
-    expect(broken([said(3), said(3, a1, a2)])).toContain("bookmarkable");
-    expect(broken([said(3, a1, a2), said(3), said(2)])).toEqual(["bookmarkable"]);
-    expect(broken([said(3, a1, a2), said(2)])).toEqual(["bookmarkable"]);
+    expect(broken([responseAt(3), responseAt(3, a1, a2)])).toContain("bookmarkable");
+    expect(broken([responseAt(3, a1, a2), responseAt(3), responseAt(2)])).toEqual(["bookmarkable"]);
+    expect(broken([responseAt(3, a1, a2), responseAt(2)])).toEqual(["bookmarkable"]);
   });
 
   it("resumable: the first event is not the first one at or after the start revision", () => {
-    expect(broken([said(3, a2)])).toEqual(["resumable"]);
-    expect(broken([said(6)])).toEqual(["resumable"]);
+    expect(broken([responseAt(3, a2)])).toEqual(["resumable"]);
+    expect(broken([responseAt(6)])).toEqual(["resumable"]);
   });
 
   it("reliable: an event between the first and the last is missing", () => {
-    expect(broken([said(2, a1), said(4, a4, b4)])).toEqual(["reliable"]);
-    expect(broken([said(2, a1), said(3)])).toEqual(["reliable"]);
+    expect(broken([responseAt(2, a1), responseAt(4, a4, b4)])).toEqual(["reliable"]);
+    expect(broken([responseAt(2, a1), responseAt(3)])).toEqual(["reliable"]);
   });
 
   it("prev-kv: a wrong previous value", () => {
-    expect(broken([said(2, a1), said(3, { ...a2, prevKv: a6.kv })])).toEqual(["prev-kv"]);
-    expect(broken([said(2, a1), said(3, { ...a2, prevKv: null })])).toEqual([]);
+    expect(broken([responseAt(2, a1), responseAt(3, { ...a2, prevKv: a6.kv })])).toEqual(["prev-kv"]);
+    expect(broken([responseAt(2, a1), responseAt(3, { ...a2, prevKv: null })])).toEqual([]);
   });
 
   it("is-create: version 1 for a key that already existed", () => {
     const wrong = { ...a2, kv: a2.kv === null ? null : { ...a2.kv, version: 1 } };
-    expect(broken([said(2, a1), said(3, wrong)])).toEqual(["is-create"]);
+    expect(broken([responseAt(2, a1), responseAt(3, wrong)])).toEqual(["is-create"]);
   });
 });

@@ -14,13 +14,13 @@ describe("alarms", () => {
     const bench = new EtcdStateFixture();
     bench.put("a", "1");
     bench.apply(raise("NOSPACE"));
-    const told = (request: Partial<InternalRaftRequest>) => textOf(bench.apply(request).response);
-    expect(told({ put: putOf("a", "2") })).toBe(FULL);
-    expect(told({ txn: txnOf({ failure: [op.put("a", "2")] }) })).toBe(FULL);
-    expect(told({ leaseGrant: { id: lease(1), ttl: 9 } })).toBe(FULL);
-    expect(told({ txn: txnOf({ success: [op.del("zz")] }) })).toBeNull();
-    expect(told({ deleteRange: deleteOf("a") })).toBeNull();
-    expect(told({ compaction: { revision: 2, physical: false } })).toBeNull();
+    const responseText = (request: Partial<InternalRaftRequest>) => textOf(bench.apply(request).response);
+    expect(responseText({ put: putOf("a", "2") })).toBe(FULL);
+    expect(responseText({ txn: txnOf({ failure: [op.put("a", "2")] }) })).toBe(FULL);
+    expect(responseText({ leaseGrant: { id: lease(1), ttl: 9 } })).toBe(FULL);
+    expect(responseText({ txn: txnOf({ success: [op.del("zz")] }) })).toBeNull();
+    expect(responseText({ deleteRange: deleteOf("a") })).toBeNull();
+    expect(responseText({ compaction: { revision: 2, physical: false } })).toBeNull();
     expect(bench.get("a").count).toBe(0);
   });
 
@@ -64,11 +64,11 @@ describe("alarms", () => {
 describe("the quota", () => {
   it("is checked before apply and reported after it: the put that exceeds it is still applied", () => {
     const bench = new EtcdStateFixture({ quotaBytes: 40_000 });
-    const told = Array.from({ length: 4 }, (_, i) => {
+    const responseText = Array.from({ length: 4 }, (_, i) => {
       bench.state.mvcc.commit();
       return textOf(bench.apply({ put: putOf(`k${i}`, "x".repeat(10_000)) }).response);
     });
-    expect(told).toEqual([null, FULL, FULL, FULL]);
+    expect(responseText).toEqual([null, FULL, FULL, FULL]);
     expect(bench.all()).toHaveLength(4);
   });
 

@@ -12,7 +12,7 @@ import { newDatabase } from "./state.ts";
 const RECORDED = requiredRecordings("postgres")
   .flatMap(([, text]) => linesOf(text))
   .flatMap(({ sql }) => (typeof sql === "string" ? [sql.split(/\b/)] : []));
-const WORDS = RECORDED.flat();
+const TOKENS = RECORDED.flat();
 
 it.each([1, 2])("garbled SQL breaks nothing, and the log alone gives the same rows: seed %i", (seed) => {
   const rng = rngFor(seed, "garbled");
@@ -37,9 +37,9 @@ it.each([1, 2])("garbled SQL breaks nothing, and the log alone gives the same ro
       .map((row) => JSON.stringify(row))
       .sort();
   for (let i = 0; i < 2_000; i += 1) {
-    const words = RECORDED[rng.below(RECORDED.length)] ?? [];
+    const tokens = RECORDED[rng.below(RECORDED.length)] ?? [];
     const session = state.sessions[rng.below(4)] ?? database.session(database.connect(DEFAULTS));
-    const sql = words.map((word) => (rng.below(25) === 0 ? WORDS[rng.below(WORDS.length)] : word)).join("");
+    const sql = tokens.map((word) => (rng.below(25) === 0 ? TOKENS[rng.below(TOKENS.length)] : word)).join("");
     if (session.query === null) database.ask(session.pid, sql);
     else if (rng.below(4) === 0) session.signal = "terminate";
     now.mono += HOUR;

@@ -47,7 +47,7 @@ export class PgListener {
 
   received(connection: ConnectionId, message: PgClientMessage): void {
     if (message.type === "pg-startup") return this.#logIn(connection, message);
-    const client = this.heardOf(connection);
+    const client = this.noteActivity(connection);
     if (client === undefined) return;
     if (message.type === "pg-query") {
       Object.assign(client, { n: message.n, askedAt: this.#now.mono, queued: message.sql });
@@ -55,7 +55,7 @@ export class PgListener {
     } else if (client.pid !== null) this.#database.session(client.pid).signal ??= "cancel";
   }
 
-  heardOf(connection: ConnectionId): PgClientConnection | undefined {
+  noteActivity(connection: ConnectionId): PgClientConnection | undefined {
     const client = this.state.find((one) => one.connection === connection);
     if (client !== undefined) client.liveness = heardAt(this.#now.mono);
     return client;

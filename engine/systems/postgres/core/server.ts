@@ -133,7 +133,7 @@ export class PostgresServer implements Process {
       case "received":
         return this.#received(input.connection, input.data as PgClientMessage | StreamMessage);
       case "connected":
-        return void this.#listener.heardOf(input.connection);
+        return void this.#listener.noteActivity(input.connection);
       case "closed":
         this.#replication.closed(input.connection);
         return this.#listener.closed(input.connection);

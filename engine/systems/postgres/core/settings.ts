@@ -63,7 +63,7 @@ function invalid(name: string, text: string, hint?: string): never {
 
 export function settingFrom(name: keyof PgSettings, text: string): string | number {
   if (name === "application_name") return text;
-  if (name !== "synchronous_commit") return figureFrom(name, text) || DEFAULTS[name];
+  if (name !== "synchronous_commit") return parseNumericSetting(name, text) || DEFAULTS[name];
   const level = text
     .toLowerCase()
     .replace(/^(true|yes|1)$/, "on")
@@ -71,7 +71,7 @@ export function settingFrom(name: keyof PgSettings, text: string): string | numb
   return COMMIT_LEVELS.includes(level) ? level : invalid(name, text, `Available values: ${COMMIT_LEVELS.join(", ")}.`);
 }
 
-function figureFrom(name: NumericSetting, text: string): number {
+function parseNumericSetting(name: NumericSetting, text: string): number {
   const own = UNITS[name];
   if (!isEngine8() && /^\s*[-+]?(0[\dx]|[\d.]+e[-+]?\d)/i.test(text)) unsupported(`the number "${text}" in this form`);
   const [, digits, unit = ""] = /^([-+]?(?:\d+\.?\d*|\.\d+))\s*([^]*)$/.exec(text.trim()) ?? invalid(name, text);

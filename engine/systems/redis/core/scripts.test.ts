@@ -44,8 +44,8 @@ it("format prints non-finite numbers as C does, for every conversion", () => {
 });
 
 it("a syntax error names the nearby character, gives a control character by its code, and omits a NUL", () => {
-  const said = (source: string) => run(new ScriptEngine(), SCRIPT_START, source).reply;
-  expect(said("$")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near '\$'$/u) });
-  expect(said("\u0001")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near 'char\(1\)'$/u) });
-  expect(said("\0$")).toMatchObject({ value: expect.stringMatching(/unexpected symbol$/u) });
+  const replyOf = (source: string) => run(new ScriptEngine(), SCRIPT_START, source).reply;
+  expect(replyOf("$")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near '\$'$/u) });
+  expect(replyOf("\u0001")).toMatchObject({ value: expect.stringMatching(/unexpected symbol near 'char\(1\)'$/u) });
+  expect(replyOf("\0$")).toMatchObject({ value: expect.stringMatching(/unexpected symbol$/u) });
 });

@@ -98,7 +98,8 @@ export class Sentinel implements Process {
       const { connection } = input;
       this.#state.listeners = this.#state.listeners.filter((one) => one !== connection);
     }
-    for (const [server, conn] of this.#conns) for (const event of conn.on(input, this.#now)) this.#heard(server, event);
+    for (const [server, conn] of this.#conns)
+      for (const event of conn.on(input, this.#now)) this.#onConnectionEvent(server, event);
     if (this.#now >= this.#state.askAt) this.#askAll();
     this.#judge();
   }
@@ -164,7 +165,7 @@ export class Sentinel implements Process {
     for (const conn of this.#conns.values()) if (conn.isOpen) conn.call(["INFO", "replication"], this.#now);
   }
 
-  #heard(server: ProcessId, event: ConnEvent): void {
+  #onConnectionEvent(server: ProcessId, event: ConnEvent): void {
     const { promoting } = this.#state;
     if (event.type === "connected") return void this.#conn(server).call(["INFO", "replication"], this.#now);
     if (promoting?.server === server && "ticket" in event && event.ticket === promoting.ticket) {

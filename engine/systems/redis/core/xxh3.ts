@@ -27,11 +27,11 @@ const low = (value: bigint): bigint => BigInt.asUintN(64, value);
 const half = (view: DataView, at: number): bigint => BigInt(view.getUint32(at, true));
 const word = (view: DataView, at: number): bigint => view.getBigUint64(at, true);
 const secret = (at: number): bigint => word(SECRET, at);
-const stirred = (value: bigint, by: bigint): bigint => low(value) ^ (low(value) >> by);
+const xorShift = (value: bigint, by: bigint): bigint => low(value) ^ (low(value) >> by);
 const rotated = (value: bigint, by: bigint): bigint => low(value << by) | (value >> (64n - by));
 const folded = (product: bigint): bigint => low(product) ^ (product >> 64n);
-const avalanche = (value: bigint): bigint => stirred(stirred(value, 37n) * MIX[0], 32n);
-const avalanche64 = (value: bigint): bigint => stirred(stirred(stirred(value, 33n) * P64[1], 29n) * P64[2], 32n);
+const avalanche = (value: bigint): bigint => xorShift(xorShift(value, 37n) * MIX[0], 32n);
+const avalanche64 = (value: bigint): bigint => xorShift(xorShift(xorShift(value, 33n) * P64[1], 29n) * P64[2], 32n);
 
 /** @returns 16 hexadecimal digits */
 export function xxh3(bytes: string): string {
@@ -58,7 +58,7 @@ function upTo3(input: DataView, length: number): bigint {
 function upTo8(input: DataView, length: number): bigint {
   const keyed = (half(input, length - 4) | (half(input, 0) << 32n)) ^ secret(8) ^ secret(16);
   const mixed = low((keyed ^ rotated(keyed, 49n) ^ rotated(keyed, 24n)) * MIX[1]);
-  return stirred((mixed ^ ((mixed >> 35n) + BigInt(length))) * MIX[1], 28n);
+  return xorShift((mixed ^ ((mixed >> 35n) + BigInt(length))) * MIX[1], 28n);
 }
 
 function upTo16(input: DataView, length: number): bigint {
@@ -98,7 +98,7 @@ function long(input: DataView, length: number): bigint {
   for (let stripe = 0; (stripe + 1) * STRIPE_BYTES < length; stripe += 1) {
     add(stripe * STRIPE_BYTES, (stripe % BLOCK_STRIPES) * 8);
     if ((stripe + 1) % BLOCK_STRIPES === 0)
-      lanes = lanes.map((lane, i) => low((stirred(lane, 47n) ^ secret(128 + i * 8)) * P32[0]));
+      lanes = lanes.map((lane, i) => low((xorShift(lane, 47n) ^ secret(128 + i * 8)) * P32[0]));
   }
   add(length - STRIPE_BYTES, 121);
   const keyed = (i: number): bigint => (lanes[i] as bigint) ^ secret(11 + i * 8);

@@ -19,9 +19,9 @@ export function emitApplied(emit: Emit, tree: Tree, member: ProcessId, applied: 
       return emit({ type: "session-moved", session: applied.session, from: applied.from, to: member });
     case "written":
     case "cleaned":
-      return tellChanges(emit, tree, applied);
+      return emitChanges(emit, tree, applied);
     case "ended":
-      tellChanges(emit, tree, applied);
+      emitChanges(emit, tree, applied);
       if (applied.zxid === null) return;
       return emit({
         type: applied.why === "expired" ? "session-expired" : "session-closed",
@@ -37,7 +37,7 @@ export function emitApplied(emit: Emit, tree: Tree, member: ProcessId, applied: 
   }
 }
 
-function tellChanges(
+function emitChanges(
   emit: Emit,
   tree: Tree,
   applied: ZkApplyResult & { readonly type: "written" | "ended" | "cleaned" },

@@ -192,7 +192,7 @@ export class ZooKeeperServer {
     this.#forget(connection);
   }
 
-  heard(from: ProcessId, message: ZkPeerMessage, stamp: Stamp): void {
+  onPeerMessage(from: ProcessId, message: ZkPeerMessage, stamp: Stamp): void {
     this.#stamp = stamp;
     switch (message.type) {
       case "touched":
@@ -215,7 +215,7 @@ export class ZooKeeperServer {
     if (applied.type === "passed-over") return;
     if (this.#emit !== null) emitApplied(this.#emit, this.#machine.tree, command.member, applied);
     const origin = this.#outbox.arrived(command, this.#id, stamp.awake);
-    if ("changes" in applied) this.#tellWatchers(applied.changes);
+    if ("changes" in applied) this.#notifyWatchers(applied.changes);
     this.#followSession(applied);
     if (origin !== null) this.#answer(origin, applied);
     this.#closeConnectionsOf(applied, origin);
@@ -508,7 +508,7 @@ export class ZooKeeperServer {
     }
   }
 
-  #tellWatchers(changes: readonly ZnodeChange[]): void {
+  #notifyWatchers(changes: readonly ZnodeChange[]): void {
     for (const change of changes)
       for (const notice of this.#watches.trigger(change)) {
         const acl = notice.event.type === "NodeChildrenChanged" ? change.parentAcl : change.acl;

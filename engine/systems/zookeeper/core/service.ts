@@ -57,7 +57,7 @@ export class ZooKeeperService implements Service {
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
-    this.#server.heard(from as string as ProcessId, data as ZkPeerMessage, stamp);
+    this.#server.onPeerMessage(from as string as ProcessId, data as ZkPeerMessage, stamp);
     this.#sleep(stamp);
   }
 

@@ -2,23 +2,23 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { CreateMode, ZkCall } from "./api.ts";
-import { type Heard, type ZkClientScript, ZkEnsembleFixture } from "./testing.ts";
+import { type ReceivedNotice, type ZkClientScript, ZkEnsembleFixture } from "./testing.ts";
 
 const ALL = ["n1", "n2", "n3"];
 const process = (name: string): ProcessId => name as ProcessId;
 const create = (path: string, mode: CreateMode = "PERSISTENT"): ZkCall => ({ call: "create", path, data: "", mode });
 const watch = (path: string): ZkCall => ({ call: "exists", path, watch: true });
 
-function replies(heard: readonly Heard[]): readonly unknown[] {
-  return heard.flatMap(({ notice }) =>
+function replies(notices: readonly ReceivedNotice[]): readonly unknown[] {
+  return notices.flatMap(({ notice }) =>
     notice.type !== "reply"
       ? []
       : [notice.answer.err === "OK" ? (notice.answer.result.path ?? "OK") : notice.answer.err],
   );
 }
 
-function told(heard: readonly Heard[], what: string): readonly number[] {
-  return heard
+function noticeTimes(notices: readonly ReceivedNotice[], what: string): readonly number[] {
+  return notices
     .filter(
       ({ notice }) =>
         (notice.type === "event" ? notice.event.type : notice.type === "state" ? notice.state : "") === what,
@@ -43,7 +43,7 @@ describe("a session", () => {
       const stage = holderAndWaiter({}, { servers: [member] }).until(13 * SECOND);
       stage.command({ type: "crash", process: process("A") });
       stage.until(60 * SECOND);
-      const [gone] = told(stage.heard("B"), "NodeDeleted");
+      const [gone] = noticeTimes(stage.heard("B"), "NodeDeleted");
       // The last thing heard of A is a ping of at most 10 s before.
       expect(gone).toBeGreaterThan(13 + 20);
       expect(gone).toBeLessThan(13 + 30 + 2 + 0.1);
@@ -67,21 +67,21 @@ describe("a session", () => {
     stage.until(20 * SECOND);
     stage.command({ type: "restart", process: process("n1") });
     stage.until(22 * SECOND);
-    const [lost] = told(stage.heard("A"), "Lost");
+    const [lost] = noticeTimes(stage.heard("A"), "Lost");
     expect(lost).toBeGreaterThanOrEqual(16);
     expect(lost).toBeLessThan(16.2);
     const sessions = stage.of("zk-connected").map(({ event }) => (event as { readonly session: string }).session);
     expect(new Set(sessions).size).toBe(3); // two of A's, and B's
-    expect(told(stage.heard("A"), "Expired")).toEqual([]);
+    expect(noticeTimes(stage.heard("A"), "Expired")).toEqual([]);
   });
 
   it("survives a leader change: timeouts are reset, clients reconnect, and nodes remain", () => {
     const stage = holderAndWaiter().until(9 * SECOND);
     stage.command({ type: "crash", process: stage.leader() });
     stage.until(60 * SECOND);
-    expect(told(stage.heard("A"), "Disconnected").length).toBeGreaterThan(0);
-    expect(told(stage.heard("A"), "SyncConnected")).toHaveLength(2);
-    expect(told(stage.heard("B"), "NodeDeleted")).toEqual([]);
+    expect(noticeTimes(stage.heard("A"), "Disconnected").length).toBeGreaterThan(0);
+    expect(noticeTimes(stage.heard("A"), "SyncConnected")).toHaveLength(2);
+    expect(noticeTimes(stage.heard("B"), "NodeDeleted")).toEqual([]);
     expect(stage.of("session-expired")).toEqual([]);
   });
 
@@ -98,12 +98,12 @@ describe("a session", () => {
       ],
     });
     stage.until(60 * SECOND);
-    expect(told(stage.heard("B"), "NodeDeleted")).toHaveLength(1);
-    expect(told(stage.heard("A"), "Disconnected")).toHaveLength(1);
-    expect(told(stage.heard("A"), "Expired")).toEqual([]);
+    expect(noticeTimes(stage.heard("B"), "NodeDeleted")).toHaveLength(1);
+    expect(noticeTimes(stage.heard("A"), "Disconnected")).toHaveLength(1);
+    expect(noticeTimes(stage.heard("A"), "Expired")).toEqual([]);
     stage.command({ type: "heal" });
     stage.until(120 * SECOND);
-    expect(told(stage.heard("A"), "Expired")).toHaveLength(1);
+    expect(noticeTimes(stage.heard("A"), "Expired")).toHaveLength(1);
   });
 });
 
@@ -125,11 +125,11 @@ describe("a watch", () => {
   };
 
   it("is re-registered on the new connection and fires", () => {
-    expect(told(later({}).heard("B"), "NodeDeleted")).toHaveLength(1);
+    expect(noticeTimes(later({}).heard("B"), "NodeDeleted")).toHaveLength(1);
   });
 
   it("that the library does not re-register never fires, so a waiter blocks forever", () => {
-    expect(told(later({ watchesAgain: false }).heard("B"), "NodeDeleted")).toEqual([]);
+    expect(noticeTimes(later({ watchesAgain: false }).heard("B"), "NodeDeleted")).toEqual([]);
   });
 });
 

@@ -25,17 +25,17 @@ export interface ZkClientScript {
 interface ProgramState {
   readonly conn: ZkCheckpoint;
   readonly asked: number;
-  readonly heard: readonly Heard[];
+  readonly heard: readonly ReceivedNotice[];
 }
 
-export type Heard = { readonly at: Micros; readonly notice: ZkNotice };
+export type ReceivedNotice = { readonly at: Micros; readonly notice: ZkNotice };
 
 class Program implements Process {
   readonly #script: ZkClientScript;
   readonly #conn: ZkConn;
   readonly #env: Env;
   #asked = 0;
-  heard: Heard[] = [];
+  heard: ReceivedNotice[] = [];
 
   constructor(script: ZkClientScript, env: Env) {
     const config: ZkConfig = {
@@ -132,7 +132,7 @@ export class ZkEnsembleFixture {
     this.#sim.command(command, this.#host);
   }
 
-  heard(name: string): readonly Heard[] {
+  heard(name: string): readonly ReceivedNotice[] {
     return (this.#host.get(name as ProcessId) as Program).heard;
   }
 

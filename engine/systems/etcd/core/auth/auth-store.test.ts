@@ -50,28 +50,28 @@ class Guarded extends EtcdStateFixture {
 describe("users and roles", () => {
   it("empty, duplicate and unknown names are reported", () => {
     const bench = new Guarded();
-    const told = (request: Given) => bench.as(null, request);
-    expect(told(addUser(""))).toBe("user name is empty");
-    expect(told(addUser("u"))).toBeNull();
-    expect(told(addUser("u"))).toBe("user name already exists");
-    expect(told(addRole(""))).toBe("role name is empty");
-    expect(told(addRole("r"))).toBeNull();
-    expect(told(addRole("r"))).toBe("role name already exists");
-    expect(told(grantRole("x", "r"))).toBe("user name not found");
-    expect(told(grantRole("u", "x"))).toBe("role name not found");
-    expect(told(grantRole("u", "root")), "root needs not be added").toBeNull();
-    expect(told({ authUserRevokeRole: { name: "u", role: "r" } })).toBe("role is not granted to the user");
-    expect(told({ authUserRevokeRole: { name: "x", role: "r" } })).toBe("user name not found");
-    expect(told({ authUserGet: { name: "x" } })).toBe("user name not found");
-    expect(told({ authRoleGet: { role: "x" } })).toBe("role name not found");
-    expect(told({ authUserDelete: { name: "x" } })).toBe("user name not found");
-    expect(told({ authRoleDelete: { role: "x" } })).toBe("role name not found");
-    expect(told({ authUserChangePassword: { name: "x", password: "", hashedPassword: "" } })).toBe(
+    const outcome = (request: Given) => bench.as(null, request);
+    expect(outcome(addUser(""))).toBe("user name is empty");
+    expect(outcome(addUser("u"))).toBeNull();
+    expect(outcome(addUser("u"))).toBe("user name already exists");
+    expect(outcome(addRole(""))).toBe("role name is empty");
+    expect(outcome(addRole("r"))).toBeNull();
+    expect(outcome(addRole("r"))).toBe("role name already exists");
+    expect(outcome(grantRole("x", "r"))).toBe("user name not found");
+    expect(outcome(grantRole("u", "x"))).toBe("role name not found");
+    expect(outcome(grantRole("u", "root")), "root needs not be added").toBeNull();
+    expect(outcome({ authUserRevokeRole: { name: "u", role: "r" } })).toBe("role is not granted to the user");
+    expect(outcome({ authUserRevokeRole: { name: "x", role: "r" } })).toBe("user name not found");
+    expect(outcome({ authUserGet: { name: "x" } })).toBe("user name not found");
+    expect(outcome({ authRoleGet: { role: "x" } })).toBe("role name not found");
+    expect(outcome({ authUserDelete: { name: "x" } })).toBe("user name not found");
+    expect(outcome({ authRoleDelete: { role: "x" } })).toBe("role name not found");
+    expect(outcome({ authUserChangePassword: { name: "x", password: "", hashedPassword: "" } })).toBe(
       "user name not found",
     );
-    expect(told(allow("x", "READ", "k"))).toBe("role name not found");
-    expect(told({ authRoleGrantPermission: { name: "r", perm: null } })).toBe("permission not given");
-    expect(told({ authRoleRevokePermission: { role: "r", key: "k", rangeEnd: "" } })).toBe(
+    expect(outcome(allow("x", "READ", "k"))).toBe("role name not found");
+    expect(outcome({ authRoleGrantPermission: { name: "r", perm: null } })).toBe("permission not given");
+    expect(outcome({ authRoleRevokePermission: { role: "r", key: "k", rangeEnd: "" } })).toBe(
       "permission is not granted to the role",
     );
   });
@@ -114,14 +114,14 @@ describe("users and roles", () => {
   });
 
   it("3.5: an invalid range cannot be granted; 3.4 accepts it", () => {
-    for (const [release, told] of [
+    for (const [release, outcome] of [
       ["3.7.4", "invalid auth management"],
       ["3.4.23", null],
     ] as const) {
       const bench = new Guarded(release);
       bench.as(null, addRole("r"));
-      expect(bench.as(null, allow("r", "READ", "z", "a"))).toBe(told);
-      expect(bench.as(null, allow("r", "READ", ""))).toBe(told);
+      expect(bench.as(null, allow("r", "READ", "z", "a"))).toBe(outcome);
+      expect(bench.as(null, allow("r", "READ", ""))).toBe(outcome);
       expect(bench.as(null, allow("r", "READ", "z", "\0"))).toBeNull();
     }
   });
@@ -194,12 +194,13 @@ describe("permission checks", () => {
   it("a range must be covered by the granted permissions, which may be combined", () => {
     const bench = new Guarded().enabled();
     const { auth } = bench.state;
-    const told = (key: string, rangeEnd = "") => textOf(auth.checkRange(bench.info("u"), rangeOf(key, { rangeEnd })));
+    const outcome = (key: string, rangeEnd = "") =>
+      textOf(auth.checkRange(bench.info("u"), rangeOf(key, { rangeEnd })));
     bench.as("root", allow("r", "READ", "a", "c"));
     bench.as("root", allow("r", "READWRITE", "c", "e"));
     bench.as("root", allow("r", "READ", "x"));
     bench.as("root", allow("r", "WRITE", "e", "g"));
-    expect([told("a"), told("a", "e"), told("b", "d"), told("x")]).toEqual([null, null, null, null]);
+    expect([outcome("a"), outcome("a", "e"), outcome("b", "d"), outcome("x")]).toEqual([null, null, null, null]);
     for (const [key, end] of [
       ["a", "f"],
       ["e", ""],
@@ -207,20 +208,20 @@ describe("permission checks", () => {
       ["a", "\0"],
       ["A", "b"],
     ] as const)
-      expect(told(key, end)).toBe("permission denied");
+      expect(outcome(key, end)).toBe("permission denied");
     bench.as("root", allow("r", "READ", "e", "\0"));
-    expect([told("a", "\0"), told("zzz")]).toEqual([null, null]);
+    expect([outcome("a", "\0"), outcome("zzz")]).toEqual([null, null]);
   });
 
   it("a transaction is checked for all compares and both branches, including nested ones", () => {
     const bench = new Guarded().enabled();
     bench.as("root", allow("r", "WRITE", "w"));
     bench.as("root", allow("r", "READ", "r"));
-    const told = (given: Parameters<typeof txnOf>[0]) => bench.as("u", { txn: txnOf(given) });
-    expect(told({ compare: [compareOf("r", {})], success: [op.put("w")], failure: [op.get("r")] })).toBeNull();
-    expect(told({ compare: [compareOf("w", {})] })).toBe("permission denied");
-    expect(told({ failure: [op.put("r")] })).toBe("permission denied");
-    expect(told({ success: [op.txn({ failure: [op.del("r")] })] })).toBe("permission denied");
+    const outcome = (given: Parameters<typeof txnOf>[0]) => bench.as("u", { txn: txnOf(given) });
+    expect(outcome({ compare: [compareOf("r", {})], success: [op.put("w")], failure: [op.get("r")] })).toBeNull();
+    expect(outcome({ compare: [compareOf("w", {})] })).toBe("permission denied");
+    expect(outcome({ failure: [op.put("r")] })).toBe("permission denied");
+    expect(outcome({ success: [op.txn({ failure: [op.del("r")] })] })).toBe("permission denied");
   });
 
   it("attaching to or revoking a lease needs write permission for all of its keys", () => {
@@ -249,16 +250,16 @@ describe("passwords and tokens", () => {
   it("a wrong password and an unknown user get the same error, and a user without a password gets its own", () => {
     const bench = new Guarded().enabled();
     bench.as("root", addUser("n", "pw", true));
-    const told = (name: string, password: string) => textOf(bench.state.auth.checkPassword(name, password));
-    expect(told("u", "pw")).toBeNull();
+    const outcome = (name: string, password: string) => textOf(bench.state.auth.checkPassword(name, password));
+    expect(outcome("u", "pw")).toBeNull();
     for (const [name, password] of [
       ["u", "no"],
       ["x", "pw"],
     ] as const)
-      expect(told(name, password)).toBe("authentication failed, invalid user ID or password");
+      expect(outcome(name, password)).toBe("authentication failed, invalid user ID or password");
     bench.as("root", { authUserChangePassword: { name: "n", password: "new", hashedPassword: "" } });
     for (const password of ["pw", "", "new"])
-      expect(told("n", password)).toBe("auth: authentication failed, password was given for no password user");
+      expect(outcome("n", password)).toBe("auth: authentication failed, password was given for no password user");
     expect(textOf(new Guarded().state.auth.checkPassword("u", "pw"))).toBe("authentication is not enabled");
   });
 

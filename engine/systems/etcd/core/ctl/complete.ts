@@ -1,6 +1,6 @@
 /** Tab completion, recognition of subcommands typed without `etcdctl`, and hints for commands from another release. */
 import { type EtcdRelease, NEWEST } from "../releases.ts";
-import { wordsOf } from "../shell/expand.ts";
+import { expandWords } from "../shell/expand.ts";
 import { readCommand } from "../shell/grammar.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 import { type CobraCommand, inheritedFlags, localFlags, nameOf, type Path, resolve } from "./cobra/command.ts";
@@ -45,7 +45,7 @@ export function completions(text: string, release: EtcdRelease = NEWEST): readon
   const read = readCommand(`${text}\n`);
   const last = read.type === "steps" ? read.steps.at(-1)?.pipe.at(-1) : undefined;
   if (last === undefined) return [];
-  const words = wordsOf(last, () => "");
+  const words = expandWords(last, () => "");
   const fresh = text === "" || /[ \t]$/.test(text);
   const typed = fresh ? "" : (words.at(-1) ?? "");
   const before = fresh ? words : words.slice(0, -1);

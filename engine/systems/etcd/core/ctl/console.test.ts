@@ -14,7 +14,7 @@ const id = (name: string) => name as ProcessId;
 const header = create(ResponseHeader, { clusterId: "7", memberId: "8" as never, revision: 3, raftTerm: 2 });
 
 /** A console that a test drives by hand; members take every connection at once. */
-class Desk {
+class ConsoleFixture {
   readonly out = new EffectList();
   console: Console;
   now = 0;
@@ -97,14 +97,14 @@ class Desk {
 
 describe("a console", () => {
   it("a typed command goes to the member, and its answer is printed", () => {
-    const desk = new Desk();
-    desk.line("put k 'two words' --prev-kv");
-    expect(desk.lastCall().frame).toMatchObject({
+    const fixture = new ConsoleFixture();
+    fixture.line("put k 'two words' --prev-kv");
+    expect(fixture.lastCall().frame).toMatchObject({
       method: "KV/Put",
       body: { key: "k", value: "two words", prevKv: true },
     });
-    desk.answer(create(PutResponse, { header, prevKv: create(KeyValue, { key: "k", value: "old" }) }));
-    expect([desk.stdout, desk.code]).toEqual(["OK\nk\nold\n", 0]);
+    fixture.answer(create(PutResponse, { header, prevKv: create(KeyValue, { key: "k", value: "old" }) }));
+    expect([fixture.stdout, fixture.code]).toEqual(["OK\nk\nold\n", 0]);
   });
 
   it.each([
@@ -112,134 +112,134 @@ describe("a console", () => {
     ["compact 9223372036854775807", { revision: Number.MAX_SAFE_INTEGER }],
     ["compact -- -9223372036854775808", { revision: Number.MIN_SAFE_INTEGER }],
   ])("an integer beyond the safe range is clamped before it is sent: %s", (line, body) => {
-    const desk = new Desk();
-    desk.line(line);
-    expect(desk.lastCall().frame.body).toMatchObject(body);
+    const fixture = new ConsoleFixture();
+    fixture.line(line);
+    expect(fixture.lastCall().frame.body).toMatchObject(body);
   });
 
   it("text typed while a command runs is its standard input, until Ctrl-D", () => {
-    const desk = new Desk();
-    desk.line("put k");
-    desk.line("first");
-    desk.ask({ do: "type", text: "second" });
-    expect(desk.frames).toEqual([]);
-    desk.ask({ do: "eof" });
-    expect(desk.lastCall().frame.body).toMatchObject({ value: "first\nsecond" });
+    const fixture = new ConsoleFixture();
+    fixture.line("put k");
+    fixture.line("first");
+    fixture.ask({ do: "type", text: "second" });
+    expect(fixture.frames).toEqual([]);
+    fixture.ask({ do: "eof" });
+    expect(fixture.lastCall().frame.body).toMatchObject({ value: "first\nsecond" });
   });
 
   it("a line typed ahead runs next, and is not used as standard input", () => {
-    const desk = new Desk();
-    for (const line of ["put a 1", "put b 2"]) desk.line(line);
-    expect(desk.lastCall().frame).toMatchObject({ body: { key: "a" } });
-    desk.answer(create(PutResponse, { header }));
-    expect(desk.lastCall().frame).toMatchObject({ body: { key: "b", value: "2" } });
-    desk.answer(create(PutResponse, { header }));
-    expect([desk.stdout, desk.stderr, desk.code]).toEqual(["OK\nOK\n", "", 0]);
+    const fixture = new ConsoleFixture();
+    for (const line of ["put a 1", "put b 2"]) fixture.line(line);
+    expect(fixture.lastCall().frame).toMatchObject({ body: { key: "a" } });
+    fixture.answer(create(PutResponse, { header }));
+    expect(fixture.lastCall().frame).toMatchObject({ body: { key: "b", value: "2" } });
+    fixture.answer(create(PutResponse, { header }));
+    expect([fixture.stdout, fixture.stderr, fixture.code]).toEqual(["OK\nOK\n", "", 0]);
   });
 
   it("fails after the command timeout when nothing is listening, and names the address", () => {
-    const desk = new Desk();
-    desk.line("get k --endpoints=nobody:1 --command-timeout=3s");
-    desk.pass(2 * SECOND);
-    expect(desk.code).toBeNull();
-    desk.pass(2 * SECOND);
+    const fixture = new ConsoleFixture();
+    fixture.line("get k --endpoints=nobody:1 --command-timeout=3s");
+    fixture.pass(2 * SECOND);
+    expect(fixture.code).toBeNull();
+    fixture.pass(2 * SECOND);
     const hint = "No machine here has the address nobody:1. The members have n1:2379.\n";
-    expect([desk.stderr, desk.code]).toEqual([`${hint}Error: context deadline exceeded\n`, 1]);
+    expect([fixture.stderr, fixture.code]).toEqual([`${hint}Error: context deadline exceeded\n`, 1]);
   });
 
   it("TLS endpoints do not connect, and an address without a scheme follows --insecure-transport", () => {
     const reached = ["https://n1:2379", "n1:2379", "http://n1:2379"].map((endpoint) => {
-      const desk = new Desk();
-      desk.line(`get k --insecure-transport=false --endpoints=${endpoint}`);
-      return desk.opened.includes("n1");
+      const fixture = new ConsoleFixture();
+      fixture.line(`get k --insecure-transport=false --endpoints=${endpoint}`);
+      return fixture.opened.includes("n1");
     });
     expect(reached).toEqual([false, false, true]);
   });
 
   it("Ctrl-C ends a command that has no signal handler, and the next command can be typed", () => {
-    const desk = new Desk();
-    desk.line("watch k");
-    desk.ask({ do: "interrupt" });
-    expect(desk.code).toBe(130);
-    desk.line("version");
-    expect([desk.stdout, desk.code]).toEqual(["etcdctl version: 3.4.23\nAPI version: 3.4\n", 0]);
+    const fixture = new ConsoleFixture();
+    fixture.line("watch k");
+    fixture.ask({ do: "interrupt" });
+    expect(fixture.code).toBe(130);
+    fixture.line("version");
+    expect([fixture.stdout, fixture.code]).toEqual(["etcdctl version: 3.4.23\nAPI version: 3.4\n", 0]);
   });
 
   it("a sleep survives a checkpoint, and Ctrl-C cancels it and the commands after it", () => {
-    const desk = new Desk();
-    desk.line("sleep 2; echo woke; sleep 9; echo never");
-    const checkpoint = structuredClone(desk.console.checkpoint());
-    desk.console = desk.make();
-    desk.console.restore(checkpoint);
-    desk.pass(3 * SECOND);
-    desk.ask({ do: "interrupt" });
-    expect([desk.stdout, desk.code, desk.wakeAt]).toEqual(["woke\n", 130, null]);
+    const fixture = new ConsoleFixture();
+    fixture.line("sleep 2; echo woke; sleep 9; echo never");
+    const checkpoint = structuredClone(fixture.console.checkpoint());
+    fixture.console = fixture.make();
+    fixture.console.restore(checkpoint);
+    fixture.pass(3 * SECOND);
+    fixture.ask({ do: "interrupt" });
+    expect([fixture.stdout, fixture.code, fixture.wakeAt]).toEqual(["woke\n", 130, null]);
   });
 
   it("a rejected password fails before the command runs", () => {
-    const desk = new Desk();
-    desk.line("--user=ann:wrong get k");
-    expect(desk.lastCall().frame).toMatchObject({
+    const fixture = new ConsoleFixture();
+    fixture.line("--user=ann:wrong get k");
+    expect(fixture.lastCall().frame).toMatchObject({
       method: "Auth/Authenticate",
       body: { name: "ann", password: "wrong" },
     });
-    const { connection, frame } = desk.lastCall();
-    desk.input({
+    const { connection, frame } = fixture.lastCall();
+    fixture.input({
       type: "received",
       connection,
       data: { type: "error", call: frame.call, error: etcdError("AuthFailed") },
     });
-    expect(desk.code).toBe(2);
-    expect(desk.stderr).toBe("Error: etcdserver: authentication failed, invalid user ID or password\n");
+    expect(fixture.code).toBe(2);
+    expect(fixture.stderr).toBe("Error: etcdserver: authentication failed, invalid user ID or password\n");
   });
 
   it("member add prints the new cluster from its response alone, without requesting a member list", () => {
-    const desk = new Desk();
-    desk.line("etcdctl member add n4 --peer-urls=http://n4:2380");
+    const fixture = new ConsoleFixture();
+    fixture.line("etcdctl member add n4 --peer-urls=http://n4:2380");
     const old = create(Member, { id: "1" as never, name: "n1", peerUrls: ["http://n1:2380"] });
     const added = create(Member, { id: "4" as never, peerUrls: ["http://n4:2380"] });
-    const before = desk.frames.length;
-    desk.answer(create(MemberAddResponse, { header, member: added, members: [old, added] }));
-    expect(desk.code).toBe(0);
-    expect(desk.stdout).toContain('ETCD_INITIAL_CLUSTER="n1=http://n1:2380,n4=http://n4:2380"\n');
-    expect(desk.frames.slice(before)).toEqual([]);
+    const before = fixture.frames.length;
+    fixture.answer(create(MemberAddResponse, { header, member: added, members: [old, added] }));
+    expect(fixture.code).toBe(0);
+    expect(fixture.stdout).toContain('ETCD_INITIAL_CLUSTER="n1=http://n1:2380,n4=http://n4:2380"\n');
+    expect(fixture.frames.slice(before)).toEqual([]);
   });
 
   it("3.4 asks the next endpoint for a token when one refuses, and all of them in the dial timeout", () => {
-    const desk = new Desk();
-    desk.line("--endpoints=n1:2379,n2:2379 --user=ann:wrong get k");
-    const { connection, frame } = desk.lastCall();
-    desk.input({
+    const fixture = new ConsoleFixture();
+    fixture.line("--endpoints=n1:2379,n2:2379 --user=ann:wrong get k");
+    const { connection, frame } = fixture.lastCall();
+    fixture.input({
       type: "received",
       connection,
       data: { type: "error", call: frame.call, error: etcdError("AuthFailed") },
     });
-    expect([desk.opened.at(-1), desk.code]).toEqual(["n2", null]);
-    desk.pass(2 * SECOND);
-    expect([desk.stderr, desk.code]).toEqual(["Error: context deadline exceeded\n", 2]);
+    expect([fixture.opened.at(-1), fixture.code]).toEqual(["n2", null]);
+    fixture.pass(2 * SECOND);
+    expect([fixture.stderr, fixture.code]).toEqual(["Error: context deadline exceeded\n", 2]);
   });
 
   it("variables assigned on their own line persist, and setting the matching flag too is an error", () => {
-    const desk = new Desk();
-    desk.line("ETCDCTL_WRITE_OUT=json");
-    desk.line("get k");
-    desk.answer(create(RangeResponse, { header }));
-    expect(desk.stdout).toBe('{"header":{"cluster_id":7,"member_id":8,"revision":3,"raft_term":2}}\n');
-    desk.line("get k -w fields");
-    expect(desk.code).toBe(1);
-    expect(desk.stderr).toContain('conflicting environment variable "ETCDCTL_WRITE_OUT"');
+    const fixture = new ConsoleFixture();
+    fixture.line("ETCDCTL_WRITE_OUT=json");
+    fixture.line("get k");
+    fixture.answer(create(RangeResponse, { header }));
+    expect(fixture.stdout).toBe('{"header":{"cluster_id":7,"member_id":8,"revision":3,"raft_term":2}}\n');
+    fixture.line("get k -w fields");
+    expect(fixture.code).toBe(1);
+    expect(fixture.stderr).toContain('conflicting environment variable "ETCDCTL_WRITE_OUT"');
   });
 
   it("a half-typed transaction completes identically after resuming from a checkpoint", () => {
-    const desk = new Desk();
-    desk.line("txn -i");
-    desk.line('value("k") = "1"');
-    const checkpoint = structuredClone(desk.console.checkpoint());
-    desk.console = desk.make();
-    desk.console.restore(checkpoint);
-    for (const line of ["", "put k 2", "", ""]) desk.line(line);
-    expect(desk.stdout).toBe("compares:\nsuccess requests (get, put, del):\nfailure requests (get, put, del):\n");
-    expect(desk.lastCall().frame).toMatchObject({
+    const fixture = new ConsoleFixture();
+    fixture.line("txn -i");
+    fixture.line('value("k") = "1"');
+    const checkpoint = structuredClone(fixture.console.checkpoint());
+    fixture.console = fixture.make();
+    fixture.console.restore(checkpoint);
+    for (const line of ["", "put k 2", "", ""]) fixture.line(line);
+    expect(fixture.stdout).toBe("compares:\nsuccess requests (get, put, del):\nfailure requests (get, put, del):\n");
+    expect(fixture.lastCall().frame).toMatchObject({
       method: "KV/Txn",
       body: { compare: [{ key: "k", value: "1" }], success: [{ requestPut: { key: "k", value: "2" } }], failure: [] },
     });

@@ -78,7 +78,7 @@ export interface CtlEnvironment {
   readonly tool: Tool;
   readonly release: EtcdRelease;
   /** Shows a hint to the user. Null if the command was not typed at the shell. */
-  readonly say: ((said: ConsoleMessage) => void) | null;
+  readonly say: ((message: ConsoleMessage) => void) | null;
   readonly sleep: (span: Micros) => void;
   readonly isAsleep: () => boolean;
   /** The unparsed arguments, including flags. */
@@ -238,8 +238,8 @@ export class Ctl {
     this.#around.write("stderr", text);
   }
 
-  hint(said: ConsoleMessage): void {
-    this.#around.say?.(said);
+  hint(message: ConsoleMessage): void {
+    this.#around.say?.(message);
   }
 
   /** Prompts for a password. The real tool turns echo off and on with `stty`, which fails without a terminal. */

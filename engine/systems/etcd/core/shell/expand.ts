@@ -25,7 +25,7 @@ function valued(name: string, otherwise: string | null, valueOf: ValueOf): strin
 }
 
 /** Expands variables, splitting unquoted ones at whitespace. */
-export function wordsOf({ words }: SimpleCommand, valueOf: ValueOf): readonly string[] {
+export function expandWords({ words }: SimpleCommand, valueOf: ValueOf): readonly string[] {
   return words.flatMap((word) => {
     const split: string[] = [];
     let open: string | null = null;

@@ -8,7 +8,7 @@ import type { ConsoleMessage } from "./messages.ts";
 import { PASTED_LINES_MAX, Shell } from "./shell.ts";
 import type { Stdin } from "./stdin.ts";
 
-class Desk {
+class ShellFixture {
   /** Each run: its words, and what it read. */
   readonly ran: (readonly string[])[] = [];
   readonly env: Readonly<Record<string, string>>[] = [];
@@ -74,7 +74,7 @@ class Desk {
   }
 }
 
-const pasted = (text: string) => new Desk().paste(text);
+const pasted = (text: string) => new ShellFixture().paste(text);
 
 describe("a pasted line runs as intended", () => {
   it.each([
@@ -148,8 +148,8 @@ describe("a pasted line runs as intended", () => {
     "set V=1\netcdctl put a $V",
     "$env:V=1\netcdctl put a $V",
   ])("%j", (text) => {
-    const desk = pasted(text);
-    expect([desk.ran, desk.said]).toEqual([[["put", "a", "1"]], []]);
+    const fixture = pasted(text);
+    expect([fixture.ran, fixture.said]).toEqual([[["put", "a", "1"]], []]);
   });
 
   it("the ENDPOINTS variable is predefined as the members' addresses, as tutorials assume", () => {
@@ -185,15 +185,15 @@ describe("the lease ids of a tutorial", () => {
     ["", ""],
   ])("are replaced, with a note, after %j where the output after %j shows the grant", (prompt, comment) => {
     const lines = [`${prompt}lease grant 90`, `${comment}lease ${THEIRS} granted with TTL(90s)`];
-    const desk = pasted([...lines, ...uses(THEIRS).map((line) => prompt + line)].join("\n"));
-    expect(desk.ran.slice(1).map((args) => args.join(" "))).toEqual(uses(OURS));
-    expect(desk.said.filter((rule) => rule === "lease-replaced")).toHaveLength(3);
+    const fixture = pasted([...lines, ...uses(THEIRS).map((line) => prompt + line)].join("\n"));
+    expect(fixture.ran.slice(1).map((args) => args.join(" "))).toEqual(uses(OURS));
+    expect(fixture.said.filter((rule) => rule === "lease-replaced")).toHaveLength(3);
   });
 
   it("stay as typed otherwise, and the failure names the lease that was granted", () => {
-    const desk = pasted("lease grant 90").paste(`put a 1 --lease=${THEIRS}`).paste(`put a 1 --lease=${OURS}`);
-    expect(desk.ran[1]).toEqual(["put", "a", "1", `--lease=${THEIRS}`]);
-    expect([desk.said, desk.figures]).toEqual([["lease-unknown"], [{ pasted: THEIRS, granted: OURS }]]);
+    const fixture = pasted("lease grant 90").paste(`put a 1 --lease=${THEIRS}`).paste(`put a 1 --lease=${OURS}`);
+    expect(fixture.ran[1]).toEqual(["put", "a", "1", `--lease=${THEIRS}`]);
+    expect([fixture.said, fixture.figures]).toEqual([["lease-unknown"], [{ pasted: THEIRS, granted: OURS }]]);
   });
 });
 
@@ -234,22 +234,22 @@ describe("a pasted text of several lines", () => {
   });
 
   it("runs in order, one at a time, and stops when it is interrupted", () => {
-    const desk = new Desk();
-    desk.holds = true;
-    desk.paste("put a 1\nput b 2\nput c 3");
-    expect([desk.ran.length, desk.shell.waiting.lines]).toEqual([1, 2]);
-    desk.shell.ended(0, false);
-    desk.shell.goOn();
-    expect([desk.ran.length, desk.shell.waiting.lines]).toEqual([2, 1]);
-    desk.shell.interrupt();
-    desk.shell.ended(130, false);
-    desk.shell.goOn();
-    expect([desk.ran.length, desk.shell.waiting.lines]).toEqual([2, 0]);
+    const fixture = new ShellFixture();
+    fixture.holds = true;
+    fixture.paste("put a 1\nput b 2\nput c 3");
+    expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([1, 2]);
+    fixture.shell.ended(0, false);
+    fixture.shell.goOn();
+    expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([2, 1]);
+    fixture.shell.interrupt();
+    fixture.shell.ended(130, false);
+    fixture.shell.goOn();
+    expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([2, 0]);
   });
 
   it("that is too long is refused at once, with the limit", () => {
-    const desk = pasted("put a 1\n".repeat(PASTED_LINES_MAX));
-    expect([desk.ran, desk.said, desk.figures[0]?.["most"]]).toEqual([[], ["too-many"], PASTED_LINES_MAX]);
+    const fixture = pasted("put a 1\n".repeat(PASTED_LINES_MAX));
+    expect([fixture.ran, fixture.said, fixture.figures[0]?.["most"]]).toEqual([[], ["too-many"], PASTED_LINES_MAX]);
   });
 });
 
@@ -280,15 +280,15 @@ describe("a transaction runs as one command, however it is written", () => {
         "# failure requests (get, put, del):\nput k no\n\n# FAILURE\n\n# OK",
     ],
   ])("%s", (_, text) => {
-    const desk = pasted(text);
-    expect([desk.read, desk.ran.length]).toEqual([lines, 1]);
+    const fixture = pasted(text);
+    expect([fixture.read, fixture.ran.length]).toEqual([lines, 1]);
   });
 
   it("typed line by line, it waits for its end", () => {
-    const desk = new Desk();
-    for (const line of ["txn <<EOF", ...BODY.split("\n").slice(0, -1)]) desk.paste(line);
-    expect([desk.ran, desk.shell.waiting.isOpen]).toEqual([[], true]);
-    expect(desk.paste("EOF").read).toEqual(lines);
+    const fixture = new ShellFixture();
+    for (const line of ["txn <<EOF", ...BODY.split("\n").slice(0, -1)]) fixture.paste(line);
+    expect([fixture.ran, fixture.shell.waiting.isOpen]).toEqual([[], true]);
+    expect(fixture.paste("EOF").read).toEqual(lines);
   });
 
   it("variables in a here-document are expanded, unless its delimiter is quoted", () => {
@@ -312,22 +312,22 @@ describe("a line that cannot run is explained, and the rest of the paste is skip
     ["kubectl get pods", "not-found"],
     ["put a < nowhere", "no-file"],
   ])("%j", (line, rule) => {
-    const desk = pasted(`${line}\nput b 2\nput c 3`);
-    expect([desk.ran, desk.said, desk.figures.at(-1)]).toEqual([[], [rule, "rest"], { lines: 2 }]);
-    expect(desk.paste("put d 4").ran).toEqual([["put", "d", "4"]]);
+    const fixture = pasted(`${line}\nput b 2\nput c 3`);
+    expect([fixture.ran, fixture.said, fixture.figures.at(-1)]).toEqual([[], [rule, "rest"], { lines: 2 }]);
+    expect(fixture.paste("put d 4").ran).toEqual([["put", "d", "4"]]);
   });
 
   it("including a line that the tool itself cannot parse", () => {
-    const desk = pasted("txn --wrong\n\nput b 2");
-    expect([desk.read, desk.said]).toEqual([["put b 2"], []]);
+    const fixture = pasted("txn --wrong\n\nput b 2");
+    expect([fixture.read, fixture.said]).toEqual([["put b 2"], []]);
     expect(pasted("get --wrong\nput b 2").ran).toEqual([["get", "--wrong"]]);
   });
 
   it("a comment-only line and an unclosed quote each get a hint", () => {
     expect(pasted("# put a value").said).toEqual(["comment"]);
-    const desk = pasted("put a it's");
-    expect([desk.ran, desk.said]).toEqual([[], ["open"]]);
-    expect(desk.paste("so'").ran).toEqual([["put", "a", "its\nso"]]);
+    const fixture = pasted("put a it's");
+    expect([fixture.ran, fixture.said]).toEqual([[], ["open"]]);
+    expect(fixture.paste("so'").ran).toEqual([["put", "a", "its\nso"]]);
   });
 });
 
@@ -342,8 +342,8 @@ describe("lookalikes of shell characters are taken literally, with a hint", () =
     ["put a 1；put b 2", ["put", "a", "1；put", "b", "2"], "；", ";"],
     ["get k --limit＝1", ["get", "k", "--limit＝1"], "＝", "="],
   ])("%s", (line, words, sign, meant) => {
-    const desk = pasted(line);
-    expect([desk.ran, desk.said, desk.figures]).toEqual([[words], ["look"], [{ sign, meant }]]);
+    const fixture = pasted(line);
+    expect([fixture.ran, fixture.said, fixture.figures]).toEqual([[words], ["look"], [{ sign, meant }]]);
   });
 
   it("prose is left alone", () => {

@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText } from "../api/bytes.ts";
-import { textOf, Unset, unwrapped, type Variables, wordsOf, WRAPPERS } from "./expand.ts";
+import { textOf, Unset, unwrapped, type Variables, expandWords, WRAPPERS } from "./expand.ts";
 import type { Files } from "./files.ts";
 import {
   COMPOUND,
@@ -366,7 +366,7 @@ export class Shell {
   #run(job: Job, step: ShellPipeline, simple: SimpleCommand): void {
     if (job.stage === 0) this.#checkPipe(step);
     const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#text(value)]));
-    const words = wordsOf(simple, this.#valueOf);
+    const words = expandWords(simple, this.#valueOf);
     for (const into of simple.redirections)
       if ("append" in into && !into.append) this.#files.write(this.#text(into.name), "");
     const stdin = this.#stdin(simple, job.piped);

@@ -9,7 +9,7 @@ import { Watchable, type WatchDelivery } from "./watchable.ts";
 class Watching {
   readonly bench: EtcdStateFixture;
   readonly watchable: Watchable;
-  readonly told: WatchDelivery[] = [];
+  readonly deliveries: WatchDelivery[] = [];
 
   constructor(release: EtcdRelease = NEWEST) {
     this.bench = new EtcdStateFixture({ release });
@@ -22,7 +22,7 @@ class Watching {
   }
 
   apply(request: Parameters<EtcdStateFixture["apply"]>[0]): void {
-    this.told.push(...this.watchable.notify(this.bench.apply(request).changes));
+    this.deliveries.push(...this.watchable.notify(this.bench.apply(request).changes));
   }
 
   put(key: string, value = ""): void {
@@ -34,12 +34,12 @@ class Watching {
   }
 
   sync(): void {
-    this.told.push(...this.watchable.sync());
+    this.deliveries.push(...this.watchable.sync());
   }
 
   /** What was told since the last time: watch, revision of the answer, events as `+key@revision` and `-key@revision`. */
   heard(): readonly string[] {
-    return this.told.splice(0).map(({ response: { watchId, header, events, canceled, compactRevision } }) => {
+    return this.deliveries.splice(0).map(({ response: { watchId, header, events, canceled, compactRevision } }) => {
       if (canceled) return `${watchId} canceled, compacted at ${compactRevision}, @${header?.revision}`;
       const shown = events.map(({ type, kv }) => `${type === "PUT" ? "+" : "-"}${kv?.key}@${kv?.modRevision}`);
       return `${watchId} @${header?.revision}: ${shown.join(" ")}`;
@@ -63,7 +63,7 @@ describe("watch events", () => {
     w.put("a", "1");
     w.watch("a");
     w.del("a");
-    expect(w.told[0]?.response.events[0]?.kv).toEqual({
+    expect(w.deliveries[0]?.response.events[0]?.kv).toEqual({
       key: "a",
       createRevision: 0,
       modRevision: 3,
@@ -119,7 +119,7 @@ describe("watch events", () => {
     w.heard();
     w.watch("a", { startRevision: 3, prevKv: true });
     w.sync();
-    const events = w.told.flatMap(({ response }) => response.events);
+    const events = w.deliveries.flatMap(({ response }) => response.events);
     expect(events.map(({ kv, prevKv }) => [kv?.value, prevKv?.value])).toEqual([
       ["2", undefined],
       ["3", "2"],
@@ -198,7 +198,7 @@ describe("catching up", () => {
     while (w.watchable.lags) {
       w.sync();
       w.put("b");
-      const events = w.told.splice(0).flatMap(({ response }) => response.events);
+      const events = w.deliveries.splice(0).flatMap(({ response }) => response.events);
       sizes.push(events.length);
       seen.push(...events.map(({ kv }) => `${kv?.modRevision} ${kv?.key}`));
     }
@@ -224,9 +224,9 @@ describe("catching up", () => {
     w.watch("a", { startRevision: 1 });
     for (let i = 0; i < 600; i += 1) w.watch("a", { startRevision: 1_500 });
     w.sync();
-    expect(new Set(w.told.splice(0).map(({ response }) => response.watchId)).size).toBe(512);
+    expect(new Set(w.deliveries.splice(0).map(({ response }) => response.watchId)).size).toBe(512);
     w.sync();
-    expect(w.told.map(({ response }) => response.watchId)).toEqual([
+    expect(w.deliveries.map(({ response }) => response.watchId)).toEqual([
       ...Array.from({ length: 89 }, (_, i) => 512 + i),
       0,
     ]);
@@ -262,7 +262,7 @@ describe("ids", () => {
     expect([w.watch("a").watchId, w.watch("a", {}, "t").watchId]).toEqual([0, 0]);
     w.watchable.closeStream("s");
     w.put("a");
-    expect(w.told.map(({ stream }) => stream)).toEqual(["t"]);
+    expect(w.deliveries.map(({ stream }) => stream)).toEqual(["t"]);
     expect(w.watchable.count).toBe(1);
   });
 
@@ -319,7 +319,7 @@ describe("progress", () => {
     w.watch("b");
     w.put("a");
     w.watch("a", { progressNotify: true, startRevision: 1 });
-    w.told.length = 0;
+    w.deliveries.length = 0;
     const notified = () =>
       w.watchable.notifyProgress().map(({ response: { watchId, header } }) => [watchId, header?.revision]);
     expect(notified()).toEqual([[1, 2]]);
@@ -382,7 +382,7 @@ describe("state", () => {
     w.watch("k", { rangeEnd: "l" });
     w.watch("k0", { startRevision: 2_000 });
     w.sync();
-    w.told.length = 0;
+    w.deliveries.length = 0;
     const other = new Watchable(w.bench.state.mvcc, RULES);
     other.resume(structuredClone(w.watchable.checkpoint()));
     for (let round = 0; round < 4; round += 1) {

@@ -108,11 +108,11 @@ export function resolve(root: CobraCommand, args: readonly string[]): Found {
   const parsed = parseFlags([...localFlags(path), ...inheritedFlags(path)], rest);
   if (!parsed.ok) return { type: "mistake", path, error: parsed.error };
   if (parsed.values["help"] === true || !spec.runnable) return { type: "help", path };
-  const error = wrongWords(path, parsed.words) ?? missingFlags(path, parsed);
+  const error = argumentsError(path, parsed.words) ?? missingFlags(path, parsed);
   return error === null ? { type: "run", path, flags: parsed } : { type: "mistake", path, error };
 }
 
-function wrongWords(path: Path, words: readonly string[]): string | null {
+function argumentsError(path: Path, words: readonly string[]): string | null {
   const { wordCount, choices } = last(path);
   const about = (word: string) => `${quote(word)} for ${quote(pathText(path))}`;
   if (wordCount === 0 && words[0] !== undefined) return `unknown command ${about(words[0])}`;

@@ -10,7 +10,7 @@ import { unary } from "./unary.ts";
 import { SECOND } from "../../../../../base/units.ts";
 import type { ResponseOf } from "../../api/methods.ts";
 
-const PUT_WORDS = "put command needs 1 argument and input from stdin or 2 arguments";
+const PUT_ARGS_ERROR = "put command needs 1 argument and input from stdin or 2 arguments";
 const TOO_MANY = "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
 const EITHER = "`--prefix` and `--from-key` cannot be set at the same time, choose one";
 
@@ -19,11 +19,11 @@ const wantsInput = (ctl: Ctl) => ctl.words.length === 1 && !ctl.bool("ignore-val
 
 /** @param input the contents of standard input, used if the value is not an argument */
 export function putRequest(ctl: Ctl, input: Bytes): PutRequest {
-  if (ctl.words.length === 0) return ctl.fail(EXIT.badArgs, PUT_WORDS);
+  if (ctl.words.length === 0) return ctl.fail(EXIT.badArgs, PUT_ARGS_ERROR);
   const ignoreValue = ctl.bool("ignore-value");
   if (ignoreValue && ctl.words.length > 1)
     return ctl.fail(EXIT.badArgs, "put command needs only 1 argument when 'ignore-value' is set");
-  if (wantsInput(ctl) && input === "") return ctl.fail(EXIT.badArgs, PUT_WORDS);
+  if (wantsInput(ctl) && input === "") return ctl.fail(EXIT.badArgs, PUT_ARGS_ERROR);
   const lease = parseInt64(ctl.text("lease"), 16);
   if (!lease.ok) return ctl.fail(EXIT.badArgs, `bad lease ID (${lease.error}), expecting ID in Hex`);
   return create(PutRequest, {

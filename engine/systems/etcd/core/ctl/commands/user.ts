@@ -11,7 +11,7 @@ import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type CtlCommand, type Ctl, EXIT } from "../ctl.ts";
 import { unary } from "./unary.ts";
 
-function wordsOf(ctl: Ctl, count: number, missing: string): readonly string[] {
+function requireArgs(ctl: Ctl, count: number, missing: string): readonly string[] {
   return ctl.words.length === count ? ctl.words : ctl.fail(EXIT.badArgs, missing);
 }
 
@@ -57,11 +57,11 @@ function setting(of: Setting): CtlCommand {
   return command<Passworded>({
     needs: "client",
     check: (ctl) => {
-      wordsOf(ctl, 1, of.missing);
+      requireArgs(ctl, 1, of.missing);
       of.known(ctl);
     },
     start: (ctl) => {
-      const [user = ""] = wordsOf(ctl, 1, of.missing);
+      const [user = ""] = requireArgs(ctl, 1, of.missing);
       const known = of.known(ctl);
       if (known !== null) return call(ctl, known.user, known.password);
       const interactive = ctl.bool("interactive");
@@ -110,7 +110,7 @@ const DELETE = "user delete command requires user name as its argument";
 export const remove = unary({
   method: "Auth/UserDelete",
   limited: false,
-  body: (ctl) => ({ name: wordsOf(ctl, 1, DELETE)[0] as string }),
+  body: (ctl) => ({ name: requireArgs(ctl, 1, DELETE)[0] as string }),
   show: (ctl, { header }) =>
     ctl.show({ type: "auth-change", action: "user-delete", user: ctl.words[0] as string, header }),
 });
@@ -119,7 +119,7 @@ export const list = unary({
   method: "Auth/UserList",
   limited: false,
   body: (ctl) => {
-    wordsOf(ctl, 0, "user list command requires no arguments");
+    requireArgs(ctl, 0, "user list command requires no arguments");
     return {};
   },
   show: (ctl, response) => ctl.show({ type: "user-list", response }),
@@ -131,7 +131,7 @@ export const grantRole = unary({
   method: "Auth/UserGrantRole",
   limited: false,
   body: (ctl) => {
-    const [user = "", role = ""] = wordsOf(ctl, 2, GRANT);
+    const [user = "", role = ""] = requireArgs(ctl, 2, GRANT);
     return { user, role };
   },
   show: (ctl, { header }) => {
@@ -146,7 +146,7 @@ export const revokeRole = unary({
   method: "Auth/UserRevokeRole",
   limited: false,
   body: (ctl) => {
-    const [name = "", role = ""] = wordsOf(ctl, 2, REVOKE);
+    const [name = "", role = ""] = requireArgs(ctl, 2, REVOKE);
     return { name, role };
   },
   show: (ctl, { header }) => {
@@ -165,7 +165,7 @@ interface Looking {
 
 export const get = command<Looking>({
   needs: "client",
-  check: (ctl) => void wordsOf(ctl, 1, GET),
+  check: (ctl) => void requireArgs(ctl, 1, GET),
   start: (ctl) => ({
     ticket: ctl.call("Auth/UserGet", { name: ctl.words[0] as string }, { deadline: null }),
     roles: null,

@@ -54,8 +54,8 @@ export function startOf(args: readonly string[], { files, env, release, machines
 
 function fromFolder(restored: DataDir, folder: string, machines: readonly string[]): Start {
   const free = new Set(machines);
-  const homeless = restored.state.membership.list().find(({ node }) => !free.delete(node));
-  if (homeless !== undefined) return refused("server-no-machine", { address: homeless.peerUrls.join(",") });
+  const unplacedMember = restored.state.membership.list().find(({ node }) => !free.delete(node));
+  if (unplacedMember !== undefined) return refused("server-no-machine", { address: unplacedMember.peerUrls.join(",") });
   const machine = restored.own.node as string as ProcessId;
   return { launch: { machine, image: restored.isHandedOver ? null : imageOf(restored) }, folder };
 }

@@ -25,7 +25,7 @@ export interface StarterState {
 }
 
 interface Terminal {
-  readonly say: (said: ConsoleMessage) => void;
+  readonly say: (message: ConsoleMessage) => void;
   readonly print: (text: string, byShell: boolean) => void;
   /** Ends the command that the shell is waiting for. */
   readonly exit: (code: number) => void;

@@ -42,7 +42,7 @@ export interface RunObserver {
 const ELECTIONS_AFTER = 6;
 const LEASE_WAIT_MAX: Micros = 60 * SECOND;
 
-export function perform(
+export function runPlot(
   registry: SystemRegistry,
   plot: Plot,
   own: readonly UserAction[],

@@ -1,7 +1,7 @@
 /** The stories of Raft and of etcd's store, on their stage. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Locator } from "@playwright/test";
-import { COURSE } from "../engine/story/catalog.ts";
+import { NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
@@ -61,7 +61,7 @@ test("a paused scene shows what its text describes", async ({ page }) => {
 
 const SAMPLE = ["minority", "watch"];
 
-for (const { id } of COURSE)
+for (const { id } of NARRATED_STORIES)
   test(`${id}: no axe violations and no horizontal overflow`, {
     tag: SAMPLE.includes(id) ? [] : ["@long"],
   }, async ({ page }) => {
