@@ -10,7 +10,7 @@ export default defineConfig(({ command, isPreview }) => {
   if (isPreview === true) return { appType: "mpa" };
   indexLocks();
   return mergeConfig(baseConfig("page", []), {
-    plugins: [course(), devSite()],
+    plugins: [narratedStories(), devSite()],
     optimizeDeps: { entries: ["index.html"] },
     server: { watch: { ignored: ["**/.tmp/**"] } },
   });

@@ -3,7 +3,7 @@ import { present } from "../../engine/index.ts";
 import type { StoryBundle } from "../playback/replay/state.ts";
 import { loadExtraViews } from "../views/story/stage/stage.tsx";
 
-/** The ids of the stories that have scenes, in the order of the course. */
+/** The ids of the stories that have scenes, in reading order. */
 export const STORY_IDS = NARRATED_STORIES.map(({ id }) => id);
 
 /** Loads a story together with the views that it may need, so that its first frame is complete. */

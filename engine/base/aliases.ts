@@ -85,6 +85,7 @@ export const COMMAND_ALIASES = { fields: { carryOut: "execute", storms: "generat
  * Returns a copy of an object, or of each object in an array, with standard names. If a field is present under both
  * names, the alias wins: the standard name then comes from a built-in object that the author spread and overrode.
  */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names the type that its aliases produce
 export function standardize<Standard>(input: object, aliases: Aliases): Standard {
   if (Array.isArray(input)) return input.map((item) => standardize(item, aliases)) as Standard;
   const { fields = {}, values = {}, defaults, nested = {} } = aliases;

@@ -1,4 +1,4 @@
-/** The list of all stories: the scripted course first, then the unscripted cases. */
+/** The list of all stories: those with scenes first, then the unscripted cases. */
 import { standardize, STORY_ALIASES } from "../base/aliases.ts";
 import { CASES } from "./cases.ts";
 import { ETCD_STORIES } from "./scripts/etcd/index.ts";

@@ -1,4 +1,4 @@
-/** The course as a whole, its turns, and facts that must not be found where they are not so. */
+/** Tests all narrated stories together: their turns, and that facts are not reported where they are false. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";

@@ -5,7 +5,7 @@ import { readText, ROOT, write } from "../lib/files.mjs";
 import { baseConfig } from "../vite/config.mjs";
 import { sitePolicy } from "../vite/policy.mjs";
 import { SINGLE_OUTPUT, singleFile } from "../vite/single-file.mjs";
-import { bundledCourse, cases, course } from "../vite/story-data.mjs";
+import { bundledStories, cases, narratedStories } from "../vite/story-data.mjs";
 import { fitForHosts } from "./hosting.mjs";
 import { readOutcomes, readReplays } from "./stories.mjs";
 
@@ -17,7 +17,7 @@ const SPLIT_OUTPUT = { codeSplitting: { groups: [{ name: "first", tags: ["$initi
 /** @type {PageBuild} */
 export const buildApp = async ({ out, files }, releases) => {
   await viteBuild(baseConfig("page", releases), {
-    plugins: [course(), sitePolicy()],
+    plugins: [narratedStories(), sitePolicy()],
     build: { outDir: files, rolldownOptions: { output: SPLIT_OUTPUT } },
   });
   const index = readText(files, "index.html");
@@ -33,7 +33,7 @@ export const buildSingleFile = async ({ files, folderOf }, releases) => {
   await viteBuild(baseConfig("frame", releases), {
     mode: "single",
     plugins: [
-      bundledCourse(readReplays(folderOf("replays"))),
+      bundledStories(readReplays(folderOf("replays"))),
       cases(outcomes),
       singleFile(outcomes.map(({ id }) => id)),
     ],
@@ -50,7 +50,7 @@ export const buildSingleFile = async ({ files, folderOf }, releases) => {
 /** @type {PageBuild} This page can open a socket, so it is built apart from the published site. */
 export const buildGatewayPage = ({ files }, releases) =>
   viteBuild(baseConfig("page", releases), {
-    plugins: [course(), sitePolicy()],
+    plugins: [narratedStories(), sitePolicy()],
     build: {
       outDir: files,
       assetsDir: "gateway",

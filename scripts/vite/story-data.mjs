@@ -10,9 +10,9 @@ import { virtualModule } from "./virtual-module.mjs";
  *
  * @returns {import("vite").Plugin}
  */
-export function course() {
+export function narratedStories() {
   return {
-    ...virtualModule("course", async (id) => {
+    ...virtualModule("stories", async (id) => {
       const { NARRATED_STORIES, replayOf } = await loadStories();
       if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The query keeps a browser from using a cached replay of another version.
@@ -33,9 +33,9 @@ export function course() {
  *
  * @param {readonly import("../build/story-data.ts").BuiltReplay[]} replays
  */
-export function bundledCourse(replays) {
+export function bundledStories(replays) {
   const stories = replays.map(({ story }) => story);
-  return virtualModule("course", (id) => {
+  return virtualModule("stories", (id) => {
     if (id.endsWith("/topics")) return topicsOf(stories);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return `export default ${literal(replay)};`;

@@ -16,10 +16,6 @@ import { useComparison } from "./use-comparison.ts";
 export default function InlineComparison({ branch }: { readonly branch: number }) {
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
   const { compared, fork } = useComparison(branch);
-  const { story } = playback.info().view;
-  const link = useAsync(
-    useCallback(async () => compared && linkTo(compared, story, strings), [compared, story, strings]),
-  );
   const names = compared
     ? namesOf(namedRuns(compared, strings), playback.position().origin, strings)
     : (["", ""] as const);
@@ -41,11 +37,7 @@ export default function InlineComparison({ branch }: { readonly branch: number }
         {compared?.canSwitch ? (
           <Button onClick={() => void playback.switchBranch(branch)}>{strings.watch}</Button>
         ) : null}
-        {typeof link === "string" ? (
-          <a href={link} target="_blank">
-            {strings.inSandbox}
-          </a>
-        ) : null}
+        {compared && <SandboxLink compared={compared} strings={strings} />}
       </BranchComparison>
     </section>
   );
@@ -60,8 +52,18 @@ function namedRuns({ runs: [one, other], labels }: ComparedRuns, strings: Branch
 }
 
 /** A link that opens the same comparison in the sandbox. */
-async function linkTo(compared: ComparedRuns, story: string | undefined, strings: BranchStrings) {
-  const [one, other] = namedRuns(compared, strings);
-  const link = await encodeLink({ ...one, futures: [other], view: { story, compared: 0 } });
-  return link.ok ? siteUrl(`#${link.value}`) : undefined;
+function SandboxLink({ compared, strings }: { readonly compared: ComparedRuns; readonly strings: BranchStrings }) {
+  const playback = usePlayback();
+  const link = useAsync(
+    useCallback(() => {
+      const [one, other] = namedRuns(compared, strings);
+      return encodeLink({ ...one, futures: [other], view: { story: playback.info().view.story, compared: 0 } });
+    }, [playback, compared, strings]),
+  );
+  if (link === undefined || link instanceof Error || !link.ok) return null;
+  return (
+    <a href={siteUrl(`#${link.value}`)} target="_blank">
+      {strings.inSandbox}
+    </a>
+  );
 }

@@ -1,5 +1,6 @@
 /** A row under the sandbox's timeline that shows the other branches, each from the time at which it diverges. */
 import { useCallback, useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { divergenceOf } from "../../../engine/index.ts";
 import css from "./branches.module.css";
 import { nameOf } from "./names.ts";
@@ -14,10 +15,11 @@ const SHOWN_MAX = 2;
 
 export default function Strip({ x, left, width }: TimelineRowProps) {
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
-  const count = usePlaybackValue((current) => current.info().branches);
-  const compared = usePlaybackValue((current) => current.info().compared);
-  const revision = usePlaybackValue((current) => current.info().revision);
-  const run = useAsync(useCallback(() => playback.recording(), [playback, count, compared, revision]));
+  const state = usePlaybackValue(useShallow((now) => [now.info().branches, now.info().compared, now.info().revision]));
+  const run = useAsync(
+    useCallback(() => playback.recording(), [playback]),
+    state,
+  );
   const { origin } = playback.position();
   const lines = useMemo(() => {
     if (!run || run instanceof Error) return [];

@@ -19,7 +19,8 @@ export function useComparison(branch: unknown) {
         compared,
         fork: await playback.compute((engine) => engine.compare(compared.runs, origin, compared.until)),
       };
-    }, [playback, lang, branch]),
+    }, [playback, lang]),
+    branch,
   );
   return result instanceof Error
     ? { compared: undefined, fork: result }

@@ -1,4 +1,5 @@
 import { useCallback } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -10,9 +11,11 @@ import { textOf } from "./names.ts";
 /** One button for each "What if" branch that the run offers. */
 export default function WhatIfButtons() {
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
-  const isOver = usePlaybackValue((current) => current.position().isOver);
-  const revision = usePlaybackValue((current) => current.info().revision);
-  const all = useAsync(useCallback(() => playback.alternatives(), [playback, isOver, revision]));
+  const state = usePlaybackValue(useShallow((now) => [now.position().isOver, now.info().revision]));
+  const all = useAsync(
+    useCallback(() => playback.alternatives(), [playback]),
+    state,
+  );
   if (all === undefined || all instanceof Error || all.length === 0) return null;
   return (
     <div className={css["offers"]} role="group" aria-label={strings.heading}>

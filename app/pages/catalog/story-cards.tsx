@@ -31,7 +31,7 @@ export function FirstStory({ story }: { readonly story: StoryOutcome }) {
 
 export function StoryGroups({ stories }: { readonly stories: readonly StoryOutcome[] }) {
   return (
-    <div className="course">
+    <div className="narrated">
       {PARTS.map((subject) => (
         <section key={subject} data-part={subject}>
           <h2>

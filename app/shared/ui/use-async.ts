@@ -1,16 +1,23 @@
 import { useEffect, useState } from "react";
 
-/** The result or error of an async function. Undefined while it is pending, including after `ask` changes. */
-export function useAsync<Answer>(ask: () => Promise<Answer>): Answer | Error | undefined {
-  const [got, setGot] = useState<{ readonly ask: unknown; readonly answer: Answer | Error }>();
+/**
+ * The result or error of an async function. Undefined while it is pending.
+ * @param key the function is called again when it or this value changes
+ */
+export function useAsync<Result>(load: () => Promise<Result>, key?: unknown): Result | Error | undefined {
+  const [last, setLast] = useState<{
+    readonly load: unknown;
+    readonly key: unknown;
+    readonly result: Result | Error;
+  }>();
   useEffect(() => {
     let isWanted = true;
-    void ask()
+    void load()
       .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))
-      .then((answer) => isWanted && setGot({ ask, answer }));
+      .then((result) => isWanted && setLast({ load, key, result }));
     return () => {
       isWanted = false;
     };
-  }, [ask]);
-  return got?.ask === ask ? got.answer : undefined;
+  }, [load, key]);
+  return last?.load === load && last.key === key ? last.result : undefined;
 }

@@ -67,7 +67,7 @@ export interface CaseOutcome extends Run {
   /** Labs use lanes, because a replay takes far longer to record and there are many labs. */
   readonly seen: { readonly lanes: readonly ProgramLane[] } | { readonly replay: Replay };
   readonly ending: StoryEnding;
-  readonly course?: LabSummary;
+  readonly summary?: LabSummary;
 }
 
 export interface StoryOutcome extends Run {

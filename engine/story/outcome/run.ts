@@ -17,7 +17,7 @@ import { ProgramLanes } from "./lanes.ts";
 import type { CaseOutcome, RunOutcome } from "./outcome.ts";
 import { summaryOf } from "./summary.ts";
 
-type RunResult = Pick<CaseOutcome, "seen" | "ending" | "course">;
+type RunResult = Pick<CaseOutcome, "seen" | "ending" | "summary">;
 
 export function outcomeOf(story: Story): RunOutcome {
   const { id, script } = story;
@@ -51,7 +51,7 @@ function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   return {
     seen: { lanes },
     ending: endingOf(lab, view, lanes, programs.selfWaits(view, inMicros(endsAt))),
-    course: summaryOf(lab, view, programs.outages(inMicros(endsAt))),
+    summary: summaryOf(lab, view, programs.outages(inMicros(endsAt))),
   };
 }
 

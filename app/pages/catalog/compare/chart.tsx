@@ -118,9 +118,9 @@ function Table({ compared, root }: ChartProps) {
                 <td className="told">
                   <Bilingual render={(strings) => describeLanes(run, strings)} />
                 </td>
-                <td>{seconds(run.course.unused)} s</td>
-                <td>{run.course.messages}</td>
-                <td>{run.course.wakeUps}</td>
+                <td>{seconds(run.summary.unused)} s</td>
+                <td>{run.summary.messages}</td>
+                <td>{run.summary.wakeUps}</td>
               </tr>
             ))}
           </tbody>
@@ -132,7 +132,7 @@ function Table({ compared, root }: ChartProps) {
 
 /** A text alternative to the chart, with one line per lane. */
 function describeLanes(run: LabCase, { legend, view, compare }: CatalogStrings): string {
-  const { writes, outages } = run.course;
+  const { writes, outages } = run.summary;
   const during = ({ from, to }: TimeSpan) => `${seconds(from)}–${seconds(to)}`;
   const remarks = { taken: "", refused: ` (${view.refused})`, lost: ` (${compare.lost})` };
   const lanes: (readonly [string, string[]])[] = [

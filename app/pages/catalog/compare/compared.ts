@@ -4,7 +4,7 @@ import type { Comparison } from "../../../../engine/lab-stories.ts";
 import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/outcomes.ts";
 import { isCase, toneOf } from "../entry.ts";
 
-export type LabCase = CaseOutcome & { readonly course: LabSummary };
+export type LabCase = CaseOutcome & { readonly summary: LabSummary };
 
 export interface ComparisonRow {
   readonly run: LabCase;
@@ -30,7 +30,7 @@ export function comparedOf({ id, rows }: Comparison, outcomes: readonly RunOutco
   const caseOf = (story: string): LabCase => {
     const found = outcomes.find((outcome) => outcome.id === story);
     const run = present(found === undefined || isCase(found) ? found : found.asCase, `case ${story} of ${id}`);
-    return { ...run, course: present(run.course, `a lab in ${story}`) };
+    return { ...run, summary: present(run.summary, `a lab in ${story}`) };
   };
   return {
     id,
@@ -42,7 +42,7 @@ export function comparedOf({ id, rows }: Comparison, outcomes: readonly RunOutco
 export const loses = ({ ending }: LabCase): boolean => ending.is === "lost-update";
 export const goesWrong = ({ run }: ComparisonRow): boolean => toneOf(run.ending) === "wrong";
 export const systemsOf = (rows: readonly ComparisonRow[]): string[] => [
-  ...new Set(rows.map(({ run }) => run.course.system)),
+  ...new Set(rows.map(({ run }) => run.summary.system)),
 ];
 
 export function summaryOf({ rows }: ComparisonResult): ComparisonSummary {
@@ -53,7 +53,7 @@ export function summaryOf({ rows }: ComparisonResult): ComparisonSummary {
   const count = rows.filter(goesWrong).length;
   if (count > 0) return { is: "wrong", count, of };
   const range = (metric: "unused" | "wakeUps") => {
-    const values = rows.map(({ run }) => run.course[metric]);
+    const values = rows.map(({ run }) => run.summary[metric]);
     return { least: Math.min(...values), most: Math.max(...values) };
   };
   if (rows.some(({ run: { ending } }) => ending.is === "in-turn" && ending.herd !== null))

@@ -17,7 +17,7 @@ export const programsOf = ({ seen }: LabCase): readonly ProgramLane[] => ("lanes
 
 export function Lanes({ row, axis }: { readonly row: ComparisonRow; readonly axis: Micros }) {
   const { run } = row;
-  const { writes, outages, leases } = run.course;
+  const { writes, outages, leases } = run.summary;
   if (programsOf(run).length > LANES_MAX) return <RunThumbnail outcome={run} axis={axis} />;
   return (
     <div className="lanes" aria-hidden>
@@ -93,7 +93,7 @@ function Label({ x, render }: { readonly x: number; readonly render: Translate }
 
 /** A dot for each write. Where fencing changes the outcome, the line forks: unfenced above, fenced below. */
 function File({ row: { run, fenced }, axis }: { readonly row: ComparisonRow; readonly axis: Micros }) {
-  const { writes } = run.course;
+  const { writes } = run.summary;
   const x = (at: Micros): string => percent(at / axis);
   const lostAt = writes.find(({ came }) => came === "lost")?.at;
   const forks = lostAt !== undefined && fenced !== null && !loses(fenced);
