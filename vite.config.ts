@@ -3,7 +3,7 @@ import { defineConfig, mergeConfig } from "vite";
 import { indexLocks } from "./scripts/lib/lock-index.mjs";
 import { baseConfig } from "./scripts/vite/config.mjs";
 import { devSite } from "./scripts/vite/dev-site.mjs";
-import { course } from "./scripts/vite/story-data.mjs";
+import { narratedStories } from "./scripts/vite/story-data.mjs";
 
 export default defineConfig(({ command, isPreview }) => {
   if (command === "build") throw new Error("vite build would write only a part of the site. Run npm run build.");

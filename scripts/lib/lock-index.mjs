@@ -5,7 +5,7 @@
  * that workers load no UI strings and the link parser loads no programs. `npm install`, the npm scripts, Vite and
  * vitest run this. To run it manually, use `npm run prepare`.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./files.mjs";
 
@@ -38,7 +38,7 @@ export function indexLocks(root = ROOT) {
   mkdirSync(generated, { recursive: true });
   // An index left by another version of this script may import missing files, which would fail the type check.
   for (const name of readdirSync(generated))
-    if (!Object.hasOwn(INDEXES, name.replace(/\.ts$/, ""))) rmSync(join(generated, name), { force: true });
+    if (!Object.hasOwn(INDEXES, name.replace(/\.ts$/, ""))) unlinkSync(join(generated, name));
   for (const [kind, index] of Object.entries(INDEXES)) {
     const [file, text] = [join(generated, `${kind}.ts`), textOf(index, paths)];
     // Rewriting an unchanged file would trigger file watchers.

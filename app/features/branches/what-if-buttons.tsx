@@ -10,7 +10,8 @@ import { textOf } from "./names.ts";
 
 /** One button for each "What if" branch that the run offers. */
 export default function WhatIfButtons() {
-  const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
+  const strings = useMessages(MESSAGES);
+  const playback = usePlayback();
   const state = usePlaybackValue(useShallow((now) => [now.position().isOver, now.info().revision]));
   const all = useAsync(
     useCallback(() => playback.alternatives(), [playback]),
