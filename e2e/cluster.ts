@@ -33,43 +33,55 @@ export async function currentLeader(root: Root): Promise<{ readonly id: string; 
   return { id, term: Number(term) };
 }
 
-/** The tab of each panel, and its id. */
+/** The id of each panel. */
 const PANELS = {
-  Scenes: ["Story", "scenes"],
-  Stories: ["Story", "stories"],
-  Compare: ["Story", "compare"],
-  Cases: ["Story", "cases"],
-  Events: ["Story", "events"],
-  Write: ["State", "write"],
-  Log: ["State", "log"],
-  Lock: ["State", "lock"],
-  Keys: ["State", "keys"],
-  Leases: ["State", "leases"],
-  Watches: ["State", "watches"],
-  Storage: ["State", "storage"],
-  Messages: ["State", "messages"],
-  Rules: ["State", "rules"],
-  Code: ["Code", "code"],
-  Console: ["Code", "console"],
-  psql: ["Code", "terminals"],
-  Requests: ["Code", "requests"],
-  Raft: ["Code", "raft"],
-  Lab: ["Settings", "setup"],
-  Network: ["Settings", "network"],
-  Cluster: ["Settings", "cluster"],
+  Scenes: "scenes",
+  Stories: "stories",
+  Compare: "compare",
+  Cases: "cases",
+  Events: "events",
+  Write: "write",
+  Log: "log",
+  Lock: "lock",
+  Keys: "keys",
+  Leases: "leases",
+  Watches: "watches",
+  Storage: "storage",
+  Messages: "messages",
+  Rules: "rules",
+  Code: "code",
+  Console: "console",
+  psql: "terminals",
+  Requests: "requests",
+  Raft: "raft",
+  Lab: "setup",
+  Network: "network",
+  Cluster: "cluster",
 } as const;
 
-/** Opens and expands a panel. It retries, because the previous sandbox's tabs remain while another one loads. */
+const ON_THE_PAGE = new Set(["log", "lock", "keys", "code", "console"]);
+const IN_SETTINGS = new Set(["setup", "network", "cluster"]);
+
+/** Opens and expands a panel. It retries, because the previous sandbox remains while another one loads. */
 export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<Locator> {
-  const [tab, id] = PANELS[name];
+  const id = PANELS[name];
   const panel = page.locator(`[data-panel=${id}]`);
+  const opener = ON_THE_PAGE.has(id)
+    ? page.getByRole("button", { name: id === "log" ? "Expand the cluster" : /^← Back to/ })
+    : page.locator(`[data-drawer=${IN_SETTINGS.has(id) ? "settings" : "details"}][aria-expanded=false]`);
   await expect(async () => {
-    if (!(await panel.isVisible())) await page.getByRole("tab", { name: tab, exact: true }).click();
+    if (!(await panel.isVisible()) && (await opener.count()) > 0) await openMenu(page).then(() => opener.click());
     expect(await panel.isVisible()).toBe(true);
   }).toPass({ intervals: [100], timeout: 30_000 });
   const folded = panel.locator("> h2 > [aria-expanded=false]");
   if (await folded.isVisible()) await folded.click();
   return panel;
+}
+
+/** On a narrow screen, the header's buttons are behind its menu button. */
+export async function openMenu(page: Page): Promise<void> {
+  const menu = page.getByRole("button", { name: /^(Menu|菜单)$/, expanded: false });
+  if (await menu.isVisible()) await menu.click();
 }
 
 /** @param through the member that the client contacts. Default: the leader */
@@ -100,6 +112,7 @@ export async function logRows(page: Page): Promise<readonly string[]> {
 
 /** Pauses, and returns the link that replays the run up to this point. */
 export async function shareLink(page: Page): Promise<string> {
+  await openMenu(page);
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   const link = await dialog.getByRole("textbox", { name: "Link", exact: true }).inputValue();

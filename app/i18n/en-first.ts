@@ -63,21 +63,15 @@ export const enFirst = {
   "entry.none": "index 0 (empty)",
   "entry.place": "term {term}, index {index}",
 
-  "tabs.story": "Story",
-  "tabs.state": "State",
-  "tabs.code": "Code",
-  "tabs.setup": "Settings",
+  "tab.scenes": "What happened",
   "tab.cases": "What Raft's rules prevent",
   "tab.raft": "Raft pseudo-code",
   "tab.coming": "Loading…",
   "rules.hold": "All {count} invariants hold",
-  "tab.log": "Log",
   "tab.messages": "Messages",
   "tab.events": "Events",
   "tab.network": "Network",
   "tab.cluster": "Cluster",
-  "tab.list": "Panels",
-  "tab.taller": "Expand the panels",
 
   "log.empty": "Every log is empty.",
 
@@ -95,8 +89,6 @@ export const enFirst = {
   "transport.speed.auto": "Auto",
   "transport.speed.max": "Max",
   "transport.time": "Virtual time",
-  "transport.virtual": "s virtual",
-  "transport.seed": "seed {seed}",
 
   "why.label": "What just happened",
   "why.quiet": "No events yet.",

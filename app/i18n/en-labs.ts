@@ -115,8 +115,6 @@ export const enLabs = {
   "head.replicas": { one: "{count} replica", other: "{count} replicas" },
   "timeline.holds": "{id} holds it",
   "timeline.thinks": "{id}: stale holder",
-  "timeline.lane.lock": "lock",
-  "timeline.lane.primary": "primary",
   "stage.crash-primary": "Crash the primary",
   "lock.past": "{first} and {second} both claimed the lock for {span}.",
   "lock.why.deleted": "The holder’s key was deleted, and it did not notice.",

@@ -50,15 +50,9 @@ export const enRest = {
   "write.send": "Write",
   "transport.speed-change.slowed": "slow motion",
   "transport.speed-change.rushed": "fast-forward",
-  "timeline.election": "election",
-  "timeline.expiry": "expired",
   "timeline.label": "Timeline",
   "timeline.slider": "Playback position",
   "timeline.value": "{at} of {head}",
-  "timeline.lane.leader": "leader",
-  "timeline.lane.faults": "faults",
-  "timeline.reign.short": "{leader} · {term}",
-  "timeline.reign.long": "{leader} · term {term}",
   "read.heading": "Read",
   "read.mode": "Consistency",
   "read.linearizable": "linearizable",
@@ -149,7 +143,7 @@ export const enRest = {
   "partition.apply": "Partition",
   "partition.one-side": "Choose at least one member, and leave at least one.",
 
-  "help.key.tabs": "Story, State, Code, Settings",
+  "help.key.tabs": "Details, Settings",
   "help.heading": "Help",
   "help.pointer": "Mouse and touch",
   "help.keys": "Keyboard",
@@ -408,6 +402,10 @@ export const enRest = {
 
   "problem.engine-start": "The simulator could not start: {detail}",
   "problem.engine-failed": "The simulator stopped: {detail}. Start a new run to continue.",
+  "problem.saved-run.damaged": "The saved run is damaged, so a new run has started.",
+  "problem.saved-run.passwords": "Your last run used passwords, so it was not saved. A new run has started.",
+  "problem.saved-run.too-large":
+    "Your last run was too large to save, so a new run has started. Share can save a large run as a file.",
   "problem.no-workers": "Web Workers are unavailable here, so all members run on the page's main thread.",
   "problem.nothing-to-step-to":
     "There is no next {step} within a minute of virtual time, so the position is unchanged.",

@@ -115,8 +115,6 @@ export const zhLabs = {
   "head.replicas": "{count} 个副本",
   "timeline.holds": "{id} 持有",
   "timeline.thinks": "{id}：过期的持有者",
-  "timeline.lane.lock": "锁",
-  "timeline.lane.primary": "主节点",
   "stage.crash-primary": "让主节点宕机",
   "lock.past": "{first} 和 {second} 曾同时认为自己持有锁，历时 {span}。",
   "lock.why.deleted": "一方的键已被删除，却没有察觉。",

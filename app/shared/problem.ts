@@ -40,5 +40,7 @@ export type Problem =
   | { readonly kind: "left-out"; readonly faults: readonly SkippedFault[] }
   /** No such event occurs within a simulated minute, so the run did not move. */
   | { readonly kind: "nothing-to-step-to"; readonly step: StepKind }
+  /** The run that this tab showed before could not be restored, so a new one has started. */
+  | { readonly kind: "saved-run"; readonly why: "damaged" | "passwords" | "too-large" }
   /** An invalid URL parameter was ignored. */
   | { readonly kind: "parameter"; readonly name: string; readonly value: string };

@@ -65,8 +65,14 @@ export async function standAt(page, stand) {
     await slider.press("ArrowRight");
     return;
   }
-  await page.locator("input[name=step]").nth(stand.kind).check({ force: true });
+  if (isEngine7(page)) await page.locator("input[name=step]").nth(stand.kind).check({ force: true });
+  else await page.getByRole("combobox", { name: /^(Step by|步长)$/ }).selectOption({ index: stand.kind });
   await page.getByRole("button", { name: /^(Step forward|前进)/ }).click({ clickCount: stand.count });
+}
+
+/** @param {Page} page */
+function isEngine7(page) {
+  return page.url().includes("/v7/");
 }
 
 /** @param {Page} page */

@@ -8,12 +8,12 @@ import { MESSAGES } from "./messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
-import type { TimelineRowProps } from "../../views/panels/timeline.tsx";
+import type { TimelineRowProps } from "../../views/timeline/timeline.tsx";
 
 /** Only the latest branches are shown. The dialog lists them all. */
 const SHOWN_MAX = 2;
 
-export default function Strip({ x, left, width }: TimelineRowProps) {
+export default function Strip({ x, width }: TimelineRowProps) {
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
   const state = usePlaybackValue(useShallow((now) => [now.info().branches, now.info().compared, now.info().revision]));
   const run = useAsync(
@@ -31,7 +31,7 @@ export default function Strip({ x, left, width }: TimelineRowProps) {
     }));
   }, [run, origin, strings]);
   return (
-    <div className={css["strip"]} style={{ left, width }}>
+    <div className={css["strip"]}>
       {lines.map(({ i, name, from, to }) => (
         <button key={i} type="button" onClick={() => playback.compare(i)}>
           <i style={{ left: x(from), width: Math.max(28, x(to) - x(from)) }} />

@@ -10,6 +10,7 @@ import { detachedPlayhead } from "./playhead.ts";
 import css from "./view.module.css";
 import { DiagramView } from "./view.tsx";
 import { MESSAGES } from "./text/narrator.ts";
+import { pushView } from "../../shared/url/history.ts";
 
 let isOpen = false;
 
@@ -30,7 +31,9 @@ export async function openDiagram(playback: Playback, keepsRunning: boolean, que
   const root = renderRoot(dialog, <DiagramView model={model} strings={strings} onClose={close} />);
   // Each of these events may replace the run behind the dialog.
   for (const type of ["hashchange", "popstate", "drop"]) addEventListener(type, close, { signal: leaving.signal });
+  const leaveHistory = pushView(close);
   dialog.addEventListener("close", () => {
+    leaveHistory();
     isOpen = false;
     leaving.abort();
     unfollow();

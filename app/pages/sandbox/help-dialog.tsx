@@ -5,7 +5,7 @@ import { GlyphIcon } from "../../views/cluster/glyph-icon.tsx";
 import { MarkIcon } from "../../views/cluster/mark-icon.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
-import css from "./pages.module.css";
+import css from "./help.module.css";
 
 const KINDS: readonly FlightKind[] = [
   "vote-request",
@@ -42,7 +42,7 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
     [[`${alt} ←`, `${alt} →`], text("help.key.role")],
     [["L"], text("help.key.leader")],
     [["H"], text("help.key.heal")],
-    [["1", "2", "3", "4"], text("help.key.tabs")],
+    [["1", "2"], text("help.key.tabs")],
     [["?"], text("help.key.help")],
     [[text("key.enter")], text("help.key.member")],
     [["M"], text("help.key.menu")],

@@ -5,7 +5,10 @@ import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { Frame } from "./frame.tsx";
-import type { Panel } from "./side.tsx";
+import type { Panel } from "./panel-state.ts";
+import { MiniCluster } from "../../views/sandbox/mini-cluster.tsx";
+import { Card, Headline } from "../../views/sandbox/parts.tsx";
+import { clusterLane, type LaneSource, networkLanes } from "../../views/timeline/live-lanes.ts";
 
 const LockPanel = lazyPanel(() => import("../../views/panels/lock/lock-panel.tsx"));
 const CodePanel = lazyPanel(() => import("../../views/panels/lab/code-panel.tsx"));
@@ -14,27 +17,48 @@ const SetupPanel = lazyPanel(() => import("../../views/panels/lab/setup-panel.ts
 const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-panel.tsx"));
 const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-panel.tsx"));
 
+const lanes: LaneSource = (run, end, language) => [
+  clusterLane(run, end, language),
+  ...networkLanes(run, end, language),
+];
+
 export default function LabPage() {
   const text = useText();
   const { lab } = useRunState((state) => state.spec).config;
   const tool = lab && consoleOf(lab);
   const panels = useMemo(
     (): readonly Panel[] => [
-      { id: "lock", tab: "state", content: <LockPanel /> },
       ...(tool
-        ? [{ id: "terminals", tab: "code", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
+        ? [{ id: "terminals", drawer: "details", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
         : []),
-      { id: "code", tab: "code", content: <CodePanel /> },
-      { id: "stories", tab: "story", title: text("tab.stories"), content: <StoriesPanel /> },
+      { id: "stories", drawer: "details", title: text("tab.stories"), content: <StoriesPanel /> },
       {
         id: "compare",
-        tab: "story",
+        drawer: "details",
         title: text("tab.compare"),
         content: <ComparePanel />,
       },
-      { id: "setup", tab: "setup", title: text("tab.setup"), open: true, content: <SetupPanel /> },
+      { id: "setup", drawer: "settings", title: text("tab.setup"), open: true, content: <SetupPanel /> },
     ],
     [text, tool],
   );
-  return <Frame panels={panels} first="lock" />;
+  return (
+    <Frame
+      controls={
+        <>
+          <Headline title="Locks" />
+          <div data-panel="code">
+            <CodePanel />
+          </div>
+        </>
+      }
+      subject={
+        <Card title="Lock queue" panel="lock" actions={<MiniCluster />}>
+          <LockPanel />
+        </Card>
+      }
+      lanes={lanes}
+      panels={panels}
+    />
+  );
 }

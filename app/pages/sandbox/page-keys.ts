@@ -4,11 +4,11 @@ import type { StepKind } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { crashLeader } from "../../playback/playback.ts";
+import { toggleDrawer } from "./panel-state.ts";
 
 const TYPING = "input:not([type=checkbox]):not([type=radio]):not([type=range]), textarea, select, [contenteditable]";
-const ARROWS =
-  "[role=tab], [role=slider], [role=application], [role=menu], [role=radio], input[type=radio], input[type=range]";
-const PRESSED = "button, a[href], summary, [role=button], [role=tab], [role=menuitem], input";
+const ARROWS = "[role=slider], [role=application], [role=menu], [role=radio], input[type=radio], input[type=range]";
+const PRESSED = "button, a[href], summary, [role=button], [role=menuitem], input";
 const CLOSED = "dialog, [role=dialog], [role=menu]";
 
 /** Whether the control that has the focus wants this key for itself. */
@@ -17,13 +17,6 @@ export function keyIsTaken(target: EventTarget | null, key: string): boolean {
   if (target.closest(CLOSED) !== null || target.closest(TYPING) !== null) return true;
   if (key.startsWith("Arrow")) return target.closest(ARROWS) !== null;
   return key === " " && target.closest(PRESSED) !== null;
-}
-
-function openTab(place: number): boolean {
-  const tab = document.querySelectorAll<HTMLElement>("aside [role=tab]")[place];
-  tab?.focus();
-  tab?.click();
-  return tab !== undefined;
 }
 
 /** @returns whether the key is a shortcut */
@@ -35,7 +28,8 @@ function runShortcut({ key, altKey, shiftKey }: KeyboardEvent, player: LivePlayb
   else if (key === "?") onHelp();
   else if (key.toLowerCase() === "l") crashLeader(player);
   else if (key.toLowerCase() === "h") void player.dispatch({ type: "heal" });
-  else return /^[1-4]$/.test(key) && openTab(Number(key) - 1);
+  else if (key === "1" || key === "2") toggleDrawer(key === "1" ? "details" : "settings");
+  else return false;
   return true;
 }
 

@@ -2,7 +2,6 @@ import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
-import { followLinks, startRun } from "../../playback/live/start.ts";
 import { hasStarted, subjectOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState, RunIdContext } from "../../playback/live/use.ts";
 import { MAIN_RUN } from "../../playback/store/run-state.ts";
@@ -12,22 +11,22 @@ import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
-import { Frame } from "./frame.tsx";
-import type { Panel } from "./side.tsx";
+import { RaftPage } from "./raft-page.tsx";
+import { Session, SessionContext } from "./session.ts";
 
 export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RUN), beside?: ReactNode): void {
   currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   if (queryParam("present") !== null) document.documentElement.dataset["present"] = "";
-  void startRun(player, window.location);
-  followLinks(player);
+  const session = new Session(player);
+  void session.openEntry();
   onDroppedFile((file) => void player.loadLink(file));
   renderRoot(
     root,
-    <>
+    <SessionContext value={session}>
       <Page player={player} />
       {beside}
-    </>,
+    </SessionContext>,
   );
 }
 
@@ -59,20 +58,5 @@ function SubjectPage() {
     <Suspense fallback={null}>
       {subject === "raft" ? <RaftPage /> : subject === "labs" ? <LabPage /> : <EtcdPage />}
     </Suspense>
-  );
-}
-
-const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
-
-const PANELS: readonly Panel[] = [{ id: "write", tab: "state", content: <WritePanel /> }];
-
-/** The Raft sandbox, whose state machine is a single register. */
-function RaftPage() {
-  return (
-    <Frame
-      panels={PANELS}
-      first={"present" in document.documentElement.dataset ? "write" : "scenes"}
-      writesIn="write"
-    />
   );
 }

@@ -1,4 +1,4 @@
-/** Adds the panels that all sandbox pages share. In each tab they follow the page's own panels. */
+/** Adds the panels that all sandbox pages share. In each drawer they follow the page's own panels. */
 import { useEffect, useRef } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
@@ -7,12 +7,11 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { RulesLight } from "../../views/panels/rules-light.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
-import type { Panel } from "./side.tsx";
-import css from "./pages.module.css";
+import type { Panel } from "./panel-state.ts";
+import css from "./drawer.module.css";
 
 const ClusterPanel = lazyPanel(() => import("../../views/panels/cluster-panel.tsx"));
 const EventsPanel = lazyPanel(() => import("../../views/panels/events-panel.tsx"));
-const LogPanel = lazyPanel(() => import("../../views/panels/log-panel.tsx"));
 const MessageList = lazyPanel(() => import("../../views/cluster/message-list.tsx"));
 const NetworkPanel = lazyPanel(() => import("../../views/panels/network-panel.tsx"));
 const RaftCode = lazyPanel(() => import("../../views/panels/raft/raft-code.tsx"));
@@ -21,30 +20,34 @@ const RulesPanel = lazyPanel(() => import("../../views/panels/rules-panel.tsx"))
 const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
 
 /** These panels are hidden if the servers do not run Raft. */
-const OF_RAFT = new Set(["log", "rules", "raft"]);
+const OF_RAFT = new Set(["rules", "raft"]);
 
 export function usePanels(own: readonly Panel[]): readonly Panel[] {
   const text = useText();
   const subject = useRunState(subjectOf);
   const raft = useView(runsRaft);
   const broken = useView(({ violation }) => violation !== null);
-  const open = subject === "raft";
   const messages = (
     <>
       {text("tab.messages")} <FlightCount />
     </>
   );
   const panels: readonly Panel[] = [
-    { id: "scenes", tab: "story", content: <ScenesPanel /> },
+    { id: "scenes", drawer: "details", title: text("tab.scenes"), open: true, content: <ScenesPanel /> },
     ...own,
-    { id: "cases", tab: "story", title: text("tab.cases"), content: <RuleCases /> },
-    { id: "events", tab: "story", title: text("tab.events"), content: <EventsPanel /> },
-    { id: "log", tab: "state", title: text("tab.log"), open, content: <LogPanel /> },
-    { id: "rules", tab: "state", title: <RulesLight />, open: broken, content: <RulesPanel /> },
-    { id: "messages", tab: "state", title: messages, content: <MessageList /> },
-    { id: "raft", tab: "code", title: open ? undefined : text("tab.raft"), content: <RaftCode /> },
-    { id: "network", tab: "setup", title: text("tab.network"), content: <NetworkPanel /> },
-    { id: "cluster", tab: "setup", title: text("tab.cluster"), open: subject !== "labs", content: <ClusterPanel /> },
+    { id: "cases", drawer: "details", title: text("tab.cases"), content: <RuleCases /> },
+    { id: "events", drawer: "details", title: text("tab.events"), content: <EventsPanel /> },
+    { id: "rules", drawer: "details", title: <RulesLight />, open: broken, content: <RulesPanel /> },
+    { id: "messages", drawer: "details", title: messages, content: <MessageList /> },
+    { id: "raft", drawer: "details", title: text("tab.raft"), content: <RaftCode /> },
+    { id: "network", drawer: "settings", title: text("tab.network"), content: <NetworkPanel /> },
+    {
+      id: "cluster",
+      drawer: "settings",
+      title: text("tab.cluster"),
+      open: subject !== "labs",
+      content: <ClusterPanel />,
+    },
   ];
   return panels.filter(({ id }) => raft || !OF_RAFT.has(id));
 }

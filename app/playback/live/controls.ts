@@ -27,7 +27,7 @@ export interface LivePlayback extends Playback {
   disks(): Promise<readonly DiskView[]>;
   setBranches(branches: Branches): Promise<void>;
   /** Notes the open panel, which links include. */
-  tabOpened(tab: string): void;
+  tabOpened(tab: string | undefined): void;
   report(problem: Problem): void;
   dismissProblem(problem: Problem): void;
   dismissRefusal(): void;

@@ -119,7 +119,7 @@ export class LivePlayer implements PlayerInternals {
       isEdited = false,
       spec,
       recordEndsAt,
-      actionTimes,
+      revision,
       branches,
       compared,
     } = readRunState(this.runId);
@@ -128,7 +128,7 @@ export class LivePlayer implements PlayerInternals {
       view: { speed, tab: this.#tab, story },
       title: loadedStory?.title,
       isEdited,
-      revision: actionTimes,
+      revision,
       branches,
       compared,
       span: { from: 0, to: (recordEndsAt ?? end) - origin },
@@ -241,6 +241,7 @@ export class LivePlayer implements PlayerInternals {
         actionTimes: [...actionTimes.slice(-ACTION_TIMES_MAX), answer.update.delta.at],
       });
     this.show(answer.update);
+    if (answer.refused === null) this.#revise();
     if (answer.refused === null) this.#autoSpeed.forget();
     if (answer.leftOut !== undefined) this.#reportSkipped(answer.leftOut);
     if (answer.refused !== null) {
@@ -293,6 +294,7 @@ export class LivePlayer implements PlayerInternals {
 
   async setBranches(branches: Branches): Promise<void> {
     await this.#move((coordinator, key) => coordinator.setBranches(key, branches));
+    this.#revise();
   }
 
   compare(branch: number | undefined): void {
@@ -329,10 +331,11 @@ export class LivePlayer implements PlayerInternals {
     this.pause();
     patchRunState(this.runId, { isEdited: true });
     await this.jump((coordinator, key) => coordinator.switchBranch(key, branch));
+    this.#revise();
     this.#reportSkipped([]);
   }
 
-  tabOpened(tab: string): void {
+  tabOpened(tab: string | undefined): void {
     this.#tab = tab;
   }
 
@@ -393,11 +396,16 @@ export class LivePlayer implements PlayerInternals {
       });
       this.#reportSkipped([]);
       this.show(update);
+      this.#revise();
       this.#autoSpeed.forget();
       this.#frames.setClock();
       if (isFastSpeed(readRunState(this.runId).speed)) void this.#placeForSpeed();
       return { update, before };
     });
+  }
+
+  #revise(): void {
+    patchRunState(this.runId, { revision: readRunState(this.runId).revision + 1 });
   }
 
   async #placeForSpeed(): Promise<void> {

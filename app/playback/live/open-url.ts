@@ -14,11 +14,17 @@ export interface UrlParts {
 /**
  * Without `autoplay`, a new run plays if `plays` is true, and a link's run stays paused. Invalid parameters are
  * reported and ignored. Nothing is opened if the user has already requested another run.
+ * @param since the player's `latestRequest` when this URL was requested
  */
-export async function startFrom(player: LivePlayback, { search, hash }: UrlParts, plays: boolean): Promise<void> {
+export async function startFrom(
+  player: LivePlayback,
+  { search, hash }: UrlParts,
+  plays: boolean,
+  since = 0,
+): Promise<void> {
   const { values, problems } = readParameters(parseParams(search));
   for (const problem of problems) player.report(problem);
-  await openParameters(player, values, hash, plays);
+  await openParameters(player, values, hash, plays, since);
 }
 
 /** As `startFrom`, for parameters that are already validated. */
@@ -27,16 +33,18 @@ export async function openParameters(
   values: Parameters,
   hash: string,
   plays: boolean,
+  since = 0,
 ): Promise<void> {
   const file = hash === "#file" ? await (await import("../../shared/link/file-handoff.ts")).takeFile() : null;
   const linked = file !== null || (hash !== "" && (await import("../../shared/link/releases.ts")).isLink(hash));
-  if (player.latestRequest > 0) return;
+  if (player.latestRequest > since) return;
   if (values.speed !== undefined) player.setSpeed(values.speed);
   const done = linked
     ? (await player.loadLink(file ?? hash, values.autoplay)) === null
     : await openNamedStory(player, values, plays);
-  if (done || player.latestRequest > 1) return;
-  if (values.sandbox === "etcd") player.setSpeed(values.speed ?? SUBJECT_SPEEDS.etcd);
+  if (done || player.latestRequest > since + 1) return;
+  if (values.sandbox === "etcd" || values.sandbox === "raft")
+    player.setSpeed(values.speed ?? SUBJECT_SPEEDS[values.sandbox]);
   const opened = await player.restart(specOf(values, FIRST_SPEC.seed));
   if (opened && (values.autoplay ?? plays)) player.play();
 }
@@ -52,9 +60,10 @@ export function specOf(values: Parameters, seed: number): RunSpec {
 async function openNamedStory(player: LivePlayback, values: Parameters, plays: boolean): Promise<boolean> {
   const { sandbox, story: id = sandbox === "locks" ? FIRST_LOCK_STORY : undefined, speed, autoplay } = values;
   if (id === undefined) return false;
+  const since = player.latestRequest;
   const opened = await player.openStory(id);
-  if (player.latestRequest > 1) return true;
-  if (!opened) return false;
+  if (player.latestRequest > since + 1) return true;
+  if (!opened) return values.story === undefined;
   // A story that starts by disabling a Raft rule opens the panel that explains the rule.
   const first = readRunState(player.runId).loadedStory?.plot.steps[0]?.action;
   if (first?.do === "command" && first.command.type === "settings")

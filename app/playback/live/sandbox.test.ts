@@ -6,7 +6,6 @@ import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { beliefsOf, levelsOf } from "../../views/panels/lock/holds-draw.ts";
-import { marksOf } from "../../views/panels/timeline-marks.ts";
 import { linkFragment } from "../link.ts";
 import { rowsOf } from "../store/lock-facts.ts";
 import { originOf, subjectOf } from "../store/selectors.ts";
@@ -161,16 +160,16 @@ describe("the whole run", () => {
   it("is kept after seeking back, and belongs to the displayed branch", async () => {
     const { player, runTo, state } = await open("");
     const marks = ({ faults, landmarks } = state().furthest) =>
-      marksOf(languageOf("en"), [...faults, ...landmarks], undefined).map(({ kind }) => kind);
+      [...faults, ...landmarks].toSorted((a, b) => a.at - b.at).map(({ what }) => what);
     await runTo(1);
     await player.dispatch({ type: "partition", groups: [["n5"], ["n1", "n2", "n3", "n4"]] as ProcessId[][] });
     await runTo(1.3);
     await player.seek(0.5 * SECOND);
-    expect(marks()).toEqual(["election", "split", "election"]);
+    expect(marks()).toEqual(["election-started", "partitioned", "election-started"]);
     await player.dispatch(crash("n1"));
-    expect(marks()).toEqual(["election", "harm"]);
+    expect(marks()).toEqual(["election-started", "crashed"]);
     await player.switchBranch(0);
-    expect(marks()).toEqual(["election", "split", "election"]);
+    expect(marks()).toEqual(["election-started", "partitioned", "election-started"]);
   });
 
   it("has no expiry and no false belief when every client releases the lock", async () => {

@@ -48,6 +48,8 @@ export interface RunState {
   readonly linkTab?: { readonly id: string | undefined };
   /** The times of the user's own actions, excluding those of a story or link. */
   readonly actionTimes: readonly Micros[];
+  /** Increases whenever the commands or the branches change. */
+  readonly revision: number;
   readonly view: Mirror;
   /** The view at the furthest point simulated, which covers the whole run. */
   readonly furthest: Mirror;
@@ -90,6 +92,7 @@ export function emptyRunState(id: RunId): RunState {
     status: "opening",
     spec: { seed: 0, config: DEFAULT_CONFIG },
     actionTimes: [],
+    revision: 0,
     view: EMPTY_MIRROR,
     furthest: EMPTY_MIRROR,
     headAt: 0,

@@ -25,16 +25,16 @@ export function setFragmentParam(name: string, value: string): void {
   replaceUrl(`#${String(fragment).replaceAll("%2C", ",")}`);
 }
 
-/** Makes the URL name another run, so that a reload opens that one. */
-export function setRunQuery(run: Readonly<Record<string, string>>): void {
+/** The URL of another run on this page. It keeps the language, the theme and large type. */
+export function runUrl(run: Readonly<Record<string, string>>): string {
   const kept = [...parseParams(location.search).entries()].filter(([name]) =>
     [...APPEARANCE, "present"].includes(name),
   );
-  replaceUrl(`?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`);
+  return `?${String(new URLSearchParams([...Object.entries(run), ...kept]))}`;
 }
 
 export function replaceUrl(url: string): void {
-  history.replaceState(null, "", url);
+  history.replaceState(history.state, "", url);
 }
 
 /** An empty value removes its parameter. */

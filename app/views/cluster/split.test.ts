@@ -4,8 +4,7 @@ import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { describeUncommitted, rowOf } from "../panels/log-rows.ts";
-import { forksOf, piecesOf } from "../panels/timeline-forks.ts";
-import { bandsOf } from "../panels/timeline-scale.ts";
+import { raftLanes } from "../raft/lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { layoutStage } from "./geometry.ts";
@@ -45,14 +44,15 @@ describe("a partition", () => {
     expect(row.slice(1, 3).map(({ words: label, is }) => `${label}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
     expect(describeUncommitted(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
-  it("forks the leadership lane", () => {
-    const forks = forksOf(view.faults, view.memberIds, view.at);
-    const pieces = bandsOf(view.leaderships, view.at, 0).flatMap((band) => piecesOf(band, forks));
-    expect(pieces.map(({ leader, side = "whole" }) => `${leader} ${side}`)).toEqual([
-      "n5 whole",
-      "n5 above",
-      "n2 below",
-    ]);
+  it("is marked in the lanes of the minority, whose leader stays beside the new one", () => {
+    const lanes = raftLanes(view, view.at, languageOf("en"));
+    expect(Object.fromEntries(lanes.map(({ name, bands }) => [name, bands.map(({ label }) => label)]))).toEqual({
+      n1: ["partitioned"],
+      n2: ["leader, term 2"],
+      n3: [],
+      n4: [],
+      n5: ["leader, term 1", "partitioned"],
+    });
   });
   it.each([
     [860, 500, 9],

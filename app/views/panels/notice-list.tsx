@@ -113,6 +113,8 @@ function describeProblem(
     case "engine-start":
     case "engine-failed":
       return text(`problem.${problem.kind}`, { detail: problem.detail });
+    case "saved-run":
+      return text(`problem.saved-run.${problem.why}`);
     case "no-workers":
       return text("problem.no-workers");
     case "nothing-to-step-to":

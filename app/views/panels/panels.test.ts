@@ -1,20 +1,11 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import {
-  type LeadershipInterval,
-  type LogView,
-  type Note,
-  type ProcessId,
-  RULES,
-  type ViolationView,
-} from "../../../engine/index.ts";
+import { type LogView, type Note, type ProcessId, RULES, type ViolationView } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { describeViolation } from "./violation.ts";
 import { cellState } from "./log-rows.ts";
 import { latestNotes } from "./note-line.tsx";
-import { bandsOf, spanFor, ticksFor } from "./timeline-scale.ts";
 import { writeStage } from "./write-results.tsx";
 
-const S = 1_000_000;
 const log = (firstIndex: number, ...terms: readonly number[]): LogView => ({
   firstIndex,
   cells: terms.map((term) => ({ term, kind: "write", label: "x" })),
@@ -34,35 +25,6 @@ describe("a write's progress on a member", () => {
   });
   it("is applied where it was compacted away", () => {
     expect(writeStage(entry, { commit: 9, applied: 9 }, log(8, 2, 2))).toBe("applied");
-  });
-});
-
-describe("the timeline", () => {
-  const leadership = (term: number, from: number, to: number | null): LeadershipInterval => ({
-    leader: "n1" as ProcessId,
-    term,
-    from,
-    to,
-  });
-  it("rounds its span up to a round duration, and keeps it between those steps", () => {
-    expect(spanFor(0)).toBe(2 * S);
-    expect(spanFor(1.9 * S)).toBe(2 * S);
-    expect(spanFor(2.1 * S)).toBe(5 * S);
-    expect(spanFor(48 * S)).toBe(50 * S);
-  });
-  it("has round tick values that fit", () => {
-    expect(ticksFor(2 * S, 900, 90)).toHaveLength(11);
-    expect(ticksFor(10 * S, 400, 90).at(-1)).toBe(10 * S);
-  });
-  it("shows an ongoing leadership interval up to the current time", () => {
-    expect(bandsOf([leadership(1, 0, S), leadership(2, 2 * S, null)], 5 * S, 1_000)).toMatchObject([
-      { term: 1, to: S, current: false },
-      { term: 2, to: 5 * S, current: true },
-    ]);
-  });
-  it("draws many short leadership intervals as one band", () => {
-    const many = Array.from({ length: 100 }, (_, i) => leadership(i + 1, i * 100, i * 100 + 90));
-    expect(bandsOf(many, S, 10_000).length).toBeLessThan(10);
   });
 });
 

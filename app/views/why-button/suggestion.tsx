@@ -19,7 +19,7 @@ const QUESTIONS = {
   expiry: { about: "expiry" },
 } as const satisfies Record<Topic["kind"], Question>;
 
-export default function WhySuggestion({ stacked = false }: { readonly stacked?: boolean }) {
+export default function WhySuggestion() {
   const { topics } = useMessages(MESSAGES);
   const kind = usePlaybackValue((playback) => playback.topic()?.kind);
   const label = usePlaybackValue((playback) => {
@@ -28,7 +28,7 @@ export default function WhySuggestion({ stacked = false }: { readonly stacked?: 
     return topic.kind === "holder" ? topics.holder(clientName(topic.process)) : topics.leader(topic.process);
   });
   return (
-    <div className={css["offer"]} data-stacked={stacked ? "" : undefined}>
+    <div className={css["offer"]}>
       {kind === undefined ? null : <WhyButton question={QUESTIONS[kind]}>{label}</WhyButton>}
       <WhyButton />
     </div>

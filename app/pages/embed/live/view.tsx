@@ -16,7 +16,7 @@ import { describeRun, type EmbedRun } from "./run.ts";
 
 // These load lazily, so that a poster does not unpack them.
 const Running = lazy(() => import("./running.tsx"));
-const Transport = lazy(async () => ({ default: (await import("../../../views/panels/transport.tsx")).Transport }));
+const Transport = lazy(async () => ({ default: (await import("../../../views/timeline/transport.tsx")).Transport }));
 const RulesOff = lazy(() => import("../../../views/panels/rules-off.tsx"));
 const Why = lazy(() => import("../../../views/panels/latest-events.tsx"));
 

@@ -3,7 +3,7 @@ import type { MouseEvent } from "react";
 import { LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { setRunQuery } from "../../../shared/url/location.ts";
+import { replaceUrl, runUrl } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 
 /** The normal case, then failures and their fixes. */
@@ -53,7 +53,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
   const open = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void player.openStory(id).then((stands) => stands && setRunQuery({ sandbox: "locks", story: id }));
+    void player.openStory(id).then((stands) => stands && replaceUrl(runUrl({ sandbox: "locks", story: id })));
   };
   return (
     <ul>

@@ -8,7 +8,7 @@ import { prepareCanvas } from "../../../shared/ui/canvas.ts";
 import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
-import { spanFor } from "../timeline-scale.ts";
+import { spanFor } from "../../timeline/scale.ts";
 import { drawGantt, type GanttFacts, ganttHeight, instantAt, lanesOf } from "./gantt-draw.ts";
 import css from "./lock.module.css";
 

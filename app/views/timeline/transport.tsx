@@ -16,7 +16,7 @@ const LAB_STEPS: readonly StepKind[] = [...STEPS, "lock", "step:*"];
 
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
-/** The playback controls: play, pause, step and speed, with the current time and the seed. */
+/** The playback controls: play, pause, step and speed, with the current time. */
 export function Transport() {
   const { text } = useLanguage();
   const player = usePlayer();
@@ -25,74 +25,63 @@ export function Transport() {
   const open = useRunState((state) => state.status === "open");
   const speedChange = useRunState((state) => (state.playing ? state.speedChange : null));
   const past = useRunState(inPast);
-  const seed = useRunState((state) => state.spec.seed);
   const steps = useView((view) => view.lab !== null) ? LAB_STEPS : STEPS;
   const [kind, setKind] = useState<StepKind>("event");
   const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
   return (
     <section className={css["transport"]} aria-label={text("transport.label")}>
-      <div className={css["row"]}>
-        <Button
-          square
-          disabled={!open}
-          aria-label={text("transport.back", { kind: stepName(kind) })}
-          onClick={() => void player.stepBack(kind)}
-        >
-          <Icon name="back" />
-        </Button>
-        <Button
-          look="solid"
-          square
-          disabled={!open}
-          aria-label={text(playing ? "transport.pause" : "transport.play")}
-          onClick={() => player.toggle()}
-        >
-          <Icon name={playing ? "pause" : "play"} />
-        </Button>
-        <Button
-          square
-          disabled={!open}
-          aria-label={text("transport.forward", { kind: stepName(kind) })}
-          onClick={() => void player.step(kind)}
-        >
-          <Icon name="forward" />
-        </Button>
-        <div className={css["speed"]}>
-          <Select
-            bare
-            label={text("transport.speed")}
-            value={String(speed)}
-            options={SPEEDS.map((value) => ({
-              value: String(value),
-              text:
-                typeof value === "string"
-                  ? text(`transport.speed.${value}`)
-                  : text("transport.speed.times", { speed: FRACTIONS[value] ?? value }),
-            }))}
-            onChange={(value) => player.setSpeed(speedNamed(value))}
-          />
-        </div>
+      <Button
+        look="solid"
+        square
+        disabled={!open}
+        aria-label={text(playing ? "transport.pause" : "transport.play")}
+        onClick={() => player.toggle()}
+      >
+        <Icon name={playing ? "pause" : "play"} />
+      </Button>
+      <Button
+        square
+        disabled={!open}
+        aria-label={text("transport.back", { kind: stepName(kind) })}
+        onClick={() => void player.stepBack(kind)}
+      >
+        <Icon name="back" />
+      </Button>
+      <Button
+        square
+        disabled={!open}
+        aria-label={text("transport.forward", { kind: stepName(kind) })}
+        onClick={() => void player.step(kind)}
+      >
+        <Icon name="forward" />
+      </Button>
+      <div className={css["step"]}>
+        <Select
+          bare
+          label={text("transport.step")}
+          value={kind}
+          options={steps.map((value) => ({ value, text: stepName(value) }))}
+          onChange={(value) => setKind(value as StepKind)}
+        />
       </div>
-      <div className={css["row"]}>
-        <Clock />
-        {past ? (
-          <PresentButton />
-        ) : (
-          <span className={css["seed"]}>
-            {text("transport.virtual")} ·{" "}
-            {speedChange === null ? text("transport.seed", { seed }) : text(`transport.speed-change.${speedChange}`)}
-          </span>
-        )}
-      </div>
-      <div className={css["steps"]} role="radiogroup" aria-label={text("transport.step")}>
-        {/* The labels of lock steps load later, so a choice appears only once it has a label. */}
-        {steps.filter(stepName).map((step) => (
-          <label key={step}>
-            <input type="radio" name="step" checked={kind === step} onChange={() => setKind(step)} />
-            <span>{stepName(step)}</span>
-          </label>
-        ))}
-      </div>
+      <Clock />
+      <Select
+        bare
+        label={text("transport.speed")}
+        value={String(speed)}
+        options={SPEEDS.map((value) => ({
+          value: String(value),
+          text:
+            typeof value === "string"
+              ? text(`transport.speed.${value}`)
+              : text("transport.speed.times", { speed: FRACTIONS[value] ?? value }),
+        }))}
+        onChange={(value) => player.setSpeed(speedNamed(value))}
+      />
+      {past ? <PresentButton /> : null}
+      {speedChange === null || past ? null : (
+        <span className={css["pace"]}>{text(`transport.speed-change.${speedChange}`)}</span>
+      )}
     </section>
   );
 }
@@ -137,8 +126,11 @@ function Clock() {
     };
   }, [player, language, origin]);
   return (
-    <output ref={shown} className={css["now"]} aria-label={language.text("transport.time")} aria-live="off">
-      {language.number(0, 3)}
-    </output>
+    <span className={css["clock"]}>
+      <output ref={shown} aria-label={language.text("transport.time")} aria-live="off">
+        {language.number(0, 3)}
+      </output>{" "}
+      s
+    </span>
   );
 }

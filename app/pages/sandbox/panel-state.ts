@@ -1,0 +1,47 @@
+/** Which drawer and which of its panels are open, and whether the cluster is expanded. */
+import type { ReactNode } from "react";
+import { create } from "zustand";
+import type { RunState } from "../../playback/store/run-state.ts";
+
+export type DrawerName = "details" | "settings";
+
+/** A collapsible section of a drawer. */
+export interface Panel {
+  /** Links store the open panel's id, so it must never change. */
+  readonly id: string;
+  readonly drawer: DrawerName;
+  readonly title: ReactNode;
+  readonly open?: boolean;
+  readonly content: ReactNode;
+}
+
+interface PanelState {
+  readonly drawer: DrawerName | null;
+  /** The panel that was opened last. `scrolls` is set unless the user opened it by its own title. */
+  readonly latest: { readonly id: string; readonly scrolls: boolean } | null;
+  /** The panels that were expanded or collapsed, by id. */
+  readonly open: Readonly<Record<string, boolean>>;
+  readonly isClusterExpanded: boolean;
+  /** The request of the last link, which is applied once. */
+  readonly appliedLinkTab?: RunState["linkTab"];
+}
+
+/** This is global, because a page loads shortly after its run starts and the user may open a drawer meanwhile. */
+export const usePanelState = create<PanelState>(() => ({
+  drawer: null,
+  latest: null,
+  open: {},
+  isClusterExpanded: false,
+}));
+
+export function toggleDrawer(name: DrawerName): void {
+  usePanelState.setState(({ drawer }) => ({ drawer: drawer === name ? null : name, latest: null }));
+}
+
+export function setPanelOpen({ id, drawer }: Panel, isOpen: boolean, scrolls = false): void {
+  usePanelState.setState(({ open }) => ({
+    drawer,
+    latest: isOpen ? { id, scrolls } : null,
+    open: { ...open, [id]: isOpen },
+  }));
+}

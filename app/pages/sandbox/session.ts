@@ -1,0 +1,135 @@
+/**
+ * Keeps the sandboxes' runs across reloads, Back and Forward. A plain URL such as `?sandbox=raft` continues that
+ * sandbox's last run. A URL that names a run opens that run, and continues it only in the same history entry.
+ */
+import { createContext, use } from "react";
+import { present, runFileOf, type RunRecording } from "../../../engine/index.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
+import { startRun } from "../../playback/live/start.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
+import { type SandboxKind, subjectOf } from "../../playback/store/selectors.ts";
+import { currentEntry, updateEntry } from "../../shared/url/history.ts";
+import { parseParams, replaceUrl, runUrl } from "../../shared/url/location.ts";
+import { usePanelState } from "./panel-state.ts";
+import { loadRun, mayHavePasswords, saveRun } from "./saved-runs.ts";
+
+const URL_NAMES: Readonly<Record<SandboxKind, string>> = { raft: "raft", etcd: "etcd", labs: "locks" };
+const KINDS = ["raft", "etcd", "labs"] as const;
+const RUN_PARAMETERS = ["story", "members", "timing", "seed", "speed", "autoplay"];
+
+const newKey = (): string => Math.random().toString(36).slice(2);
+
+export class Session {
+  readonly #player: LivePlayback;
+  #key = "";
+  /** The key of the run that is being opened. */
+  #nextKey: string | null = null;
+  /** A page cannot wait for its worker while it unloads, so the commands are fetched whenever they change. */
+  #recording: (RunRecording & { readonly revision: number; readonly hasPasswords: boolean }) | null = null;
+
+  constructor(player: LivePlayback) {
+    this.#player = player;
+    let seen = this.#state;
+    player.subscribe(() => {
+      const [before, now] = [seen, this.#state];
+      seen = now;
+      if (now.spec !== before.spec) this.#onOpened();
+      if (now.revision !== before.revision) void this.#fetchRecording();
+    });
+    addEventListener("pagehide", () => this.#save());
+    document.addEventListener("visibilitychange", () => this.#save());
+    // Entering the same link again fires `popstate`, but not `hashchange`.
+    addEventListener("popstate", () => void this.#onHistoryMove());
+  }
+
+  get #state() {
+    return readRunState(this.#player.runId);
+  }
+
+  /** Opens the run of the current history entry. */
+  async openEntry(): Promise<void> {
+    const [{ sandbox, runKey }, plain] = [currentEntry(), plainSandbox()];
+    const kind = KINDS.find((one) => one === sandbox) ?? plain;
+    const saved = kind === undefined ? null : loadRun(kind);
+    if (saved === null || (plain === undefined && (saved.key ?? runKey) !== runKey)) return await this.#openUrl();
+    if ("file" in saved) {
+      this.#nextKey = saved.key;
+      if (!(await this.#player.loadLink(new Blob([saved.file]), saved.playing))) return;
+      for (const problem of this.#state.problems) if (problem.kind === "link") this.#player.dismissProblem(problem);
+    }
+    await this.#openUrl();
+    this.#player.report({ kind: "saved-run", why: "lost" in saved ? saved.lost : "damaged" });
+  }
+
+  async switchTo(kind: SandboxKind): Promise<void> {
+    const { spec } = this.#state;
+    if (kind === subjectOf(this.#state)) return;
+    this.#save();
+    history.pushState(null, "", runUrl({ sandbox: URL_NAMES[kind] }));
+    usePanelState.setState({ isClusterExpanded: false });
+    const request = this.#player.latestRequest;
+    await this.openEntry();
+    // The gateway's page asks before it leaves its clients, and the user may have declined.
+    if (this.#state.spec === spec && this.#player.latestRequest === request) history.back();
+  }
+
+  /** Replaces the run with the sandbox's first one. */
+  async reset(): Promise<void> {
+    replaceUrl(runUrl({ sandbox: URL_NAMES[subjectOf(this.#state)] }));
+    await this.#openUrl();
+  }
+
+  async #openUrl(): Promise<void> {
+    this.#nextKey = newKey();
+    await startRun(this.#player, { search: location.search, hash: location.hash });
+  }
+
+  async #onHistoryMove(): Promise<void> {
+    const { sandbox, runKey } = currentEntry();
+    // Entries for full-screen views share their run with the entry before them.
+    if (runKey === this.#key && sandbox === subjectOf(this.#state)) return;
+    this.#save();
+    if (runKey !== undefined || location.hash === "") return await this.openEntry();
+    const { redirectToRelease, isLink } = await import("../../shared/link/releases.ts");
+    if (!isLink(location.hash) || (await redirectToRelease())) return;
+    this.#nextKey = newKey();
+    await this.#player.loadLink(location.hash);
+  }
+
+  #onOpened(): void {
+    [this.#key, this.#nextKey, this.#recording] = [this.#nextKey ?? this.#key, null, null];
+    updateEntry({ sandbox: subjectOf(this.#state), runKey: this.#key });
+  }
+
+  async #fetchRecording(): Promise<void> {
+    const { revision, spec } = this.#state;
+    // Real clients cannot reconnect to a restored run, and their requests may contain passwords.
+    if (spec.config.etcd?.outside !== undefined) return;
+    const run = await this.#player.recording();
+    if (run === null || revision !== this.#state.revision) return;
+    this.#recording = { ...run, revision, hasPasswords: mayHavePasswords([run, ...(run.futures ?? [])]) };
+    this.#save();
+  }
+
+  #save(): void {
+    const [state, run] = [this.#state, this.#recording];
+    const { view, hash, playing, revision, goal } = state;
+    // While a link is replaying, the saved run is further on than the one on screen.
+    if (run?.revision !== revision || goal !== null) return;
+    const file = runFileOf({ ...run, at: view.at, n: view.n, hash, view: this.#player.info().view });
+    saveRun(subjectOf(state), { key: this.#key, file, playing }, run.hasPasswords);
+  }
+}
+
+/** The sandbox that the URL names, unless it also describes a run. */
+function plainSandbox(): SandboxKind | undefined {
+  const query = parseParams(location.search);
+  if (location.hash !== "" || RUN_PARAMETERS.some((name) => query.has(name))) return undefined;
+  return KINDS.find((kind) => URL_NAMES[kind] === (query.get("sandbox") || "raft"));
+}
+
+export const SessionContext = createContext<Session | null>(null);
+
+export function useSession(): Session {
+  return present(use(SessionContext), "a SessionContext around this component");
+}

@@ -1,0 +1,42 @@
+import { useEffect, useLayoutEffect } from "react";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { subjectOf } from "../../playback/store/selectors.ts";
+import { pushView } from "../../shared/url/history.ts";
+import { type Panel, setPanelOpen, usePanelState } from "./panel-state.ts";
+
+/**
+ * Returns the function that shows a panel: in its drawer, or on the page itself. It also shows the panel that a link
+ * names, and tells the player which one to put into links.
+ */
+export function useShowPanel(panels: readonly Panel[]): (id: string) => void {
+  const player = usePlayer();
+  const isRaft = useRunState(subjectOf) === "raft";
+  const linked = useRunState((state) => state.linkTab);
+  const { drawer, latest, isClusterExpanded } = usePanelState();
+  const reveal = (id: string | undefined): boolean => {
+    const panel = panels.find((one) => one.id === id);
+    if (panel !== undefined) setPanelOpen(panel, true, true);
+    else usePanelState.setState({ drawer: null, isClusterExpanded: id === "log" && !isRaft });
+    return panel !== undefined;
+  };
+  useLayoutEffect(() => {
+    if (usePanelState.getState().appliedLinkTab === linked) return;
+    usePanelState.setState({ appliedLinkTab: linked });
+    reveal(linked?.id);
+  });
+  const first = panels.find((panel) => panel.drawer === drawer)?.id;
+  const shown = drawer === null ? (isClusterExpanded ? "log" : undefined) : (latest?.id ?? first);
+  useEffect(() => player.tabOpened(shown), [player, shown]);
+  useEffect(
+    () => (isClusterExpanded ? pushView(() => usePanelState.setState({ isClusterExpanded: false })) : undefined),
+    [isClusterExpanded],
+  );
+  return (id) => {
+    if (!reveal(id)) requestAnimationFrame(() => focusPanel(id));
+  };
+}
+
+function focusPanel(id: string): void {
+  const panel = document.querySelector<HTMLElement>(`[data-panel=${id}]`);
+  (panel?.querySelector<HTMLElement>("textarea, input[type=text]") ?? panel)?.focus();
+}

@@ -1,0 +1,35 @@
+/** The page's entries in the browser's history. */
+
+export interface HistoryEntry {
+  /** The sandbox that the entry shows, and the id under which its run is saved. */
+  readonly sandbox?: string;
+  readonly runKey?: string;
+  /** The number of full-screen views that are open. */
+  readonly depth?: number;
+  /** On a story page: what the reader did in the chapter. */
+  readonly actions?: unknown;
+}
+
+export function currentEntry(): HistoryEntry {
+  return { ...(history.state as HistoryEntry | null) };
+}
+
+export function updateEntry(fields: HistoryEntry): void {
+  history.replaceState({ ...currentEntry(), ...fields }, "");
+}
+
+/**
+ * Adds an entry for a full-screen view, so that Back closes it. A frame shares its host's history, so it adds none.
+ * @returns a function that removes the entry, for when the view is closed in another way
+ */
+export function pushView(close: () => void): () => void {
+  if (window.top !== window) return () => undefined;
+  const depth = (currentEntry().depth ?? 0) + 1;
+  const onMove = (): void => void ((currentEntry().depth ?? 0) < depth && close());
+  history.pushState({ ...currentEntry(), depth }, "");
+  addEventListener("popstate", onMove);
+  return () => {
+    removeEventListener("popstate", onMove);
+    if (currentEntry().depth === depth) history.back();
+  };
+}
