@@ -22,7 +22,7 @@ export function copyInto(to: Uint8Array, at: number, from: Uint8Array): void {
 }
 
 /** Creating a subarray costs about as much as copying this many bytes. */
-const VIEW_COSTS = 24;
+const VIEW_COST_BYTES = 24;
 
 /** Subarrays are cached for lengths below this. */
 const VIEWS_MAX = 256;
@@ -111,7 +111,7 @@ export class ByteWriter {
     if (!this.#trySplice(value)) this.raw(value);
   }
 
-  /** Like `bytes`, for what a splicing writer has produced. */
+  /** Like `bytes`, but also accepts a sequence with spliced chunks. */
   sequence(value: ByteSequence): void {
     if (!isSpliced(value)) return this.bytes(value);
     assert(this.#splices !== null, "only a splicing writer takes spliced bytes");
@@ -237,12 +237,12 @@ export class ByteReader {
   }
 
   u8(): number {
-    this.#need(1);
+    this.#requireBytes(1);
     return this.#bytes[this.#at++] as number;
   }
 
   u32(): number {
-    this.#need(4);
+    this.#requireBytes(4);
     const b = this.#bytes;
     const at = this.#at;
     this.#at += 4;
@@ -273,11 +273,11 @@ export class ByteReader {
   }
 
   raw(length: number): Uint8Array {
-    this.#need(length);
+    this.#requireBytes(length);
     const from = this.#at;
     this.#at += length;
     // Creating a view moves the buffer off the JavaScript heap, which costs more than copying a few bytes.
-    if (length > VIEW_COSTS) return this.#bytes.subarray(from, this.#at);
+    if (length > VIEW_COST_BYTES) return this.#bytes.subarray(from, this.#at);
     const copy = new Uint8Array(length);
     for (let i = 0; i < length; i += 1) copy[i] = this.#bytes[from + i] as number;
     return copy;
@@ -287,7 +287,7 @@ export class ByteReader {
     return utf8Decode(this.bytes());
   }
 
-  #need(count: number): void {
+  #requireBytes(count: number): void {
     if (this.left < count) throw new MalformedBytes(`${count} bytes are needed and ${this.left} are left`);
   }
 }

@@ -21,7 +21,7 @@ export function rulesFrom<Rule extends string>(
     if (rules === undefined) {
       const rows = Object.entries<readonly Version[]>(table).map(([rule, introduced]) => [
         rule,
-        isSince(release, introduced),
+        isIntroducedBy(release, introduced),
       ]);
       rules = Object.fromEntries(rows) as Record<Rule, boolean>;
       cache.set(release, rules);
@@ -35,12 +35,12 @@ export function lineOf(release: string): string {
   return release.split(".").slice(0, 2).join(".");
 }
 
-function isSince(release: string, introduced: readonly string[]): boolean {
+function isIntroducedBy(release: string, introduced: readonly string[]): boolean {
   const own = introduced.find((other) => lineOf(other) === lineOf(release));
-  return order(release, own ?? (introduced.at(-1) as string)) >= 0;
+  return compareVersions(release, own ?? (introduced.at(-1) as string)) >= 0;
 }
 
-function order(a: string, b: string): number {
+function compareVersions(a: string, b: string): number {
   const [x, y] = [a, b].map((text) => text.split(".").map(Number)) as [number[], number[]];
   const at = x.findIndex((part, i) => part !== y[i]);
   return at < 0 ? 0 : (x[at] as number) - (y[at] as number);

@@ -9,7 +9,7 @@ import type { ReplicaEvent } from "../replica/events.ts";
 import type { AnyEvent, TraceEvent } from "../sim/events.ts";
 import { ClusterModel, type ClusterModelState } from "./cluster.ts";
 import {
-  ackTooEarly,
+  checkAckDurable,
   onOwnVote,
   onPersist,
   onRecoveredDisk,
@@ -39,13 +39,13 @@ export interface ChecksState {
   readonly panicCommand: number;
 }
 
-/** Checks the events of a state machine that has its own, such as a key-value store. */
+/** Checks the trace events that are specific to one state machine, such as a key-value store. */
 export type MachineCheck = (cluster: ClusterModel, member: MemberModel, event: AnyEvent) => ViolatedInvariant | null;
 
 export class Checks {
   #cluster: ClusterModel;
   /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
-  #recent: MemberModel | undefined;
+  #lastMember: MemberModel | undefined;
   #violation: Violation | null;
   /** The trace event of the last `panic` command, whose panic is not a violation. */
   #panicCommand: number;
@@ -81,15 +81,15 @@ export class Checks {
   #check(traced: TraceEvent, event: AnyEvent): ViolatedInvariant | null {
     if (traced.process === null) {
       if (event.type === "command" && event.command.type === "panic") this.#panicCommand = traced.id;
-      if (event.type === "founded") [this.#cluster, this.#recent] = [new ClusterModel(), undefined];
+      if (event.type === "founded") [this.#cluster, this.#lastMember] = [new ClusterModel(), undefined];
       return null;
     }
     const { process } = traced;
-    const recent = this.#recent;
+    const recent = this.#lastMember;
     const member = recent?.id === process ? recent : this.#cluster.members.get(process);
     if (member === undefined)
-      return event.type === "recovered" ? this.#recovered(this.#cluster.member(process), event) : null;
-    this.#recent = member;
+      return event.type === "recovered" ? this.#onRecovered(this.#cluster.member(process), event) : null;
+    this.#lastMember = member;
     return this.#checkMember(traced, member, event);
   }
 
@@ -117,7 +117,7 @@ export class Checks {
         return onEntries(cluster, member, event.entries);
       case "match-advanced":
         // A leader may count its own entries only once they are durable.
-        return event.peer === member.node ? ackTooEarly(member, member.term, event.match) : null;
+        return event.peer === member.node ? checkAckDurable(member, member.term, event.match) : null;
       case "commit-advanced":
         return onCommit(cluster, member, event);
       case "applied":
@@ -133,12 +133,12 @@ export class Checks {
     const cluster = this.#cluster;
     switch (event.type) {
       case "recovered":
-        return this.#recovered(member, event);
+        return this.#onRecovered(member, event);
       case "crashed":
         member.goDown();
         return null;
       case "panicked":
-        return this.#panicked(member, traced.cause, event.message);
+        return this.#onPanic(member, traced.cause, event.message);
       case "retired":
         member.goDown();
         member.damaged = true;
@@ -199,7 +199,7 @@ export class Checks {
     }
   }
 
-  #recovered(member: MemberModel, event: Extract<ReplicaEvent, { type: "recovered" }>): ViolatedInvariant | null {
+  #onRecovered(member: MemberModel, event: Extract<ReplicaEvent, { type: "recovered" }>): ViolatedInvariant | null {
     const cluster = this.#cluster;
     const { snapshot, entries, commit, summary } = event;
     if (cluster.confs.length === 0 && snapshot.index > 0) cluster.beginAt(snapshot);
@@ -214,7 +214,7 @@ export class Checks {
     );
   }
 
-  #panicked(member: MemberModel, cause: number, message: string): ViolatedInvariant | null {
+  #onPanic(member: MemberModel, cause: number, message: string): ViolatedInvariant | null {
     const excused = member.damaged || (cause !== 0 && cause === this.#panicCommand);
     member.goDown();
     return excused ? null : violated("no-panic", { message });

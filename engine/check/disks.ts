@@ -67,13 +67,13 @@ function makeDurable(member: MemberModel, { hardState, links, snapshot, compact 
 /** Checks that a vote or acknowledgement is sent only after the state that it reports is durable. */
 export function onSent(cluster: ClusterModel, member: MemberModel, message: Message): ViolatedInvariant | null {
   if (message.type === "AppendEntriesReply")
-    return message.rejected ? null : ackTooEarly(member, message.term, message.index);
-  if (isFromCandidateOrLeader(message)) return termTooEarly(member, message.term);
+    return message.rejected ? null : checkAckDurable(member, message.term, message.index);
+  if (isFromCandidateOrLeader(message)) return checkTermDurable(member, message.term);
   if (message.type !== "RequestVoteReply" || !message.granted || message.pre) return null;
   const { term, to } = message;
   if (member.term === term && (member.role === "candidate" || member.role === "leader"))
     return violated("one-vote-a-term", { term, before: member.node, candidate: to });
-  return onVote(cluster, member.id, term, to) ?? voteTooEarly(member, term, to);
+  return onVote(cluster, member.id, term, to) ?? checkVoteDurable(member, term, to);
 }
 
 /** Whether only a candidate or leader sends this message. */
@@ -91,17 +91,21 @@ function isFromCandidateOrLeader(message: Message): boolean {
 }
 
 /** The term must be durable, or the member could campaign in it again after a crash and be elected twice. */
-function termTooEarly({ diskTerm }: MemberModel, term: Term): ViolatedInvariant | null {
+function checkTermDurable({ diskTerm }: MemberModel, term: Term): ViolatedInvariant | null {
   return diskTerm >= term ? null : violated("promise-before-fsync", { promise: "term", term, diskTerm });
 }
 
 /** A candidate's own vote also counts only once it is durable. */
 export function onOwnVote(cluster: ClusterModel, member: MemberModel, term: Term): ViolatedInvariant | null {
-  return onVote(cluster, member.id, term, member.node) ?? voteTooEarly(member, term, member.node);
+  return onVote(cluster, member.id, term, member.node) ?? checkVoteDurable(member, term, member.node);
 }
 
 /** The vote must be durable, or the member could vote again in this term after a crash. */
-function voteTooEarly({ diskTerm, diskVote }: MemberModel, term: Term, candidate: string): ViolatedInvariant | null {
+function checkVoteDurable(
+  { diskTerm, diskVote }: MemberModel,
+  term: Term,
+  candidate: string,
+): ViolatedInvariant | null {
   return diskTerm > term || (diskTerm === term && diskVote === candidate)
     ? null
     : violated("promise-before-fsync", { promise: "vote", term, candidate, diskTerm, diskVote });
@@ -111,7 +115,7 @@ function voteTooEarly({ diskTerm, diskVote }: MemberModel, term: Term, candidate
  * The term and entry must be durable, or after a crash the member could lack the entry or follow an older leader. An
  * entry that a later leader replaced before it was written is fine, since the replacement is durable.
  */
-export function ackTooEarly({ diskTerm, disk }: MemberModel, term: Term, index: number): ViolatedInvariant | null {
+export function checkAckDurable({ diskTerm, disk }: MemberModel, term: Term, index: number): ViolatedInvariant | null {
   return diskTerm >= term && (disk.last.index >= index || disk.last.term > term)
     ? null
     : violated("promise-before-fsync", { promise: "entries", term, index, diskTerm, diskLast: disk.last.index });
@@ -123,7 +127,7 @@ export function onRecoveredDisk(
   event: EventOf<"recovered">,
   log: CheckedLog,
 ): ViolatedInvariant | null {
-  const problem = member.damaged ? null : lostDurable(member, event, log);
+  const problem = member.damaged ? null : checkDurableKept(member, event, log);
   member.diskTerm = event.term;
   member.diskVote = event.vote;
   member.writing.length = 0;
@@ -133,7 +137,7 @@ export function onRecoveredDisk(
   return problem;
 }
 
-function lostDurable(
+function checkDurableKept(
   { diskTerm, diskVote, disk, writing }: MemberModel,
   event: EventOf<"recovered">,
   log: CheckedLog,
@@ -147,13 +151,13 @@ function lostDurable(
     const first = snapshot?.index ?? links[0]?.index;
     if (first !== undefined) sureTo = Math.min(sureTo, first - 1);
   }
-  if (sureTo <= log.base.index) return log.base.index >= disk.base.index ? null : lost(disk.base, log);
+  if (sureTo <= log.base.index) return log.base.index >= disk.base.index ? null : durableLossViolation(disk.base, log);
   const durable = disk.at(sureTo);
   const found = log.at(sureTo);
   if (durable === undefined || (found !== undefined && sameLink(found, durable))) return null;
-  return lost(durable, log);
+  return durableLossViolation(durable, log);
 }
 
-function lost(durable: EntryId, log: CheckedLog): ViolatedInvariant {
+function durableLossViolation(durable: EntryId, log: CheckedLog): ViolatedInvariant {
   return violated("durable-is-kept", { durable: idText(durable), base: idText(log.base), last: idText(log.last) });
 }

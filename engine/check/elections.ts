@@ -68,11 +68,11 @@ function onLeader(cluster: ClusterModel, member: MemberModel, incarnation: numbe
     const granted = [...(votes ?? [])].filter(([, candidate]) => candidate === node).map(([voter]) => voter);
     return violated("quorum-overlap", { term, granted, voters: conf.voters, votersOutgoing: conf.votersOutgoing });
   }
-  return lacksCommitted(cluster, member) ?? olderLeaderCanCommit(cluster, member);
+  return checkLeaderCompleteness(cluster, member) ?? checkNoStaleQuorum(cluster, member);
 }
 
 /** Leader Completeness: a new leader must have every entry committed in earlier terms. */
-function lacksCommitted(cluster: ClusterModel, { log, term }: MemberModel): ViolatedInvariant | null {
+function checkLeaderCompleteness(cluster: ClusterModel, { log, term }: MemberModel): ViolatedInvariant | null {
   let index = 0;
   for (const [older, commit] of cluster.commits) if (older < term && commit > index) index = commit;
   if (index <= log.base.index) return null;
@@ -88,7 +88,7 @@ function lacksCommitted(cluster: ClusterModel, { log, term }: MemberModel): Viol
 }
 
 /** Checks that the members still in older terms do not form a quorum for an old leader. */
-function olderLeaderCanCommit(cluster: ClusterModel, { term, id }: MemberModel): ViolatedInvariant | null {
+function checkNoStaleQuorum(cluster: ClusterModel, { term, id }: MemberModel): ViolatedInvariant | null {
   for (const old of cluster.members.values()) {
     const { conf } = old;
     if (old.role !== "leader" || old.term >= term || conf === null) continue;

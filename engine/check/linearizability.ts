@@ -15,7 +15,7 @@ export interface HistoryOperation<Input, Output> {
   /** Each client has one operation at a time. */
   readonly client: string;
   readonly input: Input;
-  /** Null when no answer came: it may or may not have happened. */
+  /** Null if there was no response, in which case the operation may or may not have taken effect. */
   readonly output: Output | null;
   readonly call: Micros;
   /** Null when no answer came. */
@@ -79,7 +79,7 @@ export function checkLinearizable<State, Input, Output>(
   history: readonly HistoryOperation<Input, Output>[],
   statesMax: number = STATES_MAX,
 ): LinearizabilityResult<State, Input, Output> {
-  const head = linked(history);
+  const head = buildLinkedList(history);
   const done = new LinearizedSet(history, model);
   const seen = new VisitedStates();
   const chosen: Choice<State, Input, Output>[] = [];
@@ -91,8 +91,8 @@ export function checkLinearizable<State, Input, Output>(
   let node = head.next;
   while (done.missing > 0 || model.isEnough?.(state) === false) {
     if (node !== null && !node.isReturn) {
-      const after = tried(model, state, node.operation);
-      const least = after === null ? null : done.earlier(node.index, model.progress?.of(after));
+      const after = tryOperation(model, state, node.operation);
+      const least = after === null ? null : done.pendingBelow(node.index, model.progress?.of(after));
       if (least !== null) late = history[least] ?? null;
       else if (after !== null && seen.isNew(done.with(node.index), model.identity(after))) {
         if (seen.size > statesMax) return { result: "undecided", states: seen.size };
@@ -140,7 +140,7 @@ export function checkByPart<State, Input, Output>(
 }
 
 /** The state after the operation. Null if it does not fit here, or if it has no known outcome and no effect. */
-function tried<State, Input, Output>(
+function tryOperation<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   state: State,
   { input, output }: HistoryOperation<Input, Output>,
@@ -152,7 +152,7 @@ function tried<State, Input, Output>(
 
 // ── the list of calls and returns ──
 
-function linked<Input, Output>(
+function buildLinkedList<Input, Output>(
   history: readonly HistoryOperation<Input, Output>[],
 ): { next: Node<Input, Output> | null } {
   interface Moment {
@@ -182,23 +182,23 @@ function linked<Input, Output>(
   return head;
 }
 
-/** Takes the call and the return out of the list; both remember where they were. */
+/** Unlinks an operation's call and return nodes. Both keep their own pointers, so that `unlift` can reinsert them. */
 function lift<Input, Output>(node: Node<Input, Output>): void {
-  cut(node);
-  if (node.returns !== null) cut(node.returns);
+  unlinkNode(node);
+  if (node.returns !== null) unlinkNode(node.returns);
 }
 
 function unlift<Input, Output>(node: Node<Input, Output>): void {
-  if (node.returns !== null) putBack(node.returns);
-  putBack(node);
+  if (node.returns !== null) relinkNode(node.returns);
+  relinkNode(node);
 }
 
-function cut<Input, Output>({ previous, next }: Node<Input, Output>): void {
+function unlinkNode<Input, Output>({ previous, next }: Node<Input, Output>): void {
   if (previous !== null) previous.next = next;
   if (next !== null) next.previous = previous;
 }
 
-function putBack<Input, Output>(node: Node<Input, Output>): void {
+function relinkNode<Input, Output>(node: Node<Input, Output>): void {
   const { previous, next } = node;
   if (previous !== null) previous.next = node;
   if (next !== null) next.previous = node;
@@ -255,7 +255,7 @@ class LinearizedSet {
   }
 
   /** A pending operation, other than `index`, that reports less than this progress; null if there is none. */
-  earlier(index: number, progress: number | undefined): number | null {
+  pendingBelow(index: number, progress: number | undefined): number | null {
     if (progress === undefined) return null;
     while (
       this.#first < this.#reportedProgress.length &&

@@ -99,7 +99,7 @@ export function onSnapshot(
     });
   if (snapshot.index <= member.commit)
     return violated("commit-goes-back", { commit: member.commit, snapshot: idText(snapshot) });
-  const problem = notCommitted(cluster, snapshot.index, bareLink(snapshot));
+  const problem = checkCommittedByLeader(cluster, snapshot.index, bareLink(snapshot));
   if (problem !== null) return problem;
   member.log.restart(linkOf(cluster, member, snapshot));
   member.commit = snapshot.index;
@@ -117,11 +117,11 @@ export function onCommit(
   const link = member.log.at(to);
   if (link === undefined) return violated("commit-goes-back", { to, last: idText(member.log.last) });
   member.commit = to;
-  return member.role === "leader" ? onLeaderCommit(cluster, member, link) : notCommitted(cluster, to, link);
+  return member.role === "leader" ? onLeaderCommit(cluster, member, link) : checkCommittedByLeader(cluster, to, link);
 }
 
 /** A follower may commit only entries that a leader committed. */
-function notCommitted(cluster: ClusterModel, index: LogIndex, link: ChainLink): ViolatedInvariant | null {
+function checkCommittedByLeader(cluster: ClusterModel, index: LogIndex, link: ChainLink): ViolatedInvariant | null {
   if (index > cluster.commit)
     return violated("state-machine-safety", { index, entry: idText(link), committed: cluster.commit });
   const committed = cluster.committedAt(index);
@@ -139,7 +139,7 @@ export function onRecoveredCommit(
   member.applied = snapshot;
   member.machine = snapshot;
   const link = member.log.at(member.commit);
-  return link === undefined ? null : notCommitted(cluster, member.commit, link);
+  return link === undefined ? null : checkCommittedByLeader(cluster, member.commit, link);
 }
 
 function onLeaderCommit(cluster: ClusterModel, member: MemberModel, link: ChainLink): ViolatedInvariant | null {
@@ -164,13 +164,13 @@ function onLeaderCommit(cluster: ClusterModel, member: MemberModel, link: ChainL
   }
   cluster.commits.set(term, Math.max(cluster.commits.get(term) ?? 0, link.index));
   if (count > 0) cluster.noteCommits(count);
-  return laterLeaderLacks(cluster, term, link);
+  return checkSuccessorHasEntry(cluster, term, link);
 }
 
 /**
  * Delayed acknowledgements can let a leader commit after its successor is elected. The successor must have the entry.
  */
-function laterLeaderLacks(cluster: ClusterModel, term: number, link: ChainLink): ViolatedInvariant | null {
+function checkSuccessorHasEntry(cluster: ClusterModel, term: number, link: ChainLink): ViolatedInvariant | null {
   for (const later of cluster.members.values()) {
     if (later.role !== "leader" || later.term <= term || later.log.base.index >= link.index) continue;
     const held = later.log.at(link.index);

@@ -36,7 +36,7 @@ export function onCommand(
     machines.push(state);
     return null;
   }
-  return otherState(cluster, index, state);
+  return checkSameState(cluster, index, state);
 }
 
 /** Checks a state machine restored from a snapshot or at boot. */
@@ -51,12 +51,12 @@ export function onMachineRestored(
   const { machines } = cluster;
   // The first known state of a cluster that starts from a snapshot.
   if (index === machines.start && machines.last < index) machines.push(state);
-  return otherState(cluster, index, state);
+  return checkSameState(cluster, index, state);
 }
 
 const EMPTY_STATE = mixString(0, "");
 
-function otherState(cluster: ClusterModel, index: LogIndex, state: number): ViolatedInvariant | null {
+function checkSameState(cluster: ClusterModel, index: LogIndex, state: number): ViolatedInvariant | null {
   const { machines } = cluster;
   const known = index > machines.last ? machines.at(machines.last) : machines.at(index);
   if (index === 0 || known === undefined || known === state) return null;

@@ -12,7 +12,7 @@ export class ExternalClients implements LockClients {
   readonly ids = SLOTS;
   /** The names of all clients that have connected. */
   readonly names = new Set<string>();
-  readonly #tracker = new LockTracker((event) => this.#lockEvent(event));
+  readonly #tracker = new LockTracker((event) => this.#onLockEvent(event));
   readonly #listener: (notice: Omit<LockNotice, "time">) => void;
   /** Cached, because predicates read the claims after every round. Null after a change. */
   #claims: readonly LockClaim[] | null = null;
@@ -54,7 +54,7 @@ export class ExternalClients implements LockClients {
     return this.#claims;
   }
 
-  #lockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {
+  #onLockEvent({ type, claim: { name, lock, heldAt }, by, key }: LockEvent): void {
     this.#claims = null;
     const held = heldAt !== null;
     if (type === "waits" || type === "changed" || type === "let-go" || (type === "released" && !held)) return;

@@ -58,9 +58,9 @@ export class HeadlessRun implements SessionRun {
     this.#simulation = new Simulation(
       registry,
       { spec, faults: options.faults, startsAt: null },
-      { listener: (traced) => this.#add(traced), clients: this.clients, onRound: () => this.#observe(true) },
+      { listener: (traced) => this.#add(traced), clients: this.clients, onRound: () => this.#notifyObservers(true) },
     );
-    this.injector.listener = (event) => this.#faultEvent(event);
+    this.injector.listener = (event) => this.#onFaultEvent(event);
   }
 
   get state(): State {
@@ -87,7 +87,7 @@ export class HeadlessRun implements SessionRun {
 
   /** The whole run, or as much of it as a run file can hold. */
   get record(): RunToShare {
-    const { n, at, commands, hash } = this.guard.end ?? this.#here;
+    const { n, at, commands, hash } = this.guard.end ?? this.#hashedPosition;
     return { spec: this.spec, commands: this.commands.slice(0, commands), n, at, hash };
   }
 
@@ -122,8 +122,8 @@ export class HeadlessRun implements SessionRun {
 
   advance(to: Micros, expired?: () => boolean): void {
     this.#simulation.runUntil(to, expired);
-    this.#observe(true);
-    this.guard.reached(this.#here);
+    this.#notifyObservers(true);
+    this.guard.reached(this.#hashedPosition);
     if (this.guard.end !== null) this.#simulation.commands.length = this.guard.end.commands;
   }
 
@@ -133,11 +133,11 @@ export class HeadlessRun implements SessionRun {
     this.advance(this.position.at + 100 * MS);
   }
 
-  get #here(): HashedPosition {
+  get #hashedPosition(): HashedPosition {
     return { ...this.position, hash: this.#hash.digits() };
   }
 
-  #faultEvent({ phase, fault, targets }: FaultEvent): void {
+  #onFaultEvent({ phase, fault, targets }: FaultEvent): void {
     const nameOf = (id: ProcessId): string[] => (this.clients.ids.includes(id) ? this.clients.namesAt(id) : [id]);
     const type = phase === "start" ? "injected" : "ended";
     this.#options.onNotice({ time: this.time, type, fault: fault.label ?? "", targets: targets.flatMap(nameOf) });
@@ -158,17 +158,17 @@ export class HeadlessRun implements SessionRun {
   #add(traced: TraceEvent): void {
     const { event, at } = traced;
     // This comes first, so that the record ends with the hash from before the command.
-    if (event.type === "command") this.guard.admit(event.command, this.#here);
+    if (event.type === "command") this.guard.admit(event.command, this.#hashedPosition);
     if (event.type === "outside-opened" && this.injector.origin === null) this.injector.start(at);
     if (this.guard.end === null) this.#hash.add(traced);
     this.#checks.add(traced);
     this.clients.add(traced);
     if (event.type === "command") this.#forgetEndedFaults();
     this.listener?.(traced);
-    if (isStateBoundary(traced)) this.#observe(false);
+    if (isStateBoundary(traced)) this.#notifyObservers(false);
   }
 
-  #observe(canInject: boolean): void {
+  #notifyObservers(canInject: boolean): void {
     for (const observer of this.observers) if (observer(canInject)) this.observers.delete(observer);
   }
 }

@@ -15,7 +15,7 @@ export const RECORD_LIMITS: RunLimits = {
 };
 
 export class RecordLimit {
-  /** It stays full, because a record cannot skip a command. */
+  /** Stays true after the first command that does not fit, because a record cannot skip a command. */
   #isFull = false;
   readonly #limits: RunLimits;
   #bytes = 0;

@@ -53,7 +53,7 @@ export class GatewaySession {
   #faulted: readonly ProcessId[] = [];
   #inherited: readonly ProcessId[] = [];
   #speed = 1;
-  #turnedMs: number;
+  #lastTurnMs: number;
   /** Virtual time that the run must still advance to catch up with the wall clock. */
   #backlog: Micros = 0;
   #skipped: Micros = 0;
@@ -68,7 +68,7 @@ export class GatewaySession {
     this.#compactor = new LogCompactor(run.guard.limits.bytes * LOG_SHARE);
     this.#onInherit = onInherit;
     this.#nowMs = nowMs;
-    this.#turnedMs = nowMs();
+    this.#lastTurnMs = nowMs();
     this.#outbox = [{ is: "release", release: run.spec.config.etcd?.release ?? NEWEST }];
     run.listener = this.#listener;
   }
@@ -79,7 +79,7 @@ export class GatewaySession {
   }
   set speed(speed: number) {
     this.#speed = speed;
-    this.#turnedMs = this.#nowMs();
+    this.#lastTurnMs = this.#nowMs();
     this.#backlog = 0;
   }
 
@@ -121,7 +121,7 @@ export class GatewaySession {
   }
 
   disconnectAll(): void {
-    for (const connection of this.#connections.keys()) this.#closed(connection);
+    for (const connection of this.#connections.keys()) this.#onClose(connection);
     this.#run.listener = this.#listener;
     this.#hasMoved = true;
   }
@@ -133,10 +133,10 @@ export class GatewaySession {
   async #keepTime(): Promise<void> {
     const nowMs = this.#nowMs();
     const pace = MS * this.#speed;
-    const backlog = this.#backlog + (nowMs - this.#turnedMs) * pace;
+    const backlog = this.#backlog + (nowMs - this.#lastTurnMs) * pace;
     this.#backlog = Math.min(GAP_MS_MAX * pace, backlog);
     this.#skipped += backlog - this.#backlog;
-    this.#turnedMs = nowMs;
+    this.#lastTurnMs = nowMs;
     if (pace === 0) return;
     const from = this.#run.position.at;
     await this.#run.advance(from + Math.floor(this.#backlog), () => this.#nowMs() > nowMs + TURN_MS_MAX);
@@ -156,13 +156,13 @@ export class GatewaySession {
     this.#connections.set(connection, client);
     // Parse with the link schema to normalize the field order, on which the hash depends.
     const { success, output: input } = v.safeParse(this.#input, given);
-    if (!success || this.status.state !== "open") return this.#closed(connection);
+    if (!success || this.status.state !== "open") return this.#onClose(connection);
     this.#clearSlots();
-    if (this.#run.command({ type: "outside", client, input }) !== null) this.#closed(connection);
-    else if (input.do === "open") this.#opened(client, input.name, input.instance);
+    if (this.#run.command({ type: "outside", client, input }) !== null) this.#onClose(connection);
+    else if (input.do === "open") this.#onOpen(client, input.name, input.instance);
   }
 
-  #opened(slot: ProcessId, name: string, instance: number | undefined): void {
+  #onOpen(slot: ProcessId, name: string, instance: number | undefined): void {
     const users = this.#users.get(slot) ?? new Set();
     if (users.has(instance)) return;
     this.#users.set(slot, users.add(instance));
@@ -185,10 +185,10 @@ export class GatewaySession {
     const { process, event } = traced;
     this.#compactor.add(traced);
     if (event.type === "outside-heard") this.#forwardResponse(event);
-    else if (event.type === "outside-closed") this.#closed(event.connection);
+    else if (event.type === "outside-closed") this.#onClose(event.connection);
     else if (event.type === "outside-pong") this.#outbox.push({ is: "pong", connection: event.connection });
     else if (event.type === "crashed" || event.type === "panicked")
-      for (const [connection, client] of this.#connections) if (client === process) this.#closed(connection);
+      for (const [connection, client] of this.#connections) if (client === process) this.#onClose(connection);
   }
 
   #forwardResponse({ connection, method, frame }: RelayEvent & { type: "outside-heard" }): void {
@@ -206,7 +206,7 @@ export class GatewaySession {
       this.#outbox.push({ is: "end", connection, call, error: frame.type === "error" ? frame.error : null });
   }
 
-  #closed(connection: number): void {
+  #onClose(connection: number): void {
     if (this.#connections.delete(connection)) this.#outbox.push({ is: "closed", connection });
   }
 }

@@ -23,8 +23,11 @@ export async function runChild(
   const [program, ...args] = command;
   if (program === undefined)
     return await new Promise((resolve) => SIGNALS.forEach((signal) => process.on(signal, () => resolve(0))));
-  const own = withoutEndpointConflict(command, { ...process.env, ...env });
-  const child = spawn(program, args, { stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"], env: own.env });
+  const childEnv = withoutEndpointConflict(command, { ...process.env, ...env });
+  const child = spawn(program, args, {
+    stdio: ["inherit", keepsStdoutFree ? 2 : "inherit", "inherit"],
+    env: childEnv.env,
+  });
   const relay = new SignalRelay(child, () => {
     log(`${program} will be killed if it has not exited in ${GRACE_MS / 1_000} s`);
     setTimeout(() => child.kill("SIGKILL"), GRACE_MS);
@@ -37,6 +40,6 @@ export async function runChild(
     });
   });
   relay.close();
-  await own.remove();
+  await childEnv.remove();
   return exitCode;
 }

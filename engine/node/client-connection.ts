@@ -31,7 +31,8 @@ export interface ConnectionHost {
 }
 
 /**
- * gRPC libraries ping after most responses to measure the link. Answer directly if the member responded this recently.
+ * A ping is answered without asking the member if the member responded within this time. gRPC libraries ping after most
+ * responses to measure the link.
  */
 const FRESH_MS = 100;
 const PINGS_MAX = 1_000;

@@ -14,7 +14,10 @@ export interface ClientProcess {
 }
 
 export const UNKNOWN: ClientProcess = { pid: 0, name: "client" };
-/** The connection waits for the lookup. On a busy machine, that is better than confusing two clients. */
+/**
+ * The time limit for identifying a client process. The connection waits meanwhile, which on a busy machine is better
+ * than confusing two clients.
+ */
 const LOOKUP_MS = 5_000;
 const INTERPRETERS = /^(?:node|nodejs|bun|deno|java|dotnet|ruby|perl|php|python)[\d.]*$/i;
 const FLAGS_WITH_VALUE =
@@ -28,8 +31,8 @@ let lastPid = process.pid;
  */
 export async function clientProcessAt(from: number, to: number): Promise<ClientProcess> {
   try {
-    if (process.platform === "linux") return inProc(from, to);
-    return await (process.platform === "win32" ? byNetstat(from, to) : byLsof(from));
+    if (process.platform === "linux") return findViaProc(from, to);
+    return await (process.platform === "win32" ? findViaNetstat(from, to) : findViaLsof(from));
   } catch {
     return UNKNOWN;
   }
@@ -54,7 +57,7 @@ export function nameOf([path = "", ...args]: readonly string[]): string {
   return (name || own || UNKNOWN.name).slice(0, NAME_LENGTH_MAX);
 }
 
-function inProc(from: number, to: number): ClientProcess {
+function findViaProc(from: number, to: number): ClientProcess {
   const hex = (port: number): string => port.toString(16).toUpperCase().padStart(4, "0");
   const row = new RegExp(`:${hex(from)} \\w+:${hex(to)} 01(?: +\\S+){5} +(\\d+)`);
   const inTable = (table: string) => row.exec(readFileSync(`/proc/net/${table}`, "latin1"))?.[1];
@@ -83,16 +86,16 @@ function hasOpen(pid: number, target: string): boolean {
   return files.some((file) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${file}`)) === target);
 }
 
-async function byLsof(from: number): Promise<ClientProcess> {
-  const pids = (await output("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
+async function findViaLsof(from: number): Promise<ClientProcess> {
+  const pids = (await commandOutput("lsof", "-nPt", `-iTCP:${from}`)).split(/\s+/).map(Number);
   const pid = pids.find((one) => one !== process.pid) ?? process.pid;
-  return { pid, name: nameOf((await output("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
+  return { pid, name: nameOf((await commandOutput("ps", "-o", "args=", "-p", String(pid))).split(/\s+/)) };
 }
 
-async function byNetstat(from: number, to: number): Promise<ClientProcess> {
-  const pid = pidInNetstat(await output("netstat", "-ano", "-p", "TCP"), from, to);
+async function findViaNetstat(from: number, to: number): Promise<ClientProcess> {
+  const pid = pidInNetstat(await commandOutput("netstat", "-ano", "-p", "TCP"), from, to);
   if (pid === null) return UNKNOWN;
-  const tasks = await output("tasklist", "/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH");
+  const tasks = await commandOutput("tasklist", "/FI", `PID eq ${pid}`, "/FO", "CSV", "/NH");
   return { pid, name: nameInTasklist(tasks) };
 }
 
@@ -106,7 +109,7 @@ export function nameInTasklist(csv: string): string {
   return /^"(.+?)(?:\.exe)?",/i.exec(csv)?.[1]?.slice(0, NAME_LENGTH_MAX) ?? UNKNOWN.name;
 }
 
-async function output(program: string, ...args: string[]): Promise<string> {
+async function commandOutput(program: string, ...args: string[]): Promise<string> {
   const options = { timeout: LOOKUP_MS, maxBuffer: 64 * 1024 * 1024, windowsHide: true };
   return (await promisify(execFile)(program, args, options)).stdout.trim();
 }

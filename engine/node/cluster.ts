@@ -93,7 +93,7 @@ export class HeadlessCluster implements Etcd {
       const event = this.#events.findLast(({ type }) => type === "injected");
       return event?.type === "injected" ? injectionOf(event) : null;
     };
-    return await this.#when(attempt, withinMs, `"${text}" could not be injected`);
+    return await this.#retryUntil(attempt, withinMs, `"${text}" could not be injected`);
   }
 
   strike(text: string, withinMs?: number): Promise<Injection> {
@@ -102,7 +102,7 @@ export class HeadlessCluster implements Etcd {
 
   async until(text: string, withinMs = DEFAULT_TIMEOUT_MS): Promise<void> {
     const predicate = readCondition(text, this.#run.spec.config);
-    await this.#when(() => holds(predicate, this.#run.state) || null, withinMs, `"${text}" did not hold`);
+    await this.#retryUntil(() => holds(predicate, this.#run.state) || null, withinMs, `"${text}" did not hold`);
   }
 
   async stop(): Promise<Report> {
@@ -168,7 +168,7 @@ export class HeadlessCluster implements Etcd {
   }
 
   /** Tries after each round and each applied entry, until the attempt succeeds. */
-  #when<T>(attempt: (canInject: boolean) => T | null, withinMs: number, failure: string): Promise<T> {
+  #retryUntil<T>(attempt: (canInject: boolean) => T | null, withinMs: number, failure: string): Promise<T> {
     const endsMs = performance.now() + withinMs;
     return new Promise((resolve, reject) => {
       const observer = (canInject: boolean): boolean => {

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { parseArgs } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
-import { distance } from "../gateway/faults/diagnose.ts";
+import { editDistance } from "../gateway/faults/diagnose.ts";
 import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { numberIn, portOptions } from "./options.ts";
@@ -103,8 +103,8 @@ function isOwnFlag(arg: string): boolean {
 function checkOption({ name, rawName, value }: { name: string; rawName: string; value: string | undefined }): void {
   if (!Object.hasOwn(FLAGS, name)) {
     const [similar] = Object.keys(FLAGS)
-      .filter((flag) => name.length > 2 && distance(name, flag) <= 2)
-      .sort((a, b) => distance(name, a) - distance(name, b));
+      .filter((flag) => name.length > 2 && editDistance(name, flag) <= 2)
+      .sort((a, b) => editDistance(name, a) - editDistance(name, b));
     const hint = similar === undefined ? "put -- before your command, or see --help." : `did you mean --${similar}?`;
     throw new UsageError(`There is no flag ${rawName}: ${hint}`);
   }

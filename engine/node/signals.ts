@@ -1,14 +1,17 @@
 /**
  * Delivers each signal to the command once. A terminal sends Ctrl+C to the whole process group, which includes the
- * command, whereas `kill` reaches only this process. Node does not say who sent a signal, so a witness process in the same
- * group does: if it is still alive, the command has not received the signal either.
+ * command, whereas `kill` reaches only this process. Node does not report who sent a signal, so a witness process runs
+ * in the same group: if the witness is still alive, the command has not received the signal either.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { performance } from "node:perf_hooks";
 
 export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** npx and `timeout` pass a signal on that the group has already received. */
+/**
+ * A signal that repeats within this time is a duplicate: npx and `timeout` forward signals that the process group has
+ * already received.
+ */
 const ECHO_MS = 500;
 
 export class SignalRelay {

@@ -35,7 +35,7 @@ const NOBODY = "0" as NodeId;
 const OPERATIONS: readonly ConfOperation[] = ["add-voter", "remove", "update", "add-learner"];
 const TRANSITIONS: readonly ConfTransition[] = ["auto", "implicit", "explicit"];
 
-/** An empty change asks to leave a joint configuration, and is nothing else (thesis §4.3). */
+/** Whether this is the empty change, whose only meaning is to leave a joint configuration (thesis §4.3). */
 export function leavesJoint(change: ConfChange): boolean {
   return change.steps.length === 0 && change.transition === "auto";
 }

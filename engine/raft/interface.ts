@@ -70,7 +70,7 @@ export interface PeerConfig {
   readonly emit: Emit | null;
 }
 
-/** A peer that starts: its config, and what its disk held. */
+/** The inputs for starting a peer: its config and the state recovered from its disk. */
 export interface PeerStart extends PeerConfig {
   readonly restored: Restored;
 }

@@ -23,13 +23,13 @@ import { emit, type PeerState } from "./state.ts";
 import { type ConfState, NO_DATA, type NodeId } from "./types.ts";
 
 export function applyConfChange(peer: PeerState, change: ConfChange): ConfState {
-  switchToConfig(peer, changed(peer, change));
+  switchToConfig(peer, membershipAfter(peer, change));
   return peer.conf;
 }
 
-function changed(peer: PeerState, change: ConfChange): RaftMembership {
+function membershipAfter(peer: PeerState, change: ConfChange): RaftMembership {
   const members: RaftMembership = { conf: peer.conf, progress: peer.progress };
-  const join = joiner(peer);
+  const join = progressFactory(peer);
   try {
     // An empty change with a transition passes proposal validation. etcd would panic here; this leaves the joint
     // configuration instead.
@@ -47,11 +47,11 @@ function changed(peer: PeerState, change: ConfChange): RaftMembership {
 
 /** Activates the configuration from a snapshot or from disk. */
 export function restoreMembers(peer: PeerState, conf: ConfState): void {
-  switchToConfig(peer, membersOf(conf, joiner(peer)));
+  switchToConfig(peer, membersOf(conf, progressFactory(peer)));
 }
 
 /** New members are first probed at the end of the log, since they may have it from a snapshot. */
-function joiner(peer: PeerState): (id: NodeId) => Progress {
+function progressFactory(peer: PeerState): (id: NodeId) => Progress {
   const next = Math.max(peer.log.lastIndex, 1);
   return (id) => newProgress(id, next, peer.constants.limits);
 }

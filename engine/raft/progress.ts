@@ -66,7 +66,7 @@ export function newProgress(id: NodeId, next: LogIndex, limits: WindowLimits): P
 
 /** Resets the progress on a role change, except for the learner flag. */
 export function resetProgress(progress: Progress, match: LogIndex, next: LogIndex): void {
-  enter(progress, "probe");
+  enterState(progress, "probe");
   progress.match = match;
   progress.next = next;
   progress.sentCommit = 0;
@@ -104,18 +104,18 @@ export function viewOf(progress: Progress): ProgressView {
 /** After a snapshot, probing resumes after the snapshot's index or the match index, whichever is higher. */
 export function becomeProbe(progress: Progress): void {
   const pending = progress.state === "snapshot" ? progress.pendingSnapshot : 0;
-  enter(progress, "probe");
+  enterState(progress, "probe");
   progress.next = Math.max(progress.match, pending) + 1;
   capSentCommit(progress);
 }
 
 export function becomeReplicate(progress: Progress): void {
-  enter(progress, "replicate");
+  enterState(progress, "replicate");
   progress.next = progress.match + 1;
 }
 
 export function becomeSnapshot(progress: Progress, index: LogIndex): void {
-  enter(progress, "snapshot");
+  enterState(progress, "snapshot");
   progress.pendingSnapshot = index;
   progress.next = index + 1;
   progress.sentCommit = index;
@@ -187,7 +187,7 @@ function capSentCommit(progress: Progress): void {
   progress.sentCommit = Math.min(progress.sentCommit, progress.next - 1);
 }
 
-function enter(progress: Progress, state: ProgressState): void {
+function enterState(progress: Progress, state: ProgressState): void {
   progress.state = state;
   progress.paused = false;
   progress.pendingSnapshot = 0;

@@ -21,7 +21,7 @@ export function proposeAsLeader(peer: PeerState, proposals: readonly Proposal[])
   assert(peer.role === "leader", "only a leader appends");
   const why = whyDrop(peer);
   if (why !== null) return dropProposal(peer, why);
-  const dropped = appendOwn(peer, screenConfChanges(peer, proposals));
+  const dropped = appendOwn(peer, replaceInvalidConfChanges(peer, proposals));
   if (dropped !== null) return dropProposal(peer, dropped);
   broadcastAppend(peer);
   return null;
@@ -42,7 +42,7 @@ export function dropProposal(peer: PeerState, why: Reason): Reason {
  * Replaces each invalid membership change with an empty entry. Validation uses the applied configuration, which may
  * lag, so `disableConfChangeValidation` can turn it off.
  */
-function screenConfChanges(peer: PeerState, proposals: readonly Proposal[]): readonly Proposal[] {
+function replaceInvalidConfChanges(peer: PeerState, proposals: readonly Proposal[]): readonly Proposal[] {
   if (proposals.every((proposal) => proposal.type === "normal")) return proposals;
   return proposals.map((proposal, i) => {
     if (proposal.type === "normal") return proposal;

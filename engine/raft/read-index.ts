@@ -27,13 +27,13 @@ export function askReadAsLeader(peer: PeerState, request: ReadRequest): void {
 }
 
 /** Whether there is a single voter. etcd then replies even before the term's first commit, which can be stale. */
-function isAlone({ incoming, outgoing }: PeerState): boolean {
+function isSingleVoter({ incoming, outgoing }: PeerState): boolean {
   return outgoing.length === 0 && incoming.length === 1;
 }
 
 function serveRead(peer: PeerState, request: ReadRequest): void {
   const index = peer.log.commit;
-  if (isAlone(peer)) return confirm(peer, request, index);
+  if (isSingleVoter(peer)) return confirm(peer, request, index);
   emit(peer, { type: "read-index-asked", context: request.context, from: request.from, index });
   if (peer.readOnly === "lease-based" || peer.broken.has("read-without-quorum")) return confirm(peer, request, index);
   const { context, from } = request;

@@ -124,13 +124,13 @@ export function broadcastHeartbeat(peer: PeerState, context: string | null): voi
 }
 
 /**
- * Commits what a quorum of both halves holds, if its entry is of the leader's own term; older entries are committed
- * with it, never by counting (§5.4.2, Figure 8).
+ * Advances the commit index to the highest entry that a quorum of both halves has stored, if that entry is from the
+ * leader's term. Older entries commit with it, never by counting replicas (§5.4.2, Figure 8).
  *
- * @returns whether the commit moved
+ * @returns whether the commit index advanced
  */
 export function advanceCommit(peer: PeerState): boolean {
-  const index = agreedIndex(peer);
+  const index = quorumIndex(peer);
   if (index <= peer.log.commit) return false;
   if (peer.log.termAt(index) !== peer.term && !peer.broken.has("commit-old-term-by-counting")) return false;
   peer.log.commitTo(index);
@@ -138,7 +138,7 @@ export function advanceCommit(peer: PeerState): boolean {
 }
 
 /** The highest index that a quorum has stored. */
-function agreedIndex(peer: PeerState): LogIndex {
+function quorumIndex(peer: PeerState): LogIndex {
   const { broken, incoming, outgoing } = peer;
   if (broken.has("commit-without-majority")) return peer.own?.match ?? 0;
   if (broken.has("count-learners")) {

@@ -30,7 +30,7 @@ export function drawElectionTimeout(peer: PeerState): void {
   peer.electionTimeout = electionTicks + spread;
 }
 
-function enter(peer: PeerState, role: RaftRole, leader: NodeId | null, why: Reason): void {
+function enterRole(peer: PeerState, role: RaftRole, leader: NodeId | null, why: Reason): void {
   const from = peer.role;
   peer.role = role;
   setLeader(peer, leader);
@@ -39,14 +39,14 @@ function enter(peer: PeerState, role: RaftRole, leader: NodeId | null, why: Reas
 
 export function becomeFollower(peer: PeerState, term: Term, leader: NodeId | null, why: Reason): void {
   reset(peer, term, "follower");
-  enter(peer, "follower", leader, why);
+  enterRole(peer, "follower", leader, why);
 }
 
 /** Starts a pre-vote, which changes neither the term nor any other durable state (thesis §9.6). */
 export function becomePreCandidate(peer: PeerState, why: Reason): void {
   assert(peer.role !== "leader", "a leader does not campaign");
   peer.votes.clear();
-  enter(peer, "pre-candidate", null, why);
+  enterRole(peer, "pre-candidate", null, why);
 }
 
 /** Raises the term and votes for itself (§5.2). */
@@ -54,7 +54,7 @@ export function becomeCandidate(peer: PeerState, why: Reason): void {
   assert(peer.role !== "leader", "a leader does not campaign");
   reset(peer, peer.term + 1, "candidate");
   peer.vote = peer.id;
-  enter(peer, "candidate", null, why);
+  enterRole(peer, "candidate", null, why);
 }
 
 /**

@@ -74,7 +74,7 @@ export interface PeerState {
   pendingConfIndex: LogIndex;
   uncommittedBytes: number;
 
-  /** Since the last message from the leader, or (leader) since the last check of the quorum. */
+  /** Ticks since the last message from the leader or, on a leader, since the last quorum check. */
   electionElapsed: number;
   heartbeatElapsed: number;
   electionTimeout: number;
@@ -126,7 +126,7 @@ export function emitElectionTimer({ emit: listener, electionTimeout, electionEla
     listener({ type: "election-timer-reset", timeoutTicks: electionTimeout, elapsedTicks: electionElapsed });
 }
 
-/** May become leader: a voter (also of the outgoing half), and not waiting for a snapshot to be stored. */
+/** Whether the peer may become leader: it is a voter in either half, and is not waiting for a snapshot to be stored. */
 export function isPromotable(peer: PeerState): boolean {
   return peer.own !== null && !peer.own.learner && peer.log.pendingSnapshot === null;
 }

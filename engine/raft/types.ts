@@ -36,7 +36,7 @@ export type EntryType = "normal" | "conf-change" | "conf-change-v2";
 
 export interface LogEntry extends EntryId {
   readonly type: EntryType;
-  /** What the state machine is given; empty for the entry that a new leader appends (§8). */
+  /** The command for the state machine; empty for the entry that a new leader appends (§8). */
   readonly data: Uint8Array;
   /** Marks an empty entry that replaced a rejected membership change. etcd encodes its type, which affects its size. */
   readonly refused?: true;
@@ -45,7 +45,7 @@ export interface LogEntry extends EntryId {
 /** A peer's role (§5.1). A pre-candidate is running a pre-vote (thesis §9.6). */
 export type RaftRole = "follower" | "pre-candidate" | "candidate" | "leader";
 
-/** What must survive a crash besides the log (Figure 2, persistent state). `commit` may lag; it only saves work. */
+/** The persistent state besides the log (Figure 2). `commit` may lag, because storing it is only an optimization. */
 export interface HardState {
   readonly term: Term;
   readonly vote: NodeId | null;

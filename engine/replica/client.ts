@@ -125,19 +125,19 @@ export class RegisterClient implements Process {
         this.#state.next = this.#rng.below(this.#config.members.length);
         return this.#goTo("idle");
       case "asked":
-        return this.#asked(input.ask);
+        return this.#onCommand(input.ask);
       case "connected":
         if (!this.#isCurrent(input.connection) || this.#state.step !== "connect") return;
         this.#state.connection = { ...this.#connection(), open: true };
         return this.#send();
       case "received":
-        if (this.#isCurrent(input.connection) && this.#state.step === "await") this.#answered(input.data as Response);
+        if (this.#isCurrent(input.connection) && this.#state.step === "await") this.#onResponse(input.data as Response);
         return;
       case "closed":
-        if (this.#isCurrent(input.connection)) this.#lost();
+        if (this.#isCurrent(input.connection)) this.#onConnectionLost();
         return;
       case "wake":
-        return this.#woke();
+        return this.#onWake();
       case "message":
       case "synced":
       case "accepted":
@@ -159,7 +159,7 @@ export class RegisterClient implements Process {
     this.#incarnation = saved.incarnation;
   }
 
-  #asked(ask: ForwardedCommand): void {
+  #onCommand(ask: ForwardedCommand): void {
     if (ask.type !== "write" && ask.type !== "read") return;
     const state = this.#state;
     state.requests += 1;
@@ -201,7 +201,7 @@ export class RegisterClient implements Process {
     this.#wakeIn(this.#config.timeout);
   }
 
-  #answered(response: Response): void {
+  #onResponse(response: Response): void {
     const task = this.#task();
     const { request, body } = task;
     if (response.request !== request) return;
@@ -215,15 +215,15 @@ export class RegisterClient implements Process {
   }
 
   /** Handles a closed connection. */
-  #lost(): void {
+  #onConnectionLost(): void {
     const state = this.#state;
     const { member } = this.#connection();
     state.connection = null;
-    if (state.step === "await") this.#unknown({ rule: "connection-reset", member });
+    if (state.step === "await") this.#finishAsUnknown({ rule: "connection-reset", member });
     else if (state.step === "connect") this.#tryNextMember({ rule: "connection-refused", member });
   }
 
-  #woke(): void {
+  #onWake(): void {
     const state = this.#state;
     if (state.deadline === null || this.#now < state.deadline) return;
     const { timeout } = this.#config;
@@ -233,7 +233,7 @@ export class RegisterClient implements Process {
         const { id, member } = this.#connection();
         this.#out.close(id);
         state.connection = null;
-        if (state.step === "await") return this.#unknown({ rule: "request-timeout", member, timeout });
+        if (state.step === "await") return this.#finishAsUnknown({ rule: "request-timeout", member, timeout });
         return this.#tryNextMember({ rule: "connect-timeout", member, timeout });
       }
       case "back-off":
@@ -247,7 +247,7 @@ export class RegisterClient implements Process {
   }
 
   /** Gives up without retrying, because the request may have taken effect. */
-  #unknown(why: ClientReason): void {
+  #finishAsUnknown(why: ClientReason): void {
     this.#emitFailure(this.#task(), "unknown", why);
     this.#state.next += 1;
     this.#finish();

@@ -33,7 +33,7 @@ export class Deduplicator {
       (serial <= window.max && has(window, serial))
     )
       return false;
-    note(window, serial);
+    markSeen(window, serial);
     return true;
   }
 
@@ -88,7 +88,7 @@ function set({ bits }: TicketWindow, ticket: number): void {
 }
 
 /** Sets a ticket's bit. A new maximum slides the window, which clears the bits that it passes. */
-function note(window: TicketWindow, ticket: number): void {
+function markSeen(window: TicketWindow, ticket: number): void {
   const { bits, max } = window;
   if (ticket - max >= WINDOW) bits.fill(0);
   else

@@ -45,7 +45,7 @@ interface CacheEntry {
 /** Cache size: as large as one batch, so that the last member to apply an entry still finds it. */
 const CACHE_SIZE = 512;
 /** Only a few large entries are cached. That still lets the members' stores share one copy of a large value. */
-const LONG = 16_384;
+const LARGE_ENTRY_BYTES = 16_384;
 const LONG_CACHE_SIZE = 8;
 const longCache = Array.from({ length: LONG_CACHE_SIZE }, (): CacheEntry | null => null);
 const cache = Array.from({ length: CACHE_SIZE }, (): CacheEntry | null => null);
@@ -55,11 +55,11 @@ const cache = Array.from({ length: CACHE_SIZE }, (): CacheEntry | null => null);
  * on append and again on apply.
  */
 export function envelopeOf(entry: LogEntry): Envelope {
-  return cached(entry).envelope;
+  return cacheEntryFor(entry).envelope;
 }
 
-function cached({ index, data }: LogEntry): CacheEntry {
-  const slots = data.length <= LONG ? cache : longCache;
+function cacheEntryFor({ index, data }: LogEntry): CacheEntry {
+  const slots = data.length <= LARGE_ENTRY_BYTES ? cache : longCache;
   const known = slots[index % slots.length];
   if (known?.data === data) return known;
   const read = { data, envelope: decodeEnvelope(data), shown: null };
@@ -71,7 +71,7 @@ function cached({ index, data }: LogEntry): CacheEntry {
 export function shownOf(entry: LogEntry, label: (command: LogCommand) => string): EntryShown {
   const { term, index, type, data } = entry;
   if (type !== "normal" || data.length === 0) return { term, index, type, label: "", request: null };
-  const known = cached(entry);
+  const known = cacheEntryFor(entry);
   const { shown, envelope } = known;
   if (shown?.index === index && shown.term === term) return shown;
   known.shown = { term, index, type, label: label(envelope.command), request: requestKey(envelope) };

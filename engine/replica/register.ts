@@ -15,7 +15,7 @@ export type RegisterRequest =
   /** `serializable`: read the member's local value, which may be stale. */
   | { readonly type: "read"; readonly serializable: boolean };
 
-/** The value as of the write, or of the read; null before the first write. */
+/** The register's value after the write, or at the read; null before the first write. */
 export interface RegisterAnswer {
   readonly value: string | null;
 }
@@ -60,14 +60,15 @@ export class Register implements Service {
     const asked = body as RegisterRequest;
     if (asked.type === "write") return this.#write(connection, request, asked.value);
     if (asked.serializable) return this.#answerRead({ connection, request }, "serializable");
-    const ticket = this.#running().readIndex();
+    const ticket = this.#requireHost().readIndex();
     if (ticket === null) return this.#refuse({ connection, request }, { rule: "no-leader" });
     this.#waiting.push({ ticket, connection, request });
   }
 
   closed(connection: ConnectionId): void {
     this.#clients.delete(connection);
-    for (const waiting of this.#waiting) if (waiting.connection === connection) this.#running().forget(waiting.ticket);
+    for (const waiting of this.#waiting)
+      if (waiting.connection === connection) this.#requireHost().forget(waiting.ticket);
     this.#waiting = this.#waiting.filter((waiting) => waiting.connection !== connection);
   }
 
@@ -78,7 +79,7 @@ export class Register implements Service {
     const waiting = ticket === null ? undefined : this.#take(ticket);
     if (waiting === undefined) return;
     const { connection, request } = waiting;
-    this.#running().emit?.({
+    this.#requireHost().emit?.({
       type: "request-answered",
       client: this.#clientOf(connection),
       request,
@@ -130,12 +131,12 @@ export class Register implements Service {
     for (const [connection, client] of clients) this.#clients.set(connection, client);
   }
 
-  #running(): ServiceHost {
+  #requireHost(): ServiceHost {
     return present(this.#host, "a service is started before it is asked");
   }
 
   #write(connection: ConnectionId, request: number, value: string): void {
-    const host = this.#running();
+    const host = this.#requireHost();
     out.text(value);
     const ticket = host.propose(out.takeView());
     this.#waiting.push({ ticket, connection, request });
@@ -144,14 +145,14 @@ export class Register implements Service {
   }
 
   #answerRead({ connection, request }: RequestRef, mode: "linearizable" | "serializable"): void {
-    const host = this.#running();
+    const host = this.#requireHost();
     const client = this.#clientOf(connection);
     host.emit?.({ type: "read-answered", client, request, index: host.applied.index, mode });
     this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
   }
 
   #refuse({ connection, request }: RequestRef, why: Reason): void {
-    this.#running().emit?.({ type: "request-refused", client: this.#clientOf(connection), request, why });
+    this.#requireHost().emit?.({ type: "request-refused", client: this.#clientOf(connection), request, why });
     this.#respond(connection, { type: "refused", request, why });
   }
 
@@ -165,7 +166,7 @@ export class Register implements Service {
   }
 
   #respond(connection: ConnectionId, response: Response): void {
-    this.#running().transmit(connection, response);
+    this.#requireHost().transmit(connection, response);
   }
 }
 

@@ -111,7 +111,7 @@ export class Replica implements Process {
   #serviceWakeAt: Micros | null = null;
   #serviceTimers: readonly Micros[] = [];
   /** The token of the fsync that blocks the Ready loop, or 0. */
-  #awaited = 0;
+  #awaitedSyncToken = 0;
   /** While blocked, ticks after this `awake` time are dropped. etcd's ticker buffers one, which is a heartbeat long. */
   #ticksEndAt: Micros = NO_END;
   /** Total time spent paused, as of the last flush. */
@@ -140,9 +140,9 @@ export class Replica implements Process {
         this.#wakeAt = null;
         return;
       case "message":
-        return this.#message(input.from, input.message as Message | ServiceMessage, stamp);
+        return this.#onMessage(input.from, input.message as Message | ServiceMessage, stamp);
       case "synced":
-        return this.#synced(input.token);
+        return this.#onSynced(input.token);
       case "accepted":
         return this.#service.accepted(input.connection, input.from);
       case "received":
@@ -150,19 +150,19 @@ export class Replica implements Process {
       case "closed":
         return this.#service.closed(input.connection, stamp);
       case "asked":
-        return this.#asked(input.ask);
+        return this.#onCommand(input.ask);
       case "connected":
         return this.#service.connected?.(input.connection, stamp);
     }
   }
 
   flush(stamp: Stamp): void {
-    const peer = this.#running();
+    const peer = this.#requirePeer();
     if (this.#lateProposals.length > 0)
       for (const message of this.#lateProposals.splice(0)) peer.step({ type: "message", message });
     this.#pausedFor = stamp.mono - stamp.awake;
     this.#proposals.flush(peer, this.#service, stamp);
-    while (this.#awaited === 0) {
+    while (this.#awaitedSyncToken === 0) {
       const ready = peer.ready();
       if (ready === null) break;
       if (ready.soft !== null) this.#service.roleChanged(peer.status(), stamp);
@@ -174,19 +174,19 @@ export class Replica implements Process {
       // Include any proposals that the service made while applying.
       this.#proposals.flush(peer, this.#service, stamp);
     }
-    this.#askForWake();
+    this.#scheduleWake();
   }
 
-  #askForWake(): void {
-    const due = this.#tickedAt + this.#running().ticksUntilDue() * this.#config.tick;
+  #scheduleWake(): void {
+    const due = this.#tickedAt + this.#requirePeer().ticksUntilDue() * this.#config.tick;
     const tickAt = this.#now > this.#ticksEndAt ? NO_END : due;
-    if (this.#reads.retryAt !== null || this.#serviceWakeAt !== null) return this.#askForNearest(tickAt);
+    if (this.#reads.retryAt !== null || this.#serviceWakeAt !== null) return this.#scheduleNearestWake(tickAt);
     if (tickAt === this.#wakeAt) return;
     this.#wakeAt = tickAt;
     this.#out.wake(tickAt === NO_END ? null : tickAt);
   }
 
-  #askForNearest(tickAt: Micros): void {
+  #scheduleNearestWake(tickAt: Micros): void {
     const { retryAt } = this.#reads;
     const wakeAt = Math.min(tickAt, retryAt ?? NO_END, this.#serviceWakeAt ?? NO_END);
     if (this.#emit !== null)
@@ -197,7 +197,7 @@ export class Replica implements Process {
 
   checkpoint() {
     return {
-      peer: this.#running().checkpoint(),
+      peer: this.#requirePeer().checkpoint(),
       wal: this.#wal.checkpoint(),
       service: this.#service.checkpoint(),
       rng: this.#rng.state(),
@@ -216,7 +216,7 @@ export class Replica implements Process {
       settings: this.#settings,
       serviceWakeAt: this.#serviceWakeAt,
       serviceTimers: this.#serviceTimers,
-      awaited: this.#awaited,
+      awaited: this.#awaitedSyncToken,
       ticksEndAt: this.#ticksEndAt,
       pausedFor: this.#pausedFor,
     };
@@ -242,7 +242,7 @@ export class Replica implements Process {
     this.#settings = saved.settings;
     this.#serviceWakeAt = saved.serviceWakeAt;
     this.#serviceTimers = saved.serviceTimers;
-    this.#awaited = saved.awaited;
+    this.#awaitedSyncToken = saved.awaited;
     this.#ticksEndAt = saved.ticksEndAt;
     this.#pausedFor = saved.pausedFor;
     this.#peer = restorePeer(this.#peerConfig(), saved.peer);
@@ -257,7 +257,7 @@ export class Replica implements Process {
     const recovered = this.#wal.recover(files, (last) => hasWholeSnapshot(files, last));
     const stored = readSnapshot(files, recovered.snapshot);
     this.#snapshot = stored?.last ?? null;
-    this.#removeSnapshotsBut(recovered.snapshot, files);
+    this.#removeSnapshotsExcept(recovered.snapshot, files);
     if (stored !== null) this.#service.restore(stored.data);
     this.#applied = recovered.snapshot;
     const { hardState, snapshot, entries, tornBytes } = recovered;
@@ -282,7 +282,7 @@ export class Replica implements Process {
 
   #serviceHost(): ServiceHost {
     const applied = (): EntryId => this.#applied;
-    const peer = this.#running();
+    const peer = this.#requirePeer();
     return {
       id: this.#id,
       incarnation: this.#proposals.incarnation,
@@ -291,7 +291,7 @@ export class Replica implements Process {
       readIndex: () => this.#reads.begin(peer, this.#now),
       forget: (ticket) => this.#reads.forget(ticket),
       keyOf: (ticket) => this.#proposals.keyOf(ticket),
-      transferTo: (to) => void this.#running().step({ type: "transfer-leadership", to }),
+      transferTo: (to) => void this.#requirePeer().step({ type: "transfer-leadership", to }),
       send: (to, data) => this.#out.send(to as string as ProcessId, { type: "service", data } satisfies ServiceMessage),
       open: (connection, to) => this.#out.open(connection, to as string as ProcessId),
       transmit: (connection, data) => this.#out.transmit(connection, data),
@@ -334,11 +334,12 @@ export class Replica implements Process {
       asyncStorage: true,
       draw: (n) => this.#rng.below(n),
       snapshot: () => (this.#applied.index === 0 ? null : this.#snapshotToSend()),
-      emit: this.#emit === null ? null : translateEvents(this.#emit, this.#label, (ticks) => this.#until(ticks)),
+      emit:
+        this.#emit === null ? null : translateEvents(this.#emit, this.#label, (ticks) => this.#timeUntilTicks(ticks)),
     };
   }
 
-  #running(): Peer {
+  #requirePeer(): Peer {
     return present(this.#peer, "a replica runs after its boot");
   }
 
@@ -346,7 +347,7 @@ export class Replica implements Process {
 
   /** Delivers the ticks that have elapsed, and wakes the service if its timer is due. */
   #tick(stamp: Stamp): void {
-    const peer = this.#running();
+    const peer = this.#requirePeer();
     const { tick } = this.#config;
     let ticks = Math.floor((Math.min(this.#now, this.#ticksEndAt) - this.#tickedAt) / tick);
     while (ticks > 0) {
@@ -358,7 +359,7 @@ export class Replica implements Process {
     if (this.#now > this.#ticksEndAt) this.#tickedAt = this.#now - ((this.#now - this.#tickedAt) % tick);
     // This runs on every input, so avoid allocating an iterator for an empty map.
     if (this.#snapshotsDue.size > 0)
-      for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#snapshotIsLate(member);
+      for (const [member, due] of this.#snapshotsDue) if (this.#now >= due) this.#onSnapshotTimeout(member);
     this.#reads.retryIfDue(peer, this.#now);
     if (this.#serviceWakeAt !== null && this.#now >= this.#serviceWakeAt) {
       this.#serviceWakeAt = null;
@@ -367,13 +368,13 @@ export class Replica implements Process {
   }
 
   /** The time until the given number of ticks have elapsed. */
-  #until(ticks: number): Micros {
+  #timeUntilTicks(ticks: number): Micros {
     return this.#tickedAt + ticks * this.#config.tick - this.#now;
   }
 
   // ── the network ──
 
-  #message(from: ProcessId, message: Message | ServiceMessage, stamp: Stamp): void {
+  #onMessage(from: ProcessId, message: Message | ServiceMessage, stamp: Stamp): void {
     if (message.type === "service") return this.#service.message(from as string as NodeId, message.data, stamp);
     const hasJustWoken = stamp.mono - stamp.awake > this.#pausedFor;
     if (hasJustWoken && message.type === "ForwardProposal" && this.#service.proposesAside === true)
@@ -391,9 +392,9 @@ export class Replica implements Process {
    * Reports a snapshot as failed (etcd ReportSnapshot), because the leader sends that member no entries until it knows
    * the result. The leader ignores the report if the snapshot has arrived.
    */
-  #snapshotIsLate(member: NodeId): void {
+  #onSnapshotTimeout(member: NodeId): void {
     this.#snapshotsDue.delete(member);
-    this.#running().step({ type: "snapshot-status", peer: member, ok: false });
+    this.#requirePeer().step({ type: "snapshot-status", peer: member, ok: false });
   }
 
   /**
@@ -431,23 +432,23 @@ export class Replica implements Process {
     // A write without its own sync waits for the previous one, because its acknowledgements depend on earlier writes.
     const write = { token: syncs ? this.#sync() : this.#tokens, persist, taken: null, held };
     if (syncs || this.#writes.length > 0) this.#writes.push(write);
-    else this.#written(write);
+    else this.#onWriteDurable(write);
     if (syncs && !acksEarly && this.#service.logsAside !== true) this.#waitFor(write.token);
   }
 
   #waitFor(token: number): void {
-    this.#awaited = token;
+    this.#awaitedSyncToken = token;
     this.#ticksEndAt = this.#now + this.#config.heartbeatTicks * this.#config.tick;
   }
 
   /** Unblocks the Ready loop. If ticks were dropped, traces the peer's new, later deadline. */
   #unblock(): void {
     const lostTicks = this.#now > this.#ticksEndAt;
-    this.#awaited = 0;
+    this.#awaitedSyncToken = 0;
     this.#ticksEndAt = NO_END;
     if (!lostTicks) return;
-    const peer = this.#running();
-    const firesIn = this.#until(peer.ticksUntilDue());
+    const peer = this.#requirePeer();
+    const firesIn = this.#timeUntilTicks(peer.ticksUntilDue());
     const timer = peer.role === "leader" ? "heartbeat" : "election";
     if (firesIn !== NO_END) this.#emit?.({ type: "timer-set", timer, firesIn });
   }
@@ -479,23 +480,23 @@ export class Replica implements Process {
     return this.#tokens;
   }
 
-  #synced(token: number): void {
-    if (token === this.#awaited) this.#unblock();
+  #onSynced(token: number): void {
+    if (token === this.#awaitedSyncToken) this.#unblock();
     while (this.#writes.length > 0 && (this.#writes[0] as Write).token <= token) {
-      this.#written(this.#writes.shift() as Write);
+      this.#onWriteDurable(this.#writes.shift() as Write);
     }
   }
 
   /** Does the work that was waiting for this write to be durable. */
-  #written({ persist, taken, held }: Write): void {
+  #onWriteDurable({ persist, taken, held }: Write): void {
     const { then, written, snapshot } = persist;
     if (taken !== null) {
-      this.#keepSnapshot(taken.last);
+      this.#onSnapshotDurable(taken.last);
       const upTo = taken.last.index - taken.keep;
-      if (upTo >= this.#running().firstIndex) this.#running().compact(upTo);
+      if (upTo >= this.#requirePeer().firstIndex) this.#requirePeer().compact(upTo);
     }
     if (snapshot !== null) {
-      this.#keepSnapshot(snapshot.last);
+      this.#onSnapshotDurable(snapshot.last);
       this.#service.restore(snapshot.data);
       this.#applied = snapshot.last;
       this.#emit?.({ type: "machine-restored", last: snapshot.last, summary: this.#service.summary() });
@@ -506,7 +507,7 @@ export class Replica implements Process {
   }
 
   #advance(done: Completion): void {
-    this.#running().advance(done);
+    this.#requirePeer().advance(done);
   }
 
   // ── the service ──
@@ -527,7 +528,7 @@ export class Replica implements Process {
   }
 
   #applyConfChange(entry: LogEntry, stamp: Stamp): void {
-    const peer = this.#running();
+    const peer = this.#requirePeer();
     const change = decodeConfChange(entry.type, entry.data);
     const { conf } = peer;
     const envelope = change.context.length === 0 ? null : decodeEnvelope(change.context);
@@ -551,8 +552,8 @@ export class Replica implements Process {
   }
 
   /** Handles a command addressed to this member. The peer traces any rejection itself. */
-  #asked(ask: ForwardedCommand): void {
-    const peer = this.#running();
+  #onCommand(ask: ForwardedCommand): void {
+    const peer = this.#requirePeer();
     switch (ask.type) {
       case "membership": {
         const steps = ask.steps.map(({ operation, id }) => ({ operation, id: id as string as NodeId }));
@@ -604,11 +605,11 @@ export class Replica implements Process {
   }
 
   #snapshotNow(): SnapshotToWrite {
-    return { last: this.#applied, conf: this.#running().status().conf, data: this.#service.snapshot() };
+    return { last: this.#applied, conf: this.#requirePeer().status().conf, data: this.#service.snapshot() };
   }
 
   /** Removes snapshot files left over from a crash, so that a new snapshot at the same index starts an empty file. */
-  #removeSnapshotsBut(kept: EntryId, files: readonly DiskFile[]): void {
+  #removeSnapshotsExcept(kept: EntryId, files: readonly DiskFile[]): void {
     for (const { name } of files) if (isSnapshotFile(name) && name !== snapshotFileName(kept)) this.#out.remove(name);
   }
 
@@ -617,7 +618,7 @@ export class Replica implements Process {
   }
 
   /** Called once a snapshot is durable. Removes the previous one and the WAL segments that it covers. */
-  #keepSnapshot(last: EntryId): void {
+  #onSnapshotDurable(last: EntryId): void {
     if (this.#snapshot !== null) this.#out.remove(snapshotFileName(this.#snapshot));
     this.#snapshot = last;
     this.#wal.release(last.index);

@@ -2,7 +2,7 @@
  * The interface between a replica and the replicated state machine on top of it, such as etcd's server, ZooKeeper's
  * server or the register (`register.ts`).
  *
- * Only `apply` and `confApplied` may change the replicated state (`snapshot`), and they must be deterministic. All
+ * Only `apply` and `onConfApplied` may change the replicated state (`snapshot`), and they must be deterministic. All
  * other state, such as connections and pending requests, is local and lost in a crash.
  *
  * The replica calls the `Service`, and the service calls its `ServiceHost`. Neither blocks. Asynchronous operations are
@@ -40,14 +40,16 @@ export interface ServiceHost {
   readonly incarnation: number;
   /**
    * Proposes a command; its bytes are copied. Proposals made at one instant are batched. The result is `apply` or
-   * `refused` with this ticket, or nothing if the proposal is lost in transit or with its leader.
+   * `onDropped` with this ticket, or nothing if the proposal is lost in transit or with its leader.
    */
   propose(command: Uint8Array): ServiceTicket;
-  /** Proposes a membership change, which results in `confApplied` or `refused`. `context` is for the service's use. */
+  /**
+   * Proposes a membership change, which results in `onConfApplied` or `onDropped`. `context` is for the service's use.
+   */
   proposeConfChange(change: ConfChange): ServiceTicket;
   /**
-   * Starts a linearizable read. `readable` is called once this member has applied everything that was committed at the
-   * time of the call. The replica retries as needed. Returns null if no leader is known.
+   * Starts a linearizable read. `onReadable` is called once this member has applied everything that was committed at
+   * the time of the call. The replica retries as needed. Returns null if no leader is known.
    */
   readIndex(): ServiceTicket | null;
   /** Cancels a pending read. No callback follows for this ticket. */
@@ -58,11 +60,11 @@ export interface ServiceHost {
   transferTo(to: NodeId): void;
   /** Sends a datagram to another member's service. */
   send(to: NodeId, data: unknown): void;
-  /** Opens a connection to the service of another member: `connected` or `closed` follows. */
+  /** Opens a connection to the service of another member: `onConnect` or `onClose` follows. */
   open(connection: ConnectionId, to: NodeId): void;
   transmit(connection: ConnectionId, data: unknown): void;
   close(connection: ConnectionId): void;
-  /** Requests a call to `woke` at this `awake` time. See `Out.wake`. */
+  /** Requests a call to `onWake` at this `awake` time. See `Out.wake`. */
   wakeAt(awake: Micros | null, timers?: readonly Micros[]): void;
   /** The last entry that was applied here. */
   readonly applied: EntryId;

@@ -125,7 +125,7 @@ export class TcpConnections {
     }
   }
 
-  arrives(event: Pending): void {
+  onArrival(event: Pending): void {
     const segment = event.body as TcpSegment;
     const connection = this.#connections.get(segment.connection);
     const half =
@@ -184,19 +184,19 @@ export class TcpConnections {
   }
 
   /** A command held this segment, so later segments must wait for it. */
-  held(part: Pending): void {
+  onHold(part: Pending): void {
     const { connection, seq } = part.body as TcpSegment;
     const half = this.#halfFrom(connection, part.from as SimProcess);
     if (half === null) return;
     half.gaps = [...half.gaps, seq];
-    for (const each of this.#behind(half, connection, seq)) {
+    for (const each of this.#inFlightAfter(half, connection, seq)) {
       this.#transport.stop(each);
       putInOrder(half.stalled, each);
     }
   }
 
   /** A command released this segment. It and those behind it continue, up to the next gap. */
-  released(part: Pending): void {
+  onRelease(part: Pending): void {
     const { connection, seq } = part.body as TcpSegment;
     const half = this.#halfFrom(connection, part.from as SimProcess);
     if (half === null) return this.#transport.release(part, this.#transport.now + 1);
@@ -210,14 +210,14 @@ export class TcpConnections {
    *
    * @param swallowed a proxy acknowledged the segment, so it is not retransmitted
    */
-  lost(part: Pending, swallowed: boolean): void {
+  onDrop(part: Pending, swallowed: boolean): void {
     const segment = part.body as TcpSegment;
     const half = this.#halfFrom(segment.connection, part.from as SimProcess);
     if (half === null) return;
     const link = this.#transport.link(half.from, half.to);
     half.gaps = half.gaps.filter((gap) => gap !== segment.seq);
     if (swallowed) return this.#releaseStalled(half);
-    const behind = this.#behind(half, segment.connection, segment.seq);
+    const behind = this.#inFlightAfter(half, segment.connection, segment.seq);
     const waits = link.cut || this.#isBehindGap(half, segment.seq);
     const arrivesAt = waits ? null : this.#arrival(half, link, RETRANSMIT_AFTER);
     const again = this.#transport.segment(half.from, half.to, segment, arrivesAt, part.id);
@@ -230,7 +230,7 @@ export class TcpConnections {
   }
 
   /** Resends, in order, the segments that were waiting for this link to heal. */
-  healed(link: NetworkLink): void {
+  onHeal(link: NetworkLink): void {
     for (const { toServer, toClient } of this.#connections.values()) {
       for (const half of [toServer, toClient]) {
         if (half.from.id === link.from && half.to.id === link.to) this.#releaseStalled(half);
@@ -312,7 +312,7 @@ export class TcpConnections {
     return gaps.some((gap) => gap < seq);
   }
 
-  #behind({ from, to }: HalfConnection, connection: ConnectionId, seq: number): readonly Pending[] {
+  #inFlightAfter({ from, to }: HalfConnection, connection: ConnectionId, seq: number): readonly Pending[] {
     return this.#transport.inFlight(from, to, connection).filter(({ body }) => (body as TcpSegment).seq > seq);
   }
 

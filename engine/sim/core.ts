@@ -4,14 +4,14 @@ import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId, RaftSettings } from "./command.ts";
 import type { AnyEvent, TraceEvent } from "./events.ts";
-import { earlier, NEVER, type Pending, type PendingKind, type SimProcess } from "./sim-process.ts";
+import { byTimeThenSeq, NEVER, type Pending, type PendingKind, type SimProcess } from "./sim-process.ts";
 
 /** Called for each trace event. The object is reused between calls, so copy it to keep it. */
 export type TraceListener = (traced: TraceEvent) => void;
 
 export class SimCore {
   readonly processes = new Map<ProcessId, SimProcess>();
-  readonly queue = new TinyQueue<Pending>([], earlier);
+  readonly queue = new TinyQueue<Pending>([], byTimeThenSeq);
   /** Whether there is a trace listener. Without one, events need not be built. */
   readonly isTracing: boolean;
   settings: RaftSettings;

@@ -65,7 +65,7 @@ export class Disk {
   #newest: File | undefined;
   /** Oldest first: undoing goes backwards. */
   readonly #undo: UndoRecord[] = [];
-  /** For each sync that has begun and not ended, how many of `#undo` it makes durable. */
+  /** For each pending sync, the number of `#undo` records that it makes durable. */
   readonly #barriers: number[] = [];
 
   constructor(state: DiskState | null = null) {
@@ -90,7 +90,7 @@ export class Disk {
     const file = this.#newest?.name === name ? this.#newest : this.#files.get(name);
     const before = file?.now ?? null;
     this.#undo.push({ file: name, before });
-    const now = appended(before, bytes);
+    const now = withAppended(before, bytes);
     if (file === undefined) return this.#put(name, now);
     file.now = now;
     this.#newest = file;
@@ -197,10 +197,11 @@ function contents(file: FileState): Uint8Array {
   return file.buffer.splices.length === 0 ? flat.slice() : flat;
 }
 
-function appended(file: FileState | null, bytes: ByteSequence): FileState {
+function withAppended(file: FileState | null, bytes: ByteSequence): FileState {
   const spliced = isSpliced(bytes);
   const inline = spliced ? bytes.inline : bytes;
-  const buffer = file !== null && canGrowInPlace(file, inline.length) ? file.buffer : copied(file, inline.length);
+  const buffer =
+    file !== null && canGrowInPlace(file, inline.length) ? file.buffer : copyToNewBuffer(file, inline.length);
   if (spliced) for (const { at, chunk } of bytes.splices) buffer.splices.push({ at: buffer.inlineUsed + at, chunk });
   copyInto(buffer.inline, buffer.inlineUsed, inline);
   buffer.inlineUsed += inline.length;
@@ -213,7 +214,7 @@ function canGrowInPlace({ buffer, length }: FileState, more: number): boolean {
 }
 
 /** A new buffer with the file's contents and room for `more` inline bytes. */
-function copied(file: FileState | null, more: number): Buffer {
+function copyToNewBuffer(file: FileState | null, more: number): Buffer {
   const used = file?.length ?? 0;
   const splices = file === null ? [] : splicesWithin(sequenceOf(file));
   const inlineUsed = splices.reduce((rest, { chunk }) => rest - chunk.length, used);

@@ -5,7 +5,7 @@ import type { ProcessId } from "./command.ts";
 import type { TcpConnections } from "./connections.ts";
 import type { SimCore } from "./core.ts";
 import type { ForwardedCommand } from "./process.ts";
-import { earlier, isUp, NEVER, type Pending, type SimProcess } from "./sim-process.ts";
+import { byTimeThenSeq, isUp, NEVER, type Pending, type SimProcess } from "./sim-process.ts";
 import { TimerCauses } from "./timers.ts";
 
 /** The only host operation that commands need. */
@@ -138,7 +138,9 @@ export class Machines {
     const own = this.#core.queue.data.filter(
       (event) => event.target === proc && event.incarnation === proc.incarnation,
     );
-    for (const event of own.filter(({ live, kind, at }) => live && kind === "synced" && at > latest).sort(earlier)) {
+    for (const event of own
+      .filter(({ live, kind, at }) => live && kind === "synced" && at > latest)
+      .sort(byTimeThenSeq)) {
       event.live = false;
       this.#core.push("synced", proc, null, event.id, null, event.cause, latest);
     }

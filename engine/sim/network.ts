@@ -9,7 +9,7 @@ import { type Rng, rngFor, rngFromState, type RngState } from "../base/rng.ts";
 import { type Micros, MS } from "../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId } from "./command.ts";
 
-/** What TCP waits before it sends a lost segment again (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
+/** TCP's retransmission timeout (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
 export const RETRANSMIT_AFTER: Micros = 200 * MS;
 
 export class NetworkLink {
@@ -62,14 +62,14 @@ export class Network {
   readonly #links = new Map<string, NetworkLink>();
   readonly #members: readonly ProcessId[];
   /** Quality for links that have not been created yet: those of clients, and those between members. */
-  readonly #ofClients: LinkQuality;
-  #ofMembers: LinkQuality;
+  readonly #clientLinkQuality: LinkQuality;
+  #memberLinkQuality: LinkQuality;
 
   constructor(seed: number, quality: LinkQuality, members: readonly ProcessId[], state: NetworkState | null) {
     this.#seed = seed;
     this.#members = members;
-    this.#ofClients = quality;
-    this.#ofMembers = state?.quality ?? quality;
+    this.#clientLinkQuality = quality;
+    this.#memberLinkQuality = state?.quality ?? quality;
     for (const link of state?.links ?? []) {
       const made = new NetworkLink(link.from, link.to, link.quality, rngFromState(link.rng));
       made.cut = link.cut;
@@ -82,7 +82,7 @@ export class Network {
     const key = `${from}>${to}`;
     const known = this.#links.get(key);
     if (known !== undefined) return known;
-    const quality = this.#joinsMembers({ from, to }) ? this.#ofMembers : this.#ofClients;
+    const quality = this.#joinsMembers({ from, to }) ? this.#memberLinkQuality : this.#clientLinkQuality;
     const made = new NetworkLink(from, to, quality, rngFor(this.#seed, `link/${key}`));
     this.#links.set(key, made);
     return made;
@@ -94,7 +94,7 @@ export class Network {
   }
 
   setBetweenMembers(quality: LinkQuality): void {
-    this.#ofMembers = quality;
+    this.#memberLinkQuality = quality;
     for (const link of this.all()) if (this.#joinsMembers(link)) link.quality = quality;
   }
 
@@ -108,7 +108,7 @@ export class Network {
 
   state(): NetworkState {
     return {
-      quality: this.#ofMembers,
+      quality: this.#memberLinkQuality,
       links: [...this.#links.values()].map((link) => ({
         from: link.from,
         to: link.to,

@@ -91,7 +91,7 @@ export interface Out {
   append(file: string, bytes: ByteSequence): void;
   truncate(file: string, length: number): void;
   remove(file: string): void;
-  /** One barrier for all files: answered by `synced` with this token. */
+  /** Starts an fsync of all files. A `synced` input with this token reports its completion. */
   sync(token: number): void;
   open(connection: ConnectionId, to: ProcessId): void;
   transmit(connection: ConnectionId, data: unknown): void;

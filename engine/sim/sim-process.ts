@@ -37,7 +37,10 @@ export interface SimProcess {
   readonly diskRng: Rng;
   /** When the last requested fsync completes. Fsyncs run one after another. */
   syncEndsAt: Micros;
-  /** The wake-up (timer deadline) that the process requested, on its `awake` clock (see `Stamp`), or null. */
+  /**
+   * When the process asked to be woken, as a reading of its `awake` clock, which stops during a pause (see `Stamp`).
+   * Null if no timer is set. `wakeAt` is the same deadline in virtual time.
+   */
   wakeAwake: Micros | null;
   /** The same wake-up in virtual time, or NEVER. A wake event queued for an earlier time is requeued when it fires. */
   wakeAt: Micros;
@@ -104,7 +107,7 @@ export function isUp(proc: SimProcess): boolean {
   return proc.state === "running" || proc.state === "paused";
 }
 
-export function earlier(a: Pending, b: Pending): number {
+export function byTimeThenSeq(a: Pending, b: Pending): number {
   return a.at - b.at || a.seq - b.seq;
 }
 

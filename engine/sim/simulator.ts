@@ -3,7 +3,7 @@
  *
  * It advances in rounds. A round takes all events already queued for the next instant, gives each process its batch of
  * inputs, and applies the effects in the order in which the processes first appeared. Events that those effects queue
- * for the same instant form the next round. Processes run in this thread (`runRoundHere`) or on an `AsyncHost`
+ * for the same instant form the next round. Processes run in this thread (`runRoundInline`) or on an `AsyncHost`
  * (`runRound`). The order of effects, and so the run, is the same either way.
  */
 import { assert, unreachable } from "../base/assert.ts";
@@ -88,7 +88,7 @@ export class Simulator {
     const core = new SimCore(config.settings, listener);
     this.config = config;
     this.#core = core;
-    this.#traffic = new Traffic(core, network, (proc, input, event) => this.#arrive(proc, input, event));
+    this.#traffic = new Traffic(core, network, (proc, input, event) => this.#onArrival(proc, input, event));
     this.#machines = new Machines(core, this.#traffic.connections);
     this.#context = { core, traffic: this.#traffic, machines: this.#machines };
     this.#launcher = new Launcher(this.#context);
@@ -308,13 +308,13 @@ export class Simulator {
       case "datagram":
         this.#n += 1;
         if (isUp(proc))
-          this.#arrive(proc, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
+          this.#onArrival(proc, { type: "message", from: (event.from as SimProcess).id, message: event.body }, event);
         else this.#core.emitWithCause(proc, event.cause, { type: "lost", message: event.id, why: "receiver-down" });
         return;
       case "segment":
         this.#n += 1;
         this.#core.cause = event.cause;
-        return this.#traffic.connections.arrives(event);
+        return this.#traffic.connections.onArrival(event);
       case "wake":
         if (!wakeIsDue(event)) return this.#machines.postponeWake(event);
         this.#n += 1;
@@ -322,21 +322,21 @@ export class Simulator {
         proc.wakeAt = NEVER;
         proc.wakeAwake = null;
         event.cause = proc.timers.cause;
-        return this.#arrive(proc, WAKE, event);
+        return this.#onArrival(proc, WAKE, event);
       case "synced":
         if (event.incarnation !== proc.incarnation || !isUp(proc)) return;
         this.#n += 1;
         proc.disk.syncEnds();
-        return this.#arrive(proc, { type: "synced", token: event.id }, event);
+        return this.#onArrival(proc, { type: "synced", token: event.id }, event);
       case "boot":
         if (event.incarnation !== proc.incarnation || proc.state !== "booting") return;
         this.#n += 1;
         proc.state = "running";
         this.#started.push(proc);
-        return this.#arrive(proc, this.#bootInput(proc), event);
+        return this.#onArrival(proc, this.#bootInput(proc), event);
       case "asked":
         this.#n += 1;
-        if (isUp(proc)) this.#arrive(proc, { type: "asked", ask: event.body as ForwardedCommand }, event);
+        if (isUp(proc)) this.#onArrival(proc, { type: "asked", ask: event.body as ForwardedCommand }, event);
         return;
       case "thawed":
         if (event.incarnation !== proc.incarnation || !isUp(proc)) return;
@@ -352,7 +352,7 @@ export class Simulator {
     return this.#launcher.founding === null ? boot : { ...boot, refounded: true };
   }
 
-  #arrive(proc: SimProcess, input: ProcessInput, event: Pending): void {
+  #onArrival(proc: SimProcess, input: ProcessInput, event: Pending): void {
     event.input = input;
     this.#enqueueInput(proc, event);
   }

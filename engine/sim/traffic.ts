@@ -8,7 +8,7 @@ import type { LossReason, TcpSegment } from "./events.ts";
 import type { Network, NetworkLink, NetworkState } from "./network.ts";
 import type { ConnectionId } from "./process.ts";
 import {
-  earlier,
+  byTimeThenSeq,
   type PeerRoute,
   type Pending,
   type PendingState,
@@ -109,7 +109,7 @@ export class Traffic implements SegmentTransport {
     for (const { from, to } of cut) this.network.link(from, to).cut = true;
     const caught = this.#core.queue.data
       .filter((event) => isInFlight(event) && event.from !== null && keys.has(`${event.from.id}>${event.target.id}`))
-      .sort(earlier);
+      .sort(byTimeThenSeq);
     for (const event of caught) {
       event.live = false;
       if (event.kind === "datagram") this.#core.emit(event.from, { type: "lost", message: event.id, why: "cut" });
@@ -118,14 +118,14 @@ export class Traffic implements SegmentTransport {
     this.connections.stall(caught.filter((event) => event.kind === "segment"));
   }
 
-  mend(links: readonly LinkEnds[]): void {
+  heal(links: readonly LinkEnds[]): void {
     const healed = links.filter((link) => this.network.isCut(link));
     if (healed.length === 0) return;
     this.#core.emit(null, { type: "mended", links: healed });
     for (const { from, to } of healed) {
       const link = this.network.link(from, to);
       link.cut = false;
-      this.connections.healed(link);
+      this.connections.onHeal(link);
     }
   }
 
@@ -134,7 +134,7 @@ export class Traffic implements SegmentTransport {
     this.held.delete(id);
     event.live = false;
     this.#core.emit(event.from, { type: "lost", message: id, why: "dropped" });
-    if (event.kind === "segment") this.connections.lost(event, swallow);
+    if (event.kind === "segment") this.connections.onDrop(event, swallow);
   }
 
   dropDatagrams(): void {
@@ -202,7 +202,7 @@ export class Traffic implements SegmentTransport {
     return this.#core.queue.data
       .filter((event) => event.live && event.kind === "segment" && event.from === from && event.target === to)
       .filter(({ body }) => (body as TcpSegment).connection === connection)
-      .sort(earlier);
+      .sort(byTimeThenSeq);
   }
 
   stop(part: Pending): void {

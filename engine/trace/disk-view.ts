@@ -5,7 +5,10 @@
  */
 import type { ProcessId } from "../sim/command.ts";
 
-/** How many records of each kind a segment holds. Our records are etcd's (server/storage/wal), but for its CRC records. */
+/**
+ * The number of records of each kind in a segment. The kinds are those of etcd (server/storage/wal), without its CRC
+ * records.
+ */
 export interface RecordCounts {
   readonly metadata: number;
   readonly entry: number;

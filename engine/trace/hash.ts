@@ -68,17 +68,17 @@ export class TraceHash {
  * Mixes in one 32-bit word. Over a long chain, a multiply (which spreads bits upward) and a rotate (which brings the
  * top bits down) are enough.
  */
-function mixed(hash: number, word: number): number {
+function mixInto(hash: number, word: number): number {
   const h = Math.imul(hash ^ word, 0x9e3779b1);
   return (h << 13) | (h >>> 19);
 }
 
 function mix(word: number): void {
-  lane[0] = mixed(lane[0] as number, word);
+  lane[0] = mixInto(lane[0] as number, word);
 }
 
 /** Tags the type of the next word without a mixing step. Most words are small and the tag is large. */
-function kind(of: number): void {
+function tagType(of: number): void {
   lane[0] = (lane[0] as number) ^ Math.imul(of, 0xc2b2ae35);
 }
 
@@ -88,7 +88,7 @@ const HIGH = 2 ** -32;
 function mixNumber(value: number): void {
   const low = value | 0;
   if (low === value) return mix(low);
-  kind(5);
+  tagType(5);
   mix(low);
   mix(Math.floor(value * HIGH));
 }
@@ -97,10 +97,10 @@ function mixNumber(value: number): void {
 function mixNumbers(first: number, second: number): void {
   const [a, b] = [first | 0, second | 0];
   if (a === first && b === second) {
-    lane[0] = mixed((lane[0] as number) ^ Math.imul(b, 0x85ebca6b), a);
+    lane[0] = mixInto((lane[0] as number) ^ Math.imul(b, 0x85ebca6b), a);
     return;
   }
-  kind(6);
+  tagType(6);
   mixNumber(first);
   mixNumber(second);
 }
@@ -124,9 +124,9 @@ function wordOf(text: string): number {
   const place = length & 7;
   if (length > 0 && text === texts[place]) return words[place] as number;
   const even = length & ~1;
-  let h = mixed(5, length);
-  for (let i = 0; i < even; i += 2) h = mixed(h, text.charCodeAt(i) | (text.charCodeAt(i + 1) << 16));
-  if (even < length) h = mixed(h, text.charCodeAt(even));
+  let h = mixInto(5, length);
+  for (let i = 0; i < even; i += 2) h = mixInto(h, text.charCodeAt(i) | (text.charCodeAt(i + 1) << 16));
+  if (even < length) h = mixInto(h, text.charCodeAt(even));
   texts[place] = text;
   words[place] = h;
   return h;
@@ -176,17 +176,17 @@ interface EntryShown extends Id {
 function mixEvent(event: FrequentEvent, process: string | null): void {
   switch (event.type) {
     case "delivered":
-      kind(8);
+      tagType(8);
       mixNumber(event.message);
       return mixText(event.from);
     case "sent": {
       const { message, to, arrivesAt, lost, copyOf, body, segment } = event;
-      kind(9);
+      tagType(9);
       mixNumber(message);
       mixText(to);
       mixNumber(arrivesAt ?? -1);
       if (lost !== null || copyOf !== null) {
-        kind(3);
+        tagType(3);
         mixTextOrNull(lost);
         mixNumber(copyOf ?? -1);
       }
@@ -194,15 +194,15 @@ function mixEvent(event: FrequentEvent, process: string | null): void {
       return body === null ? mix(4) : mixBody(body as FrequentBody, process, to);
     }
     case "timer-set":
-      kind(14);
+      tagType(14);
       return mixNumbers(wordOfName(event.timer), event.firesIn);
     case "wrote":
-      kind(10);
+      tagType(10);
       mixNumber(event.bytes);
       return mixText(event.file);
     case "persist-begun": {
       const { hardState, entries, snapshot } = event;
-      kind(15);
+      tagType(15);
       // A presence mask, so that the values of one optional field cannot be mistaken for those of another.
       mix((hardState === null ? 0 : 1) | (entries === null ? 0 : 2) | (snapshot === null ? 0 : 4));
       if (hardState !== null) {
@@ -217,13 +217,13 @@ function mixEvent(event: FrequentEvent, process: string | null): void {
       return;
     }
     case "sync-began":
-      kind(11);
+      tagType(11);
       return mixNumbers(event.token, event.endsAt);
     case "synced":
-      kind(12);
+      tagType(12);
       return mixNumber(event.token);
     case "entries-shown":
-      kind(16);
+      tagType(16);
       mix(event.entries.length);
       for (const entry of event.entries) {
         mixId(entry);
@@ -233,18 +233,18 @@ function mixEvent(event: FrequentEvent, process: string | null): void {
       }
       return;
     case "match-advanced":
-      kind(17);
+      tagType(17);
       mixNumbers(event.match, event.next);
       return mixText(event.peer);
     case "stable-advanced":
     case "commit-advanced":
     case "applied": {
       const { type, from, to } = event;
-      kind((type.charCodeAt(1) << 8) | type.length);
+      tagType((type.charCodeAt(1) << 8) | type.length);
       return mixNumbers(from, to);
     }
     case "command-applied":
-      kind(22);
+      tagType(22);
       mixNumber(event.index);
       mixText(event.label);
       return mixTextOrNull(event.summary);
@@ -282,7 +282,7 @@ type FrequentBody = Envelope &
 /** `from` and `to` almost always equal the actual sender and receiver, and are hashed only when they differ. */
 function mixEnvelope({ from, to, term }: Envelope, sender: string | null, receiver: string): void {
   if (from !== sender || to !== receiver) {
-    kind(28);
+    tagType(28);
     mixText(from);
     mixText(to);
   }
@@ -292,7 +292,7 @@ function mixEnvelope({ from, to, term }: Envelope, sender: string | null, receiv
 function mixBody(body: FrequentBody, sender: string | null, receiver: string): void {
   switch (body.type) {
     case "AppendEntries":
-      kind(23);
+      tagType(23);
       mixEnvelope(body, sender, receiver);
       mixId(body.prev);
       mixNumbers(body.leaderCommit, body.entries.length);
@@ -303,17 +303,17 @@ function mixBody(body: FrequentBody, sender: string | null, receiver: string): v
       }
       return;
     case "AppendEntriesReply":
-      kind(body.rejected ? 27 : 24);
+      tagType(body.rejected ? 27 : 24);
       mixEnvelope(body, sender, receiver);
       mixNumber(body.index);
       return mixId(body.hint);
     case "Heartbeat":
-      kind(29);
+      tagType(29);
       mixEnvelope(body, sender, receiver);
       mixNumber(body.leaderCommit);
       return mixTextOrNull(body.context);
     case "HeartbeatReply":
-      kind(30);
+      tagType(30);
       mixEnvelope(body, sender, receiver);
       return mixTextOrNull(body.context);
     default:

@@ -49,7 +49,7 @@ export interface QueuePlace {
   readonly identity: string;
   /** Null for a key that no client of this lab made. */
   readonly client: ProcessId | null;
-  /** Revision or sequence number: what orders the queue. Null where nothing does (Redis). */
+  /** The revision or sequence number that orders the queue. Null if the system has none (Redis). */
   readonly order: number | null;
   /** The entry that this client watches, or null. `*`: all of them (thundering herd). */
   readonly watches: string | null;
@@ -189,7 +189,7 @@ export interface LabView {
   readonly sessions?: readonly SessionView[];
   /** Only the terminals that have been used. */
   readonly terminals?: Readonly<Record<ProcessId, TerminalView>>;
-  /** Both oldest first; the last `HOLDS_SHOWN` of each. */
+  /** The holds that clients believed in, and the actual holds. Each list has the last `HOLDS_SHOWN`, oldest first. */
   readonly believed: readonly Hold[];
   readonly held: readonly Hold[];
   readonly overlaps: readonly Overlap[];

@@ -41,7 +41,7 @@ export interface MemberView {
   readonly votedFor: ProcessId | null;
   /** The leader, as far as this member knows. */
   readonly leader: ProcessId | null;
-  /** While it campaigns: each member's answer, itself included. */
+  /** During an election: each member's vote, including the candidate's own. */
   readonly ballots: Readonly<Record<string, Ballot>> | null;
   readonly timer: TimerView | null;
   /** The member's current configuration; null before it has one. */
@@ -51,7 +51,7 @@ export interface MemberView {
   /** The last log index that is fsynced. */
   readonly durable: number;
   readonly lastIndex: number;
-  /** What its state machine holds: the register's value, null before the first write. */
+  /** The register's value on this member; null before the first write. */
   readonly value: string | null;
   /** On a leader, the replication progress of each follower. */
   readonly progress: Readonly<Record<string, { readonly match: number; readonly next: number }>> | null;
@@ -100,7 +100,7 @@ export interface Flight {
   readonly arrivesAt: Micros | null;
   /** When the message was held or stalled; null while it moves. */
   readonly heldAt: Micros | null;
-  /** Why it will not arrive; null when it will. */
+  /** Why the message is lost; null if it will arrive. */
   readonly lost: "cut" | "loss" | "dropped" | "receiver-down" | "closed" | null;
   readonly copyOf: MessageId | null;
   /** The terms of the entries that it carries (an append draws a square for each), at most 8 of them. */
@@ -179,7 +179,7 @@ export interface QuorumView {
   readonly needs: number;
 }
 
-/** A term's leader in time, for the timeline; `to` is null while it leads. */
+/** The interval in which a member led a term, for the timeline. `to` is null while it still leads. */
 export interface LeadershipInterval {
   readonly leader: ProcessId;
   readonly term: number;

@@ -80,7 +80,7 @@ export class Wal {
   write({ hardState, entries, snapshot }: WalWrite): void {
     if (hardState !== null) this.#state = hardState;
     const out = this.#writer;
-    if (this.#segments.length === 0 || (this.#segments.at(-1) as Segment).bytes >= SEGMENT_BYTES) this.#begin();
+    if (this.#segments.length === 0 || (this.#segments.at(-1) as Segment).bytes >= SEGMENT_BYTES) this.#startSegment();
     if (snapshot !== null) writeSnapshot(out, snapshot);
     for (const entry of entries) writeEntry(out, entry);
     if (hardState !== null) writeState(out, hardState);
@@ -120,7 +120,7 @@ export class Wal {
     const newest = read.records.findLastIndex(({ record }) => record.type === "snapshot" && isWhole(record.last));
     const torn = read.records.findIndex(({ record }, i) => i > newest && record.type === "snapshot");
     const end = read.records[torn]?.at ?? read.end;
-    this.#cut(segments, end);
+    this.#truncateFrom(segments, end);
     let hardState: HardState | null = null;
     let snapshot: EntryId = { term: 0, index: 0 };
     let entries: LogEntry[] = [];
@@ -154,7 +154,7 @@ export class Wal {
   }
 
   /** Discards everything from position `end` on. */
-  #cut(segments: readonly WalFile[], end: Place): void {
+  #truncateFrom(segments: readonly WalFile[], end: Place): void {
     for (const [k, { name, bytes }] of segments.entries()) {
       if (k > end.segment) this.#disk.remove(name);
       else {
@@ -180,7 +180,7 @@ export class Wal {
   }
 
   /** Starts a segment with the metadata and hard state, so that it can be read without earlier segments. */
-  #begin(): void {
+  #startSegment(): void {
     const number = this.#segments.length === 0 ? 1 : Number((this.#segments.at(-1) as Segment).name.slice(4)) + 1;
     this.#segments.push({ name: `wal-${String(number).padStart(8, "0")}`, bytes: 0, lastIndex: this.#lastIndex });
     writeMetadata(this.#writer, this.#node);

@@ -26,7 +26,7 @@ export class ListSender {
   encode(checkpoint: unknown): unknown {
     const before = this.#sent;
     const sent: AppendOnly<unknown>[] = [];
-    const encoded = withEach(checkpoint, isAppendOnly, (list): ListDelta => {
+    const encoded = replaceDeep(checkpoint, isAppendOnly, (list): ListDelta => {
       const last = before[sent.length];
       const known = last?.appendOnly === list.appendOnly ? last.length : 0;
       sent.push(list);
@@ -43,7 +43,7 @@ export class ListReceiver {
   decode(encoded: unknown): unknown {
     const before = this.#lists;
     const lists: unknown[][] = [];
-    const decoded = withEach(encoded, isListDelta, ({ known, added }): AppendOnly<unknown> => {
+    const decoded = replaceDeep(encoded, isListDelta, ({ known, added }): AppendOnly<unknown> => {
       const list = known === 0 ? [] : (before[lists.length] ?? []);
       assert(list.length === known, "the delta does not continue the received list");
       for (const item of added) list.push(item);
@@ -57,21 +57,21 @@ export class ListReceiver {
 
 /** Copies each list up to its checkpointed length, since items may have been appended afterwards. */
 export function withWholeLists(checkpoint: unknown): unknown {
-  return withEach(checkpoint, isAppendOnly, (list) => ({ appendOnly: copyOf(list), length: list.length }));
+  return replaceDeep(checkpoint, isAppendOnly, (list) => ({ appendOnly: copyOf(list), length: list.length }));
 }
 
 /** Deep-copies plain data, replacing each object that matches `isOne`. */
-function withEach<T extends object>(
+function replaceDeep<T extends object>(
   value: unknown,
   isOne: (value: object) => value is T,
   put: (one: T) => object,
 ): unknown {
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => withEach(item, isOne, put));
+  if (Array.isArray(value)) return value.map((item) => replaceDeep(item, isOne, put));
   // Maps, sets and typed arrays are not traversed.
   if (Object.prototype.toString.call(value) !== "[object Object]") return value;
   if (isOne(value)) return put(value);
   const copy: Record<string, unknown> = {};
-  for (const [key, item] of Object.entries(value)) copy[key] = withEach(item, isOne, put);
+  for (const [key, item] of Object.entries(value)) copy[key] = replaceDeep(item, isOne, put);
   return copy;
 }

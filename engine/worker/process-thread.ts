@@ -5,7 +5,7 @@ import type { ProcessFactory } from "../sim/process.ts";
 import { ListSender } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 
-/** What a thread needs of its worker's global scope. */
+/** The part of a worker's global scope that a process thread uses. */
 export interface ThreadScope {
   onmessage: ((event: MessageEvent<ToThread>) => void) | null;
   postMessage(answer: FromThread): void;

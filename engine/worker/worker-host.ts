@@ -90,11 +90,11 @@ class Thread {
 }
 
 export class WorkerHost implements RemoteHost {
-  readonly #make: () => Worker;
-  /** For the clients, which stay in this thread. */
+  readonly #makeWorker: () => Worker;
+  /** Builds the client processes, which run in this thread. */
   readonly #build: ProcessFactory;
   readonly #threads = new Map<ProcessId, Thread>();
-  readonly #here = new Map<ProcessId, RecordedProcess>();
+  readonly #inlineHost = new Map<ProcessId, RecordedProcess>();
   /** Idle workers. */
   #spare: Thread[] = [];
   #hung: ProcessId[] = [];
@@ -102,7 +102,7 @@ export class WorkerHost implements RemoteHost {
   readonly #watch: ReturnType<typeof setInterval>;
 
   constructor(make: () => Worker, build: ProcessFactory) {
-    this.#make = make;
+    this.#makeWorker = make;
     this.#build = build;
     this.#watch = setInterval(() => {
       for (const thread of this.#threads.values()) thread.checkTimeouts();
@@ -118,7 +118,7 @@ export class WorkerHost implements RemoteHost {
     await new Promise((resolve) => void setTimeout(resolve, STARTUP_DELAY_MS));
     if (this.#ended) return false;
     try {
-      while (this.#spare.length < count) this.#spare.push(new Thread(this.#make));
+      while (this.#spare.length < count) this.#spare.push(new Thread(this.#makeWorker));
     } catch {
       return false; // the browser refuses to make one
     }
@@ -128,7 +128,7 @@ export class WorkerHost implements RemoteHost {
   }
 
   start(spec: ProcessSpec, rng: RngState): void {
-    if (spec.kind === "client") this.#here.set(spec.id, new RecordedProcess(this.#build, spec, rng));
+    if (spec.kind === "client") this.#inlineHost.set(spec.id, new RecordedProcess(this.#build, spec, rng));
     else this.#newThread(spec.id).post({ type: "start", spec, rng });
   }
 
@@ -136,24 +136,24 @@ export class WorkerHost implements RemoteHost {
     if (spec.kind === "client") {
       const process = new RecordedProcess(this.#build, spec, NO_RNG);
       process.restore(checkpoint);
-      this.#here.set(spec.id, process);
+      this.#inlineHost.set(spec.id, process);
     } else {
       this.#newThread(spec.id).post({ type: "restore", spec, checkpoint: withWholeLists(checkpoint) });
     }
   }
 
   stop(id: ProcessId): void {
-    this.#here.delete(id);
+    this.#inlineHost.delete(id);
     this.#threads.get(id)?.terminate();
     this.#threads.delete(id);
   }
 
   step(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): StepResult | Promise<StepResult> {
-    const here = this.#here.get(id);
-    return here === undefined ? this.#stepThere(id, inputs, stamp) : here.step(inputs, stamp);
+    const here = this.#inlineHost.get(id);
+    return here === undefined ? this.#stepInWorker(id, inputs, stamp) : here.step(inputs, stamp);
   }
 
-  async #stepThere(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): Promise<StepResult> {
+  async #stepInWorker(id: ProcessId, inputs: readonly ProcessInput[], stamp: Stamp): Promise<StepResult> {
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
     const answer = await thread.request((call) => ({ type: "step", call, inputs, stamp }), TIMEOUT_TICKS);
     if (answer?.type === "stepped") return answer.result;
@@ -163,7 +163,7 @@ export class WorkerHost implements RemoteHost {
   }
 
   async checkpoint(id: ProcessId): Promise<unknown> {
-    const here = this.#here.get(id);
+    const here = this.#inlineHost.get(id);
     if (here !== undefined) return here.checkpoint();
     const thread = present(this.#threads.get(id), `the thread of ${id}`);
     const answer = await thread.request((call) => ({ type: "checkpoint", call }), TIMEOUT_TICKS);
@@ -182,7 +182,7 @@ export class WorkerHost implements RemoteHost {
   clear(): void {
     this.#spare.push(...this.#threads.values());
     this.#threads.clear();
-    this.#here.clear();
+    this.#inlineHost.clear();
   }
 
   /** Terminates all workers. The host cannot be used again. */
@@ -195,7 +195,7 @@ export class WorkerHost implements RemoteHost {
   }
 
   #newThread(id: ProcessId): Thread {
-    const thread = this.#spare.pop() ?? new Thread(this.#make);
+    const thread = this.#spare.pop() ?? new Thread(this.#makeWorker);
     thread.lists = new ListReceiver();
     this.#threads.set(id, thread);
     return thread;

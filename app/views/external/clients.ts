@@ -50,7 +50,7 @@ export function lastRequestAt({ asked }: ProgramView): number {
 function externalClientOf(program: ProgramView, { etcd, memberIds, cuts, slow }: Mirror): ExternalClient {
   const { id, name } = program;
   const claims = [...(etcd?.claims?.values() ?? [])].flatMap((claim) =>
-    claim.client !== id || claim.name !== name || claim.state === "over"
+    claim.client !== id || claim.name !== name || claim.state === "finished"
       ? []
       : [{ ...claim, status: claim.state === "lost" && claim.heldAt === null ? ("dropped" as const) : claim.state }],
   );

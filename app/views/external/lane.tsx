@@ -20,13 +20,13 @@ export function LocksLane({ x, end }: LaneProps) {
         <div key={row}>
           {held
             .filter(({ client }) => client === row)
-            .flatMap(({ id, name, heldAt, goneAt, overAt, counts }) => [
+            .flatMap(({ id, name, heldAt, goneAt, finishedAt, counts }) => [
               <span key={id} style={over(heldAt ?? 0, goneAt ?? end)}>
                 <i style={{ clipPath: leasePolygon(counts, { from: heldAt ?? 0, to: goneAt ?? end }, x) }} />
                 {rows.length < ROWS_MAX ? name : null}
               </span>,
-              goneAt === overAt ? null : (
-                <span key={`${id} lost`} data-lost="" style={over(goneAt ?? 0, overAt ?? end)} />
+              goneAt === finishedAt ? null : (
+                <span key={`${id} lost`} data-lost="" style={over(goneAt ?? 0, finishedAt ?? end)} />
               ),
             ])}
         </div>

@@ -7,13 +7,13 @@ import { COMMANDS } from "../../sim/commands/table.ts";
 import type { Action } from "../../verify/fault.ts";
 import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
-import { within } from "./values.ts";
+import { requireDurationInRange } from "./values.ts";
 
 export function actionForms({ network, disk }: RunConfig): Forms<Action> {
   const slowLinks = (target: FaultTarget, latency: Micros): Action => ({
     do: "slow-links",
     target,
-    latency: within(latency, MS, LATENCY_MAX),
+    latency: requireDurationInRange(latency, MS, LATENCY_MAX),
   });
   return {
     ...commandForms(),
@@ -40,7 +40,7 @@ export function actionForms({ network, disk }: RunConfig): Forms<Action> {
       target: FaultTarget,
       time: Micros,
     ) => {
-      const fsync = within(time, MS, FSYNC_MAX);
+      const fsync = requireDurationInRange(time, MS, FSYNC_MAX);
       return { do: "each", target, command: { type: "disk", quality: { ...disk, fsyncMin: fsync, fsyncMax: fsync } } };
     },
     "drop PERCENT of messages | drop/lose PERCENT [of] [all] messages/packets | PERCENT packet/message loss": (

@@ -49,7 +49,7 @@ const TYPOS_MAX = 3;
 export function diagnose(rule: GrammarRule<unknown>, text: string, input: ParserInput): FaultProblem {
   const words = input.tokens.map(({ word }) => word ?? "_").join(" ");
   const [, unsupported] = UNSUPPORTED.find(([pattern]) => pattern.test(words)) ?? [];
-  const suggestion = correct(rule, text, TYPOS_MAX);
+  const suggestion = correctTypos(rule, text, TYPOS_MAX);
   if (suggestion !== null) return new FaultProblem(`Cannot read "${text}". Did you mean "${suggestion}"?`);
   if (unsupported !== undefined) return new FaultProblem(`Cannot inject "${text}". ${unsupported}.`);
   const token = input.tokens[input.furthest];
@@ -68,7 +68,7 @@ function expectation({ rules, expected, furthest }: ParserInput): string {
 }
 
 /** Replaces the word at which parsing stopped by similar keywords, until the whole line parses. */
-function correct(rule: GrammarRule<unknown>, text: string, typos: number, after = -1): string | null {
+function correctTypos(rule: GrammarRule<unknown>, text: string, typos: number, after = -1): string | null {
   const input = new ParserInput(tokenize(text).tokens);
   try {
     if (parseAll(rule, input) !== undefined) return text;
@@ -78,7 +78,7 @@ function correct(rule: GrammarRule<unknown>, text: string, typos: number, after 
   }
   if (typos === 0 || input.furthest <= after) return null;
   for (const candidate of candidates(text, input)) {
-    const corrected = correct(rule, candidate, typos - 1, input.furthest);
+    const corrected = correctTypos(rule, candidate, typos - 1, input.furthest);
     if (corrected !== null) return corrected;
   }
   return null;
@@ -98,10 +98,10 @@ function candidates(text: string, { tokens, furthest, expected }: ParserInput): 
   const [, number, unit] = /^([\d.]+)([a-z]+)$/.exec(word) ?? [];
   if (number !== undefined)
     return ["seconds", "ms", "min"].flatMap((one) =>
-      distance(unit ?? "", one) <= 2 ? [replace(token, `${number} ${one}`)] : [],
+      editDistance(unit ?? "", one) <= 2 ? [replace(token, `${number} ${one}`)] : [],
     );
   const similar = [...expected, "the"]
-    .map((keyword) => ({ keyword, edits: distance(word, keyword) }))
+    .map((keyword) => ({ keyword, edits: editDistance(word, keyword) }))
     .filter(
       ({ keyword, edits }) => /^[a-z]/.test(keyword) && edits <= (Math.max(word.length, keyword.length) > 5 ? 2 : 1),
     )
@@ -110,7 +110,7 @@ function candidates(text: string, { tokens, furthest, expected }: ParserInput): 
 }
 
 /** Edit distance in which swapping two adjacent letters counts as one edit. */
-export function distance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   const at = (i: number, j: number): number => rows[i]?.[j] ?? Number.POSITIVE_INFINITY;
   for (let i = 1; i <= a.length; i += 1) {

@@ -9,7 +9,7 @@ import { CONDITION_FORMS, CONJUNCTION_FORMS } from "./conditions.ts";
 import { type Forms, FREE_TEXT, oneOf, type GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 import { CLIENT_FORMS, listForms, MEMBER_FORMS } from "./targets.ts";
-import { memberId, name, percent, time, within } from "./values.ts";
+import { memberId, parseName, parsePercent, parseTime, requireDurationInRange } from "./values.ts";
 
 export type FaultEffect = Pick<Fault, "action" | "duration">;
 
@@ -23,7 +23,7 @@ const AT_ONCE: Trigger = { on: "time", at: 0 };
 
 const TRIGGER_FORMS: Forms<Trigger> = {
   "at TIME | after/in TIME": (at: Micros) => ({ on: "time", at }),
-  "every TIME | each TIME": (every: Micros) => ({ on: "interval", every: within(every, 10 * MS) }),
+  "every TIME | each TIME": (every: Micros) => ({ on: "interval", every: requireDurationInRange(every, 10 * MS) }),
   "TIME later | [then] TIME later | TIME after that | then after TIME": (delay: Micros) => ({ on: "previous", delay }),
   "when CONDITION for TIME | while/once/if CONDITION for TIME": (predicate: Predicate, heldFor: Micros) => ({
     on: "state",
@@ -47,7 +47,7 @@ const TRIGGER_FORMS: Forms<Trigger> = {
   }),
 };
 
-const EFFECT_FORMS: Forms<FaultEffect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": lasting };
+const EFFECT_FORMS: Forms<FaultEffect> = { FAULT: (action: Action) => ({ action }), "FAULT for TIME": withDuration };
 
 const LINE_FORMS: Forms<Fault> = {
   "TRIGGER [,/:/-/->] [then] EFFECT": (trigger: Trigger, effect: FaultEffect) => faultOf(trigger, effect),
@@ -60,7 +60,7 @@ const LINE_FORMS: Forms<Fault> = {
     return faultOf(trigger, effect);
   },
   "FAULT [,] TRIGGER [,] for TIME": (action: Action, trigger: Trigger, duration: Micros) =>
-    faultOf(trigger, lasting(action, duration)),
+    faultOf(trigger, withDuration(action, duration)),
 };
 
 export function grammarOf(config: RunConfig): Grammar {
@@ -80,9 +80,9 @@ export function grammarOf(config: RunConfig): Grammar {
     ONEMEMBER: rule(MEMBER_FORMS),
     ONETARGET: rule({ ...MEMBER_FORMS, ...CLIENT_FORMS }),
     ID: memberId(config.members),
-    TIME: time,
-    PERCENT: percent,
-    ...Object.fromEntries(FREE_TEXT.map((ruleName) => [ruleName, name])),
+    TIME: parseTime,
+    PERCENT: parsePercent,
+    ...Object.fromEntries(FREE_TEXT.map((ruleName) => [ruleName, parseName])),
   };
   return grammar;
 }
@@ -99,7 +99,7 @@ export function vocabulary(config: RunConfig): Readonly<Record<string, readonly 
   };
 }
 
-function lasting(action: Action, duration: Micros): FaultEffect {
+function withDuration(action: Action, duration: Micros): FaultEffect {
   const { type } = mainCommand(action);
   if (isLasting({ type })) return { action, duration };
   throw new FaultProblem(

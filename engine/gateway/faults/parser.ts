@@ -36,7 +36,7 @@ export class ParserInput {
     return false;
   }
 
-  /** @returns whether no form has got further */
+  /** @returns whether `at` is the furthest token position that any form has reached */
   reach(at: number): boolean {
     if (at > this.furthest) {
       this.furthest = at;

@@ -23,9 +23,9 @@ export function unreachableFaults(faults: readonly ParsedFault[], members: numbe
     const others = Array.from(reachable, (other) => other.action);
     return (
       contradiction(atoms, members) ??
-      lackOfTarget(action, members) ??
+      missingTargetError(action, members) ??
       conflict(atoms, action) ??
-      lackOfCause(atoms, action, others)
+      missingCauseError(atoms, action, others)
     );
   };
   // A fault may depend on one further down, so this repeats until nothing is added.
@@ -40,7 +40,7 @@ export function unreachableFaults(faults: readonly ParsedFault[], members: numbe
 }
 
 /** Returns the atomic predicates and everything that they imply. */
-function implied(atoms: readonly Predicate[]): Predicate[] {
+function withImplications(atoms: readonly Predicate[]): Predicate[] {
   return atoms.flatMap((atom): Predicate[] => {
     if (atom.is === "leader") return [atom, QUORUM];
     if (isEqual(atom, not(QUORUM))) return [atom, not(LEADER)];
@@ -61,7 +61,7 @@ function excludes(a: Predicate, b: Predicate): boolean {
 }
 
 function contradiction(atoms: readonly Predicate[], members: number): string | null {
-  const facts = implied(atoms);
+  const facts = withImplications(atoms);
   const stopped = new Set(
     facts.flatMap((one) => (one.is === "status" && one.status !== "running" ? [one.process] : [])),
   );
@@ -69,7 +69,7 @@ function contradiction(atoms: readonly Predicate[], members: number): string | n
   return facts.some((a) => facts.some((b) => excludes(a, b))) ? "its conditions contradict each other" : null;
 }
 
-function lackOfTarget(action: Action, members: number): string | null {
+function missingTargetError(action: Action, members: number): string | null {
   const { type } = mainCommand(action);
   if (members === 1 && type === "transfer") return "a cluster of one member has no one to transfer leadership to";
   if (members === 1 && type === "network") return "a cluster of one member has no messages between members";
@@ -92,7 +92,7 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
   if (!("target" in action)) return null;
   const { type } = mainCommand(action);
   const { target } = action;
-  const implies = (fact: Predicate): boolean => implied(atoms).some((one) => isEqual(one, fact));
+  const implies = (fact: Predicate): boolean => withImplications(atoms).some((one) => isEqual(one, fact));
   const needsLeader =
     type === "transfer" || ((target === "leader" || isFollower(target)) && type !== "restart" && type !== "resume");
   if (needsLeader && implies(not(LEADER))) return "it needs a leader, and its condition says that there is none";
@@ -109,7 +109,7 @@ function conflict(atoms: readonly Predicate[], action: Action): string | null {
 }
 
 /** The fault waits for a state that only another fault can cause. */
-function lackOfCause(atoms: readonly Predicate[], action: Action, others: readonly Action[]): string | null {
+function missingCauseError(atoms: readonly Predicate[], action: Action, others: readonly Action[]): string | null {
   const does = (types: readonly Command["type"][], target: FaultTarget = "members"): boolean =>
     others.some(
       (other) => types.includes(mainCommand(other).type) && "target" in other && mayOverlap(other.target, target),
@@ -145,7 +145,7 @@ function isFollower(target: FaultTarget): boolean {
   return target === "follower" || target === "followers";
 }
 
-/** Whether it names only clients. */
+/** Whether the target names only clients. */
 export function isClient(target: FaultTarget): boolean {
   return partsOf(target).every(
     (one) => one === "holder" || one === "clients" || (typeof one === "object" && "client" in one),

@@ -23,12 +23,12 @@ function numberIn(word: string): number | null {
 }
 
 /** "1.5s", "1m30s", "5 seconds", "a minute" or "1 min 30 s". */
-export function* time(input: ParserInput, at: number): Generator<ParseMatch<Micros>> {
+export function* parseTime(input: ParserInput, at: number): Generator<ParseMatch<Micros>> {
   const [first, next] = timePart(input, at) ?? [];
   if (first === undefined || next === undefined) return;
   const [second, end] = input.tokens[next]?.word?.match(/^\d/) ? (timePart(input, next) ?? []) : [];
-  if (second !== undefined && end !== undefined && second < first) yield [within(first + second), end];
-  yield [within(first), next];
+  if (second !== undefined && end !== undefined && second < first) yield [requireDurationInRange(first + second), end];
+  yield [requireDurationInRange(first), next];
 }
 
 function timePart(input: ParserInput, at: number): ParseMatch<Micros> | null {
@@ -48,7 +48,7 @@ function timePart(input: ParserInput, at: number): ParseMatch<Micros> | null {
   return Number.isNaN(sum) ? null : [Math.round(sum), at + 1];
 }
 
-export function within(duration: Micros, min: Micros = 0, max: Micros = TIME_MAX): Micros {
+export function requireDurationInRange(duration: Micros, min: Micros = 0, max: Micros = TIME_MAX): Micros {
   if (duration >= min && duration <= max) return duration;
   throw new FaultProblem(`${timeText(duration)} is not between ${timeText(min)} and ${timeText(max)}.`);
 }
@@ -57,7 +57,7 @@ function timeText(duration: Micros): string {
   return duration < SECOND ? `${duration / MS}ms` : `${duration / SECOND}s`;
 }
 
-export function* percent(input: ParserInput, at: number): Generator<ParseMatch<number>> {
+export function* parsePercent(input: ParserInput, at: number): Generator<ParseMatch<number>> {
   const word = input.tokens[at]?.word ?? "";
   const value = numberIn(word.replace(/%$/, ""));
   if (value === null || !(word.endsWith("%") || input.accepts(at + 1, ["%", "percent"]))) return;
@@ -82,7 +82,7 @@ export function memberId(members: number): GrammarRule<ProcessId> {
 }
 
 /** A key, a value, a lock or a client. */
-export function* name({ tokens }: ParserInput, at: number): Generator<ParseMatch<string>> {
+export function* parseName({ tokens }: ParserInput, at: number): Generator<ParseMatch<string>> {
   const token = tokens[at];
   if (token !== undefined && token.word !== ",") yield [token.text, at + 1];
 }

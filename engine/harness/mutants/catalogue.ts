@@ -109,8 +109,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "a pre-candidate raises its own term (thesis §9.6)",
     file: "raft/roles.ts",
-    find: '  peer.votes.clear();\n  enter(peer, "pre-candidate", null, why);',
-    replace: '  peer.votes.clear();\n  peer.term += 1;\n  enter(peer, "pre-candidate", null, why);',
+    find: '  peer.votes.clear();\n  enterRole(peer, "pre-candidate", null, why);',
+    replace: '  peer.votes.clear();\n  peer.term += 1;\n  enterRole(peer, "pre-candidate", null, why);',
     meant: ["pre-vote-is-free"],
   },
   {
@@ -263,7 +263,7 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "a snapshot that is taken forgets the configuration (§7)",
     file: "replica/replica.ts",
-    find: "conf: this.#running().status().conf,",
+    find: "conf: this.#requirePeer().status().conf,",
     replace: "conf: { ...NO_CONF, voters: this.#config.voters },",
     meant: ["configuration-agrees"],
     stage: "snapshot-conf",

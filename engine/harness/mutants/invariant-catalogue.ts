@@ -19,9 +19,9 @@ const known = (start: string): SourceMutation =>
 const REUSES_INDEXES: SourceMutation = {
   name: "a leader drops its uncommitted entries when it gets a proposal",
   file: "raft/proposals.ts",
-  find: "  const dropped = appendOwn(peer, screen",
+  find: "  const dropped = appendOwn(peer, replaceInvalid",
   replace:
-    "  if (peer.log.commit < peer.log.lastIndex) peer.log.truncate(peer.log.commit + 1);\n  const dropped = appendOwn(peer, screen",
+    "  if (peer.log.commit < peer.log.lastIndex) peer.log.truncate(peer.log.commit + 1);\n  const dropped = appendOwn(peer, replaceInvalid",
 };
 
 /** A mutant without `systems` is tried on all systems that no other mutant of the invariant lists. */
@@ -57,8 +57,8 @@ const BY_INVARIANT: Readonly<
     {
       name: "reads at the entry before the commit index",
       file: "raft/read-index.ts",
-      find: "  const index = peer.log.commit;\n  if (isAlone",
-      replace: "  const index = peer.log.commit - 1;\n  if (isAlone",
+      find: "  const index = peer.log.commit;\n  if (isSingleVoter",
+      replace: "  const index = peer.log.commit - 1;\n  if (isSingleVoter",
     },
   ],
   "acknowledged-write": [

@@ -29,14 +29,14 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a write that waits in vain is never answered",
     file: "systems/etcd/core/member/proposals.ts",
-    find: "this.#core.answer(caller, this.#coded(method, this.#timeout(startedAt)), stamp);",
+    find: "this.#core.answer(caller, this.#withReleaseErrorCode(method, this.#timeoutError(startedAt)), stamp);",
     replace: "late.length = 0;",
     meant: "waiting",
   },
   {
     name: "puts go on under the alarm when there is room again",
     file: "systems/etcd/core/state.ts",
-    find: 'return this.#holdsBack("NOSPACE") && this.#costOf(request) > 0 ? etcdError("NoSpace") : null;',
+    find: 'return this.#isBlockedBy("NOSPACE") && this.#costOf(request) > 0 ? etcdError("NoSpace") : null;',
     replace: "return null;",
     meant: "quota",
   },
@@ -89,14 +89,15 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
     name: "a deposed leader renews leases",
     file: "systems/etcd/core/member/leases.ts",
     find: 'const leads = role === "leader";',
-    replace: 'const leads = role === "leader" || this.#leads;',
+    replace: 'const leads = role === "leader" || this.#isLeader;',
     meant: "deposed leader",
   },
   {
     name: "a follower answers renewals itself",
     file: "systems/etcd/core/member/leases.ts",
-    find: "    const own = this.#leads ? this.#answer(question, stamp) : null;\n    if (own !== null) return own;",
-    replace: "    const own = this.#answer(question, stamp);\n    if (own !== null || !this.#leads) return own ?? 0;",
+    find: "    const own = this.#isLeader ? this.#answer(question, stamp) : null;\n    if (own !== null) return own;",
+    replace:
+      "    const own = this.#answer(question, stamp);\n    if (own !== null || !this.#isLeader) return own ?? 0;",
     meant: "renewals",
   },
   {
@@ -166,14 +167,14 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "watches forget what a snapshot brought",
     file: "systems/etcd/core/member/member.ts",
-    find: "    this.#watches.restored();\n",
+    find: "    this.#watches.onRestore();\n",
     replace: "",
     meant: "restored watches",
   },
   {
     name: "a stream takes whatever there is, however slow its client",
     file: "systems/etcd/core/member/watch-send-buffer.ts",
-    find: "if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;",
+    find: "if (!isOpen && this.#waiting.length + this.#reserved >= WAITING_MAX) return false;",
     replace: "",
     meant: "slow watches",
   },
@@ -187,9 +188,9 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a victim is told what it kept and forgets what happened since",
     file: "systems/etcd/core/watch/watchable.ts",
-    find: 'watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";\n      this.#keep(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
+    find: 'watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";\n      this.#indexByState(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
     replace:
-      'watcher.state = "synced";\n      this.#keep(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
+      'watcher.state = "synced";\n      this.#indexByState(watcher);\n    }\n    return deliveries;\n  }\n\n  /** One pass',
     meant: "slow watches",
   },
   {

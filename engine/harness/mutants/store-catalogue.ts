@@ -49,7 +49,7 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "all changes of a transaction have sub-revision 0",
     file: "systems/etcd/core/mvcc/mvcc.ts",
-    find: "sub: this.#open().length, tombstone: false",
+    find: "sub: this.#openChanges().length, tombstone: false",
     replace: "sub: 0, tombstone: false",
     meant: "hash",
   },
@@ -384,7 +384,7 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "a new leader lets all end at once",
     file: "systems/etcd/core/lease/lessor.ts",
-    find: "ends.size >= REVOKES_A_SECOND ? spread(ends) : ends",
+    find: "ends.size >= REVOKES_PER_SECOND ? spreadExpiries(ends) : ends",
     replace: "ends",
     meant: "lease-spread",
   },
@@ -519,15 +519,15 @@ export const STORE_MUTANTS: readonly StoreMutant[] = [
   {
     name: "puts into a full store",
     file: "systems/etcd/core/state.ts",
-    find: 'return this.#holdsBack("NOSPACE") && this.#costOf(request) > 0 ?',
-    replace: 'return this.#holdsBack("NOSPACE") && this.#costOf(request) > 999_999 ?',
+    find: 'return this.#isBlockedBy("NOSPACE") && this.#costOf(request) > 0 ?',
+    replace: 'return this.#isBlockedBy("NOSPACE") && this.#costOf(request) > 999_999 ?',
     meant: "alarms",
   },
   {
     name: "an alarm stops deletes",
     file: "systems/etcd/core/state.ts",
-    find: 'return this.#holdsBack("NOSPACE") && this.#costOf(request) > 0 ?',
-    replace: 'return this.#holdsBack("NOSPACE") ?',
+    find: 'return this.#isBlockedBy("NOSPACE") && this.#costOf(request) > 0 ?',
+    replace: 'return this.#isBlockedBy("NOSPACE") ?',
     meant: "alarms",
   },
   {

@@ -12,7 +12,7 @@ import {
   enumName,
   type ProtoField,
   protoName,
-  safe,
+  clampToSafeInteger,
   UNRECOGNIZED,
   zeroOf,
 } from "../../systems/etcd/core/api/proto.ts";
@@ -39,14 +39,14 @@ function messageOf(of: Descriptor, given: JsonValue): object {
   for (const [key, field] of Object.entries(of.fields)) {
     const proto = protoName(key, field);
     // If both names are present, the camelCase one wins.
-    const item = (given.get(camel(proto)) ?? given.get(proto)) as JsonValue | undefined;
+    const item = (given.get(toCamelCase(proto)) ?? given.get(proto)) as JsonValue | undefined;
     if (item === undefined || item === null) continue;
     value[key] = field.repeated ? listOf(field, item) : valueOf(field, item);
   }
   return value;
 }
 
-export function camel(name: string): string {
+export function toCamelCase(name: string): string {
   return name.replace(/_(\w)/gu, (_match, letter: string) => letter.toUpperCase());
 }
 
@@ -67,7 +67,7 @@ function valueOf(field: ProtoField, given: JsonValue): unknown {
       return given;
     case "int":
     case "uint32":
-      return safe(integerOf(given, field.kind === "int"));
+      return clampToSafeInteger(integerOf(given, field.kind === "int"));
     case "int64":
       return integerOf(given, true).toString();
     case "uint64":
@@ -156,7 +156,10 @@ function jsonOf(field: ProtoField, value: unknown): Json {
   }
 }
 
-/** `{"$fill":[text, n]}` stands for n times the text, as base64: so recorded requests abbreviate long values. */
+/**
+ * Expands `{"$fill":[text, n]}` to the base64 of `text` repeated n times. Recorded requests use this form to abbreviate
+ * long values.
+ */
 export function fill(json: Json): Json {
   if (Array.isArray(json)) return json.map((item: Json) => fill(item));
   if (json === null || typeof json !== "object") return json;

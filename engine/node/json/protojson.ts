@@ -12,10 +12,10 @@ import {
   enumName,
   type ProtoField,
   protoName,
-  safe,
+  clampToSafeInteger,
   UNRECOGNIZED,
 } from "../../systems/etcd/core/api/proto.ts";
-import { camel, literalOf } from "./codec.ts";
+import { toCamelCase, literalOf } from "./codec.ts";
 import { allValues, Fields, firstValue, JsonProblem, type JsonValue } from "./text.ts";
 
 /** The oneof fields of each message type. */
@@ -41,7 +41,7 @@ function messageOf(of: Descriptor, fields: JsonValue): object {
   const set = new Set<string>();
   for (const [key, field] of Object.entries(of.fields)) {
     const proto = protoName(key, field);
-    const names = [...new Set([proto, camel(proto)])].filter((name) => fields.has(name));
+    const names = [...new Set([proto, toCamelCase(proto)])].filter((name) => fields.has(name));
     if (names.length > 1 || fields.repeated.has(names[0] ?? "")) throw new JsonProblem(`${key} is given twice`);
     const item = fields.get(names[0] ?? "") ?? null;
     if (item === null) continue;
@@ -72,7 +72,7 @@ function valueOf(field: ProtoField, given: JsonValue): unknown {
       return given;
     case "int":
     case "uint32":
-      return safe(integerOf(given, field.kind === "int"));
+      return clampToSafeInteger(integerOf(given, field.kind === "int"));
     case "int64":
       return integerOf(given, true).toString();
     case "uint64":

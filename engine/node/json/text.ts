@@ -53,8 +53,8 @@ class TextReader {
 
   value(): JsonValue {
     this.#take(SPACE);
-    if (this.#has("{")) return this.#object();
-    if (this.#has("[")) return this.#list();
+    if (this.#consumeChar("{")) return this.#object();
+    if (this.#consumeChar("[")) return this.#list();
     const word = this.#take(WORD);
     if (word !== null) return word === "null" ? null : word === "true";
     const digits = this.#take(NUMBER);
@@ -64,24 +64,24 @@ class TextReader {
   /** If a key is repeated, the last value wins. */
   #object(): ReadonlyMap<string, JsonValue> {
     const fields = new Fields();
-    if (this.#has("}")) return fields;
+    if (this.#consumeChar("}")) return fields;
     do {
       this.#take(SPACE);
       const name = this.#string();
-      this.#need(":");
+      this.#expectChar(":");
       if (fields.has(name)) fields.repeated.add(name);
       fields.set(name, this.value());
-    } while (this.#has(","));
-    this.#need("}");
+    } while (this.#consumeChar(","));
+    this.#expectChar("}");
     return fields;
   }
 
   #list(): readonly JsonValue[] {
     const items: JsonValue[] = [];
-    if (this.#has("]")) return items;
+    if (this.#consumeChar("]")) return items;
     do items.push(this.value());
-    while (this.#has(","));
-    this.#need("]");
+    while (this.#consumeChar(","));
+    this.#expectChar("]");
     return items;
   }
 
@@ -95,11 +95,11 @@ class TextReader {
     }
   }
 
-  #need(char: string): void {
-    if (!this.#has(char)) throw new JsonProblem(`${char} expected at offset ${this.#at}`);
+  #expectChar(char: string): void {
+    if (!this.#consumeChar(char)) throw new JsonProblem(`${char} expected at offset ${this.#at}`);
   }
 
-  #has(char: string): boolean {
+  #consumeChar(char: string): boolean {
     this.#take(SPACE);
     if (this.#text[this.#at] !== char) return false;
     this.#at += 1;

@@ -34,7 +34,7 @@ export interface Http2Frame {
 
 /** An HTTP/2 connection error. `code` is sent in GOAWAY. */
 export class ConnectionError extends Error {
-  override readonly name = "Breach";
+  override readonly name = "ConnectionError";
   readonly code: number;
 
   constructor(code: number) {

@@ -45,11 +45,11 @@ export class MessageReader {
       if (this.#unread.length < this.#needed) return;
       const message = this.#unread.slice(HEAD_BYTES, this.#needed);
       [this.#unread, this.#needed] = [this.#unread.slice(this.#needed), HEAD_BYTES];
-      yield head[0] === 0 ? message : this.#unpacked(head.readUInt8(0), message);
+      yield head[0] === 0 ? message : this.#decompress(head.readUInt8(0), message);
     }
   }
 
-  #unpacked(flag: number, message: Bytes): Bytes | EtcdError {
+  #decompress(flag: number, message: Bytes): Bytes | EtcdError {
     const internal = (why: string): EtcdError => ({ code: CODES.Internal, message: `grpc: ${why}` });
     if (flag !== 1) return internal(`received unexpected payload format ${flag}`);
     if (this.#encoding === "identity") return internal("compressed flag set with identity or empty encoding");

@@ -31,14 +31,14 @@ export class GrpcCall implements StreamHandler {
   readonly #reply: ResponseWriter;
   readonly #reader: MessageReader;
   /** The handler for the next request message; null when no more are accepted. */
-  #take: ((message: Bytes) => void) | null = null;
+  #onMessage: ((message: Bytes) => void) | null = null;
   #call: RpcCall | null = null;
   #deadline: NodeJS.Timeout | undefined;
-  #held = 0;
-  #state: "new" | "answering" | "over" = "new";
+  #bufferedBytes = 0;
+  #state: "new" | "answering" | "finished" = "new";
   readonly #sink: ResponseSink = {
     message: (bytes, taken) => {
-      if (this.#state === "over") return;
+      if (this.#state === "finished") return;
       if (this.#state === "new") this.#reply.head(HEAD);
       this.#state = "answering";
       this.#reply.data(framed(bytes), taken);
@@ -58,44 +58,44 @@ export class GrpcCall implements StreamHandler {
     else this.#finish(unimplemented(`grpc: Decompressor is not installed for grpc-encoding "${encoding}"`));
   }
 
-  data(bytes: Buffer): void {
-    if (this.#take === null) return;
+  onData(bytes: Buffer): void {
+    if (this.#onMessage === null) return;
     for (const message of this.#reader.read(bytes)) {
       if (typeof message !== "string") return this.#finish(message);
-      this.#take?.(message);
+      this.#onMessage?.(message);
     }
-    if (this.#state !== "over") this.#hold(this.#reader.held);
+    if (this.#state !== "finished") this.#setBufferedBytes(this.#reader.held);
   }
 
   end(): void {
-    if (this.#take === null) return;
-    this.#take = null;
-    if (this.#call !== null && this.#held === 0) this.#call.halfClose();
-    else this.#finish({ code: CODES.Unknown, message: this.#held === 0 ? "EOF" : "unexpected EOF" });
+    if (this.#onMessage === null) return;
+    this.#onMessage = null;
+    if (this.#call !== null && this.#bufferedBytes === 0) this.#call.halfClose();
+    else this.#finish({ code: CODES.Unknown, message: this.#bufferedBytes === 0 ? "EOF" : "unexpected EOF" });
   }
 
   closed(): void {
-    [this.#state, this.#take] = ["over", null];
+    [this.#state, this.#onMessage] = ["finished", null];
     clearTimeout(this.#deadline);
-    this.#hold(0);
+    this.#setBufferedBytes(0);
     this.#call?.cancel();
   }
 
   #begin(headers: Http2Headers): void {
     const path = headers.get(":path") ?? "";
     const method = PATHS.get(path);
-    if (method === undefined) return this.#finish(unknown(path));
+    if (method === undefined) return this.#finish(unknownPathError(path));
     this.#connection.setUserAgent(headers.get("user-agent"));
     this.#setDeadline(headers.get("grpc-timeout") ?? "");
     const token = tokenIn(headers.get("token") ?? headers.get("authorization"), this.#connection.release);
     const metadata = { token, hasLeader: headers.get("hasleader") === "true" };
     if (isStream(method)) {
       this.#call = this.#connection.call(method, metadata, null, this.#sink);
-      this.#take = this.#call.send;
+      this.#onMessage = this.#call.send;
       return;
     }
-    this.#take = (message) => {
-      this.#take = null;
+    this.#onMessage = (message) => {
+      this.#onMessage = null;
       if (method === "health" || method === "watch-health")
         this.#connection.ping(() => this.#health(message, method === "watch-health"));
       else this.#call = this.#connection.call(method, metadata, message, this.#sink);
@@ -117,30 +117,30 @@ export class GrpcCall implements StreamHandler {
     if (ms < TIMER_MS_MAX) this.#deadline = setTimeout(() => this.#finish(error), ms);
   }
 
-  #hold(bytes: number): void {
-    this.#connection.trackBuffered(bytes - this.#held);
-    this.#held = bytes;
+  #setBufferedBytes(bytes: number): void {
+    this.#connection.trackBuffered(bytes - this.#bufferedBytes);
+    this.#bufferedBytes = bytes;
   }
 
   #finish(error: EtcdError | null, status = "200"): void {
-    if (this.#state === "over") return;
+    if (this.#state === "finished") return;
     const head = this.#state === "new" && { ...HEAD, ":status": status };
     this.closed();
     this.#reply.end({
       ...head,
       "grpc-status": String(error?.code ?? 0),
-      "grpc-message": escaped(error?.message ?? ""),
+      "grpc-message": percentEncode(error?.message ?? ""),
     });
   }
 }
 
-function escaped(text: string): string {
+function percentEncode(text: string): string {
   return fromText(text)
     .slice(0, ERROR_BYTES_MAX)
     .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`);
 }
 
-function unknown(path: string): EtcdError {
+function unknownPathError(path: string): EtcdError {
   const [, service, name] = /^\/(.*)\/([^/]*)$/.exec(path) ?? [];
   if (service === undefined) return unimplemented(`malformed method name: "${path}"`);
   const isKnown = [...PATHS.keys()].some((known) => known.startsWith(`/${service}/`));

@@ -27,7 +27,7 @@ export type Http2Headers = ReadonlyMap<string, string>;
 
 /** Receives the request data of one stream. */
 export interface StreamHandler {
-  data(bytes: Buffer): void;
+  onData(bytes: Buffer): void;
   end(): void;
   /** Called when either side closes the stream. */
   closed(): void;
@@ -74,7 +74,7 @@ export class Http2Connection {
       socket,
       connection,
       (id) => this.#close(id),
-      () => this.#pingPolicy.sent(),
+      () => this.#pingPolicy.onFrameSent(),
     );
   }
 
@@ -136,7 +136,7 @@ export class Http2Connection {
     if (partialHeaders !== null) {
       ensure(type === TYPE.continuation && stream === partialHeaders.stream);
       const block = Buffer.concat([partialHeaders.payload, payload]);
-      return this.#headers({
+      return this.#onHeaders({
         ...partialHeaders,
         flags: partialHeaders.flags | (flags & FLAG.endHeaders),
         payload: block,
@@ -144,15 +144,15 @@ export class Http2Connection {
     }
     switch (type) {
       case TYPE.data:
-        return this.#data(next);
+        return this.#onData(next);
       case TYPE.headers:
-        return this.#headers({ ...next, payload: contentOf(next) });
+        return this.#onHeaders({ ...next, payload: contentOf(next) });
       case TYPE.rstStream:
         ensure(payload.length === 4 && stream !== 0);
         return this.#close(stream);
       case TYPE.settings:
         ensure(payload.length % 6 === 0 && stream === 0);
-        return flags & FLAG.ack ? undefined : this.#settings(payload);
+        return flags & FLAG.ack ? undefined : this.#onSettings(payload);
       case TYPE.ping:
         ensure(payload.length === 8 && stream === 0);
         return flags & FLAG.ack ? undefined : this.#connection.ping(() => this.#pong(payload));
@@ -164,7 +164,7 @@ export class Http2Connection {
     }
   }
 
-  #settings(payload: Buffer): void {
+  #onSettings(payload: Buffer): void {
     this.#replies.write(frame(TYPE.settings, FLAG.ack, 0));
     const settings = new Map<number, number>();
     for (let at = 0; at < payload.length; at += 6) settings.set(payload.readUInt16BE(at), payload.readUInt32BE(at + 2));
@@ -173,13 +173,13 @@ export class Http2Connection {
     if (window !== undefined) this.#replies.setInitialWindow(window);
   }
 
-  #headers(head: Http2Frame): void {
+  #onHeaders(head: Http2Frame): void {
     const { flags, stream: id, payload } = head;
     ensure(id % 2 === 1 && id > this.#lastStream);
     ensure(payload.length <= HEADER_BYTES_MAX, ERROR.enhanceYourCalm);
     this.#partialHeaders = flags & FLAG.endHeaders ? null : head;
     if (this.#partialHeaders !== null) return;
-    const headers = this.#unpack(payload);
+    const headers = this.#decodeHeaders(payload);
     this.#lastStream = id;
     if (this.#streams.size >= STREAMS_MAX)
       return this.#replies.write(frame(TYPE.rstStream, 0, id, uint32s(ERROR.refusedStream)));
@@ -189,7 +189,7 @@ export class Http2Connection {
     if (flags & FLAG.endStream) this.#end(id);
   }
 
-  #unpack(block: Buffer): Http2Headers {
+  #decodeHeaders(block: Buffer): Http2Headers {
     const headers = new Map<string, string>();
     try {
       this.#hpack.write(block);
@@ -202,14 +202,14 @@ export class Http2Connection {
     return headers;
   }
 
-  #data(next: Http2Frame): void {
+  #onData(next: Http2Frame): void {
     const { flags, stream: id, payload } = next;
     ensure(id !== 0 && id <= this.#lastStream);
     this.#replenishWindow(0, this.#connectionWindow, payload.length);
     const stream = this.#streams.get(id);
     if (stream === undefined) return;
     if ((flags & FLAG.endStream) === 0) this.#replenishWindow(id, stream, payload.length);
-    stream.request?.data(contentOf(next));
+    stream.request?.onData(contentOf(next));
     if (flags & FLAG.endStream) this.#end(id);
   }
 
@@ -221,7 +221,7 @@ export class Http2Connection {
   }
 
   #end(id: number): void {
-    this.#replies.requestEnded(id);
+    this.#replies.onRequestEnd(id);
     this.#streams.get(id)?.request?.end();
   }
 

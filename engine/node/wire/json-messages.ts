@@ -60,7 +60,7 @@ export function responseText(method: AnyMethod, bytes: Bytes): string {
   return isStream(method) ? `${JSON.stringify({ result })}\n` : JSON.stringify(result);
 }
 
-/** For a unary call, and for a request that could not be read. */
+/** The error response for a unary call, or for a request that could not be read. */
 export function requestFailure(error: EtcdError, release: EtcdRelease): Failure {
   const gateway = gatewayOf(release);
   const body = JSON.stringify(gateway === 1 ? { error: error.message, ...error } : error);

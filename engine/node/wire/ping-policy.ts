@@ -15,7 +15,7 @@ export class PingPolicy {
   #hasSent = false;
 
   /** Clients answer data with a ping to measure the connection, so HEADERS and DATA frames clear the count. */
-  sent(): void {
+  onFrameSent(): void {
     this.#hasSent = true;
   }
 

@@ -52,16 +52,16 @@ export class Replies {
       data: (bytes, sent) => {
         this.#connection.trackBuffered(bytes.length);
         stream.waiting.push({ bytes, sent });
-        this.#flow(id);
+        this.#flushStream(id);
       },
       end: (trailers) => {
         stream.trailers = trailers;
-        this.#flow(id);
+        this.#flushStream(id);
       },
     };
   }
 
-  requestEnded(id: number): void {
+  onRequestEnd(id: number): void {
     const stream = this.#streams.get(id);
     if (stream !== undefined) stream.hasRequestEnded = true;
   }
@@ -77,14 +77,14 @@ export class Replies {
     if (id === 0) this.#window += bytes;
     else if (stream !== undefined) stream.window += bytes;
     ensure(bytes > 0 && this.#window <= WINDOW_MAX && (stream?.window ?? 0) <= WINDOW_MAX, ERROR.flowControl);
-    for (const each of id === 0 && wasShut ? this.#streams.keys() : [id]) this.#flow(each);
+    for (const each of id === 0 && wasShut ? this.#streams.keys() : [id]) this.#flushStream(each);
   }
 
   setInitialWindow(bytes: number): void {
     ensure(bytes <= WINDOW_MAX, ERROR.flowControl);
     for (const [id, stream] of this.#streams) {
       stream.window += bytes - this.#initialWindow;
-      this.#flow(id);
+      this.#flushStream(id);
     }
     this.#initialWindow = bytes;
   }
@@ -113,7 +113,7 @@ export class Replies {
     this.#onSent();
   }
 
-  #flow(id: number): void {
+  #flushStream(id: number): void {
     const stream = this.#streams.get(id);
     if (stream === undefined) return;
     for (let [next] = stream.waiting; next !== undefined; [next] = stream.waiting) {

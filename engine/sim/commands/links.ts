@@ -28,13 +28,13 @@ export const LINKS = {
       namedOnce("groups", groups.flat()) ??
       valid(groups.length >= 2 && groups.every((group) => group.length > 0), "groups", "too-few"),
     execute({ groups }, { traffic }) {
-      traffic.mend(groups.flatMap((group) => between(group, group)));
+      traffic.heal(groups.flatMap((group) => between(group, group)));
       traffic.cut(linksAcross(groups));
     },
   },
   cut: {
     check: ({ links }, sim) =>
-      exist(links, sim) ??
+      checkLinksExist(links, sim) ??
       unless(
         links.some((link) => !sim.traffic.network.isCut(link)),
         { rule: "links-already-cut" },
@@ -42,12 +42,12 @@ export const LINKS = {
     execute: ({ links }, { traffic }) => traffic.cut(links),
   },
   mend: {
-    check: ({ links }, sim) => exist(links, sim) ?? anyCut(links, sim),
-    execute: ({ links }, { traffic }) => traffic.mend(links),
+    check: ({ links }, sim) => checkLinksExist(links, sim) ?? anyCut(links, sim),
+    execute: ({ links }, { traffic }) => traffic.heal(links),
   },
   heal: {
     check: (_, sim) => anyCut([...sim.traffic.network.all()], sim),
-    execute: (_, { traffic }) => traffic.mend(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
+    execute: (_, { traffic }) => traffic.heal(Array.from(traffic.network.all(), ({ from, to }) => ({ from, to }))),
   },
   network: {
     check: ({ quality }) => validQuality(quality),
@@ -57,7 +57,7 @@ export const LINKS = {
     },
   },
   link: {
-    check: ({ link, quality }, sim) => exist([link], sim) ?? validQuality(quality),
+    check: ({ link, quality }, sim) => checkLinksExist([link], sim) ?? validQuality(quality),
     execute({ link, quality }, { core, traffic }) {
       traffic.network.link(link.from, link.to).quality = quality;
       core.emit(null, { type: "link", link, quality });
@@ -73,7 +73,7 @@ export function linksAcross(groups: readonly (readonly ProcessId[])[]): LinkEnds
   return groups.flatMap((group) => groups.flatMap((other) => (other === group ? [] : between(group, other))));
 }
 
-function exist(links: readonly LinkEnds[], { core: { processes } }: SimContext): CommandRefusal | null {
+function checkLinksExist(links: readonly LinkEnds[], { core: { processes } }: SimContext): CommandRefusal | null {
   return (
     valid(links.length > 0, "links", "empty") ??
     each(links, ({ from, to }) =>

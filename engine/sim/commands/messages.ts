@@ -28,7 +28,7 @@ export const MESSAGES = {
       traffic.held.set(message, { ...event });
       event.live = false;
       core.emit(event.from, { type: "held", message });
-      if (event.kind === "segment") traffic.connections.held(event);
+      if (event.kind === "segment") traffic.connections.onHold(event);
     },
   },
   release: {
@@ -38,7 +38,7 @@ export const MESSAGES = {
       const { traffic } = sim;
       const event = traffic.message(message);
       traffic.held.delete(message);
-      if (event.kind === "segment") traffic.connections.released(event);
+      if (event.kind === "segment") traffic.connections.onRelease(event);
       else traffic.release(event, arrival(event, sim));
     },
   },

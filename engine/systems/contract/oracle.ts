@@ -36,7 +36,9 @@ export interface Oracle {
   queue(now: Micros): readonly QueueEntry[];
   /** When the queue will change through expiry alone, or null. */
   endsAt(now: Micros): Micros | null;
-  /** Engine 8 ignored `endsAt` here, and ended a hold only when the server deleted the key. */
+  /**
+   * Set if engine version 8 ignored `endsAt` for this oracle, and ended a hold only when the server deleted the key.
+   */
   readonly deletesLazily?: boolean;
   whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */

@@ -45,12 +45,12 @@ interface Saved {
 }
 
 /** Keep-alives are numbered from here, so that they do not collide with the client's tickets. */
-const BEATS_FROM = 1_000_000_000;
+const FIRST_KEEP_ALIVE_TICKET = 1_000_000_000;
 
 export class EtcdDriver implements Driver {
   readonly #client: EtcdClient;
-  #beats: KeepAlive[] = [];
-  #beatCount = 0;
+  #keepAlives: KeepAlive[] = [];
+  #keepAliveCount = 0;
   #forgotten = new Set<number>();
 
   constructor(servers: readonly ProcessId[], env: Env) {
@@ -71,9 +71,9 @@ export class EtcdDriver implements Driver {
     if (request.type === "watch") throw new Error("a watch is not a call");
     const stream = this.#client.open("Lease/LeaseKeepAlive");
     this.#client.send(stream, create(LeaseKeepAliveRequest, { id: request.lease }));
-    this.#beatCount += 1;
-    const ticket = BEATS_FROM + this.#beatCount;
-    this.#beats.push({ ticket, stream, deadline: timeout === null ? null : this.#client.now + timeout });
+    this.#keepAliveCount += 1;
+    const ticket = FIRST_KEEP_ALIVE_TICKET + this.#keepAliveCount;
+    this.#keepAlives.push({ ticket, stream, deadline: timeout === null ? null : this.#client.now + timeout });
     return ticket;
   }
 
@@ -92,14 +92,14 @@ export class EtcdDriver implements Driver {
   }
 
   cancel(ticket: number): void {
-    const beat = this.#beats.find((one) => one.ticket === ticket);
-    if (beat !== undefined) this.#endBeat(beat);
-    else if (ticket < BEATS_FROM) this.#client.discard(ticket);
+    const beat = this.#keepAlives.find((one) => one.ticket === ticket);
+    if (beat !== undefined) this.#endKeepAlive(beat);
+    else if (ticket < FIRST_KEEP_ALIVE_TICKET) this.#client.discard(ticket);
   }
 
   on(input: ProcessInput, stamp: Stamp): readonly DriverOutcome[] {
     const outcomes = this.#translate(this.#client.on(input, stamp));
-    return this.#beats.length === 0 ? outcomes : [...outcomes, ...this.#lateBeats()];
+    return this.#keepAlives.length === 0 ? outcomes : [...outcomes, ...this.#expireKeepAlives()];
   }
 
   take(): readonly DriverOutcome[] {
@@ -107,24 +107,24 @@ export class EtcdDriver implements Driver {
   }
 
   timers(): Micros[] {
-    return this.#client.timers(this.#beats.map(({ deadline }) => deadline));
+    return this.#client.timers(this.#keepAlives.map(({ deadline }) => deadline));
   }
 
   checkpoint(): unknown {
     const saved: Saved = {
       client: this.#client.checkpoint(),
-      beats: [...this.#beats],
+      beats: [...this.#keepAlives],
       forgotten: [...this.#forgotten],
     };
-    return { ...saved, beatCount: this.#beatCount };
+    return { ...saved, beatCount: this.#keepAliveCount };
   }
 
   restore(checkpoint: unknown): void {
     const { client, beats, forgotten, beatCount } = checkpoint as Saved & { readonly beatCount: number };
     this.#client.restore(client);
-    this.#beats = [...beats];
+    this.#keepAlives = [...beats];
     this.#forgotten = new Set(forgotten);
-    this.#beatCount = beatCount;
+    this.#keepAliveCount = beatCount;
   }
 
   #translate(outcomes: readonly ClientOutcome[]): readonly DriverOutcome[] {
@@ -141,16 +141,16 @@ export class EtcdDriver implements Driver {
           break;
         }
         case "message": {
-          const beat = this.#beats.find(({ stream }) => stream === outcome.ticket);
+          const beat = this.#keepAlives.find(({ stream }) => stream === outcome.ticket);
           if (beat === undefined) break;
-          this.#endBeat(beat);
+          this.#endKeepAlive(beat);
           this.#report(results, { type: "answer", ticket: beat.ticket, body: outcome.body });
           break;
         }
         case "ended": {
-          const beat = this.#beats.find(({ stream }) => stream === outcome.ticket);
+          const beat = this.#keepAlives.find(({ stream }) => stream === outcome.ticket);
           if (beat === undefined) break;
-          this.#beats = this.#beats.filter((one) => one !== beat);
+          this.#keepAlives = this.#keepAlives.filter((one) => one !== beat);
           const error = outcome.error?.message ?? "the stream ended";
           this.#report(results, { type: "error", ticket: beat.ticket, error, unknown: true });
           break;
@@ -174,18 +174,18 @@ export class EtcdDriver implements Driver {
     if (!this.#forgotten.delete(outcome.ticket)) results.push(outcome);
   }
 
-  #lateBeats(): DriverOutcome[] {
+  #expireKeepAlives(): DriverOutcome[] {
     const results: DriverOutcome[] = [];
-    for (const beat of this.#beats) {
+    for (const beat of this.#keepAlives) {
       if (beat.deadline === null || beat.deadline > this.#client.now) continue;
-      this.#endBeat(beat);
+      this.#endKeepAlive(beat);
       this.#report(results, { type: "error", ticket: beat.ticket, error: "no answer in time", unknown: true });
     }
     return results;
   }
 
-  #endBeat(beat: KeepAlive): void {
+  #endKeepAlive(beat: KeepAlive): void {
     this.#client.discard(beat.stream);
-    this.#beats = this.#beats.filter((one) => one !== beat);
+    this.#keepAlives = this.#keepAlives.filter((one) => one !== beat);
   }
 }

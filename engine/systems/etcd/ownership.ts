@@ -43,7 +43,7 @@ export interface OwnershipUpdate<Client> {
   readonly call: CallId | null;
   readonly endsLease: boolean;
   readonly revision: number;
-  /** Only those of followed keys. */
+  /** The changes to the keys that the scope follows. */
   readonly changes: readonly OwnershipChange<Client>[];
 }
 

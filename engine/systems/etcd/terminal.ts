@@ -3,7 +3,7 @@ import { isRecord, type RawRequest, refuse, type TerminalAdapter } from "../cont
 import { UNARY } from "./core/api/methods.ts";
 import { type Descriptor, type ProtoField, zeroOf } from "./core/api/proto.ts";
 
-export const TERMINAL: TerminalAdapter = { order: etcdOrder, inOneLine: ofEtcd, revisionIn };
+export const TERMINAL: TerminalAdapter = { order: etcdOrder, inOneLine: summarizeResponse, revisionIn };
 
 function etcdOrder({ type, method, body, lease }: RawRequest): object {
   if (type === "keep-alive") return { type, lease: isInt64(lease) ? lease : refuse("lease", "a decimal text") };
@@ -54,7 +54,7 @@ function isInt64(value: unknown): value is string {
   return typeof value === "string" && /^-?\d{1,19}$/u.test(value);
 }
 
-function ofEtcd(body: object): string {
+function summarizeResponse(body: object): string {
   if ("kvs" in body && Array.isArray(body.kvs)) return `${body.kvs.length} ${body.kvs.length === 1 ? "key" : "keys"}`;
   if ("succeeded" in body) return body.succeeded === true ? "succeeded" : "not succeeded";
   if ("key" in body && typeof body.key === "string") return body.key;

@@ -6,7 +6,10 @@ import { linkEnds, linkQuality, list, processId } from "../ranges.ts";
 import { pick, someMember, type RandomFault } from "../random-fault.ts";
 import { between } from "../links.ts";
 
-/** Servers, clients and what else there is, with room; and both directions of every pair of a server and another. */
+/**
+ * Generous limits for a command in a link. Processes include servers, clients and auxiliary processes; links include
+ * both directions between each server and every other process.
+ */
 const PROCESSES_MAX = 64;
 const LINKS_MAX = 1_024;
 

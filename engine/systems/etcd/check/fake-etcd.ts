@@ -151,7 +151,7 @@ export class FakeEtcd implements Process {
       return this.#send(connection, { type: "answer", call, body: answer });
     }
     const after = ETCD_MODEL.step(before, input, null) ?? before;
-    if (refused(before, after, input))
+    if (wasRejected(before, after, input))
       return this.#send(connection, { type: "error", call, error: etcdError("LeaseNotFound") });
     this.#store.state = after;
     if (input.method === "KV/Put" && this.#rng.withProbability(this.#bugs.doubledWrites))
@@ -194,6 +194,6 @@ export class FakeEtcd implements Process {
 }
 
 /** Whether a request that should have changed the store left it unchanged. */
-function refused(before: StoreState, after: StoreState, { method }: StoreInput): boolean {
+function wasRejected(before: StoreState, after: StoreState, { method }: StoreInput): boolean {
   return after === before && (method === "KV/Put" || method === "KV/Compact" || method === "Lease/LeaseRevoke");
 }

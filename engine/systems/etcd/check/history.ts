@@ -64,9 +64,9 @@ export class EtcdHistory {
         this.#open.set(client, { input: { method: event.method, body: event.body } as StoreInput, call: at });
         return;
       case "operation-answered":
-        return this.#answered(client, at, event.body as StoreOutput);
+        return this.#onResponse(client, at, event.body as StoreOutput);
       case "operation-failed":
-        return this.#failed(client, event.unknown);
+        return this.#onFailure(client, event.unknown);
       case "watch-asked":
         this.#watches.set(`${client}/${event.watch}`, { request: event.request, taken: 0, responses: [] });
         return;
@@ -88,7 +88,7 @@ export class EtcdHistory {
     // Operations that were still pending when the run or the client ended.
     for (const [client, { input, call }] of this.#open)
       operations.push({ client, input, output: null, call, return: null });
-    const watches = [...this.#watches].map(([client, watch]) => seen(client, watch));
+    const watches = [...this.#watches].map(([client, watch]) => toWatchSeen(client, watch));
     const unknown = operations.filter(({ output }) => output === null).length;
     const history = operations.filter(isInformative);
     let judged = this.#checkWith(checkLinearizable(ETCD_MODEL, history), watches);
@@ -121,7 +121,7 @@ export class EtcdHistory {
     };
   }
 
-  #answered(client: string, at: number, output: StoreOutput): void {
+  #onResponse(client: string, at: number, output: StoreOutput): void {
     const called = this.#open.get(client);
     if (called === undefined) return;
     this.#open.delete(client);
@@ -133,7 +133,7 @@ export class EtcdHistory {
     } else this.#operations.push({ client, input, output, call, return: at });
   }
 
-  #failed(client: string, unknown: boolean): void {
+  #onFailure(client: string, unknown: boolean): void {
     const called = this.#open.get(client);
     if (called === undefined) return;
     this.#open.delete(client);
@@ -147,7 +147,7 @@ function isInformative({ input, output }: HistoryOperation<StoreInput, StoreOutp
   return output !== null || input.method !== "KV/Range";
 }
 
-function seen(client: string, { request, taken, responses }: WatchAsked): WatchSeen {
+function toWatchSeen(client: string, { request, taken, responses }: WatchAsked): WatchSeen {
   const from = request.startRevision > 0 ? request.startRevision : taken === 0 ? 0 : taken + 1;
   return { client, request, from, responses };
 }

@@ -88,7 +88,7 @@ export function modelWith(
     step(state, input, output) {
       const after = step(state, input, output);
       if (after === null || after.revision === state.revision) return after;
-      if (readsAt.get(after.revision)?.some((read) => !finds(read, after)) === true) return null;
+      if (readsAt.get(after.revision)?.some((read) => !readMatches(read, after)) === true) return null;
       const must = events.get(after.revision) ?? [];
       const happens = ({ type, kv, prevKv }: Event): boolean =>
         after.events.some(
@@ -114,14 +114,14 @@ function step(state: StoreState, input: StoreInput, output: StoreOutput | null):
     : null;
 }
 
-interface Done {
+interface StepOutcome {
   readonly state: StoreState;
   /** Whether a response is correct, ignoring its header. */
   readonly fits: (output: StoreOutput) => boolean;
 }
 
 /** Returns null if the request is rejected and changes nothing. */
-function apply(state: StoreState, input: StoreInput, output: StoreOutput | null): Done | null {
+function apply(state: StoreState, input: StoreInput, output: StoreOutput | null): StepOutcome | null {
   switch (input.method) {
     case "KV/Range": {
       const { revision } = input.body;
@@ -141,13 +141,13 @@ function apply(state: StoreState, input: StoreInput, output: StoreOutput | null)
     case "KV/Compact": {
       const { revision } = input.body;
       if (revision > state.revision || revision <= state.compactRevision) return null;
-      return { state: touched({ ...state, compactRevision: revision }, "compact", revision), fits: () => true };
+      return { state: extendHashChain({ ...state, compactRevision: revision }, "compact", revision), fits: () => true };
     }
     case "Lease/LeaseGrant": {
       // If the member chose the id and the response was lost, nobody can have used the lease.
       const id = output === null ? input.body.id : (output as ResponseOf<"Lease/LeaseGrant">).id;
       if (id !== NO_LEASE && state.leases.has(id)) return null;
-      return { state: id === NO_LEASE ? state : granted(state, id), fits: () => true };
+      return { state: id === NO_LEASE ? state : withLease(state, id), fits: () => true };
     }
     case "Lease/LeaseRevoke": {
       const { id } = input.body;
@@ -161,8 +161,8 @@ function apply(state: StoreState, input: StoreInput, output: StoreOutput | null)
   }
 }
 
-function granted(state: StoreState, id: LeaseId): StoreState {
-  return touched({ ...state, leases: new Set([...state.leases, id]) }, `grant ${id}`, 0);
+function withLease(state: StoreState, id: LeaseId): StoreState {
+  return extendHashChain({ ...state, leases: new Set([...state.leases, id]) }, `grant ${id}`, 0);
 }
 
 /** The state at a revision (0 for the current one). Null if that revision is compacted or in the future. */
@@ -261,7 +261,7 @@ class Draft {
     const { revision, chain } = this.#old;
     const leasesOnly = { ...this.#old, leases: this.#leases };
     if (this.#events.length === 0)
-      return this.#leases === this.#old.leases ? this.#old : touched(leasesOnly, "lease", this.#leases.size);
+      return this.#leases === this.#old.leases ? this.#old : extendHashChain(leasesOnly, "lease", this.#leases.size);
     let next: StoreState = {
       ...leasesOnly,
       revision: revision + 1,
@@ -271,7 +271,7 @@ class Draft {
       chain,
     };
     for (const { type, kv } of this.#events)
-      next = touched(next, `${type} ${kv?.key ?? ""}\0${kv?.value ?? ""}\0${kv?.lease ?? ""}`, revision + 1);
+      next = extendHashChain(next, `${type} ${kv?.key ?? ""}\0${kv?.value ?? ""}\0${kv?.lease ?? ""}`, revision + 1);
     return next;
   }
 
@@ -279,7 +279,7 @@ class Draft {
   run(op: RequestOp): Answer | null {
     const path = new Map<TxnRequest, boolean>();
     if (!this.#decide(op, path)) return null;
-    const answer = this.#carryOut(op, path);
+    const answer = this.#execute(op, path);
     return this.#lost ? null : answer;
   }
 
@@ -303,7 +303,7 @@ class Draft {
     return (succeeded ? requestTxn.success : requestTxn.failure).every((op) => this.#decide(op, path));
   }
 
-  #carryOut(op: RequestOp, path: ReadonlyMap<TxnRequest, boolean>): Answer {
+  #execute(op: RequestOp, path: ReadonlyMap<TxnRequest, boolean>): Answer {
     const { requestPut, requestDeleteRange, requestRange, requestTxn } = op;
     if (requestRange !== null) {
       const { revision } = requestRange;
@@ -332,7 +332,7 @@ class Draft {
     if (requestTxn === null) return { type: "txn", succeeded: false, answers: [] };
     const succeeded = path.get(requestTxn) === true;
     const ops = succeeded ? requestTxn.success : requestTxn.failure;
-    return { type: "txn", succeeded, answers: ops.map((inner) => this.#carryOut(inner, path)) };
+    return { type: "txn", succeeded, answers: ops.map((inner) => this.#execute(inner, path)) };
   }
 
   #put(key: Bytes, value: Bytes, lease: LeaseId, before: KeyValue | null): void {
@@ -401,7 +401,7 @@ function compares<T extends number | string | bigint>(a: T, b: T, result: Compar
   }
 }
 
-function touched(state: StoreState, what: string, value: number): StoreState {
+function extendHashChain(state: StoreState, what: string, value: number): StoreState {
   const [a, b] = state.chain;
   return { ...state, chain: [mixWord(mixString(a, what), value), mixWord(mixString(b ^ 0x5bd1e995, what), value)] };
 }
@@ -513,7 +513,7 @@ export function wrongLocalReads(last: StoreState, reads: readonly LocalRead[]): 
   return reads.filter((read) => {
     const at = revisionRead(read);
     const seen = at > 0 ? stateAt(everything, at) : null;
-    return seen === null || !finds(read, seen);
+    return seen === null || !readMatches(read, seen);
   });
 }
 
@@ -521,6 +521,6 @@ function revisionRead({ request, response }: LocalRead): number {
   return request.revision > 0 ? request.revision : (response.header?.revision ?? 0);
 }
 
-function finds({ request, response }: LocalRead, state: StoreState): boolean {
+function readMatches({ request, response }: LocalRead, state: StoreState): boolean {
   return sameRange(response, rangeIn(state, request), request);
 }

@@ -176,7 +176,10 @@ function revisionOf({ kv }: Event): number {
   return kv?.modRevision ?? 0;
 }
 
-/** A txn that deletes all keys and then puts one gives two events of one key at one revision. */
+/**
+ * Identifies an event. Key and revision are not enough, because a txn that deletes all keys and then puts one produces
+ * two events for that key at one revision.
+ */
 function nameOf(event: Event): string {
   return `${revisionOf(event)} ${event.type} ${event.kv?.key ?? ""}`;
 }

@@ -78,7 +78,7 @@ export class EtcdState {
    * The alarm that blocks requests in releases without `alarmsAddUp`. Each alarm type replaces the other's applier, so
    * the type raised last wins, and clearing the last alarm of either type unblocks requests.
    */
-  #guard: AlarmType = "NONE";
+  #blockingAlarm: AlarmType = "NONE";
   readonly #release: EtcdRelease;
   #downgrade: string | null = null;
   #clusterVersion: string;
@@ -145,7 +145,7 @@ export class EtcdState {
   apply(request: InternalRaftRequest, index: number, now: Micros): ApplyResult {
     const info: AuthInfo | null =
       request.header === null ? null : { username: request.header.username, revision: request.header.authRevision };
-    const refused = this.#capped(request) ?? this.#unpermitted(request, info);
+    const refused = this.#checkAlarms(request) ?? this.#checkPermission(request, info);
     if (refused !== null) return { response: refused, changes: NONE };
     const room = this.hasRoom(request);
     const outcome = this.#change(request, info, index, now);
@@ -155,25 +155,25 @@ export class EtcdState {
   }
 
   /** Rejects the requests that an active alarm forbids. */
-  #capped(request: InternalRaftRequest): EtcdError | null {
+  #checkAlarms(request: InternalRaftRequest): EtcdError | null {
     const { range, put: asked, deleteRange: deleted, txn: asTxn, compaction, leaseGrant, leaseRevoke } = request;
     if (
-      this.#holdsBack("CORRUPT") &&
+      this.#isBlockedBy("CORRUPT") &&
       (range ?? asked ?? deleted ?? asTxn ?? compaction ?? leaseGrant ?? leaseRevoke) !== null
     )
       return etcdError("Corrupt");
-    return this.#holdsBack("NOSPACE") && this.#costOf(request) > 0 ? etcdError("NoSpace") : null;
+    return this.#isBlockedBy("NOSPACE") && this.#costOf(request) > 0 ? etcdError("NoSpace") : null;
   }
 
-  #holdsBack(type: AlarmType): boolean {
-    return this.rules.alarmsAddUp ? this.hasAlarm(type) : this.#guard === type;
+  #isBlockedBy(type: AlarmType): boolean {
+    return this.rules.alarmsAddUp ? this.hasAlarm(type) : this.#blockingAlarm === type;
   }
 
   #costOf(request: Partial<InternalRaftRequest>): number {
     return costOf(request, this.rules.nestedPutsCounted);
   }
 
-  #unpermitted(request: InternalRaftRequest, info: AuthInfo | null): EtcdError | null {
+  #checkPermission(request: InternalRaftRequest, info: AuthInfo | null): EtcdError | null {
     const { auth } = this;
     if (!auth.enabled) return null;
     if (request.put !== null) return auth.checkPut(info, request.put);
@@ -208,40 +208,46 @@ export class EtcdState {
       const { result, changes } = mvcc.write(() => deleteRange(mvcc, asked));
       return { response: result, changes };
     }
-    if (r.range !== null) return only(this.range(r.range));
+    if (r.range !== null) return withoutChanges(this.range(r.range));
     if (r.compaction !== null)
-      return only(mvcc.compact(r.compaction.revision) ?? create(CompactionResponse, { header: this.#header() }));
+      return withoutChanges(
+        mvcc.compact(r.compaction.revision) ?? create(CompactionResponse, { header: this.#header() }),
+      );
     if (r.leaseGrant !== null) {
       const granted = lessor.grant(r.leaseGrant.id, r.leaseGrant.ttl, now);
-      return only(isError(granted) ? granted : create(LeaseGrantResponse, { header: this.#header(), ...granted }));
+      return withoutChanges(
+        isError(granted) ? granted : create(LeaseGrantResponse, { header: this.#header(), ...granted }),
+      );
     }
     if (r.leaseRevoke !== null) return this.#revoke(r.leaseRevoke.id);
     if (r.leaseCheckpoint !== null) {
       for (const { id, remainingTtl } of r.leaseCheckpoint.checkpoints) lessor.setRemaining(id, remainingTtl, now);
-      return only({ header: this.#header() });
+      return withoutChanges({ header: this.#header() });
     }
-    if (r.alarm !== null) return only(this.#alarm(r.alarm));
+    if (r.alarm !== null) return withoutChanges(this.#alarm(r.alarm));
     if (r.clusterMemberAttrSet !== null) {
       const { memberId, name, clientUrls } = r.clusterMemberAttrSet;
       this.membership.setAttributes(memberId, name, clientUrls);
-      return only({});
+      return withoutChanges({});
     }
     if (r.clusterVersionSet !== null) {
       this.#clusterVersion = r.clusterVersionSet.ver;
-      return only({});
+      return withoutChanges({});
     }
     if (r.downgradeInfoSet !== null) {
       const { enabled, ver } = r.downgradeInfoSet;
       this.#downgrade = enabled ? ver : null;
-      return only(create(DowngradeResponse, { header: this.#header(), version: lineOf(this.clusterVersion) }));
+      return withoutChanges(
+        create(DowngradeResponse, { header: this.#header(), version: lineOf(this.clusterVersion) }),
+      );
     }
     if (r.authenticate !== null) {
       const { name, simpleToken } = r.authenticate;
-      if (!this.auth.enabled) return only(etcdError("AuthNotEnabled"));
-      return only({ header: this.#header(), token: this.auth.addToken(name, simpleToken, index) });
+      if (!this.auth.enabled) return withoutChanges(etcdError("AuthNotEnabled"));
+      return withoutChanges({ header: this.#header(), token: this.auth.addToken(name, simpleToken, index) });
     }
     const done = this.auth.apply(request, info);
-    return only(isError(done) ? done : { header: this.#header(), ...done });
+    return withoutChanges(isError(done) ? done : { header: this.#header(), ...done });
   }
 
   /** Revokes a lease and deletes its keys in one revision, in key order. */
@@ -266,14 +272,14 @@ export class EtcdState {
         const isFirst = !this.hasAlarm(alarm);
         const raised = this.#alarms.find(matches) ?? create(AlarmMember, { memberId, alarm });
         if (!this.#alarms.includes(raised)) this.#alarms.push(raised);
-        if (isFirst) this.#guard = alarm;
+        if (isFirst) this.#blockingAlarm = alarm;
         return create(AlarmResponse, { alarms: [raised] });
       }
       case "DEACTIVATE": {
         const gone = this.#alarms.find(matches);
         if (gone === undefined) return create(AlarmResponse);
         this.#alarms = this.#alarms.filter((other) => other !== gone);
-        if (!this.hasAlarm(alarm)) this.#guard = "NONE";
+        if (!this.hasAlarm(alarm)) this.#blockingAlarm = "NONE";
         return create(AlarmResponse, { alarms: [gone] });
       }
     }
@@ -306,7 +312,7 @@ export class EtcdState {
       out.text(memberId);
       out.text(alarm);
     }
-    out.text(this.#guard);
+    out.text(this.#blockingAlarm);
     out.text(this.#clusterVersion);
     out.text(this.#downgrade ?? "");
   }
@@ -320,7 +326,7 @@ export class EtcdState {
     this.#alarms = [];
     for (let left = reader.varint(); left > 0; left -= 1)
       this.#alarms.push({ memberId: reader.text() as MemberId, alarm: reader.text() as AlarmType });
-    this.#guard = reader.text() as AlarmType;
+    this.#blockingAlarm = reader.text() as AlarmType;
     this.#clusterVersion = reader.text();
     const downgrade = reader.text();
     this.#downgrade = downgrade === "" ? null : downgrade;
@@ -334,7 +340,7 @@ export class EtcdState {
       auth: this.auth.checkpoint(),
       membership: this.membership.checkpoint(),
       alarms: [...this.#alarms],
-      guard: this.#guard,
+      guard: this.#blockingAlarm,
       downgrade: this.#downgrade,
       clusterVersion: this.#clusterVersion,
     };
@@ -346,7 +352,7 @@ export class EtcdState {
     this.auth.resume(auth);
     this.membership.resume(membership);
     this.#alarms = [...alarms];
-    this.#guard = guard;
+    this.#blockingAlarm = guard;
     this.#downgrade = downgrade;
     this.#clusterVersion = clusterVersion;
   }
@@ -355,7 +361,7 @@ export class EtcdState {
 const NONE: readonly MvccChange[] = [];
 const EVERYTHING = { key: "\0", rangeEnd: "\0" };
 
-function only(response: object): ApplyResult {
+function withoutChanges(response: object): ApplyResult {
   return { response, changes: NONE };
 }
 

@@ -22,8 +22,11 @@ export interface CallsState {
   readonly services: Map<string, PendingCall>;
 }
 
-/** A call can be applied after its connection has closed, so both are forgotten by age. */
-const REMEMBERED = 20_000;
+/**
+ * The limit on tracked calls and connections. They are evicted by age, not on close, because a call can be applied
+ * after its connection has closed.
+ */
+const ENTRIES_MAX = 20_000;
 
 export class ExternalCalls {
   readonly #state: CallsState;
@@ -32,8 +35,8 @@ export class ExternalCalls {
     this.#state = copyOf(state);
   }
 
-  opened(connection: number, client: ClientId): void {
-    remember(this.#state.clients, connection, client);
+  onOpen(connection: number, client: ClientId): void {
+    setBounded(this.#state.clients, connection, client);
   }
 
   clientAt(connection: number): ClientId | undefined {
@@ -47,16 +50,16 @@ export class ExternalCalls {
     return client !== undefined && slotOf(client) === slot ? client : `${slot} `;
   }
 
-  asked(connection: number, call: number, pending: PendingCall): void {
+  onRequest(connection: number, call: number, pending: PendingCall): void {
     const { clients, services } = this.#state;
-    remember(clients, connection, pending.client);
+    setBounded(clients, connection, pending.client);
     if (pending.intents.length === 0) return;
-    remember(this.#state.pending, `${connection}#${call}`, pending);
+    setBounded(this.#state.pending, `${connection}#${call}`, pending);
     if (pending.intents.some((intent) => intent.is === "join" || "byService" in intent))
-      remember(services, `${connection}#${call}`, pending);
+      setBounded(services, `${connection}#${call}`, pending);
   }
 
-  answered(connection: number, call: number): readonly Intent[] {
+  onResponse(connection: number, call: number): readonly Intent[] {
     const { pending, services } = this.#state;
     const id = `${connection}#${call}`;
     const intents = pending.get(id)?.intents ?? [];
@@ -65,7 +68,10 @@ export class ExternalCalls {
     return intents;
   }
 
-  /** Whether the call put this key as a lock. An attempt that is left when the response arrives was refused. */
+  /**
+   * Removes the call's intent to acquire this key, and returns whether there was one. An intent that remains when the
+   * response arrives means that the attempt was refused.
+   */
   takeAcquire(call: CallId, key: Bytes): boolean {
     const pending = this.#state.pending.get(suffixOf(call));
     if (pending === undefined) return false;
@@ -74,7 +80,10 @@ export class ExternalCalls {
     return intents.length < pending.intents.length;
   }
 
-  /** Takes the oldest service call that explains the change. Each call explains one change. */
+  /**
+   * Finds the oldest pending Lock or Election call that could have caused the change, and returns its client. Each call
+   * is matched to at most one change.
+   */
   takeServiceClient({ tombstone, kv: { key } }: MvccChange): ClientId | null {
     const explains = (intent: Intent): boolean =>
       "span" in intent && intent.is === (tombstone ? "delete" : "join") && contains(intent.span, key);
@@ -92,8 +101,8 @@ export function slotOf(client: ClientId): ProcessId {
   return client.slice(0, client.indexOf(" ")) as ProcessId;
 }
 
-/** Sets the newest entry of a bounded map. */
-export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, max = REMEMBERED): void {
+/** Sets an entry and makes it the newest. Evicts the oldest entry if the map then has more than `max`. */
+export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, max = ENTRIES_MAX): void {
   map.delete(key);
   map.set(key, value);
   if (map.size > max) map.delete(map.keys().next().value as Key);

@@ -1,11 +1,24 @@
-/** Tracks external clients' claims on locks: who waits, who holds, and who has lost a lock without releasing it. */
+/**
+ * Infers which external clients hold or wait for a lock, from the keys that they write.
+ *
+ * etcd stores keys, not locks. A *claim* is a leased key that a client uses as a lock. A lock is either a single key
+ * that is put only if absent, or a *queue*: the leased keys under one prefix, of which the oldest holds the lock.
+ * `intent.ts` recognizes both patterns in the clients' requests.
+ *
+ * For example, with etcd's mutex recipe on the lock "job":
+ * 1. Client A puts `job/1` and receives the response. Its claim goes from `waits` to `holds`.
+ * 2. Client B puts `job/2`. Its claim `waits` behind A's.
+ * 3. A's lease expires, which deletes `job/1`. A's claim is `lost`: A may still believe that it holds the lock,
+ *    so its later writes are reported. B's claim `holds` once B gets a response at or after that revision.
+ * 4. A tries to unlock, and its claim is `finished`. An unlock before the expiry would have skipped `lost`.
+ */
 import type { Micros } from "../../../base/units.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import type { LeaseId } from "../core/api/ids.ts";
 import { contains } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
 import { byCreation, type OwnedKey, type OwnershipChange, type OwnershipEnding } from "../ownership.ts";
-import { type ClientId, remember } from "./calls.ts";
+import { type ClientId, setBounded } from "./calls.ts";
 import type { Intent } from "./intent.ts";
 
 export interface ExternalClaim {
@@ -15,20 +28,28 @@ export interface ExternalClaim {
   readonly lock: string;
   readonly key: Bytes;
   readonly lease: LeaseId;
+  /** The key's create revision, which orders the queue. */
   readonly created: number;
   /**
-   * `holds`: the claim is first in the queue, and its client has had a response since. `lost`: its key is gone, and its
-   * client has not released it.
+   * - `waits`: another claim is ahead in the queue, or the client has not yet learned that its claim is first.
+   * - `holds`: the claim is first in the queue, and its client has received a response since it became first.
+   * - `lost`: the key expired, or was deleted or taken over, without the client releasing it.
+   * - `finished`: the client released the lock, or gave up a lost claim.
    */
-  readonly state: "waits" | "holds" | "lost" | "over";
-  /** The revision from which the client can know its place in the queue. */
-  readonly movedAt: number;
+  readonly state: "waits" | "holds" | "lost" | "finished";
+  /**
+   * The revision at which the claim joined the queue or moved to its front. A response at an older revision cannot tell
+   * the client that it holds the lock.
+   */
+  readonly positionRevision: number;
+  /** Whether a put removed the key's lease, so that the key never expires. */
   readonly isStuck: boolean;
   readonly ending: OwnershipEnding | null;
+  /** When the claim was made, began to hold the lock, lost or released its key, and finished. Null until then. */
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
-  readonly overAt: Micros | null;
+  readonly finishedAt: Micros | null;
 }
 
 export interface LockEvent {
@@ -48,6 +69,7 @@ export interface ClaimsState {
   readonly live: Map<Bytes, ExternalClaim>;
   /** By id. */
   readonly lost: Map<string, ExternalClaim>;
+  /** The prefixes that are known to be lock queues. */
   readonly prefixes: Map<Bytes, true>;
 }
 
@@ -57,7 +79,7 @@ export class Claims {
   readonly #listener: (event: LockEvent) => void;
   /** The live claims of each lock, oldest first. */
   readonly #queues = new Map<string, Bytes[]>();
-  /** The keys that are first in their queue and do not hold the lock yet. */
+  /** The keys that are first in their queue, but whose client has not yet received a response that shows it. */
   readonly #heads = new Set<Bytes>();
 
   constructor(nameOf: (client: ClientId) => string, listener: (event: LockEvent) => void, state?: ClaimsState) {
@@ -80,21 +102,25 @@ export class Claims {
     return this.#heads.has(key) && this.at(key)?.id === id;
   }
 
-  /** From now on the leased keys under the prefix are one lock's queue. */
+  /** Records that the leased keys under `prefix` form one lock's queue, including the keys that already exist. */
   learnQueue(prefix: Bytes, keys: ReadonlyMap<Bytes, OwnedKey<ClientId>>, at: Micros): void {
     const isNew = !this.#state.prefixes.has(prefix);
-    remember(this.#state.prefixes, prefix, true);
+    setBounded(this.#state.prefixes, prefix, true);
     if (!isNew) return;
     for (const [key, owned] of [...keys].filter(([key]) => key.startsWith(prefix))) {
-      const [lock, claim] = [this.#queueOf(key), this.at(key)];
+      const [lock, claim] = [this.#lockNameOf(key), this.at(key)];
       if (lock === null || lock === claim?.lock) continue;
       if (claim === undefined) this.#add(key, owned, lock, at);
-      else this.#move(claim, lock, at);
+      else this.#moveToQueue(claim, lock, at);
     }
   }
 
-  /** @param isAcquire whether the request put this key only because it did not exist */
-  changed(
+  /**
+   * Starts, updates or ends the claim on a key that a log entry or snapshot changed.
+   *
+   * @param isAcquire whether the request put this key only because it did not exist
+   */
+  onKeyChange(
     { key, after, ending, by }: OwnershipChange<ClientId>,
     revision: number,
     isAcquire: boolean,
@@ -105,7 +131,7 @@ export class Claims {
     if (claim !== undefined && ending !== null) this.#end(claim, ending, byName, revision, at);
     if (after === null) return;
     if (claim === undefined || ending !== null) {
-      const lock = claim?.lock ?? this.#queueOf(key) ?? (isAcquire ? keyText(key) : null);
+      const lock = claim?.lock ?? this.#lockNameOf(key) ?? (isAcquire ? keyText(key) : null);
       if (lock !== null) this.#add(key, after, lock, at);
     } else if (after.lease !== claim.lease) {
       const { lease, isStuck } = after;
@@ -113,18 +139,23 @@ export class Claims {
     }
   }
 
-  wrote(client: ClientId, keys: readonly Bytes[], at: Micros): void {
+  /** Reports the writes of a client that held a lock and lost it, because the lock no longer protects them. */
+  onWrite(client: ClientId, keys: readonly Bytes[], at: Micros): void {
     for (const claim of this.#state.lost.values())
       if (claim.client === client && claim.heldAt !== null)
         for (const key of keys) this.#listener({ type: "write", at, claim, key: keyText(key) });
   }
 
-  /** The client received a response as of this revision. */
-  answered(client: ClientId, revision: number, intents: readonly Intent[], at: Micros): void {
-    if (intents.length > 0) this.#letGo(client, (claim) => intents.some((intent) => givesUp(intent, claim)), at);
+  /**
+   * Handles a response whose header has this revision. Any claim of the client that was first in its queue by then now
+   * holds its lock. If the request released or retried a lost lock, that claim is finished.
+   */
+  onResponse(client: ClientId, revision: number, intents: readonly Intent[], at: Micros): void {
+    if (intents.length > 0)
+      this.#dropLostClaims(client, (claim) => intents.some((intent) => givesUp(intent, claim)), at);
     for (const key of this.#heads) {
       const claim = this.at(key);
-      if (claim?.client !== client || claim.movedAt > revision) continue;
+      if (claim?.client !== client || claim.positionRevision > revision) continue;
       this.#heads.delete(key);
       this.#update("acquired", { ...claim, state: "holds", heldAt: at }, at);
     }
@@ -134,8 +165,12 @@ export class Claims {
     return copyOf(this.#state);
   }
 
-  /** Only a key's own directory counts, so that listing all keys by age does not turn them into one queue. */
-  #queueOf(key: Bytes): string | null {
+  /**
+   * Returns the name of the lock whose queue contains the key, or null. The prefix must reach at least to the key's
+   * last "/": `jobs/a/1` can belong to `jobs/a/`, but not to `jobs/`. Otherwise a client that lists a whole tree by
+   * revision would merge all the locks in it into one queue.
+   */
+  #lockNameOf(key: Bytes): string | null {
     for (let length = Math.max(1, key.lastIndexOf("/")); length <= Math.min(key.length, PREFIX_MAX); length += 1)
       if (this.#state.prefixes.has(key.slice(0, length))) return keyText(key.slice(0, length).replace(/\/$/, ""));
     return null;
@@ -148,15 +183,15 @@ export class Claims {
     at: Micros,
   ): void {
     if (client === null) return;
-    this.#letGo(client, (lost) => lost.lock === lock, at);
+    this.#dropLostClaims(client, (lost) => lost.lock === lock, at);
     const names = { id: `${modified} ${keyText(key)}`, client, name: this.#nameOf(client), lock, key };
-    const times = { askedAt: at, heldAt: null, goneAt: null, overAt: null };
+    const times = { askedAt: at, heldAt: null, goneAt: null, finishedAt: null };
     const claim: ExternalClaim = {
       ...names,
       lease,
       created,
       state: "waits",
-      movedAt: modified,
+      positionRevision: modified,
       isStuck,
       ending: null,
       ...times,
@@ -165,14 +200,17 @@ export class Claims {
     this.#enqueue(claim);
   }
 
-  /** The key looked like a lock of its own until its prefix was read. */
-  #move(claim: ExternalClaim, lock: string, at: Micros): void {
+  /**
+   * Moves a claim to the queue of `lock`. A key such as `job/1` counts as a single-key lock until some client reads the
+   * prefix `job/` as a queue. After the move, only the oldest claim in that queue can still hold the lock.
+   */
+  #moveToQueue(claim: ExternalClaim, lock: string, at: Micros): void {
     this.#dequeue(claim);
     this.#state.live.set(claim.key, { ...claim, lock });
     this.#enqueue({ ...claim, lock });
     for (const [place, key] of (this.#queues.get(lock) ?? []).entries()) {
-      const one = this.at(key) as ExternalClaim;
-      this.#update("changed", place === 0 ? one : { ...one, state: "waits", heldAt: null }, at);
+      const queued = this.at(key) as ExternalClaim;
+      this.#update("changed", place === 0 ? queued : { ...queued, state: "waits", heldAt: null }, at);
     }
   }
 
@@ -182,24 +220,24 @@ export class Claims {
     this.#dequeue(claim);
     live.delete(claim.key);
     const next = wasFirst ? this.at(this.#queues.get(claim.lock)?.[0] ?? "") : undefined;
-    if (next !== undefined) live.set(next.key, { ...next, movedAt: revision });
+    if (next !== undefined) live.set(next.key, { ...next, positionRevision: revision });
     const isLost = ending !== "released";
     const ended: ExternalClaim = {
       ...claim,
-      state: isLost ? "lost" : "over",
+      state: isLost ? "lost" : "finished",
       ending,
       goneAt: at,
-      overAt: isLost ? null : at,
+      finishedAt: isLost ? null : at,
     };
-    if (isLost) remember(lost, claim.id, ended);
+    if (isLost) setBounded(lost, claim.id, ended);
     this.#listener({ type: ending, at, claim: ended, by });
   }
 
-  #letGo(client: ClientId, isMeant: (claim: ExternalClaim) => boolean, at: Micros): void {
+  #dropLostClaims(client: ClientId, matches: (claim: ExternalClaim) => boolean, at: Micros): void {
     for (const claim of this.#state.lost.values()) {
-      if (claim.client !== client || !isMeant(claim)) continue;
+      if (claim.client !== client || !matches(claim)) continue;
       this.#state.lost.delete(claim.id);
-      this.#listener({ type: "let-go", at, claim: { ...claim, state: "over", overAt: at } });
+      this.#listener({ type: "let-go", at, claim: { ...claim, state: "finished", finishedAt: at } });
     }
   }
 
@@ -227,7 +265,7 @@ export class Claims {
   }
 }
 
-/** Bounds the search for a key's prefix. */
+/** The longest queue prefix that is recognized, in bytes. It bounds the search in `#lockNameOf`. */
 const PREFIX_MAX = 4_096;
 
 function givesUp(intent: Intent, { key, lease }: ExternalClaim): boolean {

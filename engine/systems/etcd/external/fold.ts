@@ -7,13 +7,13 @@ import { notesOf } from "../../contract/fold.ts";
 import { leaseHex } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { ETCD_NOTES } from "../notes.ts";
-import { remember, slotOf } from "./calls.ts";
+import { setBounded, slotOf } from "./calls.ts";
 import type { LockEvent } from "./claims.ts";
 import { LockTracker, type TrackerState } from "./tracker.ts";
 import type { ClaimView } from "./view.ts";
 
 const note = notesOf(ETCD_NOTES);
-const OVER_SHOWN = 100;
+const FINISHED_SHOWN = 100;
 const COUNTS_SHOWN = 60;
 const LEASES_KEPT = 300;
 
@@ -33,7 +33,7 @@ export class ExternalFold {
   readonly #notes: NoteContent[];
 
   constructor(state: ExternalState | undefined) {
-    this.#tracker = new LockTracker((event) => this.#lockEvent(event), state?.tracker);
+    this.#tracker = new LockTracker((event) => this.#onLockEvent(event), state?.tracker);
     this.#claims = new TrackedMap(state?.claims);
     this.#counts = new Map(state?.counts);
     this.#notes = [...(state?.notes ?? [])];
@@ -45,7 +45,7 @@ export class ExternalFold {
 
   add(traced: TraceEvent): void {
     const { process, at, event } = traced;
-    if (event.type === "etcd-lease-counted") return this.#counted(event, at);
+    if (event.type === "etcd-lease-counted") return this.#onLeaseExpirySet(event, at);
     if (event.type !== "outside-opened" || process === null) return this.#tracker.add(traced);
     const { kept } = this.#tracker.programs;
     const before = kept.get(process)?.name;
@@ -63,8 +63,8 @@ export class ExternalFold {
     return { tracker: this.#tracker.state(), claims: this.#claims.all(), counts, notes: [...this.#notes] };
   }
 
-  #lockEvent(event: LockEvent): void {
-    const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, overAt } = event.claim;
+  #onLockEvent(event: LockEvent): void {
+    const { id, client, name, lock, state, isStuck, ending, askedAt, heldAt, goneAt, finishedAt } = event.claim;
     // A write that takes another client's lock already has that note, whose mark it would cover on the timeline.
     if (event.type === "write" && this.#notes.some(({ what }) => /^outside-(?:deleted|overwritten)$/.test(what)))
       return;
@@ -74,18 +74,21 @@ export class ExternalFold {
     if (content !== null) this.#notes.push(content);
     const lease = leaseHex(event.claim.lease);
     const counts = before?.counts ?? this.#counts.get(lease) ?? [];
-    const times = { askedAt, heldAt, goneAt, overAt, wroteAt };
+    const times = { askedAt, heldAt, goneAt, finishedAt, wroteAt };
     this.#claims.put({ id, client: slotOf(client), name, lock, lease, state, isStuck, ending, ...times, counts });
-    if (state !== "over") return;
-    const over = this.#claims.all().filter((claim) => claim.state === "over");
-    for (const claim of over.slice(0, -OVER_SHOWN)) this.#claims.remove(claim.id);
+    if (state !== "finished") return;
+    const finished = this.#claims.all().filter((claim) => claim.state === "finished");
+    for (const claim of finished.slice(0, -FINISHED_SHOWN)) this.#claims.remove(claim.id);
   }
 
-  #counted({ lease, expiresIn, by }: Extract<EtcdEvent, { readonly type: "etcd-lease-counted" }>, at: Micros): void {
+  #onLeaseExpirySet(
+    { lease, expiresIn, by }: Extract<EtcdEvent, { readonly type: "etcd-lease-counted" }>,
+    at: Micros,
+  ): void {
     const id = leaseHex(lease);
     const count = { at, left: expiresIn, renewed: by === "keep-alive" };
     const counts = [...(this.#counts.get(id) ?? []), count].slice(-COUNTS_SHOWN);
-    remember(this.#counts, id, counts, LEASES_KEPT);
+    setBounded(this.#counts, id, counts, LEASES_KEPT);
     for (const claim of this.#claims.values())
       if (claim.lease === id && claim.goneAt === null) this.#claims.put({ ...claim, counts });
   }

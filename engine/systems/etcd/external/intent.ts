@@ -27,7 +27,7 @@ export function intentsOf(method: AnyMethod, body: object): readonly Intent[] {
       return [{ is: "queue", prefix: key.endsWith("\0") ? key.slice(0, -1) : key }];
     }
     case "KV/Txn":
-      return ofTxn(body as m.TxnRequest, []);
+      return txnIntents(body as m.TxnRequest, []);
     case "Lock/Lock":
     case "Election/Campaign": {
       const { name, lease } = body as RequestOf<typeof method>;
@@ -60,12 +60,12 @@ function serviceDelete(key: Bytes): Intent[] {
   return [{ is: "delete", span: { key, rangeEnd: "" }, byService: true }];
 }
 
-function ofTxn({ compare, success, failure }: m.TxnRequest, outer: readonly Bytes[]): Intent[] {
+function txnIntents({ compare, success, failure }: m.TxnRequest, outer: readonly Bytes[]): Intent[] {
   const guarded = [...outer, ...compare.filter(testsAbsence).map(({ key }) => key)];
   return [...success, ...failure].flatMap(({ requestPut: put, requestRange, requestDeleteRange, requestTxn }) => {
     if (requestRange !== null) return intentsOf("KV/Range", requestRange);
     if (requestDeleteRange !== null) return intentsOf("KV/DeleteRange", requestDeleteRange);
-    if (requestTxn !== null) return ofTxn(requestTxn, guarded);
+    if (requestTxn !== null) return txnIntents(requestTxn, guarded);
     if (put === null || put.lease === NO_LEASE || !guarded.includes(put.key) || isNamedAfterLease(put)) return [];
     return [{ is: "acquire", key: put.key }];
   });

@@ -25,27 +25,27 @@ const ABOUT_SHOWN = 40;
 
 export class Programs {
   readonly kept: TrackedMap<ProcessId, ProgramView>;
-  readonly #lines: Map<number, Connection>;
+  readonly #connections: Map<number, Connection>;
 
   constructor({ programs, lines }: ProgramsState = { programs: [], lines: new Map() }) {
     this.kept = new TrackedMap(programs);
-    this.#lines = copyOf(lines);
+    this.#connections = copyOf(lines);
   }
 
   add(id: ProcessId, at: Micros, event: RelayEvent): void {
-    if (event.type === "outside-opened") return this.#opened(id, event);
-    const [program, conn] = [this.kept.get(id), this.#lines.get(event.connection)];
+    if (event.type === "outside-opened") return this.#onOpen(id, event);
+    const [program, conn] = [this.kept.get(id), this.#connections.get(event.connection)];
     if (program === undefined || conn === undefined) return;
-    this.kept.put(after(program, conn, at, event));
-    if (event.type === "outside-closed") this.#lines.delete(event.connection);
+    this.kept.put(applyEvent(program, conn, at, event));
+    if (event.type === "outside-closed") this.#connections.delete(event.connection);
   }
 
   state(): ProgramsState {
-    return { programs: this.kept.all(), lines: copyOf(this.#lines) };
+    return { programs: this.kept.all(), lines: copyOf(this.#connections) };
   }
 
-  #opened(id: ProcessId, { connection, member, name: program }: RelayEvent & { type: "outside-opened" }): void {
-    this.#lines.set(connection, { member, calls: new Map() });
+  #onOpen(id: ProcessId, { connection, member, name: program }: RelayEvent & { type: "outside-opened" }): void {
+    this.#connections.set(connection, { member, calls: new Map() });
     const known = this.kept.get(id);
     if (known !== undefined && (known.program === program || known.connections > 0))
       return this.kept.put({ ...known, connections: known.connections + 1 });
@@ -55,7 +55,7 @@ export class Programs {
   }
 }
 
-function after(program: ProgramView, conn: Connection, at: Micros, event: RelayEvent): ProgramView {
+function applyEvent(program: ProgramView, conn: Connection, at: Micros, event: RelayEvent): ProgramView {
   const ended = (of: ProgramView, call: number): ProgramView => {
     const counter = conn.calls.get(call);
     conn.calls.delete(call);
@@ -65,7 +65,7 @@ function after(program: ProgramView, conn: Connection, at: Micros, event: RelayE
     case "outside-agent":
       return { ...program, agent: event.agent };
     case "outside-asked":
-      return afterAsking(program, conn, at, event);
+      return applyRequest(program, conn, at, event);
     case "outside-heard":
       return event.frame.type === "message" ? program : ended(program, event.frame.call);
     case "outside-cancelled":
@@ -77,7 +77,7 @@ function after(program: ProgramView, conn: Connection, at: Micros, event: RelayE
   }
 }
 
-function afterAsking(
+function applyRequest(
   program: ProgramView,
   { member, calls }: Connection,
   at: Micros,
@@ -87,7 +87,10 @@ function afterAsking(
   const open = program[counter] + (calls.has(call) ? 0 : 1);
   calls.set(call, counter);
   const n = (program.asked.at(-1)?.n ?? 0) + 1;
-  const asked = [...program.asked, { n, at, method: method.slice(method.indexOf("/") + 1), about: aboutOf(body) }];
+  const asked = [
+    ...program.asked,
+    { n, at, method: method.slice(method.indexOf("/") + 1), about: requestSubject(body) },
+  ];
   // Drop repeated requests first, or renewals would push out the request that took the lock.
   const repeated = asked.findIndex((one, i) => asked.findLastIndex((other) => isSame(one, other)) > i);
   if (asked.length > ASKED_SHOWN) asked.splice(Math.max(0, repeated), 1);
@@ -98,7 +101,7 @@ function isSame(one: ExternalRequest, other: ExternalRequest): boolean {
   return one.method === other.method && one.about === other.about;
 }
 
-function aboutOf(body: Partial<m.LeaderKey & m.TxnRequest & m.WatchRequest & m.LeaseGrantRequest>): string {
+function requestSubject(body: Partial<m.LeaderKey & m.TxnRequest & m.WatchRequest & m.LeaseGrantRequest>): string {
   if (body.ttl !== undefined) return `${body.ttl} s`;
   return shortText(body.key ?? body.name ?? body.compare?.[0]?.key ?? body.createRequest?.key ?? "", ABOUT_SHOWN);
 }

@@ -7,7 +7,7 @@ import type { EtcdEvent } from "../core/events.ts";
 import type { CommandOf, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { type OwnershipUpdate, Ownership, type OwnershipState } from "../ownership.ts";
-import { ExternalCalls, type CallsState, type ClientId, remember, slotOf } from "./calls.ts";
+import { ExternalCalls, type CallsState, type ClientId, setBounded, slotOf } from "./calls.ts";
 import { type ExternalClaim, Claims, type ClaimsState, type LockEvent } from "./claims.ts";
 import { intentsOf } from "./intent.ts";
 import { Programs, type ProgramsState } from "./programs.ts";
@@ -16,7 +16,7 @@ import { Waiters, type WaitersState } from "./waiters.ts";
 interface Client {
   readonly name: string;
   readonly connections: number;
-  /** When it closed its last connection. Null while it has one, and if a member or the gateway closed it. */
+  /** When the client closed its last connection. Null while it has one, or if a member or the gateway closed it. */
   readonly leftAt: Micros | null;
 }
 
@@ -63,7 +63,7 @@ export class LockTracker {
   /** The claims that have not ended. */
   get claims(): ExternalClaim[] {
     const all = [...this.#claims.all, ...this.#waiters.all];
-    return all.map((claim) => this.#current(claim)).filter(({ state }) => state !== "over");
+    return all.map((claim) => this.#current(claim)).filter(({ state }) => state !== "finished");
   }
 
   /** Whether another claim is ahead of this one. */
@@ -73,22 +73,22 @@ export class LockTracker {
 
   add({ process, at, event }: TraceEvent): void {
     const entry = this.#ownership.add(event);
-    if (entry !== null) return this.#applied(entry, event.type === "etcd-applied" ? event : null, at);
-    if (event.type === "command") return event.command.type === "outside" ? this.#input(event.command) : undefined;
+    if (entry !== null) return this.#onApplied(entry, event.type === "etcd-applied" ? event : null, at);
+    if (event.type === "command") return event.command.type === "outside" ? this.#onInput(event.command) : undefined;
     if (process === null) return;
     switch (event.type) {
       case "etcd-watch-created": {
         const { watch, key, rangeEnd } = event;
         const client = this.#calls.clientOf(watch.slice(0, watch.indexOf("#")));
-        return this.#waiters.watchCreated(watch, { client, member: process, key, rangeEnd }, at);
+        return this.#waiters.onWatchCreated(watch, { client, member: process, key, rangeEnd }, at);
       }
       case "etcd-watch-ended":
-        return this.#waiters.watchEnded(event.watch, at);
+        return this.#waiters.onWatchEnded(event.watch, at);
       case "crashed":
       case "panicked":
         return this.#waiters.endWatches(({ member }) => member === process, at);
       default:
-        if (event.type.startsWith("outside-")) this.#relayed(process, event as RelayEvent, at);
+        if (event.type.startsWith("outside-")) this.#onRelayEvent(process, event as RelayEvent, at);
     }
   }
 
@@ -112,68 +112,68 @@ export class LockTracker {
   /** A client that has left no longer acts on a lost lock. If it connects again, the lock counts as lost again. */
   #current(claim: ExternalClaim): ExternalClaim {
     const leftAt = claim.state === "lost" ? (this.#clients.get(claim.client)?.leftAt ?? null) : null;
-    return leftAt === null ? claim : { ...claim, state: "over", overAt: Math.max(leftAt, claim.goneAt ?? 0) };
+    return leftAt === null ? claim : { ...claim, state: "finished", finishedAt: Math.max(leftAt, claim.goneAt ?? 0) };
   }
 
-  #input({ client: slot, input }: CommandOf<"outside">): void {
-    if (input.do === "open") this.#calls.opened(input.connection, `${slot} ${input.instance ?? input.name}`);
+  #onInput({ client: slot, input }: CommandOf<"outside">): void {
+    if (input.do === "open") this.#calls.onOpen(input.connection, `${slot} ${input.instance ?? input.name}`);
     else if (input.do === "close") this.#closing.add(input.connection);
   }
 
-  #applied(
+  #onApplied(
     { call, endsLease, revision, changes }: OwnershipUpdate<ClientId>,
     event: Extract<EtcdEvent, { readonly type: "etcd-applied" }> | null,
     at: Micros,
   ): void {
     for (const change of changes) {
       const isAcquire = call !== null && change.after !== null && this.#calls.takeAcquire(call, change.key);
-      if (isAcquire && change.by !== null) this.#waiters.acquired(change.by, change.key, at);
-      this.#claims.changed(change, revision, isAcquire, at);
+      if (isAcquire && change.by !== null) this.#waiters.onAcquire(change.by, change.key, at);
+      this.#claims.onKeyChange(change, revision, isAcquire, at);
     }
     if (call === null || endsLease || event === null) return;
     // Taking or releasing a lock of its own is not a write that the lost lock should have protected.
     const isOwnLock = (key: string): boolean =>
       changes.some((one) => one.key === key && (one.ending === "released" || this.#claims.at(key)?.askedAt === at));
     const keys = event.changes.map(({ kv }) => kv.key).filter((key) => !isOwnLock(key));
-    if (keys.length > 0) this.#claims.wrote(this.#calls.clientOf(call), keys, at);
+    if (keys.length > 0) this.#claims.onWrite(this.#calls.clientOf(call), keys, at);
   }
 
-  #relayed(slot: ProcessId, event: RelayEvent, at: Micros): void {
+  #onRelayEvent(slot: ProcessId, event: RelayEvent, at: Micros): void {
     const { connection } = event;
     const client = this.#calls.clientAt(connection);
     this.programs.add(slot, at, event);
     if (client === undefined) return;
-    if (event.type === "outside-opened") this.#connected(client, 1, null, at);
+    if (event.type === "outside-opened") this.#updateConnectionCount(client, 1, null, at);
     else if (event.type === "outside-closed")
-      this.#connected(client, -1, this.#closing.delete(connection) ? at : null, at);
+      this.#updateConnectionCount(client, -1, this.#closing.delete(connection) ? at : null, at);
     else if (event.type === "outside-asked") {
       const intents = intentsOf(event.method, event.body);
-      this.#calls.asked(connection, event.call, { client, intents });
+      this.#calls.onRequest(connection, event.call, { client, intents });
       for (const one of intents) if (one.is === "queue") this.#claims.learnQueue(one.prefix, this.#ownership.keys, at);
     } else if (event.type === "outside-heard" && "body" in event.frame)
-      this.#answered(client, connection, event.frame, at);
+      this.#onResponse(client, connection, event.frame, at);
   }
 
-  #answered(
+  #onResponse(
     client: ClientId,
     connection: number,
     frame: { readonly call: number; readonly body: object },
     at: Micros,
   ): void {
-    const intents = this.#calls.answered(connection, frame.call);
+    const intents = this.#calls.onResponse(connection, frame.call);
     const { header } = frame.body as { readonly header?: ResponseHeader | null };
     const revision = header?.revision ?? 0;
     for (const intent of intents)
-      if (intent.is === "acquire") this.#waiters.refused(client, this.#nameOf(client), intent.key, at);
-    this.#claims.answered(client, revision, intents, at);
+      if (intent.is === "acquire") this.#waiters.onAcquireRefused(client, this.#nameOf(client), intent.key, at);
+    this.#claims.onResponse(client, revision, intents, at);
   }
 
-  #connected(client: ClientId, change: 1 | -1, closedAt: Micros | null, at: Micros): void {
+  #updateConnectionCount(client: ClientId, change: 1 | -1, closedAt: Micros | null, at: Micros): void {
     const before = this.#clients.get(client);
     const name = before?.name ?? this.programs.kept.get(slotOf(client))?.name ?? "client";
     const connections = (before?.connections ?? 0) + change;
     const leftAt = connections === 0 ? closedAt : null;
-    remember(this.#clients, client, { name, connections, leftAt });
+    setBounded(this.#clients, client, { name, connections, leftAt });
     if (connections === 0) this.#waiters.endWatches((watch) => watch.client === client, at);
     if (leftAt === (before?.leftAt ?? null)) return;
     for (const claim of this.#claims.all)

@@ -46,14 +46,14 @@ export interface ClaimView {
    * `holds`: the claim is first in the queue, and the client has had a response since. `lost`: its key is gone,
    * whether it held or waited, and the client has neither released it nor disconnected.
    */
-  readonly state: "waits" | "holds" | "lost" | "over";
+  readonly state: "waits" | "holds" | "lost" | "finished";
   /** A put removed its lease, so it never expires. */
   readonly isStuck: boolean;
   readonly ending: OwnershipEnding | null;
   readonly askedAt: Micros;
   readonly heldAt: Micros | null;
   readonly goneAt: Micros | null;
-  readonly overAt: Micros | null;
+  readonly finishedAt: Micros | null;
   /** When the external client first wrote after losing the lock. */
   readonly wroteAt: Micros | null;
   /** The latest times at which a leader reset the lease's expiry. */

@@ -7,7 +7,7 @@ import type { Bytes } from "../core/api/bytes.ts";
 import { NO_LEASE } from "../core/api/ids.ts";
 import { contains, type MvccKeyRange } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
-import { type ClientId, remember } from "./calls.ts";
+import { type ClientId, setBounded } from "./calls.ts";
 import type { ExternalClaim, LockEvent } from "./claims.ts";
 
 interface Watch extends MvccKeyRange {
@@ -17,7 +17,7 @@ interface Watch extends MvccKeyRange {
 
 export interface WaitersState {
   readonly watches: Map<string, Watch>;
-  /** Refused attempts, by claim id. The state is `over` while no watch covers the key. */
+  /** Refused attempts, by claim id. The state is `finished` while no watch covers the key. */
   readonly refused: Map<string, ExternalClaim>;
 }
 
@@ -34,27 +34,27 @@ export class Waiters {
     return [...this.#state.refused.values()].filter(({ state }) => state === "waits");
   }
 
-  refused(client: ClientId, name: string, key: Bytes, at: Micros): void {
+  onAcquireRefused(client: ClientId, name: string, key: Bytes, at: Micros): void {
     const [id, lock] = [idOf(client, key), keyText(key)];
     if (this.#state.refused.has(id)) return;
-    const fields = { lease: NO_LEASE, created: 0, movedAt: 0, isStuck: false, ending: null };
-    const times = { askedAt: at, heldAt: null, goneAt: null, overAt: null };
-    const claim: ExternalClaim = { id, client, name, lock, key, state: "over", ...fields, ...times };
-    remember(this.#state.refused, id, claim);
+    const fields = { lease: NO_LEASE, created: 0, positionRevision: 0, isStuck: false, ending: null };
+    const times = { askedAt: at, heldAt: null, goneAt: null, finishedAt: null };
+    const claim: ExternalClaim = { id, client, name, lock, key, state: "finished", ...fields, ...times };
+    setBounded(this.#state.refused, id, claim);
     this.#review(claim, at);
   }
 
-  acquired(client: ClientId, key: Bytes, at: Micros): void {
+  onAcquire(client: ClientId, key: Bytes, at: Micros): void {
     const claim = this.#state.refused.get(idOf(client, key));
     if (claim !== undefined) this.#forget(claim, at);
   }
 
-  watchCreated(id: string, watch: Watch, at: Micros): void {
+  onWatchCreated(id: string, watch: Watch, at: Micros): void {
     this.#state.watches.set(id, watch);
     this.#reviewAll(watch, at);
   }
 
-  watchEnded(id: string, at: Micros): void {
+  onWatchEnded(id: string, at: Micros): void {
     const watch = this.#state.watches.get(id);
     this.#state.watches.delete(id);
     if (watch !== undefined) this.#reviewAll(watch, at);
@@ -62,7 +62,7 @@ export class Waiters {
 
   /** A member that crashes emits no event for its watches. */
   endWatches(isMeant: (watch: Watch) => boolean, at: Micros): void {
-    for (const [id, watch] of this.#state.watches) if (isMeant(watch)) this.watchEnded(id, at);
+    for (const [id, watch] of this.#state.watches) if (isMeant(watch)) this.onWatchEnded(id, at);
   }
 
   state(): WaitersState {
@@ -79,7 +79,7 @@ export class Waiters {
       (one) => one.client === claim.client && contains(one, claim.key),
     );
     if (waits === (claim.state === "waits")) return;
-    const changed: ExternalClaim = { ...claim, state: waits ? "waits" : "over", overAt: waits ? null : at };
+    const changed: ExternalClaim = { ...claim, state: waits ? "waits" : "finished", finishedAt: waits ? null : at };
     this.#state.refused.set(claim.id, changed);
     this.#listener({ type: waits ? "waits" : "changed", at, claim: changed });
   }
@@ -87,7 +87,7 @@ export class Waiters {
   #forget(claim: ExternalClaim, at: Micros): void {
     this.#state.refused.delete(claim.id);
     if (claim.state === "waits")
-      this.#listener({ type: "changed", at, claim: { ...claim, state: "over", overAt: at } });
+      this.#listener({ type: "changed", at, claim: { ...claim, state: "finished", finishedAt: at } });
   }
 }
 

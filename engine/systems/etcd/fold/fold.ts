@@ -100,25 +100,25 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#screen?.add(traced);
     this.#outside?.add(traced);
     const { event } = traced;
-    if (process === null) return event.type === "founded" ? this.#founded(traced.at) : undefined;
+    if (process === null) return event.type === "founded" ? this.#onClusterFounded(traced.at) : undefined;
     switch (event.type) {
       case "sent":
-        return this.#requests.sent(traced, event);
+        return this.#requests.onSend(traced, event);
       case "delivered":
-        return this.#requests.delivered(event.message);
+        return this.#requests.onDeliver(event.message);
       case "lost":
-        return this.#requests.lost(traced, event.message);
+        return this.#requests.onLoss(traced, event.message);
       case "entries-shown":
-        return this.#requests.shown(traced, event);
+        return this.#requests.onEntriesShown(traced, event);
       case "stable-advanced":
-        return this.#requests.durable(traced, event.to);
+        return this.#requests.onDurable(traced, event.to);
       case "commit-advanced":
-        return this.#requests.committed(traced, event.to);
+        return this.#requests.onCommit(traced, event.to);
       case "entries-truncated":
-        return this.#requests.truncated(process, event.from);
+        return this.#requests.onTruncate(process, event.from);
       default:
         if (event.type.startsWith("etcd-")) this.#addEtcd(traced, process, event);
-        else this.#addLife(traced, process, event);
+        else this.#addLifecycleEvent(traced, process, event);
     }
   }
 
@@ -176,26 +176,26 @@ export class EtcdFold implements PartFold<EtcdView> {
     };
   }
 
-  #founded(at: Micros): void {
-    this.#keys.founded();
-    this.#requests.founded();
+  #onClusterFounded(at: Micros): void {
+    this.#keys.onClusterFounded();
+    this.#requests.onClusterFounded();
     this.#leases.replace([], at);
     this.#changed = NOTHING.changed;
   }
 
-  #addLife(traced: TraceEvent, process: ProcessId, event: AnyEvent): void {
+  #addLifecycleEvent(traced: TraceEvent, process: ProcessId, event: AnyEvent): void {
     switch (event.type) {
       case "crashed":
       case "panicked":
       case "retired":
         if (event.type === "retired") this.#members.remove(process);
-        this.#leases.uncounted(process);
-        this.#watches.memberDown(process, traced.at);
-        return this.#requests.processDown(traced, process);
+        this.#leases.stopCountdowns(process);
+        this.#watches.onMemberDown(process, traced.at);
+        return this.#requests.onProcessDown(traced, process);
       case "spawned":
-        return this.#leases.clockChanged(process, 0, traced.at);
+        return this.#leases.onClockChange(process, 0, traced.at);
       case "clock":
-        return this.#leases.clockChanged(process, event.driftPpm, traced.at);
+        return this.#leases.onClockChange(process, event.driftPpm, traced.at);
       default:
     }
   }
@@ -204,67 +204,67 @@ export class EtcdFold implements PartFold<EtcdView> {
     const { at } = traced;
     switch (event.type) {
       case "etcd-received":
-        return this.#requests.received(traced, event);
+        return this.#requests.onReceive(traced, event);
       case "etcd-proposed":
-        return this.#requests.proposed(traced, event);
+        return this.#requests.onPropose(traced, event);
       case "etcd-read-confirmed":
-        return this.#requests.confirmed(traced, event.call);
+        return this.#requests.onReadConfirmed(traced, event.call);
       case "etcd-answered":
-        return this.#requests.answered(traced, event);
+        return this.#requests.onAnswer(traced, event);
       case "etcd-applied":
-        return this.#applied(traced, event);
+        return this.#onApplied(traced, event);
       case "etcd-figures":
-        return this.#figures(process, event);
+        return this.#onMetrics(process, event);
       case "etcd-lease-counted":
         if (event.by === "leader-change")
           this.#note = note("etcd-lease-extended", { lease: leaseHex(event.lease), ttl: event.ttl });
-        return this.#leases.counted(process, at, event);
+        return this.#leases.onExpirySet(process, at, event);
       case "etcd-lease-expired":
         this.#note = { ...note("etcd-lease-expired", { lease: leaseHex(event.lease) }), landmark: true };
         if (this.#screen !== null && this.#leases.kept.get(leaseHex(event.lease))?.grantedTo === this.#screen.view.id)
           this.#onScene?.({ ...this.#note, event: traced.id, at, process });
-        return this.#leases.expired(event.lease);
+        return this.#leases.onExpire(event.lease);
       case "etcd-leases-uncounted":
-        return this.#leases.uncounted(process);
+        return this.#leases.stopCountdowns(process);
       case "etcd-watch-created":
-        return this.#watches.created(process, at, event);
+        return this.#watches.onCreate(process, at, event);
       case "etcd-watch-told":
-        return this.#watches.delivered(at, event);
+        return this.#watches.onDeliver(at, event);
       case "etcd-watch-slowed":
-        return this.#watches.slowed(at, event);
+        return this.#watches.onSlowChange(at, event);
       case "etcd-watch-ended":
         if (event.why !== null) this.#note = note("etcd-watch-cancelled", { why: event.why });
-        return this.#watches.ended(event.watch, event.why, at);
+        return this.#watches.onEnd(event.watch, event.why, at);
       case "etcd-member-changed":
-        return this.#memberChanged(event);
+        return this.#onMemberChange(event);
       case "etcd-restored":
-        this.#watches.restored(process, event.revision, at);
-        return this.#restored(at, event);
+        this.#watches.onRestore(process, event.revision, at);
+        return this.#onRestore(at, event);
       default:
     }
   }
 
   /** Every member applies the change, and again after a restart. Only the first application is noted. */
-  #memberChanged({ index, change, id, member }: EtcdEvent & { type: "etcd-member-changed" }): void {
+  #onMemberChange({ index, change, id, member }: EtcdEvent & { type: "etcd-member-changed" }): void {
     const last = this.#changed;
     if (index < last.index || (index === last.index && last.members.includes(member))) return;
     this.#changed = { index, members: index === last.index ? [...last.members, member] : [member] };
     this.#note = note(`etcd-member-${change}`, { member, id: memberHex(id) });
   }
 
-  #applied(traced: TraceEvent, event: EtcdEvent & { type: "etcd-applied" }): void {
+  #onApplied(traced: TraceEvent, event: EtcdEvent & { type: "etcd-applied" }): void {
     const { at } = traced;
     const { key, index, revision, changes, granted, ended, compacted } = event;
-    this.#requests.applied(traced, key);
+    this.#requests.onApplied(traced, key);
     const how = this.#keys.advance(index, key, revision);
     if (how === "again") return;
     if (how === "instead")
       for (const { id, lease } of this.#keys.rewind(changes.length > 0 ? revision - 1 : revision))
         this.#leases.attach(id, lease);
     const client = this.#requests.ownerOf(key);
-    if (granted !== null) this.#leases.granted(granted.lease, granted.ttl, at, client);
+    if (granted !== null) this.#leases.onGrant(granted.lease, granted.ttl, at, client);
     for (const change of changes) this.#change(change, at, client);
-    if (ended !== null) this.#leases.ended(ended, at);
+    if (ended !== null) this.#leases.onEnd(ended, at);
     if (compacted !== null) {
       this.#keys.compact(compacted);
       this.#note = note("etcd-compacted", { revision: compacted });
@@ -276,7 +276,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     this.#leases.attach(keyText(change.kv.key), lease);
   }
 
-  #restored(at: Micros, event: EtcdEvent & { type: "etcd-restored" }): void {
+  #onRestore(at: Micros, event: EtcdEvent & { type: "etcd-restored" }): void {
     const { revision, compactRevision, changes, leases } = event;
     if (revision <= this.#keys.revision) return;
     this.#keys.clear(revision, compactRevision);
@@ -284,7 +284,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     for (const change of changes) this.#change(change, at, null);
   }
 
-  #figures(process: ProcessId, figures: EtcdEvent & { type: "etcd-figures" }): void {
+  #onMetrics(process: ProcessId, figures: EtcdEvent & { type: "etcd-figures" }): void {
     const before = this.#members.get(process)?.alarms ?? [];
     const [raised] = figures.alarms.filter((alarm) => !before.includes(alarm));
     if (raised !== undefined) this.#note = note("etcd-alarm", { alarm: raised });

@@ -104,7 +104,7 @@ export class KeyTracker {
   }
 
   /** Resets for a newly founded cluster, which has a new log. Any store that it starts with counts as newer. */
-  founded(): void {
+  onClusterFounded(): void {
     this.clear(0, -1);
     this.#applied = 0;
     this.#entries.clear();

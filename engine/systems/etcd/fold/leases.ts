@@ -19,7 +19,7 @@ export interface LeasesState {
 export const NO_LEASES: LeasesState = { leases: [], attached: [], drifts: [], counter: null };
 
 /** How long an ended lease stays visible. */
-const LINGERS: Micros = 30 * SECOND;
+const VISIBLE_AFTER_END: Micros = 30 * SECOND;
 const LEASES_SHOWN = 200;
 
 export class LeaseTracker {
@@ -31,7 +31,7 @@ export class LeaseTracker {
   /** The leader that is counting the leases down. */
   #counter: ProcessId | null;
   /** The earliest time at which an ended lease is removed. */
-  #nextGone: Micros = 0;
+  #nextRemovalAt: Micros = 0;
 
   constructor({ leases, attached, drifts, counter }: LeasesState) {
     this.kept = new TrackedMap(leases);
@@ -40,7 +40,7 @@ export class LeaseTracker {
     this.#counter = counter;
   }
 
-  granted(lease: LeaseId, ttl: number, at: Micros, client: ProcessId | null): void {
+  onGrant(lease: LeaseId, ttl: number, at: Micros, client: ProcessId | null): void {
     const id = leaseHex(lease);
     const known = this.kept.get(id);
     // The leader may already have started the countdown.
@@ -49,7 +49,7 @@ export class LeaseTracker {
     this.kept.limit(LEASES_SHOWN);
   }
 
-  counted(by: ProcessId, at: Micros, event: EtcdEvent & { type: "etcd-lease-counted" }): void {
+  onExpirySet(by: ProcessId, at: Micros, event: EtcdEvent & { type: "etcd-lease-counted" }): void {
     const id = leaseHex(event.lease);
     const known = this.kept.get(id);
     const lease = known !== undefined && known.endedAt === null ? known : newLease(id, event.ttl, at);
@@ -65,25 +65,25 @@ export class LeaseTracker {
   }
 
   /** Stops all countdowns, if `by` is the member that was running them. */
-  uncounted(by: ProcessId): void {
+  stopCountdowns(by: ProcessId): void {
     if (by !== this.#counter) return;
     this.#counter = null;
     for (const lease of this.kept.all())
       if (lease.endedAt === null && lease.expiresAt !== null) this.kept.put({ ...lease, expiresAt: null });
   }
 
-  expired(lease: LeaseId): void {
+  onExpire(lease: LeaseId): void {
     const known = this.kept.get(leaseHex(lease));
     if (known !== undefined && known.endedAt === null) this.kept.put({ ...known, state: "expiring" });
   }
 
-  ended(lease: LeaseId, at: Micros): void {
+  onEnd(lease: LeaseId, at: Micros): void {
     const known = this.kept.get(leaseHex(lease));
     if (known === undefined || known.endedAt !== null) return;
     for (const key of known.keys) this.#attached.delete(key);
     const state = known.state === "expiring" ? "expired" : "revoked";
     this.kept.put({ ...known, state, endedAt: at, expiresAt: null, keys: [] });
-    this.#nextGone = 0;
+    this.#nextRemovalAt = 0;
   }
 
   /** @param lease in hexadecimal, or null if the key is detached or deleted */
@@ -99,7 +99,7 @@ export class LeaseTracker {
     this.kept.put({ ...now, keys: [...now.keys, key] });
   }
 
-  clockChanged(process: ProcessId, driftPpm: number, at: Micros): void {
+  onClockChange(process: ProcessId, driftPpm: number, at: Micros): void {
     const before = this.#rate(process);
     this.#drifts.set(process, driftPpm);
     if (process !== this.#counter) return;
@@ -111,20 +111,20 @@ export class LeaseTracker {
   }
 
   settle(at: Micros): void {
-    if (at < this.#nextGone) return;
+    if (at < this.#nextRemovalAt) return;
     let next = Infinity;
     for (const { id, endedAt } of this.kept.all()) {
       if (endedAt === null) continue;
-      if (endedAt + LINGERS <= at) this.kept.remove(id);
-      else next = Math.min(next, endedAt + LINGERS);
+      if (endedAt + VISIBLE_AFTER_END <= at) this.kept.remove(id);
+      else next = Math.min(next, endedAt + VISIBLE_AFTER_END);
     }
-    this.#nextGone = next;
+    this.#nextRemovalAt = next;
   }
 
   /** @param leases all leases in a snapshot */
   replace(leases: readonly { readonly lease: LeaseId; readonly ttl: number }[], at: Micros): void {
     const now = new Set(leases.map(({ lease }) => leaseHex(lease)));
-    for (const { lease, ttl } of leases) this.granted(lease, ttl, at, null);
+    for (const { lease, ttl } of leases) this.onGrant(lease, ttl, at, null);
     for (const { id } of this.kept.all()) if (!now.has(id)) this.kept.remove(id);
     for (const lease of this.kept.all()) if (lease.keys.length > 0) this.kept.put({ ...lease, keys: [] });
     this.#attached.clear();

@@ -15,7 +15,7 @@ import { REQUESTS_SHOWN, type RequestStage, type RequestView } from "../view.ts"
 import type { RequestPhase } from "./scenes.ts";
 
 /** A request whose log entry is being tracked. */
-interface Followed {
+interface TrackedRequest {
   readonly call: CallId;
   readonly key: RequestKey;
   /** Members whose log holds the entry now. */
@@ -24,7 +24,7 @@ interface Followed {
 
 export interface RequestsState {
   readonly requests: readonly RequestView[];
-  readonly followed: readonly Followed[];
+  readonly followed: readonly TrackedRequest[];
   readonly inFlight: readonly (readonly [MessageId, CallId])[];
 }
 
@@ -35,7 +35,7 @@ type Sent = SimulatorEvent & { readonly type: "sent" };
 export class RequestTracker {
   readonly kept: TrackedMap<CallId, RequestView>;
   onPhase: ((traced: TraceEvent, request: RequestView, phase: RequestPhase) => void) | null = null;
-  readonly #followed: Map<RequestKey, Followed>;
+  readonly #followed: Map<RequestKey, TrackedRequest>;
   /** The calls in flight to a member, by message id. */
   readonly #inFlight: Map<MessageId, CallId>;
 
@@ -53,13 +53,14 @@ export class RequestTracker {
 
   // ── network events ──
 
-  sent(traced: TraceEvent, { message, to, segment, lost }: Sent): void {
+  onSend(traced: TraceEvent, { message, to, segment, lost }: Sent): void {
     const { at, process } = traced;
     if (process === null || segment === null) return;
     if (segment.part !== "data") return;
     const frame = segment.data as ClientFrame | ServerFrame;
-    if (frame.type === "answer") return this.#responded(traced, callId(segment.connection, frame.call), frame.body);
-    if (frame.type === "cancel") return this.#givenUp(traced, callId(segment.connection, frame.call));
+    if (frame.type === "answer")
+      return this.#onResponseSent(traced, callId(segment.connection, frame.call), frame.body);
+    if (frame.type === "cancel") return this.#onGiveUp(traced, callId(segment.connection, frame.call));
     if (frame.type !== "call") return;
     const id = callId(segment.connection, frame.call);
     if (this.kept.get(id) !== undefined) return;
@@ -83,7 +84,7 @@ export class RequestTracker {
   }
 
   /** Only the response shows which branch of a transaction ran. */
-  #responded(traced: TraceEvent, id: CallId, body: object): void {
+  #onResponseSent(traced: TraceEvent, id: CallId, body: object): void {
     const request = this.kept.get(id);
     if (request === undefined) return;
     const updated: RequestView =
@@ -92,16 +93,16 @@ export class RequestTracker {
     this.onPhase?.(traced, updated, "told");
   }
 
-  #givenUp(traced: TraceEvent, id: CallId): void {
+  #onGiveUp(traced: TraceEvent, id: CallId): void {
     const request = this.kept.get(id);
     if (request?.outcome === "pending") this.onPhase?.(traced, request, "given-up");
   }
 
-  delivered(message: MessageId): void {
+  onDeliver(message: MessageId): void {
     this.#inFlight.delete(message);
   }
 
-  lost(traced: TraceEvent, message: MessageId): void {
+  onLoss(traced: TraceEvent, message: MessageId): void {
     const id = this.#inFlight.get(message);
     if (id === undefined) return;
     this.#inFlight.delete(message);
@@ -111,21 +112,21 @@ export class RequestTracker {
 
   // ── member events ──
 
-  received(traced: TraceEvent, { call }: EtcdEvent & { type: "etcd-received" }): void {
+  onReceive(traced: TraceEvent, { call }: EtcdEvent & { type: "etcd-received" }): void {
     this.#stepOf(traced, call, "received");
   }
 
-  proposed(traced: TraceEvent, { call, key, forwarded }: EtcdEvent & { type: "etcd-proposed" }): void {
+  onPropose(traced: TraceEvent, { call, key, forwarded }: EtcdEvent & { type: "etcd-proposed" }): void {
     if (this.kept.get(call) === undefined) return;
     this.#followed.set(key, { call, key, heldBy: [] });
     if (forwarded) this.#stepOf(traced, call, "forwarded");
   }
 
-  confirmed(traced: TraceEvent, call: CallId): void {
+  onReadConfirmed(traced: TraceEvent, call: CallId): void {
     this.#stepOf(traced, call, "confirmed");
   }
 
-  answered(traced: TraceEvent, { call, revision, error }: EtcdEvent & { type: "etcd-answered" }): void {
+  onAnswer(traced: TraceEvent, { call, revision, error }: EtcdEvent & { type: "etcd-answered" }): void {
     const request = this.kept.get(call);
     if (request === undefined || request.outcome !== "pending") return;
     if (error === null) return this.#step(traced, request, "answered", { outcome: "done", revision });
@@ -135,14 +136,14 @@ export class RequestTracker {
     this.#step(traced, request, "refused", { outcome, error: error.message });
   }
 
-  applied(traced: TraceEvent, key: RequestKey): void {
+  onApplied(traced: TraceEvent, key: RequestKey): void {
     const followed = this.#followed.get(key);
-    if (followed !== undefined) this.#once(traced, followed, "applied");
+    if (followed !== undefined) this.#recordStageOnce(traced, followed, "applied");
   }
 
   // ── Raft events ──
 
-  shown(traced: TraceEvent, { entries }: ReplicaEvent & { type: "entries-shown" }): void {
+  onEntriesShown(traced: TraceEvent, { entries }: ReplicaEvent & { type: "entries-shown" }): void {
     const { process } = traced;
     if (this.#followed.size === 0 || process === null) return;
     for (const { request: key, term, index } of entries) {
@@ -155,15 +156,15 @@ export class RequestTracker {
     }
   }
 
-  durable(traced: TraceEvent, to: number): void {
-    this.#reached(traced, to, "durable");
+  onDurable(traced: TraceEvent, to: number): void {
+    this.#recordStageUpTo(traced, to, "durable");
   }
 
-  committed(traced: TraceEvent, to: number): void {
-    this.#reached(traced, to, "committed");
+  onCommit(traced: TraceEvent, to: number): void {
+    this.#recordStageUpTo(traced, to, "committed");
   }
 
-  truncated(process: ProcessId, from: number): void {
+  onTruncate(process: ProcessId, from: number): void {
     for (const followed of this.#followed.values()) {
       const index = this.kept.get(followed.call)?.entry?.index ?? 0;
       if (index < from || !followed.heldBy.includes(process)) continue;
@@ -172,7 +173,7 @@ export class RequestTracker {
   }
 
   /** Marks as lost the pending requests that a crashed member had received, or that a crashed client had sent. */
-  processDown(traced: TraceEvent, process: ProcessId): void {
+  onProcessDown(traced: TraceEvent, process: ProcessId): void {
     for (const request of this.kept.all()) {
       const reached = request.member === process && request.steps.length > 0;
       if (request.outcome === "pending" && (reached || request.client === process))
@@ -181,7 +182,7 @@ export class RequestTracker {
   }
 
   /** A new cluster was founded, so the old cluster's entries make no further progress. */
-  founded(): void {
+  onClusterFounded(): void {
     this.#followed.clear();
   }
 
@@ -202,18 +203,18 @@ export class RequestTracker {
     };
   }
 
-  #reached(traced: TraceEvent, to: number, stage: "durable" | "committed"): void {
+  #recordStageUpTo(traced: TraceEvent, to: number, stage: "durable" | "committed"): void {
     const { process } = traced;
     if (process === null) return;
     for (const followed of this.#followed.values()) {
       const index = this.kept.get(followed.call)?.entry?.index;
       if (index === undefined || index > to || !followed.heldBy.includes(process)) continue;
-      this.#once(traced, followed, stage);
+      this.#recordStageOnce(traced, followed, stage);
     }
   }
 
   /** Records a stage once per member, except `committed`, which is recorded once per request. */
-  #once(traced: TraceEvent, { call }: Followed, stage: "durable" | "committed" | "applied"): void {
+  #recordStageOnce(traced: TraceEvent, { call }: TrackedRequest, stage: "durable" | "committed" | "applied"): void {
     const request = this.kept.get(call);
     if (request === undefined) return;
     const known = request.steps.some(

@@ -34,7 +34,7 @@ export class ConsoleScreen {
   }
 
   add({ process, event }: TraceEvent): void {
-    if (event.type === "command") return this.#typed(event.command);
+    if (event.type === "command") return this.#onTyped(event.command);
     if (process !== this.#view.id) return;
     switch (event.type) {
       case "console-started":
@@ -63,7 +63,7 @@ export class ConsoleScreen {
     if (first < text.length) this.#write("input", text.slice(first));
   }
 
-  #typed(command: Command): void {
+  #onTyped(command: Command): void {
     if (command.type !== "console" || command.client !== this.#view.id) return;
     const text = echo(command.input);
     if (text !== null) this.#write(this.#view.busy ? "input" : "typed", `${text}\n`);

@@ -16,7 +16,7 @@ export interface WatchesState {
 export const NO_WATCHES: WatchesState = { watches: [], ended: [], behind: [] };
 
 const WATCHES_SHOWN = 100;
-const LINGERS: Micros = 30 * SECOND;
+const VISIBLE_AFTER_END: Micros = 30 * SECOND;
 /** A member syncs lagging watches ten times a second, so a watch with no events after this long has caught up. */
 const CAUGHT_UP_AFTER: Micros = SECOND;
 
@@ -33,7 +33,7 @@ export class WatchTracker {
     this.#behind = new Map(behind);
   }
 
-  created(member: ProcessId, at: Micros, event: EtcdEvent & { type: "etcd-watch-created" }): void {
+  onCreate(member: ProcessId, at: Micros, event: EtcdEvent & { type: "etcd-watch-created" }): void {
     const { watch: id, client, watchId, startRevision, synced } = event;
     this.#ended.delete(id);
     this.kept.putLast({
@@ -53,7 +53,7 @@ export class WatchTracker {
     this.kept.limit(WATCHES_SHOWN);
   }
 
-  delivered(at: Micros, { watch, events }: EtcdEvent & { type: "etcd-watch-told" }): void {
+  onDeliver(at: Micros, { watch, events }: EtcdEvent & { type: "etcd-watch-told" }): void {
     const known = this.kept.get(watch);
     if (known === undefined) return;
     this.#behind.delete(watch);
@@ -73,7 +73,7 @@ export class WatchTracker {
     });
   }
 
-  slowed(at: Micros, { watch, slow }: EtcdEvent & { type: "etcd-watch-slowed" }): void {
+  onSlowChange(at: Micros, { watch, slow }: EtcdEvent & { type: "etcd-watch-slowed" }): void {
     const known = this.kept.get(watch);
     if (known === undefined || known.state === "cancelled") return;
     // Once the stream has room again, the watch catches up on what it missed.
@@ -82,7 +82,7 @@ export class WatchTracker {
   }
 
   /** After a member restores a snapshot, its watches must catch up, except those that start at a future revision. */
-  restored(member: ProcessId, revision: number, at: Micros): void {
+  onRestore(member: ProcessId, revision: number, at: Micros): void {
     for (const watch of this.kept.all()) {
       const next = Math.max(watch.startRevision, (watch.delivered.at(-1)?.revision ?? 0) + 1);
       if (watch.member === member && watch.state === "synced" && next <= revision) this.#fallBehind(watch, at);
@@ -94,7 +94,7 @@ export class WatchTracker {
     this.kept.put({ ...watch, state: "unsynced" });
   }
 
-  ended(id: string, why: string | null, at: Micros): void {
+  onEnd(id: string, why: string | null, at: Micros): void {
     const known = this.kept.get(id);
     if (known === undefined || known.state === "cancelled") return;
     this.#ended.set(id, at);
@@ -102,13 +102,13 @@ export class WatchTracker {
   }
 
   /** Watches are kept in memory, so a member's crash ends them. */
-  memberDown(member: ProcessId, at: Micros): void {
-    for (const watch of this.kept.all()) if (watch.member === member) this.ended(watch.id, null, at);
+  onMemberDown(member: ProcessId, at: Micros): void {
+    for (const watch of this.kept.all()) if (watch.member === member) this.onEnd(watch.id, null, at);
   }
 
   settle(at: Micros): void {
     for (const [id, since] of this.#ended) {
-      if (since + LINGERS > at) break;
+      if (since + VISIBLE_AFTER_END > at) break;
       this.#ended.delete(id);
       this.kept.remove(id);
     }

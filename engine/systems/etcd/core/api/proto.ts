@@ -109,7 +109,7 @@ export function create<T>(of: Descriptor<T>, given: Partial<T> | null = null): T
  * which a large object built key by key loses, so the template goes through JSON. A spread is also fast only if it sees
  * few shapes, so message types are distributed over the identical functions in `COPIES`.
  */
-function maker(of: Descriptor): () => Record<string, unknown> {
+function zeroMessageFactory(of: Descriptor): () => Record<string, unknown> {
   const made = JSON.parse(
     JSON.stringify(Object.fromEntries(Object.entries(of.fields).map(([key, f]) => [key, zeroOf(f)]))),
   ) as Record<string, unknown>;
@@ -182,7 +182,7 @@ const GROUP = 3;
 const FIXED_32 = 5;
 
 /** A field with its precomputed encoding details. */
-interface Coded {
+interface FieldCoding {
   readonly key: string;
   readonly field: ProtoField;
   readonly kind: ProtoField["kind"];
@@ -196,9 +196,9 @@ interface Coded {
 
 interface Coding {
   /** Sorted by field number, the order in which Go encodes them. */
-  readonly fields: readonly Coded[];
-  readonly byNumber: ReadonlyMap<number, Coded>;
-  readonly byKey: ReadonlyMap<string, Coded>;
+  readonly fields: readonly FieldCoding[];
+  readonly byNumber: ReadonlyMap<number, FieldCoding>;
+  readonly byKey: ReadonlyMap<string, FieldCoding>;
   /** Creates a message with all fields zero. */
   readonly make: () => Record<string, unknown>;
 }
@@ -209,23 +209,23 @@ function codingOf(of: Descriptor): Coding {
   const known = codings.get(of);
   if (known !== undefined) return known;
   const fields = Object.entries(of.fields)
-    .map(([key, field]) => codedOf(key, field))
+    .map(([key, field]) => fieldCodingOf(key, field))
     .sort(byNumber);
   const made = {
     fields,
     byKey: new Map(fields.map((coded) => [coded.key, coded])),
     byNumber: new Map(fields.map((coded) => [coded.field.number, coded])),
-    make: maker(of),
+    make: zeroMessageFactory(of),
   };
   codings.set(of, made);
   return made;
 }
 
-function byNumber(a: Coded, b: Coded): number {
+function byNumber(a: FieldCoding, b: FieldCoding): number {
   return a.field.number - b.field.number;
 }
 
-function codedOf(key: string, given: ProtoField): Coded {
+function fieldCodingOf(key: string, given: ProtoField): FieldCoding {
   const { kind, number, nullable, repeated } = given;
   const isDelimited = kind === "bytes" || kind === "string" || kind === "message";
   const packed = repeated && !isDelimited;
@@ -256,7 +256,7 @@ export function encode<T>(of: Descriptor<T>, value: T): Uint8Array {
  */
 export function encodeGiven<T>(of: Descriptor<T>, given: Partial<T>): Uint8Array {
   const { byKey } = codingOf(of);
-  const fields: Coded[] = [];
+  const fields: FieldCoding[] = [];
   for (const key in given) {
     const coded = byKey.get(key);
     if (coded !== undefined) fields.push(coded);
@@ -280,7 +280,7 @@ export function encodeInto<T>(of: Descriptor<T>, value: T, out: NestedWriter): v
 
 type Values = Readonly<Record<string, unknown>>;
 
-function write(fields: readonly Coded[], value: Values, out: NestedWriter): void {
+function write(fields: readonly FieldCoding[], value: Values, out: NestedWriter): void {
   for (const coded of fields) {
     const item = value[coded.key];
     if (item === coded.zero) continue;
@@ -295,7 +295,7 @@ function write(fields: readonly Coded[], value: Values, out: NestedWriter): void
   }
 }
 
-function writeOne(coded: Coded, value: unknown, out: NestedWriter): void {
+function writeOne(coded: FieldCoding, value: unknown, out: NestedWriter): void {
   out.varint(coded.tag);
   switch (coded.kind) {
     case "bytes":
@@ -312,7 +312,7 @@ function writeOne(coded: Coded, value: unknown, out: NestedWriter): void {
   }
 }
 
-function writeScalar({ kind, field: { names } }: Coded, value: unknown, out: ByteWriter): void {
+function writeScalar({ kind, field: { names } }: FieldCoding, value: unknown, out: ByteWriter): void {
   switch (kind) {
     case "bool":
       return out.u8(value === true ? 1 : 0);
@@ -394,7 +394,7 @@ function read(of: Descriptor, reader: ByteReader, end: number, depth = 0): objec
   return value;
 }
 
-function readOne({ kind, field: f, message: of }: Coded, reader: ByteReader, depth: number): unknown {
+function readOne({ kind, field: f, message: of }: FieldCoding, reader: ByteReader, depth: number): unknown {
   if (kind === "bytes") return fromArray(reader.bytes());
   if (kind === "string") return reader.text();
   return of === null ? scalar(f, readBig(reader)) : read(of, reader, reader.varint() + reader.at, depth + 1);
@@ -411,7 +411,7 @@ function skip(tag: number, reader: ByteReader, depth: number): void {
 }
 
 /** Clamps to the safe integer range. No real revision, limit or time is that large, so the meaning is unchanged. */
-export function safe(value: bigint): number {
+export function clampToSafeInteger(value: bigint): number {
   const most = BigInt(Number.MAX_SAFE_INTEGER);
   return Number(value > most ? most : value < -most ? -most : value);
 }
@@ -453,7 +453,7 @@ function scalar(f: ProtoField, raw: number | bigint): unknown {
     case "uint32":
       return Number(raw);
     case "int":
-      return typeof raw === "number" ? raw : safe(BigInt.asIntN(64, raw));
+      return typeof raw === "number" ? raw : clampToSafeInteger(BigInt.asIntN(64, raw));
     case "uint64":
       return String(raw);
     default:

@@ -139,7 +139,7 @@ export class AuthStore {
   }
 
   /** Requires an authenticated user. */
-  checkNamed(info: AuthInfo | null): EtcdError | null {
+  checkAuthenticated(info: AuthInfo | null): EtcdError | null {
     return this.#enabled && info === null ? etcdError("UserEmpty") : null;
   }
 
@@ -241,21 +241,21 @@ export class AuthStore {
     if (!this.#enabled) return {};
     this.#enabled = false;
     this.#tokens.clear();
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #userAdd({ name, password, options }: Of<typeof AuthUserAddRequest>): object | EtcdError {
     if (name === "") return etcdError("UserEmpty");
     if (this.#users.has(name)) return etcdError("UserAlreadyExist");
     this.#users.set(name, { name, password: options?.noPassword ? null : digest(name, password), roles: [] });
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #userDelete(name: string): object | EtcdError {
     if (this.#enabled && name === ROOT) return etcdError("InvalidAuthMgmt");
     if (!this.#users.delete(name)) return etcdError("UserNotFound");
     this.#forgetTokens(name);
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #userChangePassword(name: string, password: string): object | EtcdError {
@@ -263,7 +263,7 @@ export class AuthStore {
     if (user === undefined) return etcdError("UserNotFound");
     if (user.password !== null) user.password = digest(name, password);
     this.#forgetTokens(name);
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #userGet(name: string): object | EtcdError {
@@ -277,7 +277,7 @@ export class AuthStore {
     if (role !== ROOT && !this.#roles.has(role)) return etcdError("RoleNotFound");
     if (user.roles.includes(role)) return {};
     user.roles = [...user.roles, role].sort();
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #userRevokeRole(name: string, role: string): object | EtcdError {
@@ -286,14 +286,14 @@ export class AuthStore {
     if (user === undefined) return etcdError("UserNotFound");
     if (!user.roles.includes(role)) return etcdError("RoleNotGranted");
     user.roles = user.roles.filter((other) => other !== role);
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #roleAdd(name: string): object | EtcdError {
     if (name === "") return etcdError("RoleEmpty");
     if (this.#roles.has(name)) return etcdError("RoleAlreadyExist");
     this.#roles.set(name, { name, permissions: [] });
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #roleDelete(name: string): object | EtcdError {
@@ -303,7 +303,7 @@ export class AuthStore {
       if (!user.roles.includes(name)) continue;
       user.roles = user.roles.filter((other) => other !== name);
     }
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #roleGet(name: string): object | EtcdError {
@@ -325,7 +325,7 @@ export class AuthStore {
       before !== undefined && isSameSpan(before, permission)
         ? role.permissions.with(at, permission)
         : [...role.permissions, permission].sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #roleRevoke(name: string, span: MvccKeyRange): object | EtcdError {
@@ -334,14 +334,14 @@ export class AuthStore {
     const kept = role.permissions.filter((other) => !isSameSpan(other, span));
     if (kept.length === role.permissions.length) return etcdError("PermissionNotGranted");
     role.permissions = kept;
-    return this.#changed();
+    return this.#bumpRevision();
   }
 
   #forgetTokens(username: string): void {
     for (const [token, user] of this.#tokens) if (user === username) this.#tokens.delete(token);
   }
 
-  #changed(): object {
+  #bumpRevision(): object {
     this.#revision += 1;
     return {};
   }

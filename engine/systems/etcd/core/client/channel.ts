@@ -26,7 +26,7 @@ import {
   DEADLINE_EXCEEDED,
   isRepeatableStream,
   isSafeRetry,
-  mayHaveHappened,
+  mayHaveBeenApplied,
   tokenCall,
   wantsNewToken,
 } from "./policy.ts";
@@ -64,7 +64,7 @@ export type ChannelOutcome =
   | { readonly type: "ended"; readonly ticket: EtcdTicket; readonly error: EtcdError | null }
   | { readonly type: "connection"; readonly member: ProcessId; readonly ready: boolean };
 
-interface Common {
+interface CallFields {
   readonly ticket: EtcdTicket;
   readonly endpoint: ProcessId | null;
   readonly hasLeader: boolean;
@@ -78,7 +78,7 @@ interface Common {
   until: Micros | null;
 }
 
-interface UnaryCall extends Common {
+interface UnaryCall extends CallFields {
   readonly kind: "unary";
   readonly method: UnaryMethod;
   readonly body: object;
@@ -88,7 +88,7 @@ interface UnaryCall extends Common {
   readonly own: boolean;
 }
 
-interface StreamCall extends Common {
+interface StreamCall extends CallFields {
   readonly kind: "stream";
   readonly method: StreamMethod;
   /** Messages not sent yet. While the stream is repeatable, also those already sent. */
@@ -155,8 +155,8 @@ export class Channel {
       now: () => this.#now,
       rng: () => this.#rng,
       isUsed: (member) => this.#isUsed(member),
-      changed: (member, ready) => void this.#outcomes.push({ type: "connection", member, ready }),
-      lost: (member, error) => this.#lost(member, error),
+      onReadyChange: (member, ready) => void this.#outcomes.push({ type: "connection", member, ready }),
+      onConnectionLost: (member, error) => this.#onConnectionLost(member, error),
     });
   }
 
@@ -175,7 +175,7 @@ export class Channel {
 
   /** Opens a stream. Its messages are queued until it has a connection. */
   open(method: StreamMethod, options: CallOptions = {}): EtcdTicket {
-    const common = this.#common(options, null);
+    const common = this.#newCallFields(options, null);
     // The token may have expired, and a stream is not retried (etcd issue 11954).
     if (this.#state.auth === "known") this.#state.auth = "wanted";
     this.#state.calls.set(common.ticket, {
@@ -227,13 +227,13 @@ export class Channel {
         this.#connections.boot(input.incarnation);
         break;
       case "connected":
-        this.#connections.connected(input.connection);
+        this.#connections.onConnect(input.connection);
         break;
       case "received":
-        this.#received(input.connection, input.data as ServerFrame);
+        this.#onFrame(input.connection, input.data as ServerFrame);
         break;
       case "closed":
-        this.#connections.closed(input.connection, input.reset);
+        this.#connections.onClose(input.connection, input.reset);
         break;
       case "message":
       case "wake":
@@ -276,7 +276,7 @@ export class Channel {
   // ── calls ──
 
   #unary(method: UnaryMethod, body: object, options: CallOptions, own: boolean): EtcdTicket {
-    const { ticket, endpoint, hasLeader, deadline } = this.#common(options, this.config.requestTimeout);
+    const { ticket, endpoint, hasLeader, deadline } = this.#newCallFields(options, this.config.requestTimeout);
     // Fields are listed one by one, because spreading and then extending an object is slow on this hot path.
     this.#state.calls.set(ticket, {
       kind: "unary",
@@ -299,7 +299,7 @@ export class Channel {
     return ticket;
   }
 
-  #common({ timeout, endpoint, requireLeader }: CallOptions, usual: Micros | null): Common {
+  #newCallFields({ timeout, endpoint, requireLeader }: CallOptions, usual: Micros | null): CallFields {
     this.#state.tickets += 1;
     const span = timeout === undefined ? usual : timeout;
     return {
@@ -376,7 +376,7 @@ export class Channel {
     if (id !== null) this.#out.transmit(id, frame);
   }
 
-  #answered(call: UnaryCall, body: object, member: ProcessId): void {
+  #onResponse(call: UnaryCall, body: object, member: ProcessId): void {
     const { ticket, method, own } = call;
     this.#state.calls.delete(ticket);
     const revision = (body as { readonly header?: ResponseHeader | null }).header?.revision ?? 0;
@@ -392,22 +392,22 @@ export class Channel {
   }
 
   /** Retries after a failed attempt, or fails the call. */
-  #failed(call: UnaryCall, error: EtcdError): void {
+  #onAttemptFailed(call: UnaryCall, error: EtcdError): void {
     const { method, attempt, own, endpoint } = call;
-    const unknown = call.unknown || (call.state === "sent" && mayHaveHappened(method, error));
+    const unknown = call.unknown || (call.state === "sent" && mayHaveBeenApplied(method, error));
     const renew = !own && this.#mayRenew(error);
     // When endpoints are asked for a token in turn, each gets one attempt.
     const endpoints = own && endpoint !== null ? 1 : this.config.endpoints.length;
     if ((renew || isSafeRetry(method, error, endpoints)) && attempt < ATTEMPTS_MAX)
-      return this.#again({ ...call, unknown }, error, renew);
+      return this.#scheduleRetry({ ...call, unknown }, error, renew);
     this.#fail(call, error, unknown);
   }
 
   /** Reopens a failed stream and resends its messages if that is safe; otherwise ends it. */
-  #streamFailed(call: StreamCall, error: EtcdError): void {
+  #onStreamFailed(call: StreamCall, error: EtcdError): void {
     const renew = call.isFresh && this.#mayRenew(error);
     if (renew || (call.isFresh && isSafeRetry(call.method, error, this.config.endpoints.length)))
-      return this.#again({ ...call, cause: error }, error, renew);
+      return this.#scheduleRetry({ ...call, cause: error }, error, renew);
     this.#endStream(call, error);
   }
 
@@ -415,7 +415,7 @@ export class Channel {
     return this.config.user !== null && wantsNewToken(error);
   }
 
-  #again(call: Call, error: EtcdError, renew: boolean): void {
+  #scheduleRetry(call: Call, error: EtcdError, renew: boolean): void {
     const { ticket, method, attempt } = call;
     if (renew && this.#state.auth !== "asking") this.#state.auth = "wanted";
     const quorum = Math.floor(this.config.endpoints.length / 2) + 1;
@@ -430,7 +430,7 @@ export class Channel {
     const { ticket, method, own } = call;
     this.#state.calls.delete(ticket);
     this.#emit?.({ type: "call-failed", call: ticket, method, error, unknown });
-    if (own) return this.#noToken(call, error);
+    if (own) return this.#onAuthenticateFailed(call, error);
     this.#outcomes.push({ type: "failed", ticket, method, error, unknown });
   }
 
@@ -438,7 +438,7 @@ export class Channel {
    * Authenticate failed. Continues without a token if auth is disabled, tries the next endpoint, or fails the waiting
    * calls.
    */
-  #noToken({ deadline }: UnaryCall, error: EtcdError): void {
+  #onAuthenticateFailed({ deadline }: UnaryCall, error: EtcdError): void {
     const state = this.#state;
     if (errorName(error) === "AuthNotEnabled") return this.#onToken(null);
     if (this.#askForToken(state.tokenTurn + 1, deadline === null ? 0 : deadline - this.#now)) return;
@@ -460,13 +460,13 @@ export class Channel {
   #giveUp(call: Call, error: EtcdError): void {
     if (call.state === "sent") this.#transmit(call, { type: "cancel", call: call.wire });
     if (call.kind === "stream") return this.#endStream(call, error);
-    this.#fail(call, error, call.unknown || (call.state === "sent" && mayHaveHappened(call.method, error)));
+    this.#fail(call, error, call.unknown || (call.state === "sent" && mayHaveBeenApplied(call.method, error)));
   }
 
   // ── incoming frames ──
 
-  #received(id: ConnectionId, frame: ServerFrame): void {
-    if (frame.type === "settings") return this.#connections.ready(id);
+  #onFrame(id: ConnectionId, frame: ServerFrame): void {
+    if (frame.type === "settings") return this.#connections.onReady(id);
     const member = this.#connections.recordActivity(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);
@@ -474,20 +474,20 @@ export class Channel {
     const excess = "body" in frame ? tooLarge(this.config, "receive", call.method, frame.body) : null;
     if (excess !== null) return this.#giveUp(call, excess);
     if (call.kind === "unary") {
-      if (frame.type === "answer") return this.#answered(call, frame.body, member);
-      if (frame.type === "error") return this.#failed(call, frame.error);
+      if (frame.type === "answer") return this.#onResponse(call, frame.body, member);
+      if (frame.type === "error") return this.#onAttemptFailed(call, frame.error);
       return;
     }
     if (frame.type === "message") {
       if (call.isFresh) this.#state.calls.set(call.ticket, { ...call, isFresh: false, queue: [] });
-      if (call.method === "Watch/Watch") this.#consumed(call, frame.body as WatchResponse);
+      if (call.method === "Watch/Watch") this.#onConsumed(call, frame.body as WatchResponse);
       this.#outcomes.push({ type: "message", ticket: call.ticket, body: frame.body, member });
-    } else if (frame.type === "error") this.#streamFailed(call, frame.error);
+    } else if (frame.type === "error") this.#onStreamFailed(call, frame.error);
     else if (frame.type === "end") this.#endStream(call, null);
   }
 
   /** Sends a window update once enough bytes have been consumed. */
-  #consumed(call: StreamCall, response: WatchResponse): void {
+  #onConsumed(call: StreamCall, response: WatchResponse): void {
     const bytes = call.consumedBytes + watchBytes(response);
     const isDue = bytes >= WINDOW_UPDATE_BYTES;
     if (isDue) this.#transmit(call, { type: "window", call: call.wire, bytes });
@@ -495,11 +495,11 @@ export class Channel {
   }
 
   /** Handles the calls that were in flight on a lost connection. */
-  #lost(member: ProcessId, error: EtcdError): void {
+  #onConnectionLost(member: ProcessId, error: EtcdError): void {
     for (const call of this.#state.calls.values()) {
       if (call.state !== "sent" || call.member !== member) continue;
-      if (call.kind === "unary") this.#failed(call, error);
-      else this.#streamFailed(call, error);
+      if (call.kind === "unary") this.#onAttemptFailed(call, error);
+      else this.#onStreamFailed(call, error);
     }
   }
 

@@ -44,9 +44,9 @@ interface Owner {
   rng(): Rng;
   /** Whether any calls are in flight to the member. */
   isUsed(member: ProcessId): boolean;
-  changed(member: ProcessId, ready: boolean): void;
+  onReadyChange(member: ProcessId, ready: boolean): void;
   /** Calls sent to this member will get no response. */
-  lost(member: ProcessId, error: EtcdError): void;
+  onConnectionLost(member: ProcessId, error: EtcdError): void;
 }
 
 export class Connections {
@@ -86,7 +86,7 @@ export class Connections {
       if (connection.state === "idle") this.#open(connection);
       return connection.state === "ready" ? endpoint : null;
     }
-    return this.#config.balance === "round-robin" ? this.#nextInTurn() : this.#firstThatTakes();
+    return this.#config.balance === "round-robin" ? this.#pickRoundRobin() : this.#pickFirst();
   }
 
   /** The current connection to a member, or null. */
@@ -94,7 +94,7 @@ export class Connections {
     return this.#state.members.get(member)?.id ?? null;
   }
 
-  #nextInTurn(): ProcessId | null {
+  #pickRoundRobin(): ProcessId | null {
     const { endpoints } = this.#config;
     const state = this.#state;
     for (const member of endpoints) {
@@ -110,7 +110,7 @@ export class Connections {
     return null;
   }
 
-  #firstThatTakes(): ProcessId | null {
+  #pickFirst(): ProcessId | null {
     const { endpoints } = this.#config;
     const state = this.#state;
     let first: Connection | null = null;
@@ -146,19 +146,19 @@ export class Connections {
 
   // ── connection events ──
 
-  /** The member's kernel accepted the connection. gRPC sends no call before the server's first frame (`ready`). */
-  connected(id: ConnectionId): void {
-    if (predates(9, this.#env)) this.ready(id);
+  /** The member's kernel accepted the connection. gRPC sends no call before the server's first frame (`onReady`). */
+  onConnect(id: ConnectionId): void {
+    if (predates(9, this.#env)) this.onReady(id);
   }
 
-  ready(id: ConnectionId): void {
+  onReady(id: ConnectionId): void {
     const connection = this.#byId(id);
     if (connection?.state !== "opening") return;
     const { member } = connection;
     this.#state.members.set(member, { ...idle(member), state: "ready", id, lastReceivedAt: this.#owner.now() });
     if (this.#config.balance === "pick-first") this.#state.turn = Math.max(0, this.#config.endpoints.indexOf(member));
     this.#emit?.({ type: "connection-ready", member });
-    this.#owner.changed(member, true);
+    this.#owner.onReadyChange(member, true);
   }
 
   /** Records activity on a connection. Returns its member, or null if the connection has been dropped. */
@@ -170,10 +170,14 @@ export class Connections {
     return connection.member;
   }
 
-  closed(id: ConnectionId, reset: boolean): void {
+  onClose(id: ConnectionId, reset: boolean): void {
     const connection = this.#byId(id);
     if (connection === null) return;
-    this.#lost(connection, connection.state === "opening" ? "refused" : reset ? "reset" : "closed", CONNECTION_LOST);
+    this.#onConnectionLost(
+      connection,
+      connection.state === "opening" ? "refused" : reset ? "reset" : "closed",
+      CONNECTION_LOST,
+    );
   }
 
   #byId(id: ConnectionId): Connection | null {
@@ -181,7 +185,7 @@ export class Connections {
     return null;
   }
 
-  #lost(connection: Connection, why: ConnectionLoss, error: EtcdError): void {
+  #onConnectionLost(connection: Connection, why: ConnectionLoss, error: EtcdError): void {
     const { member } = connection;
     const wasReady = connection.state === "ready";
     const failures = wasReady ? 0 : connection.failures + 1;
@@ -193,8 +197,8 @@ export class Connections {
     if (this.#config.balance === "pick-first" && this.#at(this.#state.turn).member === member)
       this.#state.turn = (this.#state.turn + 1) % this.#config.endpoints.length;
     this.#emit?.({ type: "connection-lost", member, why, retryIn });
-    if (wasReady) this.#owner.changed(member, false);
-    this.#owner.lost(member, error);
+    if (wasReady) this.#owner.onReadyChange(member, false);
+    this.#owner.onConnectionLost(member, error);
   }
 
   // ── time ──
@@ -228,7 +232,7 @@ export class Connections {
 
   #drop(connection: Connection, why: ConnectionLoss, error: EtcdError): void {
     if (connection.id !== null) this.#out.close(connection.id);
-    this.#lost(connection, why, error);
+    this.#onConnectionLost(connection, why, error);
   }
 
   /**

@@ -24,7 +24,7 @@ export type KeeperOutcome =
       readonly error: EtcdError | null;
     };
 
-interface Kept {
+interface KeptLease {
   readonly lease: LeaseId;
   /** Reference count: each `keep` is matched by a `release`. */
   readonly holders: number;
@@ -33,7 +33,7 @@ interface Kept {
 }
 
 interface State {
-  leases: Map<LeaseId, Kept>;
+  leases: Map<LeaseId, KeptLease>;
   stream: EtcdTicket | null;
   /** When to reopen the stream; null if it is open or not needed. */
   reopenAt: Micros | null;
@@ -72,7 +72,7 @@ export class LeaseKeeper {
     if (known === undefined) return;
     if (known.holders > 1) leases.set(lease, { ...known, holders: known.holders - 1 });
     else leases.delete(lease);
-    this.#leaveWhenEmpty();
+    this.#closeStreamIfIdle();
   }
 
   /** When the lease expires by the client's clock; null if it is not being kept alive. */
@@ -83,8 +83,8 @@ export class LeaseKeeper {
   take(outcome: ChannelOutcome): boolean {
     const { stream } = this.#state;
     if (stream === null || outcome.type === "connection" || outcome.ticket !== stream) return false;
-    if (outcome.type === "message") this.#answered(outcome.body as LeaseKeepAliveResponse);
-    else if (outcome.type === "ended") this.#broken(outcome.error);
+    if (outcome.type === "message") this.#onResponse(outcome.body as LeaseKeepAliveResponse);
+    else if (outcome.type === "ended") this.#onStreamError(outcome.error);
     return true;
   }
 
@@ -97,7 +97,7 @@ export class LeaseKeeper {
       this.#ensureStream();
     }
     this.#sendDue();
-    this.#leaveWhenEmpty();
+    this.#closeStreamIfIdle();
   }
 
   timers(): (Micros | null)[] {
@@ -140,7 +140,7 @@ export class LeaseKeeper {
     }
   }
 
-  #answered(response: LeaseKeepAliveResponse): void {
+  #onResponse(response: LeaseKeepAliveResponse): void {
     const { leases } = this.#state;
     const { now } = this.#channel;
     const { id: lease, ttl } = response;
@@ -148,7 +148,7 @@ export class LeaseKeeper {
     if (known === undefined) return;
     if (ttl <= 0) {
       this.#lose(lease, "expired", null);
-      return this.#leaveWhenEmpty();
+      return this.#closeStreamIfIdle();
     }
     const deadline = now + ttl * SECOND;
     leases.set(lease, { ...known, next: now + Math.floor((ttl * SECOND) / 3), deadline });
@@ -156,7 +156,7 @@ export class LeaseKeeper {
     this.#outcomes.push({ type: "kept-alive", lease, response });
   }
 
-  #broken(error: EtcdError | null): void {
+  #onStreamError(error: EtcdError | null): void {
     const state = this.#state;
     state.stream = null;
     if (error !== null && isHalt(error)) {
@@ -172,7 +172,7 @@ export class LeaseKeeper {
     this.#outcomes.push({ type: "keep-alive-ended", lease, why, error });
   }
 
-  #leaveWhenEmpty(): void {
+  #closeStreamIfIdle(): void {
     const state = this.#state;
     if (state.leases.size > 0) return;
     state.reopenAt = null;

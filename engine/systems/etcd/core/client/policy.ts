@@ -117,7 +117,7 @@ const UNSURE: ReadonlySet<number> = new Set([
 ]);
 
 /** Whether a call that was sent and failed with this error may have been applied, or may still be. */
-export function mayHaveHappened(method: UnaryMethod, error: EtcdError): boolean {
+export function mayHaveBeenApplied(method: UnaryMethod, error: EtcdError): boolean {
   if (READS.has(method) || !UNSURE.has(error.code)) return false;
   const name = errorName(error);
   return name === null || !REFUSED.has(name);

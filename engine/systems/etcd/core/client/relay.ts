@@ -57,7 +57,7 @@ export class Relay implements Process {
     if (input.type === "boot") this.#incarnation = input.incarnation;
     else if (input.type === "asked" && input.ask.type === "outside") this.#onInput(input.ask.input);
     else if (input.type === "received") this.#onFrame(numberOf(input.connection), input.data as ServerFrame);
-    else if (input.type === "closed") this.#closed(numberOf(input.connection));
+    else if (input.type === "closed") this.#onClose(numberOf(input.connection));
     // Only a member's first frame shows that it is serving. In engine version 8, members send none unprompted.
     else if (input.type === "connected" && predates(9, this.#env))
       this.#transmit(numberOf(input.connection), { type: "ping" });
@@ -166,10 +166,10 @@ export class Relay implements Process {
 
   #close(connection: number): void {
     this.#env.out.close(this.#idOf(connection));
-    this.#closed(connection);
+    this.#onClose(connection);
   }
 
-  #closed(connection: number): void {
+  #onClose(connection: number): void {
     if (this.#connections.delete(connection)) this.#emit({ type: "outside-closed", connection });
   }
 

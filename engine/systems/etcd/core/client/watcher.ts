@@ -143,7 +143,7 @@ export class Watcher {
     const underWay = state.asked && state.creating[0] === watch;
     if (!underWay) state.creating = state.creating.filter((other) => other !== watch);
     state.watches.delete(watch);
-    this.#leaveWhenEmpty();
+    this.#closeStreamIfIdle();
   }
 
   /** Requests a progress notification for all watches on the stream. */
@@ -157,8 +157,8 @@ export class Watcher {
   take(outcome: ChannelOutcome): boolean {
     const { stream } = this.#state;
     if (stream === null || outcome.type === "connection" || outcome.ticket !== stream) return false;
-    if (outcome.type === "message") this.#received(outcome.body as WatchResponse);
-    else if (outcome.type === "ended") this.#broken(outcome.error);
+    if (outcome.type === "message") this.#onResponse(outcome.body as WatchResponse);
+    else if (outcome.type === "ended") this.#onStreamError(outcome.error);
     return true;
   }
 
@@ -214,19 +214,19 @@ export class Watcher {
     this.#channel.send(stream, create(WatchRequest, { cancelRequest }));
   }
 
-  #received(response: WatchResponse): void {
+  #onResponse(response: WatchResponse): void {
     this.#state.backOff = BACK_OFF_MIN;
-    if (response.created) return this.#created(response);
+    if (response.created) return this.#onCreated(response);
     if (response.watchId === -1) {
       // A progress notification for the whole stream.
       for (const known of this.#state.watches.values()) if (known.id !== null) this.#deliver(known, response);
       return;
     }
     for (const known of this.#state.watches.values())
-      if (known.id === response.watchId) return this.#delivered(known, response);
+      if (known.id === response.watchId) return this.#onEvents(known, response);
   }
 
-  #created(response: WatchResponse): void {
+  #onCreated(response: WatchResponse): void {
     const state = this.#state;
     const watch = state.creating.shift();
     state.asked = false;
@@ -235,12 +235,12 @@ export class Watcher {
       // The watch was cancelled while its create request was in flight.
       if (!response.canceled) this.#sendCancel(response.watchId);
       this.#createNext();
-      return this.#leaveWhenEmpty();
+      return this.#closeStreamIfIdle();
     }
     if (response.canceled) {
       this.#close(known, refusal(response), response.compactRevision, response.header);
       this.#createNext();
-      return this.#leaveWhenEmpty();
+      return this.#closeStreamIfIdle();
     }
     // Record the resume revision now, so that no event is missed if the stream breaks before the first one.
     const { startRevision, key, rangeEnd } = known.request;
@@ -261,12 +261,12 @@ export class Watcher {
     this.#createNext();
   }
 
-  #delivered(known: Watch, response: WatchResponse): void {
+  #onEvents(known: Watch, response: WatchResponse): void {
     if (response.canceled) {
       this.#close(known, refusal(response), response.compactRevision, response.header);
       // A member keeps the ID of a watch that it ended until the client cancels it.
       if (known.id !== null) this.#sendCancel(known.id);
-      return this.#leaveWhenEmpty();
+      return this.#closeStreamIfIdle();
     }
     if (response.fragment) {
       known.fragments = [...known.fragments, ...response.events];
@@ -288,7 +288,7 @@ export class Watcher {
   }
 
   /** Resumes all watches on a new stream, unless the error is fatal. */
-  #broken(error: EtcdError | null): void {
+  #onStreamError(error: EtcdError | null): void {
     const state = this.#state;
     state.stream = null;
     state.asked = false;
@@ -314,7 +314,7 @@ export class Watcher {
   }
 
   /** Closes the stream after the last watch. */
-  #leaveWhenEmpty(): void {
+  #closeStreamIfIdle(): void {
     const state = this.#state;
     if (state.watches.size > 0) return;
     state.reopenAt = null;

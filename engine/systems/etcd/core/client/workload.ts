@@ -204,7 +204,7 @@ export class Workload implements Process {
       case "get-local":
         return this.#call("KV/Range", create(RangeRequest, { key: PREFIX, rangeEnd: PREFIX_END, serializable: true }));
       case "delete":
-        return this.#call("KV/DeleteRange", create(DeleteRangeRequest, { key: this.#key(), prevKv: this.#coin() }));
+        return this.#call("KV/DeleteRange", create(DeleteRangeRequest, { key: this.#key(), prevKv: this.#flipCoin() }));
       case "delete-all":
         return this.#call("KV/DeleteRange", create(DeleteRangeRequest, { key: PREFIX, rangeEnd: PREFIX_END }));
       case "compare-and-put":
@@ -256,12 +256,12 @@ export class Workload implements Process {
   #watch(): void {
     const state = this.#state;
     if (state.watches.length >= this.#config.watches) return;
-    const one = this.#coin();
+    const one = this.#flipCoin();
     const request = create(WatchCreateRequest, {
       key: one ? this.#key() : PREFIX,
       rangeEnd: one ? "" : PREFIX_END,
-      startRevision: this.#coin() ? 0 : Math.max(1, state.revision - this.#rng.below(10)),
-      prevKv: this.#coin(),
+      startRevision: this.#flipCoin() ? 0 : Math.max(1, state.revision - this.#rng.below(10)),
+      prevKv: this.#flipCoin(),
       filters: this.#rng.below(5) === 0 ? ["NODELETE"] : [],
       progressNotify: true,
     });
@@ -274,10 +274,10 @@ export class Workload implements Process {
   #onOutcome(outcome: ClientOutcome): void {
     switch (outcome.type) {
       case "answer":
-        if (outcome.ticket === this.#state.ticket) this.#answered(outcome.method, outcome.body);
+        if (outcome.ticket === this.#state.ticket) this.#onResponse(outcome.method, outcome.body);
         return;
       case "failed":
-        if (outcome.ticket === this.#state.ticket) this.#failed(outcome.error, outcome.unknown);
+        if (outcome.ticket === this.#state.ticket) this.#onFailure(outcome.error, outcome.unknown);
         return;
       case "watch-created": {
         const revision = outcome.header?.revision ?? 0;
@@ -303,7 +303,7 @@ export class Workload implements Process {
     }
   }
 
-  #answered(method: UnaryMethod, body: object): void {
+  #onResponse(method: UnaryMethod, body: object): void {
     const state = this.#state;
     const { header } = body as { readonly header: ResponseHeader | null };
     state.revision = Math.max(state.revision, header?.revision ?? 0);
@@ -314,7 +314,7 @@ export class Workload implements Process {
     this.#think();
   }
 
-  #failed(error: EtcdError, unknown: boolean): void {
+  #onFailure(error: EtcdError, unknown: boolean): void {
     this.#emit?.({ type: "operation-failed", operation: this.#state.operations, error, unknown });
     this.#think();
   }
@@ -322,7 +322,7 @@ export class Workload implements Process {
   #put(lease: LeaseId, key: Bytes = this.#key()): PutRequest {
     const { operations, incarnation } = this.#state;
     const value = `${this.#env.id}.${incarnation}.${operations + 1}`;
-    return create(PutRequest, { key, value, lease, prevKv: this.#coin() });
+    return create(PutRequest, { key, value, lease, prevKv: this.#flipCoin() });
   }
 
   #compareAndPut(): RequestOf<"KV/Txn"> {
@@ -349,7 +349,7 @@ export class Workload implements Process {
     return `${PREFIX}${number % this.#config.keys}`;
   }
 
-  #coin(): boolean {
+  #flipCoin(): boolean {
     return this.#rng.below(2) === 0;
   }
 }

@@ -69,7 +69,7 @@ export class Membership {
   #clusterId = "";
 
   constructor(initial: readonly ClusterMember[]) {
-    this.found(initial);
+    this.bootstrap(initial);
   }
 
   /** Derived from the IDs of the founding members. */
@@ -78,7 +78,7 @@ export class Membership {
   }
 
   /** Bootstraps a new cluster, discarding the existing membership. */
-  found(members: readonly ClusterMember[]): void {
+  bootstrap(members: readonly ClusterMember[]): void {
     this.resume({ clusterId: clusterIdOf(members.map(({ id }) => id)), members, removed: [] });
   }
 

@@ -29,7 +29,7 @@ import {
   observe,
   type Observed,
   type ObserveState,
-  proclaimRefused,
+  proclaimError,
   proclaimTxn,
   resignTxn,
 } from "./election.ts";
@@ -42,7 +42,7 @@ import {
   type LockState,
   RELEASED_KEY,
   unlockCall,
-  unlockRefused,
+  unlockError,
 } from "./mutex.ts";
 import { call, type CallStep, type RoutineReply, type RoutineStep, type WatchStep } from "./routine.ts";
 import { beginStm, type Committed, stm, type Stm, type StmIsolation, type StmState } from "./stm.ts";
@@ -99,7 +99,7 @@ interface Task {
 }
 
 /** An acquired lock, as `unlock` and `ownerCompare` need it. */
-interface Held {
+interface HeldLock {
   readonly prefix: Bytes;
   /** Null once the lock has been released. */
   readonly key: Bytes | null;
@@ -110,7 +110,7 @@ interface State {
   count: number;
   sessions: Map<number, SessionState>;
   tasks: Map<number, Task>;
-  held: Map<number, Held>;
+  held: Map<number, HeldLock>;
 }
 
 export class Concurrency {
@@ -142,7 +142,7 @@ export class Concurrency {
       this.#state.sessions.set(session, { session, ttl, lease: null, ticket, state: "granting" });
     } else {
       this.#state.sessions.set(session, { session, ttl, lease, ticket: null, state: "alive" });
-      this.#alive(session, lease, ttl);
+      this.#onSessionStart(session, lease, ttl);
     }
     return session;
   }
@@ -179,7 +179,7 @@ export class Concurrency {
   unlock(locked: number, options: TaskOptions = {}): number {
     const held = this.#state.held.get(locked);
     assert(held !== undefined, "what is unlocked was locked");
-    const refused = unlockRefused(held.prefix, held.key, this.#rules);
+    const refused = unlockError(held.prefix, held.key, this.#rules);
     if (refused !== null) return this.#begin({ kind: "unlock" }, { type: "failed", error: refused }, options);
     const task = this.#begin({ kind: "unlock" }, unlockCall(held.key ?? RELEASED_KEY), options);
     this.#state.held.set(locked, { ...held, key: null });
@@ -225,7 +225,7 @@ export class Concurrency {
     isolation: StmIsolation = "serializable-snapshot",
     options: TaskOptions = {},
   ): number {
-    const { state, step } = beginStm(isolation, this.#function(name, args));
+    const { state, step } = beginStm(isolation, this.#bindStmFunction(name, args));
     return this.#begin({ kind: "stm", state, name, args }, step, options);
   }
 
@@ -236,16 +236,16 @@ export class Concurrency {
     const { work } = known;
     if (work.kind === "lock") {
       const turn = abandonLock(work.state, error);
-      if (turn !== null) this.#go(this.#drop({ ...known, work: { ...work, state: turn.state } }), turn.step);
+      if (turn !== null) this.#performStep(this.#drop({ ...known, work: { ...work, state: turn.state } }), turn.step);
     } else if (work.kind === "campaign") {
       const turn = abandonCampaign(work.state, error);
-      if (turn !== null) this.#go(this.#drop({ ...known, work: { ...work, state: turn.state } }), turn.step);
-    } else this.#go(this.#drop(known), { type: "failed", error });
+      if (turn !== null) this.#performStep(this.#drop({ ...known, work: { ...work, state: turn.state } }), turn.step);
+    } else this.#performStep(this.#drop(known), { type: "failed", error });
   }
 
   /** Consumes the client outcomes that belong to sessions and tasks. Returns the rest, followed by its own. */
   take(outcomes: readonly ClientOutcome[]): readonly (ClientOutcome | ConcurrencyOutcome)[] {
-    const others = outcomes.filter((outcome) => !this.#mine(outcome));
+    const others = outcomes.filter((outcome) => !this.#handleIfOwned(outcome));
     const { now } = this.#client;
     for (const { task, deadline } of this.#state.tasks.values())
       if (deadline !== null && deadline <= now) this.abandon(task, DEADLINE_EXCEEDED);
@@ -278,7 +278,7 @@ export class Concurrency {
     return present(this.leaseOf(session), "the lease of the session");
   }
 
-  #function(name: string, args: unknown): (stm: Stm) => void {
+  #bindStmFunction(name: string, args: unknown): (stm: Stm) => void {
     const apply = present(this.#functions[name], `the transaction ${name}`);
     return (access) => apply(access, args);
   }
@@ -286,7 +286,7 @@ export class Concurrency {
   #begin(work: Work, step: RoutineStep<unknown>, { timeout = null }: TaskOptions): number {
     const task = this.#next();
     const deadline = timeout === null ? null : this.#client.now + timeout;
-    this.#go({ task, work, deadline, ticket: null, watch: null }, step);
+    this.#performStep({ task, work, deadline, ticket: null, watch: null }, step);
     return task;
   }
 
@@ -297,7 +297,7 @@ export class Concurrency {
     return { ...task, ticket: null, watch: null, deadline: null };
   }
 
-  #go(task: Task, step: RoutineStep<unknown>): void {
+  #performStep(task: Task, step: RoutineStep<unknown>): void {
     const { tasks } = this.#state;
     if (step.type === "watch-on") {
       tasks.set(task.task, task);
@@ -306,14 +306,14 @@ export class Concurrency {
     if (task.watch !== null) this.#client.discardWatch(task.watch);
     switch (step.type) {
       case "call":
-        tasks.set(task.task, { ...task, ticket: this.#ask(step), watch: null });
+        tasks.set(task.task, { ...task, ticket: this.#startCall(step), watch: null });
         return;
       case "watch":
         tasks.set(task.task, { ...task, ticket: null, watch: this.#watch(step) });
         return this.#emitWaiting(task.task, task.work);
       case "done":
         tasks.delete(task.task);
-        return this.#done(task, step.result);
+        return this.#onTaskDone(task, step.result);
       case "failed":
         tasks.delete(task.task);
         this.#emit?.({ type: "task-failed", task: task.task, kind: task.work.kind, error: step.error });
@@ -325,7 +325,7 @@ export class Concurrency {
   }
 
   /** No per-call timeout: the task's deadline covers all its calls, like one Go context. */
-  #ask({ method, body }: CallStep): EtcdTicket {
+  #startCall({ method, body }: CallStep): EtcdTicket {
     return this.#client.call(method, body, { timeout: null });
   }
 
@@ -334,7 +334,7 @@ export class Concurrency {
   }
 
   /** Handles an outcome if it belongs to a task or session, and returns whether it did. */
-  #mine(outcome: ClientOutcome): boolean {
+  #handleIfOwned(outcome: ClientOutcome): boolean {
     switch (outcome.type) {
       case "answer":
       case "failed": {
@@ -383,38 +383,38 @@ export class Concurrency {
     switch (work.kind) {
       case "lock": {
         const { state, step } = lock(work.state, reply);
-        this.#go({ ...task, work: { ...work, state } }, step);
+        this.#performStep({ ...task, work: { ...work, state } }, step);
         return true;
       }
       case "campaign": {
         const { state, step } = campaign(work.state, reply);
-        this.#go({ ...task, work: { ...work, state } }, step);
+        this.#performStep({ ...task, work: { ...work, state } }, step);
         return true;
       }
       case "observe": {
         const { state, step, observed } = observe(work.state, reply);
         for (const seen of observed) this.#outcomes.push({ type: "leader", task: task.task, ...seen });
-        this.#go({ ...task, work: { ...work, state } }, step);
+        this.#performStep({ ...task, work: { ...work, state } }, step);
         return true;
       }
       case "stm": {
-        const { state, step } = stm(work.state, reply, this.#function(work.name, work.args));
-        this.#go({ ...task, work: { ...work, state } }, step);
+        const { state, step } = stm(work.state, reply, this.#bindStmFunction(work.name, work.args));
+        this.#performStep({ ...task, work: { ...work, state } }, step);
         return true;
       }
       case "unlock":
       case "proclaim":
       case "resign":
       case "leader":
-        if (reply.type === "error") this.#go(task, { type: "failed", error: reply.error });
-        else if (reply.type === "answer") this.#go(task, { type: "done", result: reply.body });
+        if (reply.type === "error") this.#performStep(task, { type: "failed", error: reply.error });
+        else if (reply.type === "answer") this.#performStep(task, { type: "done", result: reply.body });
         return true;
       default:
         return unreachable(work);
     }
   }
 
-  #done({ task, work }: Task, result: unknown): void {
+  #onTaskDone({ task, work }: Task, result: unknown): void {
     switch (work.kind) {
       case "lock": {
         const locked = result as Locked;
@@ -441,7 +441,7 @@ export class Concurrency {
         return;
       case "proclaim": {
         const { succeeded, header } = result as ResponseOf<"KV/Txn">;
-        const error = proclaimRefused(succeeded);
+        const error = proclaimError(succeeded);
         this.#outcomes.push(
           error === null ? { type: "proclaimed", task, header } : { type: "task-failed", task, error },
         );
@@ -488,7 +488,7 @@ export class Concurrency {
 
   #sessionReply(session: SessionState, reply: RoutineReply): true {
     if (session.state === "closing") {
-      this.#over(session, "closed");
+      this.#markSessionEnded(session, "closed");
       return true;
     }
     if (reply.type === "error") {
@@ -497,12 +497,12 @@ export class Concurrency {
     } else if (reply.type === "answer") {
       const { id, ttl } = reply.body as ResponseOf<"Lease/LeaseGrant">;
       this.#state.sessions.set(session.session, { ...session, lease: id, ttl, ticket: null, state: "alive" });
-      this.#alive(session.session, id, ttl);
+      this.#onSessionStart(session.session, id, ttl);
     }
     return true;
   }
 
-  #alive(session: number, lease: LeaseId, ttl: number): void {
+  #onSessionStart(session: number, lease: LeaseId, ttl: number): void {
     this.#client.keepAlive(lease);
     this.#emit?.({ type: "session-begun", session, lease, ttl });
     this.#outcomes.push({ type: "session", session, lease });
@@ -510,10 +510,10 @@ export class Concurrency {
 
   #endSession(session: SessionState, why: SessionEnd): void {
     if (why === "orphaned" && session.lease !== null) this.#client.releaseLease(session.lease);
-    this.#over(session, why);
+    this.#markSessionEnded(session, why);
   }
 
-  #over(session: SessionState, why: SessionEnd): void {
+  #markSessionEnded(session: SessionState, why: SessionEnd): void {
     this.#state.sessions.set(session.session, { ...session, state: "over", ticket: null });
     if (session.lease !== null)
       this.#emit?.({ type: "session-ended", session: session.session, lease: session.lease, why });

@@ -55,14 +55,14 @@ export interface Elected {
   readonly header: ResponseHeader | null;
 }
 
-type CampaignTurn = RoutineTransition<CampaignState, Elected>;
+type CampaignTransition = RoutineTransition<CampaignState, Elected>;
 
 export function campaignTxn(name: Bytes, lease: LeaseId, value: Bytes): TxnRequest {
   const key = candidateKey(name, lease);
   return txn([createdAt(key, 0)], [putOp({ key, value, lease })], [rangeOp({ key })]);
 }
 
-export function beginCampaign(name: Bytes, lease: LeaseId, value: Bytes): CampaignTurn {
+export function beginCampaign(name: Bytes, lease: LeaseId, value: Bytes): CampaignTransition {
   const prefix = lockPrefix(name);
   return {
     state: { prefix, value, lease, at: "enter", leadership: null, header: null, wait: null, error: null },
@@ -70,10 +70,10 @@ export function beginCampaign(name: Bytes, lease: LeaseId, value: Bytes): Campai
   };
 }
 
-export function campaign(state: CampaignState, reply: RoutineReply): CampaignTurn {
+export function campaign(state: CampaignState, reply: RoutineReply): CampaignTransition {
   switch (state.at) {
     case "enter":
-      return entered(state, reply);
+      return onCampaignTxnReply(state, reply);
     case "proclaim": {
       if (reply.type === "error") return resignAfter(state, reply.error);
       assert(reply.type === "answer", "a call is answered");
@@ -97,13 +97,13 @@ export function campaign(state: CampaignState, reply: RoutineReply): CampaignTur
 }
 
 /** Models a cancelled context by deleting the candidate's key. Returns null if that is already in progress. */
-export function abandonCampaign(state: CampaignState, error: EtcdError): CampaignTurn | null {
+export function abandonCampaign(state: CampaignState, error: EtcdError): CampaignTransition | null {
   if (state.at === "resign") return null;
   if (state.leadership === null) return { state, step: { type: "failed", error } };
   return resignAfter(state, error);
 }
 
-function entered(state: CampaignState, reply: RoutineReply): CampaignTurn {
+function onCampaignTxnReply(state: CampaignState, reply: RoutineReply): CampaignTransition {
   if (reply.type === "error") return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
   const { header, succeeded, responses } = answerOf("KV/Txn", reply);
@@ -116,13 +116,13 @@ function entered(state: CampaignState, reply: RoutineReply): CampaignTurn {
   return { state: { ...next, at: "proclaim" }, step: call("KV/Txn", proclaimTxn(leadership, value)) };
 }
 
-function queue(state: CampaignState): CampaignTurn {
+function queue(state: CampaignState): CampaignTransition {
   assert(state.leadership !== null, "a candidate has its key");
   const { state: wait, step } = beginWait(state.prefix, state.leadership.revision - 1);
   return { state: { ...state, at: "wait", wait }, step: step as RoutineStep<Elected> };
 }
 
-function resignAfter(state: CampaignState, error: EtcdError): CampaignTurn {
+function resignAfter(state: CampaignState, error: EtcdError): CampaignTransition {
   assert(state.leadership !== null, "a candidate has its key");
   return { state: { ...state, at: "resign", wait: null, error }, step: call("KV/Txn", resignTxn(state.leadership)) };
 }
@@ -139,7 +139,7 @@ export function resignTxn({ key, revision }: Leadership): TxnRequest {
 }
 
 /** The error for a failed Proclaim; null if it succeeded. */
-export function proclaimRefused(succeeded: boolean): EtcdError | null {
+export function proclaimError(succeeded: boolean): EtcdError | null {
   return succeeded ? null : ELECTION_NOT_LEADER;
 }
 
@@ -169,15 +169,15 @@ export interface ObserveState {
 }
 
 /** Observe never finishes: each transition carries the leaders to report. */
-export interface ObserveTurn extends RoutineTransition<ObserveState, never> {
+export interface ObserveTransition extends RoutineTransition<ObserveState, never> {
   readonly observed: readonly Observed[];
 }
 
-export function beginObserve(name: Bytes): ObserveTurn {
+export function beginObserve(name: Bytes): ObserveTransition {
   return askLeader({ prefix: lockPrefix(name), at: "get", key: null }, []);
 }
 
-export function observe(state: ObserveState, reply: RoutineReply): ObserveTurn {
+export function observe(state: ObserveState, reply: RoutineReply): ObserveTransition {
   switch (reply.type) {
     case "error":
     case "watch-ended":
@@ -198,12 +198,12 @@ export function observe(state: ObserveState, reply: RoutineReply): ObserveTurn {
       if (state.at === "first") {
         const kv = reply.events.find(({ type }) => type === "PUT")?.kv ?? null;
         if (kv === null) return { state, step: { type: "watch-on" }, observed: [] };
-        return follow(state, { header: at(reply.header, kv.modRevision), kv });
+        return follow(state, { header: withRevision(reply.header, kv.modRevision), kv });
       }
       const observed: Observed[] = [];
       for (const { type, kv } of reply.events) {
         if (type === "DELETE") return askLeader({ ...state, at: "get", key: null }, observed);
-        if (kv !== null) observed.push({ header: at(reply.header, kv.modRevision), kv });
+        if (kv !== null) observed.push({ header: withRevision(reply.header, kv.modRevision), kv });
       }
       return { state, step: { type: "watch-on" }, observed };
     }
@@ -212,11 +212,11 @@ export function observe(state: ObserveState, reply: RoutineReply): ObserveTurn {
   }
 }
 
-function askLeader(state: ObserveState, observed: readonly Observed[]): ObserveTurn {
+function askLeader(state: ObserveState, observed: readonly Observed[]): ObserveTransition {
   return { state, step: call("KV/Range", byCreate(state.prefix, "first")), observed };
 }
 
-function follow({ prefix }: ObserveState, seen: Observed): ObserveTurn {
+function follow({ prefix }: ObserveState, seen: Observed): ObserveTransition {
   const { key } = seen.kv;
   return {
     state: { prefix, at: "follow", key },
@@ -225,6 +225,6 @@ function follow({ prefix }: ObserveState, seen: Observed): ObserveTurn {
   };
 }
 
-function at(header: ResponseHeader | null, revision: number): ResponseHeader | null {
+function withRevision(header: ResponseHeader | null, revision: number): ResponseHeader | null {
   return header === null ? null : { ...header, revision };
 }

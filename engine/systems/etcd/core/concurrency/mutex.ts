@@ -30,7 +30,7 @@ import {
   MUTEX_LOCKED,
   MUTEX_RELEASED,
   MUTEX_SESSION_EXPIRED,
-  ownError,
+  concurrencyError,
   putOp,
   rangeOp,
   type RoutineReply,
@@ -98,9 +98,14 @@ export interface Locked {
   readonly header: ResponseHeader | null;
 }
 
-type LockTurn = RoutineTransition<LockState, Locked>;
+type LockTransition = RoutineTransition<LockState, Locked>;
 
-export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: EtcdRules, tryOnly = false): LockTurn {
+export function beginLock(
+  name: Bytes,
+  lease: LeaseId,
+  { lockReadsOwnKey }: EtcdRules,
+  tryOnly = false,
+): LockTransition {
   const prefix = lockPrefix(name);
   const key = lockKey(prefix, lease);
   return {
@@ -109,17 +114,17 @@ export function beginLock(name: Bytes, lease: LeaseId, { lockReadsOwnKey }: Etcd
   };
 }
 
-export function lock(state: LockState, reply: RoutineReply): LockTurn {
+export function lock(state: LockState, reply: RoutineReply): LockTransition {
   switch (state.at) {
     case "acquire":
-      return acquired(state, reply);
+      return onLockTxnReply(state, reply);
     case "wait": {
       assert(state.wait !== null, "a waiter knows what it waits for");
       const { state: wait, step } = waitDeletes(state.wait, reply);
       const next: LockState = { ...state, wait };
       if (step.type === "failed") return giveUp(next, step.error);
       if (step.type !== "done") return { state: next, step };
-      if (!state.readsOwn) return { state: next, step: locked(next, step.result) };
+      if (!state.readsOwn) return { state: next, step: lockedStep(next, step.result) };
       const body = create(RangeRequest, { key: state.key });
       return { state: { ...next, at: "recheck", wait: null }, step: call("KV/Range", body) };
     }
@@ -128,7 +133,7 @@ export function lock(state: LockState, reply: RoutineReply): LockTurn {
       assert(reply.type === "answer", "a call is answered");
       const { kvs, header } = answerOf("KV/Range", reply);
       if (kvs.length === 0) return { state, step: { type: "failed", error: MUTEX_SESSION_EXPIRED } };
-      return { state, step: locked(state, header) };
+      return { state, step: lockedStep(state, header) };
     }
     case "give-up":
       return { state, step: { type: "failed", error: giveUpError(state, reply) } };
@@ -141,27 +146,27 @@ export function lock(state: LockState, reply: RoutineReply): LockTurn {
  * Models a cancelled context by deleting the session's key. Returns null if that is already in progress. As in etcd, a
  * txn in flight may still create the key afterwards.
  */
-export function abandonLock(state: LockState, error: EtcdError): LockTurn | null {
+export function abandonLock(state: LockState, error: EtcdError): LockTransition | null {
   if (state.at === "give-up") return null;
   return state.at === "acquire" ? { state, step: { type: "failed", error } } : giveUp(state, error);
 }
 
-function acquired(state: LockState, reply: RoutineReply): LockTurn {
+function onLockTxnReply(state: LockState, reply: RoutineReply): LockTransition {
   if (reply.type === "error") return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
   const { ownRevision, owned, header } = ownerOf(answerOf("KV/Txn", reply));
   const next: LockState = { ...state, ownRevision };
-  if (owned) return { state: next, step: locked(next, header) };
+  if (owned) return { state: next, step: lockedStep(next, header) };
   if (state.tryOnly) return giveUp(next, MUTEX_LOCKED);
   const { state: wait, step } = beginWait(state.prefix, ownRevision - 1);
   return { state: { ...next, at: "wait", wait }, step: step as RoutineStep<Locked> };
 }
 
-function locked({ key, ownRevision }: LockState, header: ResponseHeader | null): RoutineStep<Locked> {
+function lockedStep({ key, ownRevision }: LockState, header: ResponseHeader | null): RoutineStep<Locked> {
   return { type: "done", result: { key, ownRevision, header } };
 }
 
-function giveUp(state: LockState, error: EtcdError): LockTurn {
+function giveUp(state: LockState, error: EtcdError): LockTransition {
   return { state: { ...state, at: "give-up", wait: null, error }, step: unlockCall(state.key) };
 }
 
@@ -177,10 +182,10 @@ export function unlockCall(key: Bytes): RoutineStep<never> {
 }
 
 /** The error for an invalid Unlock, or null. Before 3.6, a second Unlock deletes a nonexistent key. */
-export function unlockRefused(prefix: Bytes, key: Bytes | null, { secondUnlockRefused }: EtcdRules): EtcdError | null {
+export function unlockError(prefix: Bytes, key: Bytes | null, { secondUnlockRefused }: EtcdRules): EtcdError | null {
   if (!secondUnlockRefused) return null;
   if (key === null) return MUTEX_RELEASED;
-  return key.startsWith(prefix) ? null : ownError(`invalid key ${key}, it should have prefix ${prefix}`);
+  return key.startsWith(prefix) ? null : concurrencyError(`invalid key ${key}, it should have prefix ${prefix}`);
 }
 
 /** The placeholder key of a Mutex that has released its lock. */

@@ -60,15 +60,15 @@ export interface RoutineTransition<State, Result> {
 }
 
 /** An error of the concurrency package itself; over gRPC such errors have the code Unknown. */
-export function ownError(message: string): EtcdError {
+export function concurrencyError(message: string): EtcdError {
   return { code: CODES.Unknown, message };
 }
 
-export const ELECTION_NOT_LEADER = ownError("election: not leader");
-export const ELECTION_NO_LEADER = ownError("election: no leader");
-export const MUTEX_LOCKED = ownError("mutex: Locked by another session");
-export const MUTEX_SESSION_EXPIRED = ownError("mutex: session is expired");
-export const MUTEX_RELEASED = ownError("mutex: lock has already been released");
+export const ELECTION_NOT_LEADER = concurrencyError("election: not leader");
+export const ELECTION_NO_LEADER = concurrencyError("election: no leader");
+export const MUTEX_LOCKED = concurrencyError("mutex: Locked by another session");
+export const MUTEX_SESSION_EXPIRED = concurrencyError("mutex: session is expired");
+export const MUTEX_RELEASED = concurrencyError("mutex: lock has already been released");
 
 // ── requests ──
 

@@ -13,8 +13,8 @@ import { create, type Descriptor } from "../api/proto.ts";
 import { type EtcdRelease, rulesOf } from "../releases.ts";
 import { RULES } from "../testing.ts";
 import { beginCampaign, beginObserve, campaign, observe } from "./election.ts";
-import { beginLock, lock, lockKey, type LockState, unlockRefused } from "./mutex.ts";
-import { MUTEX_LOCKED, MUTEX_SESSION_EXPIRED, ownError, type RoutineReply } from "./routine.ts";
+import { beginLock, lock, lockKey, type LockState, unlockError } from "./mutex.ts";
+import { MUTEX_LOCKED, MUTEX_SESSION_EXPIRED, concurrencyError, type RoutineReply } from "./routine.ts";
 import { beginStm, stm, type StmFunction } from "./stm.ts";
 
 const lease = "255" as LeaseId;
@@ -89,7 +89,7 @@ describe("Mutex", () => {
   });
 
   it("a failed wait deletes the waiter's key, then returns the error", () => {
-    const error = ownError("lost");
+    const error = concurrencyError("lost");
     const back = lock(waiting("3.7.4"), { type: "error", error });
     expect(back.step).toMatchObject({ method: "KV/DeleteRange", body: { key: "l/ff" } });
     expect(lock(back.state, answer(DeleteRangeResponse, {})).step).toEqual({ type: "failed", error });
@@ -102,9 +102,9 @@ describe("Mutex", () => {
   });
 
   it("a second Unlock is refused from 3.6 on", () => {
-    expect(unlockRefused("l/", null, rulesOf("3.4.23"))).toBeNull();
-    expect(unlockRefused("l/", null, RULES)?.message).toBe("mutex: lock has already been released");
-    expect(unlockRefused("l/", "l/ff", RULES)).toBeNull();
+    expect(unlockError("l/", null, rulesOf("3.4.23"))).toBeNull();
+    expect(unlockError("l/", null, RULES)?.message).toBe("mutex: lock has already been released");
+    expect(unlockError("l/", "l/ff", RULES)).toBeNull();
   });
 });
 

@@ -79,9 +79,9 @@ export interface Committed {
   readonly committed: boolean;
 }
 
-type StmTurn = RoutineTransition<StmState, Committed>;
+type StmTransition = RoutineTransition<StmState, Committed>;
 
-export function beginStm(isolation: StmIsolation, apply: StmFunction): StmTurn {
+export function beginStm(isolation: StmIsolation, apply: StmFunction): StmTransition {
   const empty: StmState = {
     isolation,
     at: "read",
@@ -95,7 +95,7 @@ export function beginStm(isolation: StmIsolation, apply: StmFunction): StmTurn {
   return run(empty, apply);
 }
 
-export function stm(state: StmState, reply: RoutineReply, apply: StmFunction): StmTurn {
+export function stm(state: StmState, reply: RoutineReply, apply: StmFunction): StmTransition {
   if (reply.type === "error" || reply.type === "watch-ended")
     return { state, step: { type: "failed", error: reply.error } };
   assert(reply.type === "answer", "a call is answered");
@@ -122,7 +122,7 @@ export function stm(state: StmState, reply: RoutineReply, apply: StmFunction): S
 }
 
 /** Signals that the function needs these keys to be fetched. It is always caught within this module. */
-class Missing extends Error {
+class MissingKeys extends Error {
   readonly keys: readonly Bytes[];
 
   constructor(keys: readonly Bytes[]) {
@@ -171,7 +171,7 @@ class Attempt implements Stm {
   /** Returns the first of the keys that exists. */
   #read(keys: readonly Bytes[]): KeyValue | null {
     const missing = keys.filter((key) => !this.reads.has(key));
-    if (missing.length > 0) throw new Missing(missing);
+    if (missing.length > 0) throw new MissingKeys(missing);
     for (const key of keys) {
       const kv = this.reads.get(key)?.kv ?? null;
       if (kv !== null) return kv;
@@ -188,7 +188,7 @@ class Attempt implements Stm {
   }
 }
 
-function run(state: StmState, apply: StmFunction): StmTurn {
+function run(state: StmState, apply: StmFunction): StmTransition {
   const attempt = new Attempt(state);
   let missing: readonly Bytes[] = [];
   try {
@@ -198,7 +198,7 @@ function run(state: StmState, apply: StmFunction): StmTurn {
       const { conflicts } = state;
       return { state, step: { type: "done", result: { header: null, conflicts, committed: false } } };
     }
-    if (!(thrown instanceof Missing)) throw thrown;
+    if (!(thrown instanceof MissingKeys)) throw thrown;
     missing = thrown.keys;
   }
   const { pinned } = attempt;
@@ -217,7 +217,7 @@ function run(state: StmState, apply: StmFunction): StmTurn {
   return { state: { ...known, at: "read", keys: missing }, step: call("KV/Txn", txn([], ops)) };
 }
 
-function commit(state: StmState): StmTurn {
+function commit(state: StmState): StmTransition {
   const keys = state.reads.map(([key]) => key);
   const body = txn(
     compares(state),

@@ -148,7 +148,7 @@ export class Console implements Process {
   readonly #emit: ((event: ConsoleEvent) => void) | null;
   readonly #starter: Starter;
   #rng: Rng;
-  #lines: TrackedOut;
+  #trackedOut: TrackedOut;
   #incarnation = 0;
   #clients = 0;
   #files: Files;
@@ -169,13 +169,13 @@ export class Console implements Process {
     this.#env = env;
     this.#emit = env.out.emit;
     this.#rng = env.rng;
-    this.#lines = new TrackedOut(env.out, env.id);
+    this.#trackedOut = new TrackedOut(env.out, env.id);
     this.#files = new Files();
     this.#shell = this.#newShell();
     this.#starter = new Starter(env.out, {
-      say: (said) => this.#say(said),
+      say: (said) => this.#printNotice(said),
       print: (text, byShell) => (byShell ? this.#shell.print("stdout", text) : this.#write("stdout", text)),
-      exit: (code) => this.#ended(code),
+      exit: (code) => this.#onProgramExit(code),
     });
   }
 
@@ -186,14 +186,14 @@ export class Console implements Process {
         this.#incarnation = input.incarnation;
         break;
       case "asked":
-        if (input.ask.type === "console") this.#asked(input.ask.input, stamp);
+        if (input.ask.type === "console") this.#onInput(input.ask.input, stamp);
         break;
       case "closed":
-        this.#lines.connections.delete(input.connection);
+        this.#trackedOut.connections.delete(input.connection);
         this.#run?.on(input, stamp);
         break;
       case "message":
-        this.#starter.answered(input.from, input.message as LaunchResult, this.#files);
+        this.#starter.onLaunchResult(input.from, input.message as LaunchResult, this.#files);
         break;
       case "connected":
       case "received":
@@ -203,7 +203,7 @@ export class Console implements Process {
         this.#run?.on(input, stamp);
         break;
     }
-    this.#goOn(stamp);
+    this.#advanceShell(stamp);
   }
 
   flush(): void {}
@@ -215,7 +215,7 @@ export class Console implements Process {
       incarnation: this.#incarnation,
       clients: this.#clients,
       files: this.#files.checkpoint(),
-      connections: [...this.#lines.connections],
+      connections: [...this.#trackedOut.connections],
       shell: this.#shell.checkpoint(),
       sleepsUntil: this.#sleepsUntil,
       starter: this.#starter.state,
@@ -240,7 +240,7 @@ export class Console implements Process {
     this.#incarnation = incarnation;
     this.#clients = clients;
     this.#files = new Files(files);
-    this.#lines = new TrackedOut(this.#env.out, this.#env.id, connections);
+    this.#trackedOut = new TrackedOut(this.#env.out, this.#env.id, connections);
     this.#shell = this.#newShell();
     this.#shell.restore(shell);
     this.#sleepsUntil = sleepsUntil;
@@ -273,13 +273,13 @@ export class Console implements Process {
     };
     const screen: ShellOutput = {
       write: (stream, text) => this.#write(stream, text),
-      say: (said) => this.#say(said),
+      say: (said) => this.#printNotice(said),
       echo: (by, text) => this.#emit?.({ type: "console-read", by, text }),
     };
     return new Shell(tools, screen, this.#files, predates(9, this.#env));
   }
 
-  #asked(input: ConsoleInput, stamp: Stamp): void {
+  #onInput(input: ConsoleInput, stamp: Stamp): void {
     switch (input.do) {
       case "run":
         if (input.args[0] === "etcd") return this.#startServer(input.args, {}, false);
@@ -288,16 +288,16 @@ export class Console implements Process {
         return;
       case "line":
         this.#shell.enter(`${input.text}\n`);
-        return this.#run?.typed(stamp);
+        return this.#run?.onStdin(stamp);
       case "type":
         this.#shell.enter(input.text);
-        return this.#run?.typed(stamp);
+        return this.#run?.onStdin(stamp);
       case "eof":
         this.#shell.end();
-        return this.#run?.typed(stamp);
+        return this.#run?.onStdin(stamp);
       case "interrupt":
         this.#shell.interrupt();
-        if (this.#sleepsUntil !== null) this.#ended(EXIT.signalled);
+        if (this.#sleepsUntil !== null) this.#onProgramExit(EXIT.signalled);
         return this.#run?.interrupt(stamp);
     }
   }
@@ -317,17 +317,17 @@ export class Console implements Process {
   }
 
   /** Reports the exit of a program that is not a `CtlInvocation`, such as `sleep`. */
-  #ended(code: number): void {
+  #onProgramExit(code: number): void {
     this.#sleepsUntil = null;
     this.#emit?.({ type: "console-exit", code });
-    this.#shell.ended(code, false);
+    this.#shell.onExit(code, false);
   }
 
   #host(env: Variables): CtlHost {
     return {
       id: this.#env.id,
       rng: this.#rng,
-      out: this.#lines,
+      out: this.#trackedOut,
       ...(this.#env.engine !== undefined && { engine: this.#env.engine }),
       files: this.#files,
       env,
@@ -335,13 +335,13 @@ export class Console implements Process {
       release: this.#config.release,
       resolve: (endpoint) => this.#resolve(endpoint),
       write: (stream, text) => (this.#byShell ? this.#shell.print(stream, text) : this.#write(stream, text)),
-      say: this.#byShell ? (said) => this.#say(said) : null,
-      number: () => this.#number(),
+      say: this.#byShell ? (said) => this.#printNotice(said) : null,
+      number: () => this.#nextClientNumber(),
     };
   }
 
   /** A unique client number. It includes the incarnation, so connection names are not reused after a restart. */
-  #number(): number {
+  #nextClientNumber(): number {
     this.#clients += 1;
     // Advances the RNG, so that two invocations get different random sequences.
     this.#rng.below(2);
@@ -358,16 +358,16 @@ export class Console implements Process {
       this.#isHintShown = true;
       const known = this.#config.endpoints ?? "127.0.0.1:2379";
       const rule = endpoint.startsWith("https:") ? "no-tls" : "no-machine";
-      this.#say({ rule, figures: { address: endpoint, known } });
+      this.#printNotice({ rule, figures: { address: endpoint, known } });
     }
     return found ?? this.#env.id;
   }
 
-  #refuse(stamp: Stamp): void {
+  #reportRefusedConnections(stamp: Stamp): void {
     for (
-      let connection = this.#lines.refused.shift();
+      let connection = this.#trackedOut.refused.shift();
       connection !== undefined;
-      connection = this.#lines.refused.shift()
+      connection = this.#trackedOut.refused.shift()
     )
       this.#run?.on({ type: "closed", connection, reset: true }, stamp);
   }
@@ -376,7 +376,7 @@ export class Console implements Process {
     if (text !== "") this.#emit?.({ type: "console-output", stream, text });
   }
 
-  #say(said: ConsoleMessage): void {
+  #printNotice(said: ConsoleMessage): void {
     this.#emit?.({ type: "console-output", stream: "stderr", text: fromText(`${formatMessage(said)}\n`), said });
   }
 
@@ -386,20 +386,20 @@ export class Console implements Process {
   }
 
   /** Advances the shell: when a command exits, starts the next one that was typed ahead. */
-  #goOn(stamp: Stamp): void {
-    if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.#ended(EXIT.success);
+  #advanceShell(stamp: Stamp): void {
+    if (this.#sleepsUntil !== null && this.#sleepsUntil <= stamp.awake) this.#onProgramExit(EXIT.success);
     for (;;) {
-      this.#refuse(stamp);
-      if (this.#run === null) this.#shell.goOn();
+      this.#reportRefusedConnections(stamp);
+      if (this.#run === null) this.#shell.runQueued();
       const run = this.#running();
       if (run === null) break;
-      this.#refuse(stamp);
+      this.#reportRefusedConnections(stamp);
       if (run.code === null) break;
       this.#run = null;
-      this.#lines.hangUp();
+      this.#trackedOut.hangUp();
       this.#starter.emitBackups(this.#files);
       this.#emit?.({ type: "console-exit", code: run.code });
-      if (this.#byShell) this.#shell.ended(run.code, run.wasWrong);
+      if (this.#byShell) this.#shell.onExit(run.code, run.wasWrong);
     }
     const { lines, isOpen } = this.#shell.waiting;
     if (lines !== this.#waiting.lines || isOpen !== this.#waiting.isOpen) {

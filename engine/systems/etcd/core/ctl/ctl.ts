@@ -98,11 +98,11 @@ export function errorText(error: EtcdError): string {
   const isForeign =
     code === CODES.Unknown
       ? /^auth: |^(context deadline exceeded|raft proposal dropped)$/.test(message)
-      : GRPCS_OWN.has(code) && !message.startsWith("etcdserver: ");
+      : GRPC_ERRORS.has(code) && !message.startsWith("etcdserver: ");
   return isForeign ? statusText(error) : message;
 }
 
-const GRPCS_OWN: ReadonlySet<number> = new Set([CODES.ResourceExhausted, CODES.Unimplemented, CODES.Unavailable]);
+const GRPC_ERRORS: ReadonlySet<number> = new Set([CODES.ResourceExhausted, CODES.Unimplemented, CODES.Unavailable]);
 
 export const statusText = (error: EtcdError): string => `rpc error: code = ${codeName(error)} desc = ${error.message}`;
 
@@ -122,7 +122,7 @@ export class Ctl {
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: Stdin;
   readonly files: Files;
-  readonly #around: CtlEnvironment;
+  readonly #environment: CtlEnvironment;
   format: Format = "simple";
   valueOnly = false;
   /** The credentials given, whether or not auth is enabled. */
@@ -131,7 +131,7 @@ export class Ctl {
   #concurrency: Concurrency | null = null;
 
   constructor(around: CtlEnvironment) {
-    this.#around = around;
+    this.#environment = around;
     this.tool = around.tool;
     this.release = around.release;
     this.rules = toolRulesOf(around.release);
@@ -144,7 +144,7 @@ export class Ctl {
 
   /** A copy of this context with other flags and arguments, for a request inside `txn`. */
   withFlags(flags: FlagValues): Ctl {
-    return new Ctl({ ...this.#around, flags });
+    return new Ctl({ ...this.#environment, flags });
   }
 
   connect(client: EtcdClient, concurrency: Concurrency): void {
@@ -164,33 +164,33 @@ export class Ctl {
 
   /** Suspends the command, which then receives an `input` outcome. */
   sleep(span: Micros): void {
-    this.#around.sleep(span);
+    this.#environment.sleep(span);
   }
 
   get isAsleep(): boolean {
-    return this.#around.isAsleep();
+    return this.#environment.isAsleep();
   }
 
   // ── command line ──
 
   bool(name: string): boolean {
-    return this.#around.flags.values[name] === true;
+    return this.#environment.flags.values[name] === true;
   }
 
   text(name: string): string {
-    return String(this.#around.flags.values[name] ?? "");
+    return String(this.#environment.flags.values[name] ?? "");
   }
 
   number(name: string): number {
-    return Number(this.#around.flags.values[name] ?? 0);
+    return Number(this.#environment.flags.values[name] ?? 0);
   }
 
   list(name: string): readonly string[] {
-    return (this.#around.flags.values[name] ?? []) as readonly string[];
+    return (this.#environment.flags.values[name] ?? []) as readonly string[];
   }
 
   given(name: string): boolean {
-    return this.#around.flags.changed.includes(name);
+    return this.#environment.flags.changed.includes(name);
   }
 
   /** A positional argument as a byte string. */
@@ -202,13 +202,13 @@ export class Ctl {
     const endpoint = given.trim();
     // For an address without a scheme, `--insecure-transport` decides whether TLS is used.
     const isSecure = !endpoint.includes("://") && !this.bool("insecure-transport");
-    return this.#around.resolve(isSecure ? `https://${endpoint}` : endpoint);
+    return this.#environment.resolve(isSecure ? `https://${endpoint}` : endpoint);
   }
 
   /** Reads the next line of input as a command. Normalizes pasted spaces and warns of lookalikes, as the shell does. */
   commandLine(): Bytes | null {
     const line = this.stdin.line();
-    if (line === null || this.#around.say === null) return line;
+    if (line === null || this.#environment.say === null) return line;
     const plain = plainSpaces(toText(line));
     const found = findLookalikeInLine(plain);
     if (found !== null) this.hint({ rule: "look", figures: { ...found } });
@@ -231,15 +231,15 @@ export class Ctl {
   // ── output ──
 
   print(text: Bytes): void {
-    this.#around.write("stdout", text);
+    this.#environment.write("stdout", text);
   }
 
   printError(text: Bytes): void {
-    this.#around.write("stderr", text);
+    this.#environment.write("stderr", text);
   }
 
   hint(message: ConsoleMessage): void {
-    this.#around.say?.(message);
+    this.#environment.say?.(message);
   }
 
   /** Prompts for a password. The real tool turns echo off and on with `stty`, which fails without a terminal. */

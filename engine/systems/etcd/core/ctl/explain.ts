@@ -12,7 +12,7 @@ export interface Explained {
   readonly code: number;
 }
 
-interface Manner {
+interface HelpStyle {
   readonly help: (path: Path) => string;
   /** The usage text printed after an error. */
   readonly usage: (path: Path, withHelp: boolean) => Omit<Explained, "code">;
@@ -21,12 +21,12 @@ interface Manner {
 }
 
 const OPTIONS = 'Use "etcdctl options" for a list of global command-line options (applies to all commands).\n';
-const cobras: Manner["usage"] = (path, withHelp) => ({ stdout: "", stderr: usage(path, withHelp) });
+const cobraUsage: HelpStyle["usage"] = (path, withHelp) => ({ stdout: "", stderr: usage(path, withHelp) });
 
-function mannerOf(tool: Tool, release: string): Manner {
-  if (tool === "etcdutl") return { help: usage, usage: cobras, repeatsError: true };
+function helpStyleOf(tool: Tool, release: string): HelpStyle {
+  if (tool === "etcdutl") return { help: usage, usage: cobraUsage, repeatsError: true };
   if (toolRulesOf(release).groupedHelp)
-    return { help: (path) => help(path) + OPTIONS, usage: cobras, repeatsError: false };
+    return { help: (path) => help(path) + OPTIONS, usage: cobraUsage, repeatsError: false };
   return {
     help: (path) => tabbedUsage(path, release),
     usage: (path, withHelp) => ({ stdout: tabbedUsage(path, release, withHelp), stderr: "" }),
@@ -36,7 +36,7 @@ function mannerOf(tool: Tool, release: string): Manner {
 
 export function explain(tool: Tool, release: string, args: readonly string[]): Explained {
   const root = treeOf(tool, toolRulesOf(release));
-  const manner = mannerOf(tool, release);
+  const manner = helpStyleOf(tool, release);
   const found = resolve(root, args);
   if (found.type === "unknown" || found.type === "mistake") {
     const { stdout, stderr } =

@@ -166,19 +166,19 @@ export class CtlInvocation {
       if (this.#sleepsUntil === null || stamp.awake < this.#sleepsUntil) return;
       this.#sleepsUntil = null;
       if (this.#phase.at === "checked") this.#prepare(stamp);
-      else this.typed(stamp);
+      else this.onStdin(stamp);
     });
   }
 
   /** Called when standard input has more data or reaches EOF. */
-  typed(stamp: Stamp): void {
+  onStdin(stamp: Stamp): void {
     this.#guard(stamp, () => {
       if (this.#phase.at === "check") this.#check(stamp);
       else if (this.#phase.at === "password") this.#password(this.#phase.name, stamp);
       else if (this.#phase.at === "program") {
         // The client's clock advances only with its inputs, so wake it first.
         if (this.#client !== null) this.#deliver(this.#client.on({ type: "wake" }, stamp), stamp);
-        this.#program({ type: "input" });
+        this.#deliverToCommand({ type: "input" });
         this.#settle(stamp);
       }
     });
@@ -291,12 +291,12 @@ export class CtlInvocation {
     ctl.user = user;
     this.#open(null, stamp);
     if (user === null) return this.#start(stamp);
-    this.#askForToken(user, 0, this.#clientThere().now + ctl.number("dial-timeout"));
+    this.#askForToken(user, 0, this.#requireClient().now + ctl.number("dial-timeout"));
   }
 
   /** Returns false when no endpoint is left to try. */
   #askForToken({ name, password }: Authenticating, turn: number, deadline: Micros): boolean {
-    const client = this.#clientThere();
+    const client = this.#requireClient();
     const { config } = present(this.#link, "the link of a run that has a client");
     const options = tokenCall(config, turn, deadline - client.now);
     if (options === null) return false;
@@ -305,7 +305,7 @@ export class CtlInvocation {
     return true;
   }
 
-  #clientThere(): EtcdClient {
+  #requireClient(): EtcdClient {
     return present(this.#client, "the client of a run that has one");
   }
 
@@ -316,7 +316,7 @@ export class CtlInvocation {
       number: this.#host.number(),
     });
     const settings = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] } as const;
-    this.#clientThere().on({ type: "boot", incarnation: this.#link?.number ?? 0, files: [], settings }, stamp);
+    this.#requireClient().on({ type: "boot", incarnation: this.#link?.number ?? 0, files: [], settings }, stamp);
   }
 
   #attach(link: Link): void {
@@ -346,14 +346,14 @@ export class CtlInvocation {
       const own = this.#concurrency?.take(pending) ?? pending;
       for (const outcome of own) {
         if (this.#phase.at === "token") this.#onToken(outcome, stamp);
-        else this.#program(outcome);
+        else this.#deliverToCommand(outcome);
       }
       pending = this.#client?.take() ?? [];
       if (pending.length === 0 && own.length === 0) return;
     }
   }
 
-  #program(outcome: CtlOutcome): void {
+  #deliverToCommand(outcome: CtlOutcome): void {
     if (this.#phase.at !== "program" || this.#command?.on === undefined || this.#ctl === null) return;
     this.#phase = { at: "program", state: this.#command.on(this.#ctl, this.#phase.state, outcome) };
   }

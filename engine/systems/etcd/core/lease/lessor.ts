@@ -19,9 +19,9 @@ export const EXPIRY_CHECK_INTERVAL: Micros = SECOND / 2;
 /** The maximum number of revocations in flight. */
 const PENDING_REVOKES_MAX = 16;
 /** etcd's maximum revocations per second. Each check takes half of them. */
-const REVOKES_A_SECOND = 1_000;
+const REVOKES_PER_SECOND = 1_000;
 /** If more leases than this expire within one second, the excess is delayed. */
-const SPREAD_ABOVE = (3 * REVOKES_A_SECOND) / 4;
+const SPREAD_ABOVE = (3 * REVOKES_PER_SECOND) / 4;
 /** The lease checkpoint interval. Only leases with more time left are checkpointed. */
 const CHECKPOINT_EVERY: Micros = 300 * SECOND;
 /** The maximum number of lease checkpoints in one log entry. */
@@ -43,11 +43,11 @@ export interface LessorCheckpoint {
     readonly remaining: number;
     readonly keys: readonly Bytes[];
   }[];
-  readonly counting: Counting | null;
+  readonly counting: ExpiryState | null;
 }
 
 /** Expiry state, kept only by the leader. */
-interface Counting {
+interface ExpiryState {
   /** Each lease's expiry time. */
   readonly expiresAt: readonly (readonly [LeaseId, Micros])[];
   /** Expired leases that wait for a free revocation slot. */
@@ -68,7 +68,7 @@ export class Lessor implements LeaseBindings {
   readonly #leases = new Map<LeaseId, Lease>();
   /** Null unless this member is the leader. */
   #expiresAt: Map<LeaseId, Micros> | null = null;
-  #over: LeaseId[] = [];
+  #expired: LeaseId[] = [];
   readonly #revoking = new Map<LeaseId, Micros>();
   readonly #checkpointAt = new Map<LeaseId, Micros>();
 
@@ -169,13 +169,13 @@ export class Lessor implements LeaseBindings {
     const ends = new Map<LeaseId, Micros>();
     for (const { id, ttl, remaining } of this.#leases.values())
       ends.set(id, now + (remaining || ttl) * SECOND + extend);
-    this.#expiresAt = ends.size >= REVOKES_A_SECOND ? spread(ends) : ends;
+    this.#expiresAt = ends.size >= REVOKES_PER_SECOND ? spreadExpiries(ends) : ends;
     for (const lease of this.#leases.values()) this.#scheduleCheckpoint(lease, now);
   }
 
   demote(): void {
     this.#expiresAt = null;
-    this.#over = [];
+    this.#expired = [];
     this.#revoking.clear();
     this.#checkpointAt.clear();
   }
@@ -196,30 +196,30 @@ export class Lessor implements LeaseBindings {
 
   /** Queues the expired leases and returns those to revoke now. `takeMore` returns the rest. */
   takeExpired(now: Micros, retryAfter: Micros): readonly LeaseId[] {
-    const waiting = new Set(this.#over);
+    const waiting = new Set(this.#expired);
     const found: (readonly [LeaseId, Micros])[] = [];
     for (const [id, end] of this.#expiresAt ?? [])
       if (end <= now && !waiting.has(id) && (this.#revoking.get(id) ?? now) <= now) found.push([id, end]);
     found.sort(([, a], [, b]) => a - b);
-    for (const [id] of found.slice(0, REVOKES_A_SECOND / 2)) this.#over.push(id);
+    for (const [id] of found.slice(0, REVOKES_PER_SECOND / 2)) this.#expired.push(id);
     return this.takeMore(now, retryAfter);
   }
 
   /** Returns more expired leases to revoke, as applied revocations free their slots. */
   takeMore(now: Micros, retryAfter: Micros): readonly LeaseId[] {
-    if (this.#over.length === 0) return [];
+    if (this.#expired.length === 0) return [];
     let room = PENDING_REVOKES_MAX;
     for (const retryAt of this.#revoking.values()) if (retryAt > now) room -= 1;
     const due: LeaseId[] = [];
     let taken = 0;
-    while (due.length < room && taken < this.#over.length) {
-      const id = this.#over[taken] as LeaseId;
+    while (due.length < room && taken < this.#expired.length) {
+      const id = this.#expired[taken] as LeaseId;
       taken += 1;
       if (!this.#leases.has(id)) continue;
       this.#revoking.set(id, now + retryAfter);
       due.push(id);
     }
-    this.#over.splice(0, taken);
+    this.#expired.splice(0, taken);
     return due;
   }
 
@@ -278,7 +278,7 @@ export class Lessor implements LeaseBindings {
           ? null
           : {
               expiresAt: [...ends],
-              over: [...this.#over],
+              over: [...this.#expired],
               revoking: [...this.#revoking],
               checkpointAt: [...this.#checkpointAt],
             },
@@ -292,14 +292,14 @@ export class Lessor implements LeaseBindings {
     this.demote();
     if (counting === null) return;
     this.#expiresAt = new Map(counting.expiresAt);
-    this.#over = [...counting.over];
+    this.#expired = [...counting.over];
     for (const [id, at] of counting.revoking) this.#revoking.set(id, at);
     for (const [id, at] of counting.checkpointAt) this.#checkpointAt.set(id, at);
   }
 }
 
 /** Spreads out expiry times that fall within one second, to limit the revocation rate (etcd's Promote). */
-function spread(ends: ReadonlyMap<LeaseId, Micros>): Map<LeaseId, Micros> {
+function spreadExpiries(ends: ReadonlyMap<LeaseId, Micros>): Map<LeaseId, Micros> {
   const sorted = [...ends].sort(([, a], [, b]) => a - b);
   const spreadOut = new Map<LeaseId, Micros>();
   let base = Number.NEGATIVE_INFINITY;

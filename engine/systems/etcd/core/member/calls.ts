@@ -12,7 +12,7 @@ import { create } from "../api/proto.ts";
 import type { EtcdRules } from "../releases.ts";
 import { type Caller, isFailure, type MemberCore, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
-import { guarded } from "./guards.ts";
+import { checkAccess } from "./guards.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
 import type { ClusterService } from "./members.ts";
@@ -44,7 +44,7 @@ export class CallRouter {
   call(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const core = this.#core;
     const { proposals, leases, routines, members, maintenance } = this.#services;
-    const refused = this.#refusedAtOnce(method, metadata, body);
+    const refused = this.#earlyError(method, metadata, body);
     if (refused !== null) return core.answer(caller, refused, stamp);
     switch (method) {
       case "KV/Range":
@@ -104,7 +104,7 @@ export class CallRouter {
   }
 
   /** Called when the ReadIndex round of a linearizable read ends. */
-  readDone(reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp): void {
+  onReadIndexDone(reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp): void {
     if (problem !== null) return this.#core.answer(reader.caller, problem, stamp);
     const call = nameOf(reader.caller);
     if (call !== null) this.#core.emit?.({ type: "etcd-read-confirmed", call });
@@ -113,7 +113,7 @@ export class CallRouter {
 
   // ── internals ──
 
-  #refusedAtOnce(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
+  #earlyError(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
     const { isLearner, leader, state } = this.#core;
     // Health probes bypass gRPC's interceptors.
     if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
@@ -121,7 +121,7 @@ export class CallRouter {
       if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
     }
     if (metadata.hasLeader && leader === null) return etcdError("NoLeader");
-    return checkCall(method, body, state.rules) ?? guarded(this.#core, method, metadata, body);
+    return checkCall(method, body, state.rules) ?? checkAccess(this.#core, method, metadata, body);
   }
 
   #read(caller: Caller, method: UnaryMethod, metadata: GrpcMetadata, body: object, local: boolean, stamp: Stamp): void {

@@ -19,7 +19,7 @@ const NOT_ENOUGH_STARTED: EtcdError = { code: CODES.Unknown, message: etcdError(
 type MemberTest = (member: ClusterMember) => boolean;
 
 /** A member has started once it has published its name. */
-const started = ({ name }: ClusterMember): boolean => name !== "";
+const hasStarted = ({ name }: ClusterMember): boolean => name !== "";
 const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
 
 /** The Raft ConfChange for a membership change. */
@@ -34,20 +34,20 @@ export function confChangeOf(change: MemberChange): ConfChange {
 }
 
 /** Returns an error if adding a member is unsafe. `isSettled` tests whether a peer has been connected long enough. */
-export function mayAdd(core: MemberCore, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
+export function checkCanAdd(core: MemberCore, isLearner: boolean, isSettled: MemberTest): EtcdError | null {
   const voters = core.state.membership.voters();
-  const running = voters.filter(started).length;
+  const running = voters.filter(hasStarted).length;
   const members = voters.length + 1;
   // A single member may always be joined by a second one.
   if (!isLearner && !(running === 1 && members === 2) && running < quorumOf(members)) return NOT_ENOUGH_STARTED;
   const isHealthy = core.state.rules.addNeedsQuorum
     ? voters.length === 1 || voters.filter(isSettled).length >= quorumOf(members)
     : // One that has not started is connected to nobody.
-      voters.every((member) => (isLearner || started(member)) && isSettled(member));
+      voters.every((member) => (isLearner || hasStarted(member)) && isSettled(member));
   return isHealthy ? null : etcdError("Unhealthy");
 }
 
-export function mayRemove(
+export function checkCanRemove(
   core: MemberCore,
   id: MemberId,
   isConnected: MemberTest,
@@ -57,7 +57,7 @@ export function mayRemove(
   if (member?.isLearner === true) return null;
   const voters = core.state.membership.voters();
   const left = voters.filter((other) => other.id !== id);
-  if (left.length === 0 || left.filter(started).length < quorumOf(left.length)) return NOT_ENOUGH_STARTED;
+  if (left.length === 0 || left.filter(hasStarted).length < quorumOf(left.length)) return NOT_ENOUGH_STARTED;
   // Removing an unreachable or unknown member does not reduce the active quorum.
   if (member === null || (member.node !== core.host.id && !isConnected(member))) return null;
   const active = voters.filter(isSettled).length;
@@ -65,7 +65,7 @@ export function mayRemove(
 }
 
 /** Returns an error if the learner cannot be promoted. Runs on the leader. */
-export function mayPromote(core: MemberCore, id: MemberId): EtcdError | null {
+export function checkCanPromote(core: MemberCore, id: MemberId): EtcdError | null {
   const { host, state } = core;
   const member = state.membership.get(id);
   const progress = host.progress();
@@ -74,7 +74,7 @@ export function mayPromote(core: MemberCore, id: MemberId): EtcdError | null {
   if (match !== null && match * 100 < (matchOf(host.id) ?? 0) * READY_PERCENT) return etcdError("LearnerNotReady");
   // The learner counts as a started voter.
   const voters = state.membership.voters();
-  if (voters.filter(started).length + 1 < quorumOf(voters.length + 1)) return NOT_ENOUGH_STARTED;
+  if (voters.filter(hasStarted).length + 1 < quorumOf(voters.length + 1)) return NOT_ENOUGH_STARTED;
   return null;
 }
 
@@ -94,5 +94,5 @@ export function isActive(core: MemberCore, member: ClusterMember, found: Reachab
   if (leader !== host.id) return true;
   const known = host.progress().find(({ id }) => id === node);
   // A member that never started cannot be active.
-  return known === undefined || (known.progress.active && started(member));
+  return known === undefined || (known.progress.active && hasStarted(member));
 }

@@ -89,7 +89,7 @@ export function isFailure(value: object): value is EtcdError {
 }
 
 /** The earlier of two times, ignoring null. */
-export function sooner(a: Micros | null, b: Micros | null): Micros | null {
+export function earlierTime(a: Micros | null, b: Micros | null): Micros | null {
   return a === null || (b !== null && b < a) ? b : a;
 }
 

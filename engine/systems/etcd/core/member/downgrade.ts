@@ -10,7 +10,7 @@ import type { RequestOf } from "../api/methods.ts";
 import { create, type Of } from "../api/proto.ts";
 import { lineOf } from "../releases.ts";
 import type { EtcdState } from "../state.ts";
-import { invalid, precondition } from "./responses.ts";
+import { invalidArgument, failedPrecondition } from "./responses.ts";
 
 export const NO_DOWNGRADES: EtcdError = { code: CODES.Unimplemented, message: "unknown method Downgrade" };
 /** A semantic version. The patch number is optional: etcd reads 3.4 as 3.4.0. */
@@ -24,7 +24,7 @@ type Asked = RequestOf<"Maintenance/Downgrade">;
 /** Validates the target version. Runs before the linearizable read. */
 export function badTarget({ action, version }: Asked): EtcdError | null {
   const isBad = action !== "CANCEL" && !VERSION.test(version);
-  return isBad ? invalid("etcdserver: wrong downgrade target version format") : null;
+  return isBad ? invalidArgument("etcdserver: wrong downgrade target version format") : null;
 }
 
 /** Returns either the response or the request to propose. Runs after the linearizable read. */
@@ -37,8 +37,8 @@ export function downgradeOf(
   if (action === "CANCEL") return downgrade === null ? { answer } : { set: create(DowngradeInfoSetRequest) };
   const [target, own] = [minorOf(version), minorOf(clusterVersion)];
   if (target.major !== own.major || target.minor !== own.minor - 1)
-    return { answer: invalid("etcdserver: invalid downgrade target version") };
-  if (downgrade !== null) return { answer: precondition("etcdserver: cluster has a downgrade job in progress") };
+    return { answer: invalidArgument("etcdserver: invalid downgrade target version") };
+  if (downgrade !== null) return { answer: failedPrecondition("etcdserver: cluster has a downgrade job in progress") };
   if (action === "VALIDATE") return { answer };
   return { set: create(DowngradeInfoSetRequest, { enabled: true, ver: `${target.major}.${target.minor}.0` }) };
 }

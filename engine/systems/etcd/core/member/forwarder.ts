@@ -11,7 +11,7 @@ import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { errorName, type EtcdError, etcdError } from "../api/errors.ts";
 import { dialTimeout, forwardRetryInterval, requestTimeout } from "./config.ts";
-import { isFailure, type MemberCore, sooner } from "./core.ts";
+import { isFailure, type MemberCore, earlierTime } from "./core.ts";
 import type { EtcdPeerMessage } from "./peer-messages.ts";
 
 type PeerRequest = Extract<EtcdPeerMessage, { readonly type: "lease-ask" | "promote-ask" }>;
@@ -62,7 +62,7 @@ export class Forwarder {
 
   reply(to: NodeId, reply: PeerReply, stamp: Stamp): void {
     const { host } = this.#core;
-    if (to === host.id) return this.#replied(reply, stamp);
+    if (to === host.id) return this.#onReply(reply, stamp);
     const key = requestKey(to, reply.serial);
     const connection = this.#incoming.get(key);
     this.#incoming.delete(key);
@@ -70,7 +70,7 @@ export class Forwarder {
   }
 
   /** @param from the peer that opened the connection; meaningful only for incoming connections */
-  received(connection: ConnectionId, from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
+  onData(connection: ConnectionId, from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
     if (message.type === "lease-ask" || message.type === "promote-ask") {
       this.#incoming.set(requestKey(from, message.serial), connection);
       return this.#deliver(from, message, stamp);
@@ -78,29 +78,29 @@ export class Forwarder {
     const pooled = this.#pool.get(connection);
     if (pooled === undefined) return;
     this.#pool.set(connection, { to: pooled.to, serial: null });
-    this.#replied(message, stamp);
+    this.#onReply(message, stamp);
   }
 
-  connected(connection: ConnectionId): void {
+  onConnect(connection: ConnectionId): void {
     const outgoing = this.#outgoingOn(connection);
     if (outgoing?.state === "dialing") this.#send(outgoing, connection);
   }
 
-  closed(connection: ConnectionId, stamp: Stamp): void {
+  onClose(connection: ConnectionId, stamp: Stamp): void {
     const outgoing = this.#outgoingOn(connection);
     this.#pool.delete(connection);
     for (const [key, each] of this.#incoming) if (each === connection) this.#incoming.delete(key);
     if (outgoing !== undefined) this.#backOff(outgoing, stamp);
   }
 
-  due(stamp: Stamp): void {
+  onTimer(stamp: Stamp): void {
     for (const serial of Array.from(this.#outgoing.keys())) {
       const outgoing = this.#outgoing.get(serial);
       if (outgoing === undefined) continue;
       const { deadline, retryAt, state } = outgoing;
       if (deadline <= stamp.awake)
         this.#fail(outgoing, etcdError(state === "no-leader" ? "NoLeader" : "Timeout"), stamp);
-      else if (retryAt === null || retryAt > stamp.awake) this.#keep(outgoing);
+      else if (retryAt === null || retryAt > stamp.awake) this.#trackOutgoing(outgoing);
       else {
         this.cancel(serial);
         this.#attempt(outgoing, stamp);
@@ -121,7 +121,7 @@ export class Forwarder {
     const { request, refusal } = outgoing;
     // etcd's waitLeader polls; it is not notified of an election.
     if (leader === null)
-      return this.#keep({
+      return this.#trackOutgoing({
         ...outgoing,
         state: "no-leader",
         connection: null,
@@ -129,22 +129,22 @@ export class Forwarder {
       });
     if (refusal !== null) return this.#fail(outgoing, refusal, stamp);
     if (leader === host.id) {
-      this.#keep({ ...outgoing, state: "sent", connection: null, retryAt: null });
+      this.#trackOutgoing({ ...outgoing, state: "sent", connection: null, retryAt: null });
       return this.#deliver(leader, request, stamp);
     }
     const [idle] = [...this.#pool].find(([, { to, serial }]) => to === leader && serial === null) ?? [];
     const connection = idle ?? this.#core.dial(leader);
     this.#pool.set(connection, { to: leader, serial: request.serial });
     if (idle !== undefined) return this.#send(outgoing, idle);
-    this.#keep({ ...outgoing, state: "dialing", connection, retryAt: stamp.awake + dialTimeout(config) });
+    this.#trackOutgoing({ ...outgoing, state: "dialing", connection, retryAt: stamp.awake + dialTimeout(config) });
   }
 
   #send(outgoing: Outgoing, connection: ConnectionId): void {
-    this.#keep({ ...outgoing, state: "sent", connection, retryAt: null });
+    this.#trackOutgoing({ ...outgoing, state: "sent", connection, retryAt: null });
     this.#core.host.transmit(connection, outgoing.request);
   }
 
-  #replied(reply: PeerReply, stamp: Stamp): void {
+  #onReply(reply: PeerReply, stamp: Stamp): void {
     const outgoing = this.#outgoing.get(reply.serial);
     if (outgoing === undefined) return;
     if (isNotLeader(reply)) return this.#backOff(outgoing, stamp);
@@ -154,7 +154,7 @@ export class Forwarder {
 
   #backOff(outgoing: Outgoing, { awake }: Stamp): void {
     const retryAt = awake + forwardRetryInterval(this.#core.config);
-    this.#keep({ ...outgoing, state: "backing-off", connection: null, retryAt });
+    this.#trackOutgoing({ ...outgoing, state: "backing-off", connection: null, retryAt });
   }
 
   #fail({ request: { type, serial } }: Outgoing, error: EtcdError, stamp: Stamp): void {
@@ -166,10 +166,10 @@ export class Forwarder {
     this.#deliver(this.#core.host.id, reply, stamp);
   }
 
-  #keep(outgoing: Outgoing): void {
+  #trackOutgoing(outgoing: Outgoing): void {
     const { timers } = this.#core;
     this.#outgoing.set(outgoing.request.serial, outgoing);
-    timers.forwards = sooner(timers.forwards, sooner(outgoing.deadline, outgoing.retryAt));
+    timers.forwards = earlierTime(timers.forwards, earlierTime(outgoing.deadline, outgoing.retryAt));
   }
 
   #outgoingOn(connection: ConnectionId): Outgoing | undefined {

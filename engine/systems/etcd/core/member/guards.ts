@@ -7,12 +7,12 @@ import type { AlarmRequest } from "../api/messages.ts";
 import type { GrpcMetadata, StreamMethod, UnaryMethod } from "../api/methods.ts";
 import type { EtcdRules } from "../releases.ts";
 import { isFailure, type MemberCore } from "./core.ts";
-import { unmapped } from "./responses.ts";
+import { asUnknownError } from "./responses.ts";
 
-type Who = "named" | "root";
+type RequiredUser = "named" | "root";
 
 /** The required user, and the release rule that introduced the check (null: all releases). */
-const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof EtcdRules | null]>> = {
+const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [RequiredUser, keyof EtcdRules | null]>> = {
   "KV/Compact": ["root", "anonymousRefused"],
   "Lease/LeaseGrant": ["named", "anonymousRefused"],
   "Lease/LeaseRevoke": ["named", "anonymousRefused"],
@@ -31,7 +31,7 @@ const GUARDS: Partial<Record<UnaryMethod | StreamMethod, readonly [Who, keyof Et
 };
 
 /** Returns an error if the caller may not make this call. */
-export function guarded(
+export function checkAccess(
   { state: { auth, rules } }: MemberCore,
   method: UnaryMethod | StreamMethod,
   { token }: GrpcMetadata,
@@ -42,11 +42,11 @@ export function guarded(
   const isLook = method === "Maintenance/Alarm" && (body as AlarmRequest).action === "GET";
   const info = auth.infoOf(token);
   if (info !== null && isFailure(info)) return authError(info, rules);
-  const refused = who === "named" || isLook ? auth.checkNamed(info) : auth.checkAdmin(info);
+  const refused = who === "named" || isLook ? auth.checkAuthenticated(info) : auth.checkAdmin(info);
   return refused === null ? null : authError(refused, rules);
 }
 
 /** Older releases guarded only the Maintenance service, and returned its errors unconverted. */
 function authError(refused: EtcdError, rules: EtcdRules): EtcdError {
-  return rules.maintenanceGuarded ? refused : unmapped(refused);
+  return rules.maintenanceGuarded ? refused : asUnknownError(refused);
 }

@@ -11,7 +11,7 @@ import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import type { CallId } from "../events.ts";
 import { type Caller, isFailure, type IsGone, type MemberCore, nameOf } from "./core.ts";
-import { guarded } from "./guards.ts";
+import { checkAccess } from "./guards.ts";
 import type { LeaseService } from "./leases.ts";
 import type { LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
@@ -61,7 +61,7 @@ export class LeaseCalls {
     else queue.push({ caller, metadata, question });
   }
 
-  replied(serial: number, reply: LeaseReply, stamp: Stamp): void {
+  onReply(serial: number, reply: LeaseReply, stamp: Stamp): void {
     const caller = this.#questions.get(serial);
     this.#questions.delete(serial);
     if (caller === undefined) return;
@@ -73,7 +73,7 @@ export class LeaseCalls {
 
   list(caller: Caller, metadata: GrpcMetadata, stamp: Stamp): void {
     const { lessor, rules } = this.#core.state;
-    const refused = rules.anonymousRefused ? this.#unreadable(metadata, lessor.ids()) : null;
+    const refused = rules.anonymousRefused ? this.#checkReadPermission(metadata, lessor.ids()) : null;
     if (refused !== null) return this.#core.answer(caller, refused, stamp);
     const leases = lessor.ids().map((id) => create(m.LeaseStatus, { id }));
     this.#core.answer(caller, create(m.LeaseLeasesResponse, { leases }), stamp);
@@ -103,7 +103,7 @@ export class LeaseCalls {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const { caller, metadata, question } = next;
       const isStream = question.type === "renew" && !predates(9, core);
-      const refused = this.#refused(metadata, question);
+      const refused = this.#checkPermission(metadata, question);
       // etcd checks a renewal's permissions only once it knows a leader.
       if (refused !== null && !(isStream && core.leader === null)) return core.answer(caller, refused, stamp);
       const reply = this.#leases.ask(question, stamp, refused);
@@ -117,17 +117,19 @@ export class LeaseCalls {
   }
 
   /** Renewing a lease needs write permission for its keys, and listing them needs read permission. */
-  #refused(metadata: GrpcMetadata, question: LeaseQuestion): EtcdError | null {
+  #checkPermission(metadata: GrpcMetadata, question: LeaseQuestion): EtcdError | null {
     const { auth, rules } = this.#core.state;
     if (question.type === "time-to-live")
-      return question.request.keys && rules.leaseKeysGuarded ? this.#unreadable(metadata, [question.request.id]) : null;
-    const refused = guarded(this.#core, "Lease/LeaseKeepAlive", metadata, {});
+      return question.request.keys && rules.leaseKeysGuarded
+        ? this.#checkReadPermission(metadata, [question.request.id])
+        : null;
+    const refused = checkAccess(this.#core, "Lease/LeaseKeepAlive", metadata, {});
     if (refused !== null || !rules.anonymousRefused) return refused;
     const info = auth.infoOf(metadata.token);
     return info !== null && isFailure(info) ? info : auth.checkLease(info, question.lease, "WRITE");
   }
 
-  #unreadable({ token }: GrpcMetadata, leases: readonly LeaseId[]): EtcdError | null {
+  #checkReadPermission({ token }: GrpcMetadata, leases: readonly LeaseId[]): EtcdError | null {
     const { auth } = this.#core.state;
     const info = auth.infoOf(token);
     if (info !== null && isFailure(info)) return info;

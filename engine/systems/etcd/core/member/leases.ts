@@ -15,7 +15,7 @@ import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } fr
 import { create } from "../api/proto.ts";
 import { EXPIRY_CHECK_INTERVAL } from "../lease/lessor.ts";
 import { forwardRetryInterval, requestTimeout } from "./config.ts";
-import { type MemberCore, NO_METADATA, NOBODY, sooner } from "./core.ts";
+import { type MemberCore, NO_METADATA, NOBODY, earlierTime } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { LeaseMessage, LeaseQuestion, LeaseReply } from "./peer-messages.ts";
 
@@ -44,10 +44,10 @@ export class LeaseService {
   readonly #core: MemberCore;
   readonly #forwarder: Forwarder;
   readonly #propose: (request: Partial<InternalRaftRequest>, stamp: Stamp) => void;
-  /** Starts a ReadIndex round to confirm leadership; `verified` follows. */
+  /** Starts a ReadIndex round to confirm leadership; `onLeadershipConfirmed` follows. */
   readonly #verify: (stamp: Stamp) => void;
-  readonly #replied: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
-  #leads = false;
+  readonly #onReply: (serial: number, reply: LeaseReply, stamp: Stamp) => void;
+  #isLeader = false;
   /** Engine version 8 only: requests sent as datagrams and resent to the current leader until answered. */
   readonly #forwards = new Map<number, Forward>();
   #waiting: Waiting[] = [];
@@ -66,13 +66,13 @@ export class LeaseService {
     this.#forwarder = forwarder;
     this.#propose = propose;
     this.#verify = verify;
-    this.#replied = replied;
+    this.#onReply = replied;
   }
 
-  roleChanged({ role }: PeerStatus, stamp: Stamp): void {
+  onRoleChange({ role }: PeerStatus, stamp: Stamp): void {
     const leads = role === "leader";
-    if (leads === this.#leads) return;
-    this.#leads = leads;
+    if (leads === this.#isLeader) return;
+    this.#isLeader = leads;
     const { state, timers, config } = this.#core;
     if (!leads) {
       // etcd's expiry loop races with the leadership change. Before 3.5.13 a resumed leader finds the leases expired,
@@ -88,13 +88,13 @@ export class LeaseService {
     }
     this.#paused = stamp.mono - stamp.awake;
     state.lessor.promote(config.electionTimeout, stamp.mono);
-    for (const lease of state.lessor.ids()) this.#counted(lease, "leader-change", stamp);
+    for (const lease of state.lessor.ids()) this.#emitExpiry(lease, "leader-change", stamp);
     timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
   }
 
   /** Checks for expired leases. Runs every 500 ms on the leader. */
-  due(stamp: Stamp): void {
-    if (!this.#leads) return;
+  onTimer(stamp: Stamp): void {
+    if (!this.#isLeader) return;
     this.#core.timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
     if (this.#wasPaused(stamp) && this.#core.state.rules.expiryVerified) return this.#verify(stamp);
     this.#expireLeases(stamp);
@@ -106,22 +106,22 @@ export class LeaseService {
   }
 
   /** Called when leadership has been confirmed. */
-  verified(stamp: Stamp): void {
+  onLeadershipConfirmed(stamp: Stamp): void {
     this.#paused = stamp.mono - stamp.awake;
-    if (this.#leads) this.#expireLeases(stamp);
+    if (this.#isLeader) this.#expireLeases(stamp);
   }
 
-  granted(lease: LeaseId, stamp: Stamp): void {
-    if (this.#leads) this.#counted(lease, "grant", stamp);
+  onGrant(lease: LeaseId, stamp: Stamp): void {
+    if (this.#isLeader) this.#emitExpiry(lease, "grant", stamp);
   }
 
   /** Answers the renewals that waited for this revocation, and revokes the next expired leases. */
-  revoked(lease: LeaseId, stamp: Stamp): void {
-    if (!this.#leads) return;
+  onRevoke(lease: LeaseId, stamp: Stamp): void {
+    if (!this.#isLeader) return;
     const gone: LeaseReply = { type: "renewed", lease, ttl: 0 };
     for (const [serial, { question }] of Array.from(this.#forwards)) {
       if (question.type !== "renew" || question.lease !== lease || !this.#forwards.delete(serial)) continue;
-      this.#replied(serial, gone, stamp);
+      this.#onReply(serial, gone, stamp);
     }
     const ended = this.#waiting.filter((each) => each.lease === lease);
     this.#waiting = this.#waiting.filter((each) => each.lease !== lease);
@@ -132,10 +132,10 @@ export class LeaseService {
 
   /**
    * @param refusal the error to return once a leader is known; given only while there is none
-   * @returns the reply if this member is the leader, or else the serial that `replied` will receive
+   * @returns the reply if this member is the leader, or else the serial that `onReply` will receive
    */
   ask(question: LeaseQuestion, stamp: Stamp, refusal: EtcdError | null = null): number | LeaseReply {
-    const own = this.#leads ? this.#answer(question, stamp) : null;
+    const own = this.#isLeader ? this.#answer(question, stamp) : null;
     if (own !== null) return own;
     if (!predates(9, this.#core)) {
       const serial = this.#core.nextSerial();
@@ -147,7 +147,7 @@ export class LeaseService {
     this.#forwards.set(serial, { question, deadline: stamp.awake + requestTimeout(this.#core.config) });
     this.#forward(serial, question);
     const { timers } = this.#core;
-    timers.forwards = sooner(timers.forwards, this.#retryAt(stamp));
+    timers.forwards = earlierTime(timers.forwards, this.#retryAt(stamp));
     return serial;
   }
 
@@ -156,12 +156,12 @@ export class LeaseService {
     this.#forwards.delete(serial);
   }
 
-  message(from: NodeId, message: LeaseMessage, stamp: Stamp): void {
+  onMessage(from: NodeId, message: LeaseMessage, stamp: Stamp): void {
     const { serial } = message;
     if (message.type === "lease-ask") {
       const { question } = message;
-      const reply = this.#leads ? this.#answer(question, stamp) : null;
-      if (!this.#leads || reply !== null || question.type !== "renew")
+      const reply = this.#isLeader ? this.#answer(question, stamp) : null;
+      if (!this.#isLeader || reply !== null || question.type !== "renew")
         return this.#sendReply(from, serial, reply, stamp);
       const isKnown = this.#waiting.some((each) => each.node === from && each.serial === serial);
       if (!isKnown) this.#waiting.push({ node: from, serial, lease: question.lease });
@@ -169,28 +169,28 @@ export class LeaseService {
     }
     // A null reply means that the peer is not the leader, so the request is retried later.
     if (message.reply === null || (predates(9, this.#core) && !this.#forwards.delete(serial))) return;
-    this.#replied(serial, message.reply, stamp);
+    this.#onReply(serial, message.reply, stamp);
   }
 
   /** Resends unanswered requests. Engine version 8 only. */
   retry(stamp: Stamp): void {
     for (const [serial, { question, deadline }] of Array.from(this.#forwards)) {
       // This member may have become leader in the meantime.
-      const own = this.#leads ? this.#answer(question, stamp) : null;
+      const own = this.#isLeader ? this.#answer(question, stamp) : null;
       if (own === null && stamp.awake < deadline) {
         this.#forward(serial, question);
         continue;
       }
       this.#forwards.delete(serial);
       const error = etcdError(this.#core.leader === null ? "NoLeader" : "Timeout");
-      this.#replied(serial, own ?? { type: "failed", error }, stamp);
+      this.#onReply(serial, own ?? { type: "failed", error }, stamp);
     }
     this.#core.timers.forwards = this.#forwards.size === 0 ? null : this.#retryAt(stamp);
   }
 
   checkpoint(): LeasesCheckpoint {
     return {
-      leads: this.#leads,
+      leads: this.#isLeader,
       forwards: [...this.#forwards],
       waiting: [...this.#waiting],
       serials: this.#serials,
@@ -199,7 +199,7 @@ export class LeaseService {
   }
 
   resume({ leads, forwards, waiting, serials, paused }: LeasesCheckpoint): void {
-    this.#leads = leads;
+    this.#isLeader = leads;
     this.#waiting = [...waiting];
     for (const [serial, forward] of forwards) this.#forwards.set(serial, forward);
     this.#serials = serials;
@@ -244,7 +244,7 @@ export class LeaseService {
       if (ttl !== null) {
         // Resets the checkpoint, or the next leader would use the old remaining TTL.
         if (lessor.isCheckpointed(question.lease)) this.#checkpoint([{ id: question.lease, remaining: 0 }], stamp);
-        this.#counted(question.lease, "keep-alive", stamp);
+        this.#emitExpiry(question.lease, "keep-alive", stamp);
       }
       return { type: "renewed", lease: question.lease, ttl: ttl ?? 0 };
     }
@@ -273,7 +273,7 @@ export class LeaseService {
     return awake + forwardRetryInterval(this.#core.config);
   }
 
-  #counted(lease: LeaseId, by: "grant" | "keep-alive" | "leader-change", stamp: Stamp): void {
+  #emitExpiry(lease: LeaseId, by: "grant" | "keep-alive" | "leader-change", stamp: Stamp): void {
     const { emit, state } = this.#core;
     if (emit === null) return;
     const end = state.lessor.expiresAt(lease) ?? stamp.mono;

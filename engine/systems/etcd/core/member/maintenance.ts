@@ -11,8 +11,8 @@ import * as m from "../api/messages.ts";
 import type { GrpcMetadata, RequestOf } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, isFailure, type IsGone, type MemberCore, sooner } from "./core.ts";
-import { guarded } from "./guards.ts";
+import { type Caller, isFailure, type IsGone, type MemberCore, earlierTime } from "./core.ts";
+import { checkAccess } from "./guards.ts";
 import { withoutHeader } from "./responses.ts";
 
 const SNAPSHOT_CHUNK = 32 * 1024;
@@ -100,10 +100,10 @@ export class Maintenance {
   /** Returns a backup's chunks in order (the database in whole pages, then its SHA-256), or an error. */
   snapshot(metadata: GrpcMetadata): readonly m.SnapshotResponse[] | EtcdError {
     const { state } = this.#core;
-    const refused = guarded(this.#core, "Maintenance/Snapshot", metadata, {});
+    const refused = checkAccess(this.#core, "Maintenance/Snapshot", metadata, {});
     if (refused !== null) return refused;
     state.mvcc.commit();
-    const bytes = inPages(state.snapshot());
+    const bytes = padToPages(state.snapshot());
     const version = state.rules.snapshotVersionReported ? state.clusterVersion : "";
     const parts: m.SnapshotResponse[] = [];
     for (let at = 0; at < bytes.length; at += SNAPSHOT_CHUNK) {
@@ -116,7 +116,7 @@ export class Maintenance {
   }
 
   /** Answers the MoveLeader calls whose target has become leader. */
-  leaderChanged(stamp: Stamp): void {
+  onLeaderChange(stamp: Stamp): void {
     const { leader } = this.#core;
     const moved = this.#moves.filter(({ to }) => to === leader);
     if (moved.length === 0) return;
@@ -136,7 +136,7 @@ export class Maintenance {
 
   nextDeadline(): Micros | null {
     let next: Micros | null = null;
-    for (const { deadline } of this.#moves) next = sooner(next, deadline);
+    for (const { deadline } of this.#moves) next = earlierTime(next, deadline);
     return next;
   }
 
@@ -159,7 +159,7 @@ export class Maintenance {
     if (member.node === host.id) return core.answer(caller, withoutHeader(create(m.MoveLeaderResponse)), stamp);
     const deadline = predates(9, core) ? stamp.awake + requestTimeout(core.config) : null;
     this.#moves.push({ caller, to: member.node, deadline });
-    core.timers.requests = sooner(core.timers.requests, deadline);
+    core.timers.requests = earlierTime(core.timers.requests, deadline);
     host.transferTo(member.node);
   }
 }
@@ -169,7 +169,7 @@ function hashOf(bytes: Uint8Array): number {
 }
 
 /** Pads the store to a whole number of pages, like a database file. */
-export function inPages(store: Uint8Array): Uint8Array {
+export function padToPages(store: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(Math.ceil(store.length / PAGE_BYTES) * PAGE_BYTES);
   bytes.set(store);
   return bytes;

@@ -37,7 +37,7 @@ import {
   isFailure,
   type MemberCore,
   NOBODY,
-  sooner,
+  earlierTime,
   type TimerName,
   TIMERS,
   type Timers,
@@ -53,7 +53,7 @@ import { Proposals } from "./proposals.ts";
 import { Reads } from "./reads.ts";
 import { emitApplied, emitMetrics, emitRestored, type StoreMetrics } from "./record.ts";
 import { labelOf, readRequest } from "./requests.ts";
-import { headed } from "./responses.ts";
+import { withResponseHeader } from "./responses.ts";
 import { Routines } from "./routines.ts";
 import { Streams } from "./streams.ts";
 import { TokenExpiry } from "./tokens.ts";
@@ -102,18 +102,18 @@ export class EtcdMember implements Service, MemberCore {
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
     this.#proposals = new Proposals(this);
     this.#tokens = new TokenExpiry(this);
-    this.#reads = new Reads(this, (reader, problem, stamp) => this.#calls.readDone(reader, problem, stamp));
+    this.#reads = new Reads(this, (reader, problem, stamp) => this.#calls.onReadIndexDone(reader, problem, stamp));
     this.#watches = new WatchService(this, (owner, response, stamp) => {
       if (owner.type === "client") this.#streams.deliver(owner, response);
-      else this.#routines.watched(owner.id, response, stamp);
+      else this.#routines.onWatchResponse(owner.id, response, stamp);
     });
-    this.#forwarder = new Forwarder(this, (from, forwarded, stamp) => this.#fromPeer(from, forwarded, stamp));
+    this.#forwarder = new Forwarder(this, (from, forwarded, stamp) => this.#onPeerData(from, forwarded, stamp));
     this.#leases = new LeaseService(
       this,
       this.#forwarder,
       (request, stamp) => this.#proposals.propose(NOBODY, "checkpoint", request, null, stamp),
-      (stamp) => this.#verify(stamp),
-      (serial, reply, stamp) => this.#leaseCalls.replied(serial, reply, stamp),
+      (stamp) => this.#confirmLeadership(stamp),
+      (serial, reply, stamp) => this.#leaseCalls.onReply(serial, reply, stamp),
     );
     this.#leaseCalls = new LeaseCalls(this, this.#leases, message);
     this.#members = new ClusterService(this, this.#proposals, this.#forwarder);
@@ -210,7 +210,11 @@ export class EtcdMember implements Service, MemberCore {
       case "nobody":
         return;
       case "routine":
-        return this.#routines.answered(caller.id, isFailure(response) ? response : headed(this, response), stamp);
+        return this.#routines.onResponse(
+          caller.id,
+          isFailure(response) ? response : withResponseHeader(this, response),
+          stamp,
+        );
       case "peer": {
         const reply = { type: "promote-reply", serial: caller.serial, response } as const;
         return predates(9, this)
@@ -231,7 +235,7 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   accepted(connection: ConnectionId, from: ProcessId): void {
-    this.#streams.accepted(connection, from);
+    this.#streams.onAccept(connection, from);
   }
 
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
@@ -239,26 +243,26 @@ export class EtcdMember implements Service, MemberCore {
     // A simulated member has a single port, so it sends SETTINGS to peers as well as to clients.
     if (frame.type === "settings") return;
     if (isPeerMessage(frame))
-      this.#forwarder.received(connection, this.#streams.clientOf(connection) as string as NodeId, frame, stamp);
-    else this.#streams.frame(connection, frame, stamp);
+      this.#forwarder.onData(connection, this.#streams.clientOf(connection) as string as NodeId, frame, stamp);
+    else this.#streams.onFrame(connection, frame, stamp);
     this.#settle();
   }
 
   connected(connection: ConnectionId, stamp: Stamp): void {
-    this.#forwarder.connected(connection);
-    this.#members.connected(connection, stamp);
+    this.#forwarder.onConnect(connection);
+    this.#members.onConnect(connection, stamp);
     this.#settle();
   }
 
   closed(connection: ConnectionId, stamp: Stamp): void {
-    this.#forwarder.closed(connection, stamp);
-    this.#members.closed(connection, stamp);
-    this.#streams.closed(connection);
+    this.#forwarder.onClose(connection, stamp);
+    this.#members.onClose(connection, stamp);
+    this.#streams.onClose(connection);
     this.#settle();
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
-    this.#fromPeer(from, data as EtcdPeerMessage, stamp);
+    this.#onPeerData(from, data as EtcdPeerMessage, stamp);
     this.#settle();
   }
 
@@ -268,19 +272,19 @@ export class EtcdMember implements Service, MemberCore {
     const request = command.as(readRequest);
     const outcome = this.state.apply(request, entry.index, stamp.mono);
     if (outcome.changes.length > 0) {
-      this.#watches.applied(outcome.changes, stamp);
-      this.#written(stamp);
+      this.#watches.onApplied(outcome.changes, stamp);
+      this.#scheduleBackendCommit(stamp);
     }
     const { leaseGrant, leaseRevoke, authenticate, clusterMemberAttrSet } = request;
-    if (clusterMemberAttrSet !== null) this.#members.started(clusterMemberAttrSet.memberId, ticket !== null, stamp);
-    if (leaseGrant !== null && !isFailure(outcome.response)) this.#leases.granted(leaseGrant.id, stamp);
-    if (leaseRevoke !== null) this.#leases.revoked(leaseRevoke.id, stamp);
+    if (clusterMemberAttrSet !== null) this.#members.onPublished(clusterMemberAttrSet.memberId, ticket !== null, stamp);
+    if (leaseGrant !== null && !isFailure(outcome.response)) this.#leases.onGrant(leaseGrant.id, stamp);
+    if (leaseRevoke !== null) this.#leases.onRevoke(leaseRevoke.id, stamp);
     if (authenticate !== null && "token" in outcome.response)
-      this.#tokens.made(String(outcome.response.token), stamp.mono);
+      this.#tokens.onIssue(String(outcome.response.token), stamp.mono);
     if (request.downgradeInfoSet !== null) this.timers.version = nextVersionCheck(this.state, stamp.awake);
     emitApplied(this, request, applied, outcome);
-    if (ticket !== null) this.#proposals.applied(ticket, outcome.response, stamp);
-    else this.#proposals.appliedForOthers(outcome.response, stamp);
+    if (ticket !== null) this.#proposals.onApplied(ticket, outcome.response, stamp);
+    else this.#proposals.onForeignApplied(outcome.response, stamp);
     if (clusterMemberAttrSet !== null && !predates(9, this)) {
       // The member may have published its attributes under the ID of an earlier membership.
       this.#members.publish(stamp);
@@ -294,8 +298,8 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   confApplied(change: ConfChange, _conf: ConfState, { entry, ticket }: AppliedEntry, stamp: Stamp): void {
-    const answer = this.#members.applied(change, entry.index);
-    if (answer !== null && ticket !== null) this.#proposals.applied(ticket, answer, stamp);
+    const answer = this.#members.onApplied(change, entry.index);
+    if (answer !== null && ticket !== null) this.#proposals.onApplied(ticket, answer, stamp);
     this.#members.publish(stamp);
     this.#settle();
   }
@@ -303,20 +307,20 @@ export class EtcdMember implements Service, MemberCore {
   readable(ticket: ServiceTicket, stamp: Stamp): void {
     if (ticket === this.#verifying) {
       this.#verifying = null;
-      this.#leases.verified(stamp);
-    } else this.#reads.readable(ticket, stamp);
+      this.#leases.onLeadershipConfirmed(stamp);
+    } else this.#reads.onReadable(ticket, stamp);
     this.#settle();
   }
 
   refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
-    this.#proposals.refused(ticket, why, stamp);
+    this.#proposals.onDropped(ticket, why, stamp);
     this.#settle();
   }
 
   roleChanged(status: PeerStatus, stamp: Stamp): void {
     const before = this.#leader;
     this.#leader = status.leader;
-    this.#leases.roleChanged(status, stamp);
+    this.#leases.onRoleChange(status, stamp);
     if (status.leader === null) {
       this.#leaderlessSince ??= stamp.awake;
       this.timers.leaderless ??= stamp.awake + 3 * this.config.electionTimeout;
@@ -328,13 +332,13 @@ export class EtcdMember implements Service, MemberCore {
       this.#leaderlessSince = null;
       this.timers.leaderless = null;
       this.timers.version = nextVersionCheck(this.state, stamp.awake);
-      this.#reads.leaderChanged(stamp);
-      this.#proposals.leaderKnown();
-      this.#members.leaderKnown(stamp);
+      this.#reads.onLeaderChange(stamp);
+      this.#proposals.onLeaderKnown();
+      this.#members.onLeaderKnown(stamp);
       this.#members.publish(stamp);
       this.#serveIfReady(stamp);
     }
-    this.#maintenance.leaderChanged(stamp);
+    this.#maintenance.onLeaderChange(stamp);
     this.#settle();
   }
 
@@ -345,7 +349,7 @@ export class EtcdMember implements Service, MemberCore {
       const at = timers[name];
       if (at === null || at > stamp.awake) continue;
       timers[name] = null;
-      this.#due(name, stamp);
+      this.#onTimer(name, stamp);
     }
     this.#settle();
   }
@@ -370,7 +374,7 @@ export class EtcdMember implements Service, MemberCore {
     const reader = new ByteReader(snapshot);
     this.#seen.restore(reader);
     this.state.restore(reader.raw(reader.left));
-    this.#watches.restored();
+    this.#watches.onRestore();
     if (this.#host === null) {
       this.#restored = true;
       return;
@@ -435,21 +439,21 @@ export class EtcdMember implements Service, MemberCore {
 
   // ── internals ──
 
-  #fromPeer(from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
-    if (message.type === "lease-ask" || message.type === "lease-reply") this.#leases.message(from, message, stamp);
-    else this.#members.message(from, message, stamp);
+  #onPeerData(from: NodeId, message: EtcdPeerMessage, stamp: Stamp): void {
+    if (message.type === "lease-ask" || message.type === "lease-reply") this.#leases.onMessage(from, message, stamp);
+    else this.#members.onMessage(from, message, stamp);
   }
 
   #serveIfReady(stamp: Stamp): void {
     if (this.#members.isReady) this.#streams.serve(stamp);
   }
 
-  #due(name: TimerName, stamp: Stamp): void {
+  #onTimer(name: TimerName, stamp: Stamp): void {
     switch (name) {
       case "requests":
         return this.#expire(stamp);
       case "reads":
-        return this.#reads.due(stamp);
+        return this.#reads.onTimer(stamp);
       case "sync":
         this.#watches.sync(stamp);
         this.#serveIfReady(stamp);
@@ -457,19 +461,19 @@ export class EtcdMember implements Service, MemberCore {
       case "progress":
         return this.#watches.progress(stamp);
       case "expiry":
-        return this.#leases.due(stamp);
+        return this.#leases.onTimer(stamp);
       case "forwards":
-        return predates(9, this) ? this.#leases.retry(stamp) : this.#forwarder.due(stamp);
+        return predates(9, this) ? this.#leases.retry(stamp) : this.#forwarder.onTimer(stamp);
       case "leaderless":
-        return this.#streams.leaderless(stamp);
+        return this.#streams.onLeaderlessTimeout(stamp);
       case "commit":
         return this.state.mvcc.commit();
       case "version":
-        return this.#moveVersion(stamp);
+        return this.#updateClusterVersion(stamp);
     }
   }
 
-  #moveVersion(stamp: Stamp): void {
+  #updateClusterVersion(stamp: Stamp): void {
     this.timers.version = nextVersionCheck(this.state, stamp.awake);
     if (this.timers.version === null || this.#leader !== this.host.id) return;
     this.#proposals.propose(NOBODY, "version", { clusterVersionSet: { ver: this.state.versionDue } }, null, stamp);
@@ -479,7 +483,7 @@ export class EtcdMember implements Service, MemberCore {
    * Schedules the backend commit. etcd checks for pending writes every 100 ms; here the timer runs only when there are
    * some. A batch of 10,000 changes commits at once (etcd server/storage/backend, run and batchTx.Unlock).
    */
-  #written({ awake }: Stamp): void {
+  #scheduleBackendCommit({ awake }: Stamp): void {
     this.timers.commit ??= (Math.floor(awake / BATCH_INTERVAL) + 1) * BATCH_INTERVAL;
     const { mvcc } = this.state;
     if (mvcc.pending >= BATCH_LIMIT) mvcc.commit();
@@ -490,11 +494,11 @@ export class EtcdMember implements Service, MemberCore {
     const parts = [this.#proposals, this.#maintenance, this.#members];
     for (const part of parts) part.expire(stamp);
     this.#members.publish(stamp);
-    for (const part of parts) this.timers.requests = sooner(this.timers.requests, part.nextDeadline());
+    for (const part of parts) this.timers.requests = earlierTime(this.timers.requests, part.nextDeadline());
   }
 
   /** Starts a ReadIndex round to confirm that this member is still the leader. */
-  #verify(stamp: Stamp): void {
+  #confirmLeadership(stamp: Stamp): void {
     if (this.#verifying === null) this.#verifying = this.host.readIndex();
     this.timers.expiry = stamp.awake + this.config.electionTimeout;
   }
@@ -502,8 +506,8 @@ export class EtcdMember implements Service, MemberCore {
   #nextTimer(): Micros | null {
     // The timers are listed explicitly because this runs after every input, and a loop is four times slower.
     const { requests, reads, sync, progress, expiry, forwards, leaderless, commit, version } = this.timers;
-    const streams = sooner(sooner(sync, progress), sooner(forwards, sooner(commit, version)));
-    return sooner(sooner(sooner(requests, reads), sooner(expiry, leaderless)), streams);
+    const streams = earlierTime(earlierTime(sync, progress), earlierTime(forwards, earlierTime(commit, version)));
+    return earlierTime(earlierTime(earlierTime(requests, reads), earlierTime(expiry, leaderless)), streams);
   }
 
   /** Runs after every input: schedules the next wake-up and emits changed metrics. */

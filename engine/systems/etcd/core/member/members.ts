@@ -13,14 +13,14 @@ import type { GrpcMetadata, RequestOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { type ClusterMember, decodeChange, type MemberChange } from "../cluster/membership.ts";
 import type { MemberChanged } from "../events.ts";
-import { confChangeOf, isActive, mayAdd, mayPromote, mayRemove } from "./cluster.ts";
+import { confChangeOf, isActive, checkCanAdd, checkCanPromote, checkCanRemove } from "./cluster.ts";
 import { badUrls, forwardRetryInterval, joiningId, memberOf, nodeAt, requestTimeout } from "./config.ts";
-import { type Caller, type IsGone, type MemberCore, NOBODY, sooner } from "./core.ts";
+import { type Caller, type IsGone, type MemberCore, NOBODY, earlierTime } from "./core.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { PeerCheck, type PeerCheckCheckpoint, type Reachability } from "./peer-check.ts";
 import type { MembersMessage } from "./peer-messages.ts";
 import type { Proposals } from "./proposals.ts";
-import { unlessAdmin } from "./responses.ts";
+import { requireAdmin } from "./responses.ts";
 
 /** A learner promotion that awaits the leader's decision. */
 interface Promotion {
@@ -92,7 +92,7 @@ export class ClusterService {
 
   call(caller: Caller, method: MembersMethod, metadata: GrpcMetadata, body: object, stamp: Stamp): void {
     const core = this.#core;
-    const refused = unlessAdmin(core, metadata);
+    const refused = requireAdmin(core, metadata);
     if (refused !== null) return core.answer(caller, refused, stamp);
     switch (method) {
       case "Cluster/MemberAdd": {
@@ -119,7 +119,7 @@ export class ClusterService {
     }
   }
 
-  message(from: NodeId, message: MembersMessage, stamp: Stamp): void {
+  onMessage(from: NodeId, message: MembersMessage, stamp: Stamp): void {
     const core = this.#core;
     if (message.type === "promote-ask") {
       const caller: Caller = { type: "peer", node: from, serial: message.serial };
@@ -132,12 +132,12 @@ export class ClusterService {
     if (asked !== undefined) core.answer(asked.caller, message.response, stamp);
   }
 
-  connected(connection: ConnectionId, stamp: Stamp): void {
-    this.#peerCheck.connected(connection, stamp);
+  onConnect(connection: ConnectionId, stamp: Stamp): void {
+    this.#peerCheck.onConnect(connection, stamp);
   }
 
-  closed(connection: ConnectionId, stamp: Stamp): void {
-    this.#peerCheck.closed(connection, stamp);
+  onClose(connection: ConnectionId, stamp: Stamp): void {
+    this.#peerCheck.onClose(connection, stamp);
   }
 
   /** Whether a committed change is invalid for the membership at the time it is applied. */
@@ -151,15 +151,15 @@ export class ClusterService {
    * @param index the log index of the change
    * @returns the response for its caller; null if the change did not come from etcd's API
    */
-  applied(change: ConfChange, index: number): object | EtcdError | null {
+  onApplied(change: ConfChange, index: number): object | EtcdError | null {
     const { membership } = this.#core.state;
     if (change.context.length > 0) {
       const taken = decodeChange(change.context);
       const problem = membership.apply(taken);
       if (problem !== null) return problem;
       if (taken.kind === "remove") this.#core.state.forgetMember(taken.member.id);
-      this.#emitChange(index, changedBy(taken), taken.member);
-      return this.#changed(taken);
+      this.#emitChange(index, memberChangedEvent(taken), taken.member);
+      return this.#changeResponse(taken);
     }
     for (const { operation, id } of change.steps) {
       const known = membership.byNode(id);
@@ -169,7 +169,7 @@ export class ClusterService {
       } else if (operation !== "update" && known === null) {
         const member = { ...memberOf(id), isLearner: operation === "add-learner" };
         membership.put(member);
-        this.#emitChange(index, changedBy({ kind: "add", member }), member);
+        this.#emitChange(index, memberChangedEvent({ kind: "add", member }), member);
       } else if (operation === "add-voter" && known !== null) {
         membership.put({ ...known, isLearner: false });
         if (known.isLearner) this.#emitChange(index, "promoted", known);
@@ -179,7 +179,7 @@ export class ClusterService {
   }
 
   /** Resumes the promotions that were waiting for a leader. */
-  leaderKnown(stamp: Stamp): void {
+  onLeaderKnown(stamp: Stamp): void {
     this.#connectedAt ??= stamp.mono;
     const { leader, host } = this.#core;
     for (const [serial, promotion] of Array.from(this.#promotions)) {
@@ -196,7 +196,7 @@ export class ClusterService {
   }
 
   /** Called when a member's published attributes are applied. */
-  started(id: MemberId, isOwnProposal: boolean, { mono }: Stamp): void {
+  onPublished(id: MemberId, isOwnProposal: boolean, { mono }: Stamp): void {
     this.#isPublished ||= isOwnProposal && id === this.#core.ownId;
     this.#startedAt.set(id, mono);
   }
@@ -210,7 +210,7 @@ export class ClusterService {
     if ((own.name !== "" && (isOld || this.isReady)) || this.#proposals.isUnderWay("publish")) return;
     if (host.applied.index === 0 && !isOld) {
       // With an empty disk the member knows only the initial cluster, where its ID may differ. `expire` retries.
-      timers.requests = sooner(timers.requests, stamp.awake + forwardRetryInterval(config));
+      timers.requests = earlierTime(timers.requests, stamp.awake + forwardRetryInterval(config));
       return;
     }
     const { name, clientUrls } = own.name === "" ? (config.names[host.id] ?? memberOf(host.id)) : own;
@@ -238,7 +238,7 @@ export class ClusterService {
 
   nextDeadline(): Micros | null {
     let next = this.#peerCheck.nextDeadline();
-    for (const { deadline } of this.#promotions.values()) next = sooner(next, deadline);
+    for (const { deadline } of this.#promotions.values()) next = earlierTime(next, deadline);
     return next;
   }
 
@@ -276,14 +276,14 @@ export class ClusterService {
     const isSettled = (member: ClusterMember): boolean => this.#isSettled(member, isConnected(member), stamp);
     if (method === "Cluster/MemberAdd") {
       const { peerUrls, isLearner } = request;
-      const problem = mayAdd(core, isLearner, isSettled);
+      const problem = checkCanAdd(core, isLearner, isSettled);
       if (problem !== null) return core.answer(caller, problem, stamp);
       const id = joiningId(peerUrls, Math.floor(stamp.wall / 1_000_000));
       const node = nodeAt(peerUrls[0] as string, id, core.config);
       const member = { ...create(m.Member, { id, peerUrls, isLearner }), node };
       return this.#propose(caller, method, { kind: "add", member }, stamp);
     }
-    const problem = mayRemove(core, request.id, isConnected, isSettled);
+    const problem = checkCanRemove(core, request.id, isConnected, isSettled);
     if (problem !== null) return core.answer(caller, problem, stamp);
     const member = this.#subjectOf(request.id);
     if (member === null) return core.answer(caller, core.state.membership.checkRemove(request.id) as EtcdError, stamp);
@@ -320,13 +320,13 @@ export class ClusterService {
       }
       const deadline = stamp.awake + requestTimeout(core.config);
       this.#promotions.set(serial, { caller, deadline, id, metadata, isAsked: leader !== null });
-      core.timers.requests = sooner(core.timers.requests, deadline);
+      core.timers.requests = earlierTime(core.timers.requests, deadline);
       if (leader !== null) this.#askLeader(leader, serial, id, metadata);
       return;
     }
     const member = state.rules.promoteChecksMember ? state.membership.get(id) : this.#subjectOf(id);
     const invalid = member === null || predates(9, core) ? state.membership.checkPromote(id) : null;
-    const problem = unlessAdmin(core, metadata) ?? mayPromote(core, id) ?? invalid;
+    const problem = requireAdmin(core, metadata) ?? checkCanPromote(core, id) ?? invalid;
     if (problem !== null || member === null) return core.answer(caller, problem ?? etcdError("MemberNotFound"), stamp);
     this.#propose(caller, "Cluster/MemberPromote", { kind: "promote", member }, stamp);
   }
@@ -357,13 +357,13 @@ export class ClusterService {
     this.#core.emit?.({ type: "etcd-member-changed", index, change, id, member: node });
   }
 
-  #changed({ kind, member }: MemberChange): object {
+  #changeResponse({ kind, member }: MemberChange): object {
     const answer = { header: this.#core.memberHeader(), members: this.list() };
     return kind === "add" ? { ...answer, member: withoutNode(member) } : answer;
   }
 }
 
-function changedBy({ kind, member }: MemberChange): MemberChanged {
+function memberChangedEvent({ kind, member }: MemberChange): MemberChanged {
   switch (kind) {
     case "add":
       return member.isLearner ? "learner-added" : "added";

@@ -7,7 +7,7 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
-import { type MemberCore, sooner } from "./core.ts";
+import { type MemberCore, earlierTime } from "./core.ts";
 
 /** `accepted`: the process is running or paused. `refused`: it is down. A partitioned or slow peer has no entry. */
 type DialResult = "accepted" | "refused";
@@ -38,7 +38,7 @@ export class PeerCheck {
     const { state, config, host, timers } = this.#core;
     // This allows several round trips on any network where Raft works, and still ends well before an election.
     this.#deadline = stamp.awake + Math.ceil(0.4 * config.electionTimeout);
-    timers.requests = sooner(timers.requests, this.#deadline);
+    timers.requests = earlierTime(timers.requests, this.#deadline);
     this.#found = new Map();
     for (const { node } of state.membership.voters()) {
       const hasMachine =
@@ -49,13 +49,13 @@ export class PeerCheck {
     if (this.#dials.size === 0) this.#finish(stamp);
   }
 
-  connected(connection: ConnectionId, stamp: Stamp): void {
+  onConnect(connection: ConnectionId, stamp: Stamp): void {
     if (this.#dials.has(connection)) this.#core.host.close(connection);
-    this.#note(connection, "accepted", stamp);
+    this.#recordResult(connection, "accepted", stamp);
   }
 
-  closed(connection: ConnectionId, stamp: Stamp): void {
-    this.#note(connection, "refused", stamp);
+  onClose(connection: ConnectionId, stamp: Stamp): void {
+    this.#recordResult(connection, "refused", stamp);
   }
 
   expire(stamp: Stamp): void {
@@ -74,7 +74,7 @@ export class PeerCheck {
     [this.#deadline, this.#dials, this.#found] = [deadline, new Map(dials), new Map(found)];
   }
 
-  #note(connection: ConnectionId, result: DialResult, stamp: Stamp): void {
+  #recordResult(connection: ConnectionId, result: DialResult, stamp: Stamp): void {
     const node = this.#dials.get(connection);
     if (node === undefined) return;
     this.#dials.delete(connection);

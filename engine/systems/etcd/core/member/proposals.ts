@@ -14,7 +14,7 @@ import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { create, encodeGiven } from "../api/proto.ts";
 import type { AuthInfo } from "../auth/auth-store.ts";
 import { requestTimeout } from "./config.ts";
-import { type Caller, isFailure, type IsGone, type MemberCore, nameOf, NOBODY, sooner } from "./core.ts";
+import { type Caller, isFailure, type IsGone, type MemberCore, nameOf, NOBODY, earlierTime } from "./core.ts";
 import { PROPOSED, withHeader } from "./requests.ts";
 import { withoutHeader } from "./responses.ts";
 
@@ -69,7 +69,7 @@ export class Proposals {
       const message = `unknown method ${method.slice(method.indexOf("/") + 1)}`;
       return this.#core.answer(caller, { code: CODES.Unimplemented, message }, stamp);
     }
-    const info = caller.type === "nobody" ? this.#root() : this.#core.state.auth.infoOf(metadata.token);
+    const info = caller.type === "nobody" ? this.#rootAuthInfo() : this.#core.state.auth.infoOf(metadata.token);
     if (info !== null && isFailure(info)) return this.#core.answer(caller, info, stamp);
     this.propose(caller, method, { [field]: body }, info, stamp);
   }
@@ -111,7 +111,7 @@ export class Proposals {
   }
 
   /** Answers the caller once an entry that this member proposed has been applied. */
-  applied(ticket: ServiceTicket, response: object | EtcdError, stamp: Stamp): void {
+  onApplied(ticket: ServiceTicket, response: object | EtcdError, stamp: Stamp): void {
     const core = this.#core;
     const pending = this.#pending.get(ticket);
     if (pending === undefined) return;
@@ -125,12 +125,12 @@ export class Proposals {
   }
 
   /** Every member raises NOSPACE for its own backend, whichever member proposed the entry. */
-  appliedForOthers(response: object | EtcdError, stamp: Stamp): void {
+  onForeignApplied(response: object | EtcdError, stamp: Stamp): void {
     if (isFull(response)) this.#raiseNoSpace(NOBODY, response, stamp);
   }
 
   /** Raft dropped the proposal. A membership change is not retried: the client gets the error. */
-  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
+  onDropped(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
     const pending = this.#pending.get(ticket);
     if (pending === undefined) return;
     this.#pending.delete(ticket);
@@ -139,7 +139,7 @@ export class Proposals {
   }
 
   /** Proposes the requests that were waiting for a leader. */
-  leaderKnown(): void {
+  onLeaderKnown(): void {
     const held = this.#held;
     this.#held = [];
     for (const { proposal, pending } of held) this.#toLog(proposal, pending);
@@ -165,14 +165,14 @@ export class Proposals {
     const unproposed = this.#held.filter(({ pending }) => isLate(pending));
     this.#held = this.#held.filter(({ pending }) => !isLate(pending));
     for (const { caller, method, startedAt } of late)
-      this.#core.answer(caller, this.#coded(method, this.#timeout(startedAt)), stamp);
-    for (const { pending } of unproposed) this.#core.answer(pending.caller, this.#neverProposed(), stamp);
+      this.#core.answer(caller, this.#withReleaseErrorCode(method, this.#timeoutError(startedAt)), stamp);
+    for (const { pending } of unproposed) this.#core.answer(pending.caller, this.#noLeaderTimeoutError(), stamp);
   }
 
   nextDeadline(): Micros | null {
     let next: Micros | null = null;
-    for (const { deadline } of this.#pending.values()) next = sooner(next, deadline);
-    for (const { pending } of this.#held) next = sooner(next, pending.deadline);
+    for (const { deadline } of this.#pending.values()) next = earlierTime(next, deadline);
+    for (const { pending } of this.#held) next = earlierTime(next, pending.deadline);
     return next;
   }
 
@@ -210,28 +210,28 @@ export class Proposals {
     const { state, ownId } = this.#core;
     if (state.hasAlarm("NOSPACE")) return this.#core.answer(caller, error, stamp);
     const alarm = create(m.AlarmRequest, { action: "ACTIVATE", memberId: ownId, alarm: "NOSPACE" });
-    this.propose(caller, "Maintenance/Alarm", { alarm }, this.#root(), stamp, error);
+    this.propose(caller, "Maintenance/Alarm", { alarm }, this.#rootAuthInfo(), stamp, error);
   }
 
   /** The member's own proposals run as root. */
-  #root(): AuthInfo | null {
+  #rootAuthInfo(): AuthInfo | null {
     const { auth } = this.#core.state;
     return auth.enabled ? { username: "root", revision: auth.revision } : null;
   }
 
-  #coded(method: ProposedMethod, error: EtcdError): EtcdError {
+  #withReleaseErrorCode(method: ProposedMethod, error: EtcdError): EtcdError {
     const isRaw = method === "Maintenance/Alarm" && !this.#core.state.rules.alarmErrorsCoded;
     return isRaw && !predates(9, this.#core) ? { ...error, code: CODES.Unknown } : error;
   }
 
   /** There was no leader for the whole timeout, so the context's error is returned. */
-  #neverProposed(): EtcdError {
+  #noLeaderTimeoutError(): EtcdError {
     const code = this.#core.state.rules.deadlineCoded ? CODES.DeadlineExceeded : CODES.Unknown;
     return { code, message: "context deadline exceeded" };
   }
 
   /** etcd's parseProposeCtxErr. Only the member that won the election blames the previous leader. */
-  #timeout(startedAt: Micros): EtcdError {
+  #timeoutError(startedAt: Micros): EtcdError {
     const { host, leader, leaderSince, electedAt, config } = this.#core;
     const since = predates(9, this.#core) ? leaderSince : electedAt;
     if (since !== null && startedAt < since && startedAt > since - 2 * config.electionTimeout)

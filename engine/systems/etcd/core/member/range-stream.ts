@@ -9,7 +9,7 @@ const FIRST_PART_KEYS = 10;
 const PART_BYTES = 1.5 * 1024 * 1024;
 
 /** Returns an error if the request cannot be streamed, such as a sort, which needs all keys first. */
-export function unstreamable(request: RangeRequest, rules: EtcdRules): EtcdError | null {
+export function checkStreamable(request: RangeRequest, rules: EtcdRules): EtcdError | null {
   const { sortOrder, sortTarget, minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
   if (!rules.rangeStreamCall) return unimplemented("unknown method RangeStream for service etcdserverpb.KV");
   if (sortOrder !== "NONE" && !(sortOrder === "ASCEND" && sortTarget === "KEY"))
@@ -26,7 +26,7 @@ function unimplemented(message: string): EtcdError {
  * Splits a response into chunks; only the last has a header and a count. The keys per chunk double while chunks are
  * small, and halve while they are large.
  */
-export function partsOf(whole: RangeResponse): readonly RangeResponse[] {
+export function splitIntoChunks(whole: RangeResponse): readonly RangeResponse[] {
   const parts: RangeResponse[] = [];
   let [at, keys] = [0, FIRST_PART_KEYS];
   while (at + keys < whole.kvs.length) {

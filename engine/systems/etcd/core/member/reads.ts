@@ -48,14 +48,14 @@ export class Reads {
   }
 
   /** @returns whether the ticket belonged to the current round */
-  readable(ticket: ServiceTicket, stamp: Stamp): boolean {
+  onReadable(ticket: ServiceTicket, stamp: Stamp): boolean {
     if (this.#round?.ticket !== ticket) return false;
     this.#end(null, stamp);
     return true;
   }
 
   /** Fails the current round when the leader changes. */
-  leaderChanged(stamp: Stamp): void {
+  onLeaderChange(stamp: Stamp): void {
     const { host, config } = this.#core;
     if (this.#round === null) return;
     // etcd also fails a round that began without a leader. Engine version 8 lets it continue.
@@ -67,7 +67,7 @@ export class Reads {
     this.#end(etcdError("LeaderChanged"), stamp);
   }
 
-  due(stamp: Stamp): void {
+  onTimer(stamp: Stamp): void {
     const round = this.#round;
     if (round === null) return;
     if (stamp.awake >= round.deadline) return this.#end(etcdError("Timeout"), stamp);

@@ -14,7 +14,7 @@ export function withoutHeader(response: object): object {
 }
 
 /** Fills in the response header, unless it is already complete. */
-export function headed(core: MemberCore, response: object): { readonly header: ResponseHeader | null } {
+export function withResponseHeader(core: MemberCore, response: object): { readonly header: ResponseHeader | null } {
   const { header } = response as { readonly header?: ResponseHeader | null };
   if (header === NO_HEADER) return { ...response, header: null };
   if (header !== undefined && header !== null && header.memberId !== NO_MEMBER) return { ...response, header };
@@ -22,7 +22,7 @@ export function headed(core: MemberCore, response: object): { readonly header: R
 }
 
 /** The Maintenance service returns auth store errors unconverted, so gRPC gives them the code Unknown. */
-export function unmapped({ message }: EtcdError): EtcdError {
+export function asUnknownError({ message }: EtcdError): EtcdError {
   return { code: CODES.Unknown, message: message.replace("etcdserver:", "auth:") };
 }
 
@@ -30,16 +30,16 @@ export function notForLearner({ state }: MemberCore): EtcdError {
   return etcdError(state.rules.learnerRefusesForGood ? "RefusedByLearner" : "NotSupportedForLearner");
 }
 
-export function precondition(message: string): EtcdError {
+export function failedPrecondition(message: string): EtcdError {
   return { code: CODES.FailedPrecondition, message };
 }
 
-export function invalid(message: string): EtcdError {
+export function invalidArgument(message: string): EtcdError {
   return { code: CODES.InvalidArgument, message };
 }
 
 /** Returns an error unless the caller has the root role. */
-export function unlessAdmin({ state }: MemberCore, { token }: GrpcMetadata): EtcdError | null {
+export function requireAdmin({ state }: MemberCore, { token }: GrpcMetadata): EtcdError | null {
   const info = state.auth.infoOf(token);
   return info !== null && isFailure(info) ? info : state.auth.checkAdmin(info);
 }

@@ -39,19 +39,19 @@ import {
   leaderRequest,
   observe,
   type ObserveState,
-  proclaimRefused,
+  proclaimError,
   proclaimTxn,
   resignTxn,
 } from "../concurrency/election.ts";
 import { abandonLock, beginLock, lock, type Locked, type LockState } from "../concurrency/mutex.ts";
-import { ownError, type RoutineReply, type RoutineStep } from "../concurrency/routine.ts";
+import { concurrencyError, type RoutineReply, type RoutineStep } from "../concurrency/routine.ts";
 import { type Caller, isFailure, type MemberCore, NOBODY } from "./core.ts";
 import type { LeaseService } from "./leases.ts";
 import type { WatchService } from "./watches.ts";
 
 /** Default session TTL of the concurrency package, in seconds. Used when a request has no lease. */
 const SESSION_TTL = 60;
-const MISSING_LEADER = ownError('"leader" field must be provided');
+const MISSING_LEADER = concurrencyError('"leader" field must be provided');
 const CANCELLED: EtcdError = { code: CODES.Canceled, message: "context canceled" };
 
 export type ServiceMethod =
@@ -113,10 +113,10 @@ export class Routines {
     switch (method) {
       case "Lock/Lock": {
         const { name, lease } = body as RequestOf<"Lock/Lock">;
-        return this.#session(caller, metadata, "lock", { name, lease, value: "" }, stamp);
+        return this.#startSession(caller, metadata, "lock", { name, lease, value: "" }, stamp);
       }
       case "Election/Campaign":
-        return this.#session(caller, metadata, "campaign", body as RequestOf<"Election/Campaign">, stamp);
+        return this.#startSession(caller, metadata, "campaign", body as RequestOf<"Election/Campaign">, stamp);
       case "Lock/Unlock": {
         const { key } = body as RequestOf<"Lock/Unlock">;
         return this.#single(caller, metadata, method, "KV/DeleteRange", create(DeleteRangeRequest, { key }), stamp);
@@ -150,7 +150,7 @@ export class Routines {
   }
 
   /** Handles an internal RPC's response. */
-  answered(id: number, response: object | EtcdError, stamp: Stamp): void {
+  onResponse(id: number, response: object | EtcdError, stamp: Stamp): void {
     const running = this.#running.get(id);
     if (running === undefined) return;
     const reply: RoutineReply = isFailure(response)
@@ -159,7 +159,7 @@ export class Routines {
     this.#reply(id, running, reply, stamp);
   }
 
-  watched(id: number, response: WatchResponse, stamp: Stamp): void {
+  onWatchResponse(id: number, response: WatchResponse, stamp: Stamp): void {
     const running = this.#running.get(id);
     if (running === undefined || !running.watching || response.created) return;
     if (response.canceled) {
@@ -227,7 +227,7 @@ export class Routines {
   }
 
   /** Starts a session. A given lease is renewed once and then left to the client; otherwise a new one is granted. */
-  #session(
+  #startSession(
     caller: Caller,
     metadata: GrpcMetadata,
     then: "lock" | "campaign",
@@ -363,7 +363,7 @@ function serviceAnswer(method: ServiceMethod, body: object): object | EtcdError 
     case "Lock/Unlock":
       return create(UnlockResponse, { header });
     case "Election/Proclaim":
-      return proclaimRefused((body as TxnResponse).succeeded) ?? create(ProclaimResponse, { header });
+      return proclaimError((body as TxnResponse).succeeded) ?? create(ProclaimResponse, { header });
     case "Election/Resign":
       return create(ResignResponse, { header });
     case "Election/Leader": {

@@ -15,9 +15,9 @@ import type { ClientFrame, GrpcMetadata, RequestOf, ServerFrame, StreamMethod } 
 import { type Caller, callId, isFailure, type IsGone, type MemberCore, NO_TIME } from "./core.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
-import { partsOf, unstreamable } from "./range-stream.ts";
+import { splitIntoChunks, checkStreamable } from "./range-stream.ts";
 import { callLabel } from "./requests.ts";
-import { headed, notForLearner } from "./responses.ts";
+import { withResponseHeader, notForLearner } from "./responses.ts";
 import type { Routines } from "./routines.ts";
 import type { TokenExpiry } from "./tokens.ts";
 import type { StreamOwner, WatchService } from "./watches.ts";
@@ -72,10 +72,10 @@ export class Streams {
     this.#backlog = null;
     for (const connection of this.#connections.keys()) this.#transmit(connection, { type: "settings" });
     for (const [connection, frame] of backlog)
-      if (this.#connections.has(connection)) this.frame(connection, frame, stamp);
+      if (this.#connections.has(connection)) this.onFrame(connection, frame, stamp);
   }
 
-  accepted(connection: ConnectionId, from: ProcessId): void {
+  onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#connections.set(connection, from);
     if (this.#backlog === null && !predates(9, this.#core)) this.#transmit(connection, { type: "settings" });
   }
@@ -85,20 +85,20 @@ export class Streams {
     return this.#connections.get(connection) ?? "";
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     this.#connections.delete(connection);
     for (const [id, stream] of this.#streams) if (stream.connection === connection) this.#end(id);
-    this.#gone(connection, null, NO_TIME);
+    this.#dropCalls(connection, null, NO_TIME);
   }
 
-  frame(connection: ConnectionId, frame: ClientFrame, stamp: Stamp): void {
+  onFrame(connection: ConnectionId, frame: ClientFrame, stamp: Stamp): void {
     if (this.#backlog !== null) return void this.#backlog.push([connection, frame]);
     switch (frame.type) {
       case "ping":
         return this.#transmit(connection, { type: "pong" });
       case "call": {
         const { call, method, body } = frame;
-        const metadata = this.#services.tokens.used(frame.metadata, stamp.mono);
+        const metadata = this.#services.tokens.refresh(frame.metadata, stamp.mono);
         this.#core.emit?.({
           type: "etcd-received",
           call: callId(connection, call),
@@ -126,7 +126,7 @@ export class Streams {
       }
       case "cancel":
         this.#end(callId(connection, frame.call));
-        return this.#gone(connection, frame.call, stamp);
+        return this.#dropCalls(connection, frame.call, stamp);
     }
   }
 
@@ -141,11 +141,11 @@ export class Streams {
       emit?.({ type: "etcd-answered", call: id, revision: null, error: response });
       return this.#transmit(connection, { type: "error", call, error: response });
     }
-    const body = headed(this.#core, response);
+    const body = withResponseHeader(this.#core, response);
     emit?.({ type: "etcd-answered", call: id, revision: body.header?.revision ?? null, error: null });
     if (this.#streams.get(id)?.method !== "KV/RangeStream")
       return this.#transmit(connection, { type: "answer", call, body });
-    for (const rangeResponse of partsOf(body as m.RangeResponse))
+    for (const rangeResponse of splitIntoChunks(body as m.RangeResponse))
       this.#transmit(connection, { type: "message", call, body: { rangeResponse } });
     this.#end(id);
     this.#transmit(connection, { type: "end", call });
@@ -154,7 +154,11 @@ export class Streams {
   /** Sends one response on a stream. */
   message(caller: Caller, response: object): void {
     if (caller.type !== "client" || !this.#streams.has(callId(caller.connection, caller.call))) return;
-    this.#transmit(caller.connection, { type: "message", call: caller.call, body: headed(this.#core, response) });
+    this.#transmit(caller.connection, {
+      type: "message",
+      call: caller.call,
+      body: withResponseHeader(this.#core, response),
+    });
   }
 
   /** Ends a stream without an error. */
@@ -171,13 +175,13 @@ export class Streams {
   }
 
   /** Ends the streams that require a leader, after too long without one. */
-  leaderless(stamp: Stamp): void {
+  onLeaderlessTimeout(stamp: Stamp): void {
     if (this.#core.leader !== null) return;
     for (const [id, { method, metadata, connection, call }] of Array.from(this.#streams)) {
       if (!metadata.hasLeader || this.#awaitsStart(method)) continue;
       this.#end(id);
       this.#transmit(connection, { type: "error", call, error: etcdError("NoLeader") });
-      if (!predates(9, this.#core)) this.#gone(connection, call, stamp);
+      if (!predates(9, this.#core)) this.#dropCalls(connection, call, stamp);
     }
   }
 
@@ -199,7 +203,7 @@ export class Streams {
 
   #open(connection: ConnectionId, { call, method, ...frame }: ClientFrame & { type: "open" }, stamp: Stamp): void {
     const core = this.#core;
-    const metadata = this.#services.tokens.used(frame.metadata, stamp.mono);
+    const metadata = this.#services.tokens.refresh(frame.metadata, stamp.mono);
     const caller: Caller = { type: "client", connection, call };
     if (core.isLearner && method !== "Maintenance/Snapshot") return core.answer(caller, notForLearner(core), stamp);
     if (metadata.hasLeader && core.leader === null && !this.#awaitsStart(method))
@@ -241,7 +245,7 @@ export class Streams {
   /** Starts a RangeStream. The range is read like any other, and the response is split into chunks. */
   #range(caller: Caller, metadata: GrpcMetadata, request: m.RangeRequest, stamp: Stamp): void {
     const core = this.#core;
-    const refused = checkRange(request, core.state.rules) ?? unstreamable(request, core.state.rules);
+    const refused = checkRange(request, core.state.rules) ?? checkStreamable(request, core.state.rules);
     if (refused === null) core.call(caller, "KV/Range", metadata, request, stamp);
     else core.answer(caller, refused, stamp);
   }
@@ -263,7 +267,7 @@ export class Streams {
   }
 
   /** Cleans up after a cancelled call, or after all calls of a closed connection if `call` is null. */
-  #gone(connection: ConnectionId, call: number | null, stamp: Stamp): void {
+  #dropCalls(connection: ConnectionId, call: number | null, stamp: Stamp): void {
     const isGone: IsGone = (caller) =>
       caller.type === "client" && caller.connection === connection && (call === null || caller.call === call);
     this.#services.drop(isGone, stamp);

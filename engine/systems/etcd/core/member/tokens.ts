@@ -8,7 +8,7 @@ import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
 import type { MemberCore } from "./core.ts";
 
 /** Replaces an expired token. It never equals a real token. */
-const RUN_OUT = "";
+const EXPIRED_TOKEN = "";
 
 export interface TokensCheckpoint {
   readonly usedAt: readonly (readonly [string, Micros])[];
@@ -24,17 +24,18 @@ export class TokenExpiry {
   }
 
   /** Called on every member when a token is issued. */
-  made(token: string, now: Micros): void {
+  onIssue(token: string, now: Micros): void {
     this.#usedAt.set(token, now);
   }
 
   /** Refreshes the call's token, or replaces it with an invalid one if it has expired. */
-  used(metadata: GrpcMetadata, now: Micros): GrpcMetadata {
+  refresh(metadata: GrpcMetadata, now: Micros): GrpcMetadata {
     const { token } = metadata;
     if (token === null || !this.#core.state.auth.enabled) return metadata;
-    if (token === PROBE_TOKEN) return predates(9, this.#core) ? { ...metadata, token: RUN_OUT } : metadata;
+    if (token === PROBE_TOKEN) return predates(9, this.#core) ? { ...metadata, token: EXPIRED_TOKEN } : metadata;
     const last = this.#usedAt.get(token);
-    if (last !== undefined && now - last >= this.#core.config.authTokenTtl) return { ...metadata, token: RUN_OUT };
+    if (last !== undefined && now - last >= this.#core.config.authTokenTtl)
+      return { ...metadata, token: EXPIRED_TOKEN };
     this.#usedAt.set(token, now);
     return metadata;
   }

@@ -9,7 +9,7 @@ import type { WatchResponse } from "../api/messages.ts";
 
 const WAITING_MAX = 128;
 
-export interface OutletCheckpoint {
+export interface SendBufferCheckpoint {
   readonly inFlight: number;
   readonly waiting: readonly WatchResponse[];
 }
@@ -20,10 +20,10 @@ export class WatchSendBuffer {
   #inFlight = 0;
   #waiting: WatchResponse[] = [];
   /** Buffer space reserved for responses that have not been passed to `put` yet. */
-  #promised = 0;
-  #promisedBytes = 0;
+  #reserved = 0;
+  #reservedBytes = 0;
 
-  constructor(send: (response: WatchResponse) => void, saved: OutletCheckpoint | null = null) {
+  constructor(send: (response: WatchResponse) => void, saved: SendBufferCheckpoint | null = null) {
     this.#send = send;
     if (saved === null) return;
     this.#inFlight = saved.inFlight;
@@ -36,32 +36,32 @@ export class WatchSendBuffer {
 
   /** Reserves space for a response, which must then be passed to `put`. Returns false if the buffer is full. */
   reserve(response: WatchResponse): boolean {
-    const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#promisedBytes < WINDOW_BYTES;
-    if (!isOpen && this.#waiting.length + this.#promised >= WAITING_MAX) return false;
-    this.#promised += 1;
-    this.#promisedBytes += watchBytes(response);
+    const isOpen = this.#waiting.length === 0 && this.#inFlight + this.#reservedBytes < WINDOW_BYTES;
+    if (!isOpen && this.#waiting.length + this.#reserved >= WAITING_MAX) return false;
+    this.#reserved += 1;
+    this.#reservedBytes += watchBytes(response);
     return true;
   }
 
   /** Queues a response that has reserved space, or a reply to a request, which is never refused. */
   put(response: WatchResponse): void {
-    this.#promised = Math.max(0, this.#promised - 1);
-    this.#promisedBytes = Math.max(0, this.#promisedBytes - watchBytes(response));
+    this.#reserved = Math.max(0, this.#reserved - 1);
+    this.#reservedBytes = Math.max(0, this.#reservedBytes - watchBytes(response));
     this.#waiting.push(response);
-    this.#flow();
+    this.#flush();
   }
 
   /** Handles a window update. */
   onWindowUpdate(bytes: number): void {
     this.#inFlight = Math.max(0, this.#inFlight - bytes);
-    this.#flow();
+    this.#flush();
   }
 
-  checkpoint(): OutletCheckpoint {
+  checkpoint(): SendBufferCheckpoint {
     return { inFlight: this.#inFlight, waiting: [...this.#waiting] };
   }
 
-  #flow(): void {
+  #flush(): void {
     let sent = 0;
     for (const response of this.#waiting) {
       if (this.#inFlight >= WINDOW_BYTES) break;

@@ -21,8 +21,8 @@ import {
   type WatchableCheckpoint,
   type WatchDelivery,
 } from "../watch/watchable.ts";
-import { isFailure, type MemberCore, NO_TIME, sooner } from "./core.ts";
-import { type OutletCheckpoint, WatchSendBuffer } from "./watch-send-buffer.ts";
+import { isFailure, type MemberCore, NO_TIME, earlierTime } from "./core.ts";
+import { type SendBufferCheckpoint, WatchSendBuffer } from "./watch-send-buffer.ts";
 
 const SYNC_EVERY: Micros = SYNC_EVERY_MS * MS;
 /** gRPC's receive limit: the request limit plus 512 KiB. Larger responses are fragmented if the watch allows it. */
@@ -42,7 +42,7 @@ export type StreamOwner =
 export interface WatchesCheckpoint {
   readonly streams: readonly (readonly [StreamId, StreamOwner])[];
   readonly watchable: WatchableCheckpoint;
-  readonly outlets: readonly (readonly [StreamId, OutletCheckpoint])[];
+  readonly outlets: readonly (readonly [StreamId, SendBufferCheckpoint])[];
 }
 
 type Deliver = (owner: StreamOwner, response: WatchResponse, stamp: Stamp) => void;
@@ -53,13 +53,13 @@ export class WatchService {
   readonly #streams = new Map<StreamId, StreamOwner>();
   readonly #watchable: Watchable;
   /** Only client streams are buffered. The member's own routines consume responses at once. */
-  readonly #outlets = new Map<StreamId, WatchSendBuffer>();
+  readonly #sendBuffers = new Map<StreamId, WatchSendBuffer>();
 
   constructor(core: MemberCore, deliver: Deliver) {
     this.#core = core;
     this.#deliver = deliver;
     const takes = (stream: StreamId, response: WatchResponse): boolean =>
-      this.#outlets.get(stream)?.reserve(response) ?? true;
+      this.#sendBuffers.get(stream)?.reserve(response) ?? true;
     this.#watchable = new Watchable(core.state.mvcc, core.state.rules, takes);
   }
 
@@ -70,12 +70,12 @@ export class WatchService {
   open(id: StreamId, owner: StreamOwner): void {
     this.#streams.set(id, owner);
     this.#watchable.openStream(id);
-    if (owner.type === "client") this.#outlets.set(id, this.#outlet(id, owner));
+    if (owner.type === "client") this.#sendBuffers.set(id, this.#newSendBuffer(id, owner));
   }
 
   /** Handles a window update: flushes the buffer and retries the stream's victims. */
   onWindowUpdate(id: StreamId, bytes: number, stamp: Stamp): void {
-    const outlet = this.#outlets.get(id);
+    const outlet = this.#sendBuffers.get(id);
     if (outlet === undefined) return;
     outlet.onWindowUpdate(bytes);
     this.#sendAll(this.#watchable.moveVictims(id), stamp);
@@ -90,7 +90,7 @@ export class WatchService {
         if (stream === id && state !== "compacted")
           this.#core.emit({ type: "etcd-watch-ended", watch: watchName(id, watchId), why: null });
     this.#streams.delete(id);
-    this.#outlets.delete(id);
+    this.#sendBuffers.delete(id);
     this.#watchable.closeStream(id);
   }
 
@@ -108,12 +108,12 @@ export class WatchService {
     if (answer !== null) this.#send(id, answer, stamp);
   }
 
-  applied(changes: readonly MvccChange[], stamp: Stamp): void {
+  onApplied(changes: readonly MvccChange[], stamp: Stamp): void {
     this.#sendAll(this.#watchable.notify(changes), stamp);
   }
 
   /** Called when a snapshot from the leader has replaced the store. */
-  restored(): void {
+  onRestore(): void {
     this.#watchable.restored();
     // A restore has no timestamp, so watchers catch up at the member's next input.
     if (this.#watchable.lags) this.#core.timers.sync = 0;
@@ -143,7 +143,7 @@ export class WatchService {
     return {
       streams: [...this.#streams],
       watchable: this.#watchable.checkpoint(),
-      outlets: Array.from(this.#outlets, ([id, outlet]) => [id, outlet.checkpoint()] as const),
+      outlets: Array.from(this.#sendBuffers, ([id, outlet]) => [id, outlet.checkpoint()] as const),
     };
   }
 
@@ -152,11 +152,11 @@ export class WatchService {
     this.#watchable.resume(watchable);
     for (const [id, saved] of outlets) {
       const owner = this.#streams.get(id);
-      if (owner?.type === "client") this.#outlets.set(id, this.#outlet(id, owner, saved));
+      if (owner?.type === "client") this.#sendBuffers.set(id, this.#newSendBuffer(id, owner, saved));
     }
   }
 
-  #outlet(id: StreamId, owner: StreamOwner, saved: OutletCheckpoint | null = null): WatchSendBuffer {
+  #newSendBuffer(id: StreamId, owner: StreamOwner, saved: SendBufferCheckpoint | null = null): WatchSendBuffer {
     return new WatchSendBuffer((response) => {
       this.#record(id, response);
       this.#deliver(owner, response, NO_TIME);
@@ -164,7 +164,7 @@ export class WatchService {
   }
 
   #create(id: StreamId, owner: StreamOwner, request: WatchCreateRequest, stamp: Stamp): void {
-    const refused = this.#unpermitted(owner, request);
+    const refused = this.#checkPermission(owner, request);
     if (refused !== null) {
       const cancelReason = `rpc error: code = ${codeName(refused)} desc = ${refused.message}`;
       const header = create(ResponseHeader, { revision: this.#core.state.mvcc.revision });
@@ -191,7 +191,7 @@ export class WatchService {
   }
 
   /** A watch requires read permission on its range. */
-  #unpermitted(owner: StreamOwner, { key, rangeEnd }: WatchCreateRequest): EtcdError | null {
+  #checkPermission(owner: StreamOwner, { key, rangeEnd }: WatchCreateRequest): EtcdError | null {
     const { auth, rules } = this.#core.state;
     if (owner.type === "routine") return null;
     const info: AuthInfo | EtcdError | null = auth.infoOf(owner.metadata.token);
@@ -204,7 +204,7 @@ export class WatchService {
   #armSync({ awake }: Stamp): void {
     const { timers } = this.#core;
     if (!this.#watchable.lags) timers.sync = null;
-    else timers.sync = sooner(timers.sync, awake + SYNC_EVERY);
+    else timers.sync = earlierTime(timers.sync, awake + SYNC_EVERY);
   }
 
   /** Schedules progress notifications. etcd adds up to 10% jitter, so that streams are not all notified at once. */
@@ -225,7 +225,7 @@ export class WatchService {
     const owner = this.#streams.get(id);
     if (owner === undefined) return;
     for (const part of this.#fragments(id, response)) {
-      const outlet = this.#outlets.get(id);
+      const outlet = this.#sendBuffers.get(id);
       if (outlet === undefined) this.#deliver(owner, part, stamp);
       else outlet.put(part);
     }

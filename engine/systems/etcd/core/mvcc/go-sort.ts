@@ -55,8 +55,8 @@ class Sorter<T> {
     let wasPartitioned = true;
     for (;;) {
       const length = b - a;
-      if (length <= INSERTION_MAX) return this.#insertion(a, b);
-      if (left === 0) return this.#heap(a, b);
+      if (length <= INSERTION_MAX) return this.#insertionSort(a, b);
+      if (left === 0) return this.#heapSort(a, b);
       if (!wasBalanced) {
         this.#breakPatterns(a, b);
         left -= 1;
@@ -99,12 +99,12 @@ class Sorter<T> {
     items[j] = kept;
   }
 
-  #insertion(a: number, b: number): void {
-    for (let i = a + 1; i < b; i += 1) this.#sink(i, a + 1);
+  #insertionSort(a: number, b: number): void {
+    for (let i = a + 1; i < b; i += 1) this.#shiftLeft(i, a + 1);
   }
 
   /** Moves an element left to its sorted position, but not below index `least` - 1. */
-  #sink(from: number, least: number): void {
+  #shiftLeft(from: number, least: number): void {
     for (let j = from; j >= least && this.#less(j, j - 1); j -= 1) this.#swap(j, j - 1);
   }
 
@@ -112,16 +112,16 @@ class Sorter<T> {
     for (let i = a, j = b - 1; i < j; i += 1, j -= 1) this.#swap(i, j);
   }
 
-  #heap(a: number, b: number): void {
+  #heapSort(a: number, b: number): void {
     const length = b - a;
-    for (let root = Math.trunc((length - 1) / 2); root >= 0; root -= 1) this.#sift(root, length, a);
+    for (let root = Math.trunc((length - 1) / 2); root >= 0; root -= 1) this.#siftDown(root, length, a);
     for (let last = length - 1; last >= 0; last -= 1) {
       this.#swap(a, a + last);
-      this.#sift(0, last, a);
+      this.#siftDown(0, last, a);
     }
   }
 
-  #sift(from: number, length: number, base: number): void {
+  #siftDown(from: number, length: number, base: number): void {
     let root = from;
     for (;;) {
       let child = 2 * root + 1;
@@ -155,12 +155,13 @@ class Sorter<T> {
     this.#swaps = 0;
     const [i, j, k] = [a + quarter, a + quarter * 2, a + quarter * 3];
     let at = j;
-    if (length >= NINTHER_MIN) at = this.#median(this.#around(i), this.#around(j), this.#around(k));
+    if (length >= NINTHER_MIN)
+      at = this.#median(this.#medianAdjacent(i), this.#medianAdjacent(j), this.#medianAdjacent(k));
     else if (length >= 8) at = this.#median(i, j, k);
     return { at, hint: this.#swaps === 0 ? "rising" : this.#swaps === SWAPS_MAX ? "falling" : "none" };
   }
 
-  #around(at: number): number {
+  #medianAdjacent(at: number): number {
     return this.#median(at - 1, at, at + 1);
   }
 
@@ -185,7 +186,7 @@ class Sorter<T> {
       if (b - a < SHIFT_MIN) return false;
       this.#swap(i, i - 1);
       // Go scans past the start of the range. That is harmless, because the elements there are no greater.
-      if (i - a >= 2) this.#sink(i - 1, 1);
+      if (i - a >= 2) this.#shiftLeft(i - 1, 1);
       if (b - i >= 2) for (let j = i + 1; j < b && this.#less(j, j - 1); j += 1) this.#swap(j, j - 1);
     }
     return false;

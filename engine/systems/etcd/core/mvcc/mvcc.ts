@@ -68,7 +68,7 @@ const ITEM_BYTES = 17 + 16;
 const HASHES_KEPT = 10;
 
 /** An open write transaction. */
-export interface Writing {
+export interface WriteTxn {
   /** The changes so far, in order. */
   readonly changes: readonly MvccChange[];
 }
@@ -122,7 +122,7 @@ export class Mvcc {
   }
 
   /** The revision that reads see. Inside a transaction that has written, it is that transaction's revision. */
-  get #seen(): number {
+  get #readRevision(): number {
     return this.#writing === null || this.#writing.length === 0 ? this.#revision : this.#revision + 1;
   }
 
@@ -133,7 +133,7 @@ export class Mvcc {
    * transaction's.
    */
   range(request: RangeRequest): { readonly revision: number; readonly response: RangeResponse } | EtcdError {
-    const now = this.#seen;
+    const now = this.#readRevision;
     const at = request.revision <= 0 ? now : request.revision;
     if (at > now) return etcdError("FutureRev");
     if (at < this.#compactRevision) return etcdError("Compacted");
@@ -146,7 +146,7 @@ export class Mvcc {
   }
 
   get(key: Bytes): KeyValue | null {
-    return this.#index.get(key, this.#seen)?.kv ?? null;
+    return this.#index.get(key, this.#readRevision)?.kv ?? null;
   }
 
   /** Reads a key at a revision; null if the key did not exist or the revision is compacted. */
@@ -157,7 +157,7 @@ export class Mvcc {
   /** The live keys in a range, in key order. */
   live(span: MvccKeyRange): readonly KeyValue[] {
     const found: KeyValue[] = [];
-    this.#index.each(span, this.#seen, ({ kv }) => found.push(kv));
+    this.#index.each(span, this.#readRevision, ({ kv }) => found.push(kv));
     return found;
   }
 
@@ -181,7 +181,7 @@ export class Mvcc {
   // ── changing ──
 
   /** Runs a write transaction. Its changes have taken effect when this returns. */
-  write<T>(transaction: (writing: Writing) => T): { readonly result: T; readonly changes: readonly MvccChange[] } {
+  write<T>(transaction: (writing: WriteTxn) => T): { readonly result: T; readonly changes: readonly MvccChange[] } {
     assert(this.#writing === null, "one transaction at a time");
     const changes: MvccChange[] = [];
     this.#writing = changes;
@@ -193,7 +193,7 @@ export class Mvcc {
 
   /** The revision to report in responses inside the open transaction. */
   get writingRevision(): number {
-    return this.#seen;
+    return this.#readRevision;
   }
 
   put(key: Bytes, value: Bytes, lease: LeaseId): void {
@@ -209,7 +209,7 @@ export class Mvcc {
     };
     if (before !== null && before.lease !== NO_LEASE) this.#leases.detach(before.lease, key);
     if (lease !== NO_LEASE) this.#leases.attach(lease, key);
-    this.#add({ main, sub: this.#open().length, tombstone: false, kv });
+    this.#add({ main, sub: this.#openChanges().length, tombstone: false, kv });
   }
 
   /** Deletes the live keys in a range, in key order, and returns their previous values. */
@@ -218,7 +218,12 @@ export class Mvcc {
     const main = this.#revision + 1;
     for (const { key, lease } of gone) {
       if (lease !== NO_LEASE) this.#leases.detach(lease, key);
-      this.#add({ main, sub: this.#open().length, tombstone: true, kv: create(KeyValue, { key, modRevision: main }) });
+      this.#add({
+        main,
+        sub: this.#openChanges().length,
+        tombstone: true,
+        kv: create(KeyValue, { key, modRevision: main }),
+      });
     }
     return gone;
   }
@@ -288,7 +293,7 @@ export class Mvcc {
       const tombstone = reader.u8() === 1;
       changes.push({ main, sub, tombstone, kv: decodeFrom(KeyValue, reader) });
     }
-    this.#take(revision, compactRevision, changes);
+    this.#load(revision, compactRevision, changes);
     this.#pages = this.#usedPages();
     this.commit();
   }
@@ -306,14 +311,14 @@ export class Mvcc {
   }
 
   resume({ revision, compactRevision, size, pages, pending, history, hashes }: MvccCheckpoint): void {
-    this.#take(revision, compactRevision, copyOf(history));
+    this.#load(revision, compactRevision, copyOf(history));
     this.#pages = pages;
     this.#committed = size;
     this.#committedLength = this.#history.length - pending;
     this.#hashes = hashes;
   }
 
-  #take(revision: number, compactRevision: number, changes: MvccChange[]): void {
+  #load(revision: number, compactRevision: number, changes: MvccChange[]): void {
     this.#revision = revision;
     this.#compactRevision = compactRevision;
     this.#history.replace(changes);
@@ -332,13 +337,13 @@ export class Mvcc {
     this.#hashes = [...this.#hashes, { hash, compactRevision, revision: at }].slice(-HASHES_KEPT);
   }
 
-  #open(): MvccChange[] {
+  #openChanges(): MvccChange[] {
     assert(this.#writing !== null, "keys change in a transaction");
     return this.#writing;
   }
 
   #add(change: MvccChange): void {
-    this.#open().push(change);
+    this.#openChanges().push(change);
     this.#history.append(change);
     this.#index.add(change);
     this.#bytes += bytesOf(change);

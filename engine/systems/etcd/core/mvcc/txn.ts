@@ -61,11 +61,11 @@ function checkRangeAgainst(store: Mvcc, { revision }: RangeRequest): EtcdError |
 
 type OpCheck = (op: RequestOp) => EtcdError | null;
 
-function checkAlong({ success, failure }: TxnRequest, path: Path, check: OpCheck): EtcdError | null {
+function checkOpsOnPath({ success, failure }: TxnRequest, path: Path, check: OpCheck): EtcdError | null {
   let nested = 0;
   for (const op of path.succeeded ? success : failure) {
     const problem =
-      op.requestTxn === null ? check(op) : checkAlong(op.requestTxn, path.nested[nested++] as Path, check);
+      op.requestTxn === null ? check(op) : checkOpsOnPath(op.requestTxn, path.nested[nested++] as Path, check);
     if (problem !== null) return problem;
   }
   return null;
@@ -77,18 +77,18 @@ function checkPath(store: Mvcc, leases: LeaseBindings, request: TxnRequest, path
     requestPut === null ? null : checkPutAgainst(store, leases, requestPut, !store.rules.checkedInOrder);
   const range: OpCheck = ({ requestRange }) => (requestRange === null ? null : checkRangeAgainst(store, requestRange));
   const faulty = store.rules.checkedInOrder
-    ? checkAlong(request, path, (op) => put(op) ?? range(op))
-    : (checkAlong(request, path, put) ?? checkAlong(request, path, range));
-  return faulty ?? checkTakenAway(request, path);
+    ? checkOpsOnPath(request, path, (op) => put(op) ?? range(op))
+    : (checkOpsOnPath(request, path, put) ?? checkOpsOnPath(request, path, range));
+  return faulty ?? checkPutAfterDelete(request, path);
 }
 
 /**
  * A put with ignore-value or ignore-lease finds no key if an earlier operation deleted it, which the static checks miss
  * for an open-ended range. Real etcd panics on this, and again at restart. Here the request is rejected.
  */
-function checkTakenAway(request: TxnRequest, path: Path): EtcdError | null {
+function checkPutAfterDelete(request: TxnRequest, path: Path): EtcdError | null {
   let deletedFrom: Bytes | null = null;
-  return checkAlong(request, path, ({ requestDeleteRange, requestPut }) => {
+  return checkOpsOnPath(request, path, ({ requestDeleteRange, requestPut }) => {
     if (requestDeleteRange?.rangeEnd === FROM_KEY)
       deletedFrom = deletedFrom === null || requestDeleteRange.key < deletedFrom ? requestDeleteRange.key : deletedFrom;
     const keeps = requestPut !== null && (requestPut.ignoreValue || requestPut.ignoreLease);

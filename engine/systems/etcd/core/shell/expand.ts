@@ -4,7 +4,7 @@ import type { SimpleCommand, Word } from "./grammar.ts";
 export type Variables = Readonly<Record<string, string>>;
 
 /** Thrown for an unset variable, which a real shell would expand to nothing. */
-export class Unset {
+export class UnsetVariable {
   readonly name: string;
   constructor(name: string) {
     this.name = name;
@@ -15,12 +15,14 @@ type ValueOf = (name: string) => string | null;
 
 /** Expands a word to a single string, without word splitting. */
 export function textOf(word: Word, valueOf: ValueOf): string {
-  return word.map((part) => (part.type === "text" ? part.text : valued(part.name, part.otherwise, valueOf))).join("");
+  return word
+    .map((part) => (part.type === "text" ? part.text : requireValue(part.name, part.otherwise, valueOf)))
+    .join("");
 }
 
-function valued(name: string, otherwise: string | null, valueOf: ValueOf): string {
+function requireValue(name: string, otherwise: string | null, valueOf: ValueOf): string {
   const value = valueOf(name) ?? otherwise;
-  if (value === null) throw new Unset(name);
+  if (value === null) throw new UnsetVariable(name);
   return value;
 }
 
@@ -34,7 +36,7 @@ export function expandWords({ words }: SimpleCommand, valueOf: ValueOf): readonl
         open = (open ?? "") + textOf([part], valueOf);
         continue;
       }
-      const [first = "", ...others] = valued(part.name, part.otherwise, valueOf).split(/\s+/);
+      const [first = "", ...others] = requireValue(part.name, part.otherwise, valueOf).split(/\s+/);
       open = (open ?? "") + first;
       for (const other of others) {
         if (open !== "") split.push(open);
@@ -56,7 +58,7 @@ export const WRAPPERS: ReadonlySet<string> = new Set(
 const lastName = (path: string) => path.replace(/^.*[\\/]/, "").replace(/\.exe$/, "");
 
 /** Strips wrappers. Returns the wrapped program, its arguments, and the variables that the wrappers set. */
-export function unwrapped(words: readonly string[], isTool: (name: string) => boolean) {
+export function stripWrappers(words: readonly string[], isTool: (name: string) => boolean) {
   const env: Record<string, string> = {};
   const [first = ""] = words;
   const isMeant = (word: string) => isTool(lastName(word)) || /^(ba|z|da)?sh$/.test(lastName(word));

@@ -34,7 +34,7 @@ export interface ShellPipeline {
 }
 
 /** A line continuation between words: Windows' `^` or backtick, or a backslash whose newline was lost in copying. */
-const JOINT = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
+const LINE_CONTINUATION = /^(?:[\^`] *\n(?=[ \t-])|\\[ \u00a0]+(?=--))/;
 
 export type UnsupportedSyntax = "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder";
 
@@ -99,7 +99,7 @@ class Reader {
   readonly #text: string;
   at = 0;
   /** Here-documents whose bodies begin after the current line. */
-  #awaited: HereDocument[] = [];
+  #pendingHereDocuments: HereDocument[] = [];
 
   constructor(text: string) {
     this.#text = text;
@@ -118,11 +118,11 @@ class Reader {
       if (pipe.length === 0) throw new Refused("sign", joint);
       this.at += joint.length;
       after = joint;
-      if (joint !== ";") this.#goOn(joint);
+      if (joint !== ";") this.#skipToContinuation(joint);
     }
     if (this.#text[this.at] === "&") throw new Refused("background", "&");
     if (this.#text[this.at] === "\n") this.at += 1;
-    for (const document of this.#awaited) document.found(this.#document(document));
+    for (const document of this.#pendingHereDocuments) document.found(this.#document(document));
     return steps;
   }
 
@@ -134,12 +134,12 @@ class Reader {
       if (this.#text[this.at] !== "|" || this.#text[this.at + 1] === "|") return pipe;
       if (simple === null) throw new Refused("sign", "|");
       this.at += 1;
-      this.#goOn("|");
+      this.#skipToContinuation("|");
     }
   }
 
   /** A command may continue on the next line after `|`, `&&` or `||`. */
-  #goOn(joint: string): void {
+  #skipToContinuation(joint: string): void {
     while (this.at < this.#text.length && /\s/.test(this.#text[this.at] as string)) this.at += 1;
     if (this.at >= this.#text.length) throw new Open(joint);
   }
@@ -150,7 +150,7 @@ class Reader {
     const words: Word[] = [];
     const redirections: Redirection[] = [];
     for (;;) {
-      this.#blank();
+      this.#skipBlanks();
       const redirection = this.#redirection();
       if (redirection !== null) {
         redirections.push(redirection);
@@ -169,7 +169,7 @@ class Reader {
   }
 
   /** Skips spaces, invisible characters, comments and line continuations. */
-  #blank(): void {
+  #skipBlanks(): void {
     for (; this.at < this.#text.length; this.at += 1) {
       const letter = this.#text[this.at] as string;
       if (letter === "#") {
@@ -177,15 +177,15 @@ class Reader {
         this.at = end < 0 ? this.#text.length : end;
         return;
       }
-      const joint = JOINT.exec(this.#text.slice(this.at, this.at + 80))?.[0];
+      const joint = LINE_CONTINUATION.exec(this.#text.slice(this.at, this.at + 80))?.[0];
       if (joint !== undefined) this.at += joint.length - 1;
-      else if (letter === "\\" && this.#continued()) this.at -= 1;
+      else if (letter === "\\" && this.#skipContinuation()) this.at -= 1;
       else if (!isSpace(letter) && !isInvisible(letter)) return;
     }
   }
 
   /** Skips a backslash line continuation. Pasted text often has spaces after the backslash, so they are allowed. */
-  #continued(): boolean {
+  #skipContinuation(): boolean {
     let end = this.at + 1;
     while (end < this.#text.length && isSpace(this.#text[end] as string)) end += 1;
     if (this.#text[end] !== "\n") return false;
@@ -204,7 +204,7 @@ class Reader {
     this.at += sign.length;
     if (sign === "2>&1") return { to: "stderr-as-stdout" };
     if (sign.endsWith(">&2")) throw new Refused("sign", sign);
-    this.#blank();
+    this.#skipBlanks();
     const word = this.#word();
     if (word === null) throw new Refused("sign", sign);
     if (sign === "<<<") {
@@ -212,16 +212,16 @@ class Reader {
       return { to: "stdin", from: "text", text: [...word, end] };
     }
     if (sign === "<") return { to: "stdin", from: "file", name: word };
-    if (sign.startsWith("<<")) return this.#awaits(word, sign === "<<");
+    if (sign.startsWith("<<")) return this.#queueHereDocument(word, sign === "<<");
     const to = sign.startsWith("&") ? "both" : sign.startsWith("2") ? "stderr" : "stdout";
     return { to, name: word, append: sign.endsWith(">>") };
   }
 
-  #awaits(word: Word, keepsTabs: boolean): Redirection {
+  #queueHereDocument(word: Word, keepsTabs: boolean): Redirection {
     const tag = literal(word) ?? "";
     const redirection: { to: "stdin"; from: "text"; text: Word } = { to: "stdin", from: "text", text: [] };
     const isQuoted = word.some(({ quoted }) => quoted);
-    this.#awaited.push({ tag, isQuoted, keepsTabs, found: (text) => void (redirection.text = text) });
+    this.#pendingHereDocuments.push({ tag, isQuoted, keepsTabs, found: (text) => void (redirection.text = text) });
     return redirection;
   }
 
@@ -264,7 +264,7 @@ class Reader {
         // An empty quoted string is still a word.
         parts.push({ type: "text", text: "", quoted: true }, ...this.#expandable('"'));
       } else if (letter === "\\") {
-        if (this.#continued()) {
+        if (this.#skipContinuation()) {
           this.at -= 1;
           continue;
         }

@@ -7,7 +7,7 @@ import type { ConsoleMessage } from "./messages.ts";
 
 const GRANTED = /^[\s#]*lease ([\da-f]{1,16}) granted with TTL\(\d+s\)\s*$/;
 const NOT_FOUND = /requested lease not found|already expired|expired or revoked/;
-const KEPT = 100;
+const IDS_KEPT = 100;
 
 export interface LeaseIdsState {
   /** The latest leases that were granted at this console. */
@@ -24,22 +24,22 @@ export class LeaseIds {
   state: LeaseIdsState = { granted: [], aliases: [], foreign: null, hasFailed: false, isFresh: false };
 
   /** Called before a command runs. Returns the arguments to use, and a notice if an ID was replaced. */
-  start(args: readonly string[]): { readonly args: readonly string[]; readonly said: ConsoleMessage | null } {
+  start(args: readonly string[]): { readonly args: readonly string[]; readonly notice: ConsoleMessage | null } {
     const at = positionOfId(args);
     const id = args[at]?.replace("--lease=", "");
     const { granted, aliases } = this.state;
     const [, alias] = aliases.findLast(([pasted]) => pasted === id) ?? [];
     const isForeign = id !== undefined && alias === undefined && !granted.includes(id);
     this.state = { granted, aliases, foreign: isForeign ? id : null, hasFailed: false, isFresh: false };
-    if (id === undefined || alias === undefined) return { args, said: null };
+    if (id === undefined || alias === undefined) return { args, notice: null };
     const replaced = args.map((arg, i) => (i === at ? arg.slice(0, -id.length) + alias : arg));
-    return { args: replaced, said: { rule: "lease-replaced", figures: { pasted: id, granted: alias } } };
+    return { args: replaced, notice: { rule: "lease-replaced", figures: { pasted: id, granted: alias } } };
   }
 
-  printed(text: string): void {
+  onOutput(text: string): void {
     const [, id] = GRANTED.exec(text) ?? [];
     if (id !== undefined)
-      this.state = { ...this.state, granted: [...this.state.granted.slice(-KEPT), id], isFresh: true };
+      this.state = { ...this.state, granted: [...this.state.granted.slice(-IDS_KEPT), id], isFresh: true };
     else if (NOT_FOUND.test(text)) this.state = { ...this.state, hasFailed: true };
   }
 
@@ -53,12 +53,12 @@ export class LeaseIds {
   }
 
   /** Called for a pasted line that was skipped as command output. */
-  skipped(line: string): void {
+  onSkippedLine(line: string): void {
     const [, id] = GRANTED.exec(line) ?? [];
     const { granted, aliases, isFresh } = this.state;
     const latest = granted.at(-1);
     if (id === undefined || latest === undefined || !isFresh || id === latest) return;
-    this.state = { ...this.state, aliases: [...aliases.slice(-KEPT), [id, latest]], isFresh: false };
+    this.state = { ...this.state, aliases: [...aliases.slice(-IDS_KEPT), [id, latest]], isFresh: false };
   }
 }
 

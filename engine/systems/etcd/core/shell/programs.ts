@@ -4,7 +4,7 @@ import { quote } from "../go/quote.ts";
 import type { Files } from "./files.ts";
 import { HOUR, type Micros, SECOND } from "../../../../base/units.ts";
 
-export interface Ran {
+export interface ProgramResult {
   readonly stdout: Bytes;
   /** The error that Go's exec would report; null on success. */
   readonly error: string | null;
@@ -22,7 +22,11 @@ export interface Readable {
 }
 
 /** @param args the program name, followed by its arguments */
-export function runProgram(args: readonly string[], env: Readonly<Record<string, string>>, from?: Readable): Ran {
+export function runProgram(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  from?: Readable,
+): ProgramResult {
   const [name = "", ...rest] = args;
   switch (plainName(name)) {
     case "printf":
@@ -88,7 +92,7 @@ function printf([format = "", ...words]: readonly string[]): string {
   return text;
 }
 
-function cat(names: readonly string[], from: Readable | undefined): Ran {
+function cat(names: readonly string[], from: Readable | undefined): ProgramResult {
   let stdout = "";
   for (const name of names.length === 0 ? ["-"] : names) {
     const content = name === "-" ? (from?.stdin ?? "") : (from?.files.read(name) ?? null);
@@ -98,7 +102,7 @@ function cat(names: readonly string[], from: Readable | undefined): Ran {
   return { stdout, error: null };
 }
 
-function printenv(names: readonly string[], env: Readonly<Record<string, string>>): Ran {
+function printenv(names: readonly string[], env: Readonly<Record<string, string>>): ProgramResult {
   const lines = names.length === 0 ? Object.entries(env).map(([name, value]) => `${name}=${value}`) : [];
   for (const name of names) if (env[name] !== undefined) lines.push(env[name]);
   const missing = names.some((name) => env[name] === undefined);

@@ -64,12 +64,12 @@ class ShellFixture {
       this.shell.print("stderr", "Error: etcdserver: requested lease not found\n");
     else this.shell.print("stdout", `${args[0]}\n`);
     const isWrong = args.includes("--wrong");
-    if (!this.holds) this.shell.ended(isWrong ? 1 : 0, isWrong);
+    if (!this.holds) this.shell.onExit(isWrong ? 1 : 0, isWrong);
   }
 
   paste(text: string): this {
     this.shell.enter(`${text}\n`);
-    this.shell.goOn();
+    this.shell.runQueued();
     return this;
   }
 }
@@ -238,12 +238,12 @@ describe("a pasted text of several lines", () => {
     fixture.holds = true;
     fixture.paste("put a 1\nput b 2\nput c 3");
     expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([1, 2]);
-    fixture.shell.ended(0, false);
-    fixture.shell.goOn();
+    fixture.shell.onExit(0, false);
+    fixture.shell.runQueued();
     expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([2, 1]);
     fixture.shell.interrupt();
-    fixture.shell.ended(130, false);
-    fixture.shell.goOn();
+    fixture.shell.onExit(130, false);
+    fixture.shell.runQueued();
     expect([fixture.ran.length, fixture.shell.waiting.lines]).toEqual([2, 0]);
   });
 

@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import { type Bytes, fromText } from "../api/bytes.ts";
-import { textOf, Unset, unwrapped, type Variables, expandWords, WRAPPERS } from "./expand.ts";
+import { textOf, UnsetVariable, stripWrappers, type Variables, expandWords, WRAPPERS } from "./expand.ts";
 import type { Files } from "./files.ts";
 import {
   COMPOUND,
@@ -24,7 +24,7 @@ import type { ConsoleMessage, MessageParams, Rule } from "./messages.ts";
 import { findLookalike } from "./pasted-characters.ts";
 import { isProgram, runProgram, sleepSpan } from "./programs.ts";
 import { Stdin } from "./stdin.ts";
-import { commandAt, type CommandRecognizer, pasteFormatOf, unfenced } from "./transcript.ts";
+import { commandAt, type CommandRecognizer, pasteFormatOf, stripFences } from "./transcript.ts";
 
 export const PASTED_LINES_MAX = 10_000;
 /** Limits nested `sh -c`, because a variable can contain the line that expands it. */
@@ -37,9 +37,9 @@ export interface Tools {
   readonly toolFor: (word: string, loosely: boolean) => string | null;
   /** A hint for a command written for another release. */
   readonly releaseHint: (name: string, args: readonly string[]) => ConsoleMessage | null;
-  /** Starts a tool. The console calls `ended` when it exits. */
+  /** Starts a tool. The console calls `onExit` when it exits. */
   readonly start: (tool: string, args: readonly string[], stdin: Stdin, env: Variables) => void;
-  /** Starts a sleep. The console calls `ended` when it is over. */
+  /** Starts a sleep. The console calls `onExit` when it is over. */
   readonly sleep: (span: Micros) => void;
   /** Extracts a command's input from a pasted transcript. */
   readonly typedInto: (
@@ -52,7 +52,7 @@ export interface Tools {
 
 export interface ShellOutput {
   readonly write: (stream: "stdout" | "stderr", text: Bytes) => void;
-  readonly say: (said: ConsoleMessage) => void;
+  readonly say: (notice: ConsoleMessage) => void;
   /** Echoes input: a complete command at the prompt, or a line read by a running or incomplete command. */
   readonly echo: (to: "prompt" | "command", text: string) => void;
 }
@@ -79,9 +79,9 @@ interface Saved {
 }
 
 class Refused {
-  readonly said: ConsoleMessage;
+  readonly notice: ConsoleMessage;
   constructor(rule: Rule, figures: MessageParams = {}) {
-    this.said = { rule, figures };
+    this.notice = { rule, figures };
   }
 }
 
@@ -102,7 +102,7 @@ export class Shell {
   #code = 0;
 
   constructor(tools: Tools, screen: ShellOutput, files: Files, isEngine8 = false) {
-    this.#reader = { knows: this.#knows, isSubcommand: (word) => tools.toolFor(word, false) !== null, isEngine8 };
+    this.#reader = { knows: this.#recognizer, isSubcommand: (word) => tools.toolFor(word, false) !== null, isEngine8 };
     this.#tools = tools;
     this.#screen = screen;
     this.#files = files;
@@ -172,44 +172,44 @@ export class Shell {
   // ── the running program ──
 
   /** Runs queued commands until one blocks or none is left. */
-  goOn(): void {
+  runQueued(): void {
     while (!this.#isRunning) {
       try {
         if (this.#job === null) {
           const steps = this.#read();
           if (steps === null) return;
           this.#job = { steps, stage: 0, piped: null, nested: 0 };
-        } else this.#next(this.#job);
+        } else this.#runNextStep(this.#job);
       } catch (thrown) {
-        const refused = thrown instanceof Unset ? new Refused("unset", { name: thrown.name }) : thrown;
+        const refused = thrown instanceof UnsetVariable ? new Refused("unset", { name: thrown.name }) : thrown;
         if (!(refused instanceof Refused)) throw thrown;
-        this.#screen.say(refused.said);
-        this.#refused();
+        this.#screen.say(refused.notice);
+        this.#discardPaste();
       }
     }
   }
 
   /** Routes a tool's output to the screen, a pipe or a file. */
   print(stream: "stdout" | "stderr", text: Bytes): void {
-    const { pipe, stage, redirections } = this.#under();
+    const { pipe, stage, redirections } = this.#currentStage();
     // Engine version 8 does not track granted lease IDs, so it never replaces or suggests one.
-    if (!this.#reader.isEngine8) this.#leases.printed(text);
+    if (!this.#reader.isEngine8) this.#leases.onOutput(text);
     const own = redirections.findLast(
       (of) => of.to === stream || of.to === "both" || (of.to === "stderr-as-stdout" && stream === "stderr"),
     );
     if (own === undefined && (stream === "stderr" || stage === pipe.length - 1)) this.#screen.write(stream, text);
-    else if (own === undefined || own.to !== "stderr-as-stdout") this.#keep(own, text);
+    else if (own === undefined || own.to !== "stderr-as-stdout") this.#captureOutput(own, text);
     else this.print("stdout", text);
   }
 
   /** Called when the running program exits. `wasWrong`: it rejected its arguments or input. */
-  ended(code: number, wasWrong: boolean): void {
+  onExit(code: number, wasWrong: boolean): void {
     this.#isRunning = false;
     this.#code = code;
     const job = this.#job;
     const hint = this.#leases.end();
     if (hint !== null) this.#screen.say(hint);
-    if (wasWrong) return this.#refused();
+    if (wasWrong) return this.#discardPaste();
     if (job === null) return;
     const isLast = job.stage + 1 >= (job.steps[0]?.pipe.length ?? 0);
     this.#job = isLast
@@ -218,7 +218,7 @@ export class Shell {
     this.#printed = "";
   }
 
-  #under(): {
+  #currentStage(): {
     readonly pipe: readonly SimpleCommand[];
     readonly stage: number;
     readonly redirections: readonly Redirection[];
@@ -228,17 +228,17 @@ export class Shell {
     return { pipe, stage, redirections: pipe[stage]?.redirections ?? [] };
   }
 
-  #keep(into: Redirection | undefined, text: Bytes): void {
+  #captureOutput(into: Redirection | undefined, text: Bytes): void {
     if (into === undefined || !("append" in into)) {
       this.#printed += text;
       return;
     }
-    const name = this.#text(into.name);
+    const name = this.#expandWord(into.name);
     if (name !== "/dev/null") this.#files.write(name, (this.#files.read(name) ?? "") + text);
   }
 
   /** Drops the rest of the paste. */
-  #refused(): void {
+  #discardPaste(): void {
     this.#code ||= 1;
     this.#job = null;
     this.#printed = "";
@@ -250,8 +250,8 @@ export class Shell {
 
   // ── reading ──
 
-  #knows = (word: string): boolean =>
-    this.#tools.has(unwrapped([word], this.#tools.has).name) ||
+  #recognizer = (word: string): boolean =>
+    this.#tools.has(stripWrappers([word], this.#tools.has).name) ||
     this.#tools.toolFor(word, false) !== null ||
     this.#tools.releaseHint(word, []) !== null ||
     isProgram(word) ||
@@ -262,7 +262,7 @@ export class Shell {
   /** Reads the next complete command; null if there is none. */
   #read(): readonly ShellPipeline[] | null {
     for (;;) {
-      const entry = this.#looked();
+      const entry = this.#currentChunk();
       if (entry === null) return null;
       const { text, look } = entry;
       if (this.#open !== "") {
@@ -274,7 +274,7 @@ export class Shell {
       const length = commandAt(line, look, this.#reader);
       if (length === null) this.#leaveOut(entry, line);
       else {
-        const steps = this.#command(unprompted(text.slice(length)), look);
+        const steps = this.#command(stripContinuationPrompts(text.slice(length)), look);
         if (steps !== null) return steps;
       }
     }
@@ -282,14 +282,14 @@ export class Shell {
 
   #leaveOut({ text, isSkipReported }: InputChunk, line: string): void {
     this.#typed.keep({ text: text.slice(line.length) });
-    this.#leases.skipped(line);
+    this.#leases.onSkippedLine(line);
     if (isSkipReported === true || /^\s*(?:#|$)/.test(line)) return;
     this.#typed.keep({ isSkipReported: true });
     this.#screen.say({ rule: "output", figures: {} });
   }
 
   /** The input chunk that holds the next line. Its paste format is detected once. */
-  #looked(): (InputChunk & { readonly look: PasteFormat }) | null {
+  #currentChunk(): (InputChunk & { readonly look: PasteFormat }) | null {
     for (;;) {
       const entry = this.#typed.first;
       if (entry === null) return null;
@@ -301,7 +301,7 @@ export class Shell {
       }
       if (!text.includes("\n")) return null;
       if (entry.look !== null) return { ...entry, text, look: entry.look };
-      const plain = unfenced(text);
+      const plain = stripFences(text);
       const looked = { text: plain, look: pasteFormatOf(plain, this.#reader) };
       this.#typed.keep(looked);
       return looked;
@@ -328,7 +328,7 @@ export class Shell {
     this.#echo(taken);
     this.#open = "";
     this.#typed.keep({ text: text.slice(taken.length) });
-    if (read.steps.length === 0) this.#leases.skipped(taken);
+    if (read.steps.length === 0) this.#leases.onSkippedLine(taken);
     if (read.steps.length === 0 && look === "line" && taken.startsWith("#"))
       this.#screen.say({ rule: "comment", figures: {} });
     const hint = hintOf(read.steps);
@@ -347,11 +347,11 @@ export class Shell {
     return this.#variables[name] ?? this.#tools.preset(name);
   };
 
-  #text(word: Word): string {
+  #expandWord(word: Word): string {
     return textOf(word, this.#valueOf);
   }
 
-  #next(job: Job): void {
+  #runNextStep(job: Job): void {
     const [step] = job.steps;
     if (step === undefined) {
       this.#job = null;
@@ -365,35 +365,35 @@ export class Shell {
 
   #run(job: Job, step: ShellPipeline, simple: SimpleCommand): void {
     if (job.stage === 0) this.#checkPipe(step);
-    const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#text(value)]));
+    const assigned = Object.fromEntries(simple.assigned.map(([name, value]) => [name, this.#expandWord(value)]));
     const words = expandWords(simple, this.#valueOf);
     for (const into of simple.redirections)
-      if ("append" in into && !into.append) this.#files.write(this.#text(into.name), "");
+      if ("append" in into && !into.append) this.#files.write(this.#expandWord(into.name), "");
     const stdin = this.#stdin(simple, job.piped);
     if (words.length === 0) {
       this.#variables = { ...this.#variables, ...assigned };
-      return this.ended(0, false);
+      return this.onExit(0, false);
     }
-    const { name, args, env } = unwrapped(words, this.#tools.has);
+    const { name, args, env } = stripWrappers(words, this.#tools.has);
     const all = { ...this.#variables, ...assigned, ...env };
     const own = this.#tools.has(name) ? null : this.#tools.toolFor(name, true);
-    if (SHELLS.test(name) && args.includes("-c")) return this.#inner(job, args[args.indexOf("-c") + 1] ?? "");
+    if (SHELLS.test(name) && args.includes("-c")) return this.#expandSubshell(job, args[args.indexOf("-c") + 1] ?? "");
     const hint = this.#tools.has(name) ? null : this.#tools.releaseHint(name, args);
     if (hint !== null) throw new Refused(hint.rule, hint.figures);
     if (BUILTINS.has(name)) {
       this.#builtin(name, args);
-      return this.ended(0, false);
+      return this.onExit(0, false);
     }
     if (name === "sleep") return this.#sleep(args);
     if (isProgram(name)) {
       const { stdout, error } = runProgram([name, ...args], all, { stdin: stdin ?? "", files: this.#files });
       this.print("stdout", stdout);
       if (error?.startsWith(name) === true) this.print("stderr", fromText(`${error}\n`));
-      return this.ended(error === null ? 0 : 1, false);
+      return this.onExit(error === null ? 0 : 1, false);
     }
     if (this.#tools.has(name) || own !== null) {
       const given = own === null ? args : [name, ...args];
-      return this.#tool(own ?? name, given, stdin, all);
+      return this.#startTool(own ?? name, given, stdin, all);
     }
     throw new Refused("not-found", { name });
   }
@@ -405,9 +405,9 @@ export class Shell {
     this.#tools.sleep(span);
   }
 
-  #tool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
-    const { args, said } = this.#leases.start(typed);
-    if (said !== null) this.#screen.say(said);
+  #startTool(tool: string, typed: readonly string[], piped: Bytes | null, env: Variables): void {
+    const { args, notice } = this.#leases.start(typed);
+    if (notice !== null) this.#screen.say(notice);
     this.#isRunning = true;
     const entry = this.#typed.first;
     const shown = piped === null && entry !== null ? this.#tools.typedInto(args, entry.text) : null;
@@ -421,22 +421,22 @@ export class Shell {
   #checkPipe({ pipe }: ShellPipeline): void {
     for (const { words } of pipe.slice(1)) {
       const name = literal(words[0] ?? []);
-      if (name !== null && !this.#knows(name)) throw new Refused("not-found", { name });
+      if (name !== null && !this.#recognizer(name)) throw new Refused("not-found", { name });
     }
   }
 
   #stdin({ redirections }: SimpleCommand, piped: Bytes | null): Bytes | null {
     const from = redirections.findLast((of) => of.to === "stdin");
     if (from?.to !== "stdin") return piped;
-    if (from.from === "text") return fromText(this.#text(from.text));
-    const name = this.#text(from.name);
+    if (from.from === "text") return fromText(this.#expandWord(from.text));
+    const name = this.#expandWord(from.name);
     const content = name === "/dev/null" ? "" : this.#files.read(name);
     if (content === null) throw new Refused("no-file", { name });
     return content;
   }
 
   /** Replaces `sh -c` with the commands in its argument. */
-  #inner(job: Job, text: string): void {
+  #expandSubshell(job: Job, text: string): void {
     const steps: ShellPipeline[] = [];
     for (let left = `${text}\n`; left !== ""; ) {
       const read = readCommand(left);
@@ -463,7 +463,7 @@ const BUILTINS = new Set(["export", "set", "unset", ":"]);
 const QUOTES = new Set(["'", '"']);
 
 /** Strips the `> ` continuation prompts from a pasted multi-line command. */
-function unprompted(text: string): string {
+function stripContinuationPrompts(text: string): string {
   const end = text.indexOf("\n") + 1;
   if (text[end] !== ">" || readCommand(text.slice(0, end)).type !== "open") return text;
   const after = /^(?:>.*\n?)*/.exec(text.slice(end))?.[0] ?? "";

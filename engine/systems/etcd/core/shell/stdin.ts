@@ -38,14 +38,14 @@ export class Stdin {
 
   /** Whether input has ended. Reads all available input first. */
   get ended(): boolean {
-    while (this.#readOn());
+    while (this.#readKeyboard());
     return this.#ended;
   }
 
   /** The next line without its newline; null if no complete line is available. */
   line(): Bytes | null {
     let end = this.#buffer.indexOf("\n");
-    while (end < 0 && this.#readOn()) end = this.#buffer.indexOf("\n");
+    while (end < 0 && this.#readKeyboard()) end = this.#buffer.indexOf("\n");
     if (end < 0) return null;
     const line = this.#buffer.slice(0, end);
     this.#buffer = this.#buffer.slice(end + 1);
@@ -75,7 +75,7 @@ export class Stdin {
   }
 
   /** Reads from the keyboard, and returns whether it had any input. */
-  #readOn(): boolean {
+  #readKeyboard(): boolean {
     const typed = this.#ended ? null : (this.#keyboard?.() ?? null);
     if (typed === null) return false;
     this.#buffer += fromText(typed.text);

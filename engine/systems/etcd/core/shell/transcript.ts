@@ -27,16 +27,16 @@ const PROMPTS = [
   /^(?:[\w.-]+:)?[~/][\w./~-]*\s?[$#%>❯]\s+/,
 ];
 /** Ambiguous prefixes, which count only if a command follows. The boolean marks those that are prompts. */
-const WEAK: readonly (readonly [RegExp, boolean])[] = [
+const AMBIGUOUS_PREFIXES: readonly (readonly [RegExp, boolean])[] = [
   [/^[>$!]\s*/, true],
   [/^[\w.-]+[$#%>]\s+/, true],
   [/^(?:\(?\d{1,4}[.):、．]?|[①-⑳]|[-*•·▸])\s+/, false],
   [/^(?:step|第|步骤)\s*[\d一二三四五六七八九十]+\s*步?\s*[.:：、)]?\s*/i, false],
 ];
 /** A customized prompt can be anything that ends in one of these signs. */
-const CUSTOM: typeof WEAK = [[/^[^#'"|;&][^'"|;&\n]{0,120}?[$#%>❯»λ]\s+/, true]];
+const CUSTOM_PROMPT: typeof AMBIGUOUS_PREFIXES = [[/^[^#'"|;&][^'"|;&\n]{0,120}?[$#%>❯»λ]\s+/, true]];
 /** The root prompt `#`, which also starts a comment. */
-const ROOT: typeof WEAK = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl|export)\s)/, true]];
+const ROOT: typeof AMBIGUOUS_PREFIXES = [[/^#\s*(?=(?:sudo\s+)?(?:\w+=\S*\s+)*(?:\S*etcd[cu]tl|export)\s)/, true]];
 
 const firstWord = (text: string): string => /^[^\s;|&<>]*/.exec(text)?.[0] ?? "";
 
@@ -46,26 +46,31 @@ function isCommand(text: string, reader: CommandRecognizer): boolean {
   return bare === "" ? text !== "" : reader.knows(firstWord(bare)) || reader.knows(firstWord(text));
 }
 
-interface Lead {
+interface LinePrefix {
   /** The number of characters before the command. */
   readonly length: number;
   readonly isPrompt: boolean;
 }
 
 /** Finds the prefix before a line's command. `root`: whether `#` counts as a prompt. */
-function lead(line: string, reader: CommandRecognizer, root: boolean): Lead {
+function linePrefix(line: string, reader: CommandRecognizer, root: boolean): LinePrefix {
   const start = /^[\s\u200b\ufeff]*/.exec(line)?.[0].length ?? 0;
   const rest = line.slice(start);
   if (isCommand(rest, reader)) return { length: start, isPrompt: false };
   for (const prompt of PROMPTS) {
     const found = prompt.exec(rest)?.[0].length ?? 0;
-    if (found > 0) return { length: start + found + lead(rest.slice(found), reader, false).length, isPrompt: true };
+    if (found > 0)
+      return { length: start + found + linePrefix(rest.slice(found), reader, false).length, isPrompt: true };
   }
-  for (const [sign, isPrompt] of [...WEAK, ...(root ? ROOT : []), ...(reader.isEngine8 ? [] : CUSTOM)]) {
+  for (const [sign, isPrompt] of [
+    ...AMBIGUOUS_PREFIXES,
+    ...(root ? ROOT : []),
+    ...(reader.isEngine8 ? [] : CUSTOM_PROMPT),
+  ]) {
     const found = sign.exec(rest)?.[0].length ?? 0;
     if (found === 0) continue;
     const after = rest.slice(found);
-    const inner = lead(after, reader, root);
+    const inner = linePrefix(after, reader, root);
     if (isCommand(after.slice(inner.length), reader))
       return { length: start + found + inner.length, isPrompt: isPrompt || inner.isPrompt };
   }
@@ -73,7 +78,7 @@ function lead(line: string, reader: CommandRecognizer, root: boolean): Lead {
 }
 
 /** Strips code fences and backticks around commands, and converts PowerShell variables and paths to POSIX form. */
-export function unfenced(text: string): string {
+export function stripFences(text: string): string {
   return text
     .replace(/^\s*(?:```|~~~)[\w ]*$/gm, "")
     .replace(/^(\s*)`([^`\n]+)`[ \t]*$/gm, "$1$2")
@@ -85,7 +90,7 @@ const NAMED = /^\s*(?:sudo\s+)?(?:\w+=\S*\s+)*\S*etcd[cu]tl\s/;
 const LEASE_OUTPUT = /^lease [\da-f]{1,16} (granted|revoked|keepalived|already expired|expired or)/;
 
 /** Whether a wrapper runs the tool, as in `docker exec box etcdctl get a`. */
-function isCarried(line: string): boolean {
+function isWrapped(line: string): boolean {
   return WRAPPERS.has(firstWord(line.trimStart())) && /[\s/'"]etcd[cu]tl(\.exe)?\s/.test(line);
 }
 
@@ -99,9 +104,9 @@ function isOutput(command: string, look: PasteFormat, { isSubcommand, isEngine8 
 export function pasteFormatOf(text: string, reader: CommandRecognizer): PasteFormat {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   if (lines.length < 2) return "line";
-  if (lines.some((line) => lead(line, reader, false).isPrompt)) return "prompts";
-  if (lines.some((line) => NAMED.test(line) || (!reader.isEngine8 && isCarried(line)))) return "names";
-  return lines.some((line) => lead(line, reader, true).isPrompt) ? "root-prompts" : "plain";
+  if (lines.some((line) => linePrefix(line, reader, false).isPrompt)) return "prompts";
+  if (lines.some((line) => NAMED.test(line) || (!reader.isEngine8 && isWrapped(line)))) return "names";
+  return lines.some((line) => linePrefix(line, reader, true).isPrompt) ? "root-prompts" : "plain";
 }
 
 /** Lines after these are a command's input. If such a line were skipped, both txn branches would run as commands. */
@@ -116,7 +121,7 @@ function isLeftOut(command: string, look: PasteFormat, isPrompt: boolean, reader
 
 /** The offset of the command in a line; null if the line has none. */
 export function commandAt(line: string, look: PasteFormat, reader: CommandRecognizer): number | null {
-  const { length, isPrompt } = lead(line, reader, look === "line" || look === "root-prompts");
+  const { length, isPrompt } = linePrefix(line, reader, look === "line" || look === "root-prompts");
   const command = line.slice(length);
   return command.trim() === "" || isLeftOut(command, look, isPrompt, reader) ? null : length;
 }

@@ -60,7 +60,7 @@ export interface WatchDelivery {
 }
 
 /** Reserves room for a response on a stream. If it returns true, the response must be sent. */
-type Takes = (stream: StreamId, response: WatchResponse) => boolean;
+type TryReserve = (stream: StreamId, response: WatchResponse) => boolean;
 
 /** A watcher that became, or stopped being, a victim. */
 export interface SlowWatcherChange {
@@ -90,13 +90,13 @@ export class Watchable {
   readonly #synced = new WatcherGroup<Watcher>();
   readonly #unsynced = new Set<Watcher>();
   readonly #victims = new Set<Watcher>();
-  readonly #takes: Takes;
+  readonly #tryReserve: TryReserve;
   #slowed: SlowWatcherChange[] = [];
 
-  constructor(store: Mvcc, rules: EtcdRules, takes: Takes = () => true) {
+  constructor(store: Mvcc, rules: EtcdRules, takes: TryReserve = () => true) {
     this.#store = store;
     this.#rules = rules;
-    this.#takes = takes;
+    this.#tryReserve = takes;
   }
 
   get count(): number {
@@ -159,7 +159,7 @@ export class Watchable {
       quiet: true,
     };
     stream.watchers.set(watchId, watcher);
-    this.#keep(watcher);
+    this.#indexByState(watcher);
     return create(WatchResponse, { header: this.#header(now), watchId, created: true });
   }
 
@@ -194,7 +194,7 @@ export class Watchable {
         if (!due) continue;
         const header = this.#header(this.#store.revision);
         const response = create(WatchResponse, { header, watchId: watcher.id });
-        if (this.#takes(stream, response)) deliveries.push({ stream, response });
+        if (this.#tryReserve(stream, response)) deliveries.push({ stream, response });
       }
     }
     return deliveries;
@@ -236,7 +236,7 @@ export class Watchable {
       this.#slowed.push({ stream, id: watcher.id, slow: false });
       watcher.held = null;
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
-      this.#keep(watcher);
+      this.#indexByState(watcher);
     }
     return deliveries;
   }
@@ -253,10 +253,10 @@ export class Watchable {
         const { stream, id: watchId } = watcher;
         const header = this.#header(0);
         const response = create(WatchResponse, { header, watchId, canceled: true, compactRevision });
-        if (this.#takes(stream, response)) {
+        if (this.#tryReserve(stream, response)) {
           watcher.state = "compacted";
           deliveries.push({ stream, response });
-        } else this.#keep(watcher);
+        } else this.#indexByState(watcher);
         continue;
       }
       const batch = batches.get(watcher);
@@ -266,7 +266,7 @@ export class Watchable {
         continue;
       }
       watcher.state = watcher.minRevision > revision ? "synced" : "unsynced";
-      this.#keep(watcher);
+      this.#indexByState(watcher);
     }
     return deliveries;
   }
@@ -306,7 +306,7 @@ export class Watchable {
         if (watcher.state !== "synced" || watcher.minRevision > this.#store.revision) continue;
         this.#drop(watcher);
         watcher.state = "unsynced";
-        this.#keep(watcher);
+        this.#indexByState(watcher);
       }
     }
   }
@@ -342,10 +342,10 @@ export class Watchable {
         const watcher = { ...saved };
         stream.watchers.set(watcher.id, watcher);
         if (watcher.state === "unsynced") lagging.set(watcher.serial, watcher);
-        else this.#keep(watcher);
+        else this.#indexByState(watcher);
       }
     }
-    for (const serial of unsynced) this.#keep(lagging.get(serial) as Watcher);
+    for (const serial of unsynced) this.#indexByState(lagging.get(serial) as Watcher);
   }
 
   // ── internals ──
@@ -360,7 +360,7 @@ export class Watchable {
     if (events.length === 0) return true;
     const { stream, id: watchId } = watcher;
     const response = create(WatchResponse, { header: this.#header(revision), watchId, events });
-    if (!this.#takes(stream, response)) return false;
+    if (!this.#tryReserve(stream, response)) return false;
     watcher.quiet = false;
     deliveries.push({ stream, response });
     return true;
@@ -375,7 +375,7 @@ export class Watchable {
     return create(Event, { type: tombstone ? "DELETE" : "PUT", kv: after, prevKv: before });
   }
 
-  #keep(watcher: Watcher): void {
+  #indexByState(watcher: Watcher): void {
     if (watcher.state === "unsynced") this.#unsynced.add(watcher);
     else if (watcher.state === "synced") this.#synced.add(watcher);
     else if (watcher.state === "victim") this.#victims.add(watcher);

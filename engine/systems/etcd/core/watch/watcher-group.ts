@@ -48,12 +48,12 @@ export class WatcherGroup<T extends MvccKeyRange> {
 class IntervalTree<T extends MvccKeyRange> {
   readonly #items: readonly T[];
   /** The largest range end in each subtree; null means unbounded. */
-  readonly #furthest: (Bytes | null)[];
+  readonly #maxEnds: (Bytes | null)[];
 
   constructor(items: readonly T[]) {
     this.#items = items.toSorted((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-    this.#furthest = Array.from(items, () => "");
-    this.#measure(0, items.length);
+    this.#maxEnds = Array.from(items, () => "");
+    this.#computeMaxEnds(0, items.length);
   }
 
   /** Calls `found` for each range that contains the key. */
@@ -61,20 +61,20 @@ class IntervalTree<T extends MvccKeyRange> {
     this.#stab(0, this.#items.length, key, found);
   }
 
-  #measure(from: number, to: number): Bytes | null {
+  #computeMaxEnds(from: number, to: number): Bytes | null {
     if (from === to) return "";
     const root = (from + to) >>> 1;
     const { rangeEnd } = this.#items[root] as T;
     const own = rangeEnd === FROM_KEY ? null : rangeEnd;
-    const furthest = later(own, later(this.#measure(from, root), this.#measure(root + 1, to)));
-    this.#furthest[root] = furthest;
+    const furthest = laterEnd(own, laterEnd(this.#computeMaxEnds(from, root), this.#computeMaxEnds(root + 1, to)));
+    this.#maxEnds[root] = furthest;
     return furthest;
   }
 
   #stab(from: number, to: number, key: Bytes, found: (item: T) => void): void {
     if (from === to) return;
     const root = (from + to) >>> 1;
-    const furthest = this.#furthest[root] as Bytes | null;
+    const furthest = this.#maxEnds[root] as Bytes | null;
     if (furthest !== null && furthest <= key) return;
     this.#stab(from, root, key, found);
     const item = this.#items[root] as T;
@@ -85,7 +85,7 @@ class IntervalTree<T extends MvccKeyRange> {
   }
 }
 
-function later(a: Bytes | null, b: Bytes | null): Bytes | null {
+function laterEnd(a: Bytes | null, b: Bytes | null): Bytes | null {
   if (a === null || b === null) return null;
   return a > b ? a : b;
 }

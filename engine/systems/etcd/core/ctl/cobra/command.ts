@@ -135,7 +135,9 @@ export function lookUp(root: CobraCommand, words: readonly string[]): Path | nul
 function descend(path: Path, args: readonly string[]): { readonly path: Path; readonly rest: readonly string[] } {
   const word = withoutFlags(path, args)[0];
   const next = word === undefined ? null : child(last(path), word);
-  return next === null ? { path, rest: args } : descend([...path, next], without(path, args, word as string));
+  return next === null
+    ? { path, rest: args }
+    : descend([...path, next], withoutCommandName(path, args, word as string));
 }
 
 /** Finds a subcommand by its name or by an unambiguous prefix. */
@@ -175,7 +177,7 @@ function withoutFlags(path: Path, args: readonly string[]): readonly string[] {
 }
 
 /** Removes the first occurrence of the command name from `args`, skipping flag values. */
-function without(path: Path, args: readonly string[], name: string): readonly string[] {
+function withoutCommandName(path: Path, args: readonly string[], name: string): readonly string[] {
   for (let i = 0; i < args.length; i += 1) {
     const word = args[i] as string;
     if (word === "--") break;
@@ -195,11 +197,11 @@ function unknownCommand(path: Path, word: string): string {
 
 function resembles(name: string, word: string): boolean {
   const typed = word.toLowerCase();
-  return name.toLowerCase().startsWith(typed) || distance(name.toLowerCase(), typed) <= 2;
+  return name.toLowerCase().startsWith(typed) || editDistance(name.toLowerCase(), typed) <= 2;
 }
 
 /** Levenshtein distance over UTF-16 code units. */
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i += 1) {
     const next = [i];

@@ -161,15 +161,17 @@ export function parseFlags(flags: readonly Flag[], args: readonly string[]): Fla
       words.push(...rest);
       break;
     }
-    const error = word.startsWith("--") ? long(flags, word, rest, set) : short(flags, word, rest, set);
+    const error = word.startsWith("--")
+      ? parseLongFlag(flags, word, rest, set)
+      : parseShortFlags(flags, word, rest, set);
     if (error !== null) return { ok: false, error };
   }
   return { ok: true, values, changed: [...changed], words };
 }
 
-type Set_ = (of: Flag, text: string) => string | null;
+type SetFlag = (of: Flag, text: string) => string | null;
 
-function long(flags: readonly Flag[], word: string, rest: string[], set: Set_): string | null {
+function parseLongFlag(flags: readonly Flag[], word: string, rest: string[], set: SetFlag): string | null {
   const body = word.slice(2);
   if (/^[-=]/.test(body)) return `bad flag syntax: ${word}`;
   const equals = body.indexOf("=");
@@ -183,7 +185,7 @@ function long(flags: readonly Flag[], word: string, rest: string[], set: Set_): 
 }
 
 /** Parses shorthands such as `-abc`. The first non-boolean flag takes the rest of the word, or else the next word. */
-function short(flags: readonly Flag[], word: string, rest: string[], set: Set_): string | null {
+function parseShortFlags(flags: readonly Flag[], word: string, rest: string[], set: SetFlag): string | null {
   let letters = word.slice(1);
   while (letters !== "") {
     const letter = letters[0] as string;

@@ -12,7 +12,7 @@ import { durationText } from "../../go/duration.ts";
 import { askList, clientUrls, logIn, noList, refusalOf } from "./endpoints.ts";
 import * as files from "./files.ts";
 
-interface Asking {
+interface QueryState {
   /** The pending MemberList call; null once the endpoints are known. */
   readonly listing: EtcdTicket | null;
   readonly endpoints: readonly string[];
@@ -26,17 +26,17 @@ interface Asking {
   readonly error: EtcdError | null;
 }
 
-type What = "status" | "hash" | "defrag";
+type EndpointQuery = "status" | "hash" | "defrag";
 
 /** Calls the endpoints in turn. Failures are printed at once, results at the end. */
-function oneByOne(what: What): CtlCommand {
-  return command<Asking>({
+function perEndpointCommand(what: EndpointQuery): CtlCommand {
+  return command<QueryState>({
     needs: "client",
     isPerEndpoint: (ctl) => ctl.rules.clientPerEndpoint,
     refused: (ctl, error) =>
       ctl.fail(ctl.rules.clientPerEndpoint && ctl.bool("cluster") ? EXIT.error : EXIT.badConnection, error),
     start: (ctl) => {
-      const state: Asking = {
+      const state: QueryState = {
         listing: null,
         endpoints: [],
         ticket: null,
@@ -73,7 +73,7 @@ function oneByOne(what: What): CtlCommand {
   });
 }
 
-function failure(what: What, endpoint: string, error: EtcdError, took: string): string {
+function failure(what: EndpointQuery, endpoint: string, error: EtcdError, took: string): string {
   const message = errorText(error);
   switch (what) {
     case "status":
@@ -87,14 +87,14 @@ function failure(what: What, endpoint: string, error: EtcdError, took: string): 
   }
 }
 
-function next(ctl: Ctl, what: What, state: Asking): Asking {
+function next(ctl: Ctl, what: EndpointQuery, state: QueryState): QueryState {
   const endpoint = state.endpoints[state.asked];
-  if (endpoint === undefined) return shown(ctl, what, state);
+  if (endpoint === undefined) return printResultsAndExit(ctl, what, state);
   const ticket = ctl.rules.clientPerEndpoint ? logIn(ctl, endpoint) : null;
   return ticket === null ? ask(ctl, what, state, endpoint) : { ...state, ticket };
 }
 
-function ask(ctl: Ctl, what: What, before: Asking, endpoint: string): Asking {
+function ask(ctl: Ctl, what: EndpointQuery, before: QueryState, endpoint: string): QueryState {
   const state = { ...before, since: ctl.client.now };
   const limits = { deadline: ctl.deadline(), endpoint };
   switch (what) {
@@ -109,7 +109,7 @@ function ask(ctl: Ctl, what: What, before: Asking, endpoint: string): Asking {
   }
 }
 
-function shown(ctl: Ctl, what: What, { answers, error }: Asking): never {
+function printResultsAndExit(ctl: Ctl, what: EndpointQuery, { answers, error }: QueryState): never {
   if (what === "status")
     ctl.show({
       type: "status",
@@ -125,6 +125,6 @@ function shown(ctl: Ctl, what: What, { answers, error }: Asking): never {
   return ctl.exit(error === null ? EXIT.success : EXIT.error);
 }
 
-export const status = oneByOne("status");
-export const hashkv = oneByOne("hash");
-export const defrag = oneByOne("defrag");
+export const status = perEndpointCommand("status");
+export const hashkv = perEndpointCommand("hash");
+export const defrag = perEndpointCommand("defrag");

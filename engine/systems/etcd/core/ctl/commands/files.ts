@@ -14,7 +14,7 @@ function fileOf(ctl: Ctl): Bytes {
   return ctl.files.read(path) ?? ctl.fail(EXIT.error, missing(path));
 }
 
-function opened(ctl: Ctl): EtcdState {
+function openStore(ctl: Ctl): EtcdState {
   const state = stateOf(fileOf(ctl), ctl.release);
   return typeof state === "string" ? ctl.fail(EXIT.error, state) : state;
 }
@@ -25,7 +25,7 @@ export const status = command<never>({
     if (ctl.words.length !== 1) ctl.fail(EXIT.badArgs, "snapshot status requires exactly one argument");
     if (ctl.tool === "etcdutl") fileOf(ctl);
     settleFormat(ctl);
-    const { mvcc, clusterVersion: version } = opened(ctl);
+    const { mvcc, clusterVersion: version } = openStore(ctl);
     const database = databaseOf(fileOf(ctl));
     // The real tool takes the revision from the last stored key version, so it reports 0 for an empty store.
     const revision = mvcc.changeCount === 0 ? 0 : mvcc.revision;
@@ -44,7 +44,7 @@ export const hashkv = command<never>({
   needs: "none",
   start: (ctl) => {
     settleFormat(ctl);
-    const found = opened(ctl).mvcc.hash(ctl.number("rev"));
+    const found = openStore(ctl).mvcc.hash(ctl.number("rev"));
     if ("message" in found) return ctl.fail(EXIT.error, found.message.replace("etcdserver: ", ""));
     ctl.show({ type: "file-hash", ...found });
     return ctl.exit();

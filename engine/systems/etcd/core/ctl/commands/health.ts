@@ -19,13 +19,13 @@ interface Probe {
   readonly took: string;
 }
 
-interface Checking {
+interface HealthState {
   readonly pending: readonly Probe[];
   /** Results in order of arrival. */
   readonly list: readonly EndpointHealth[];
 }
 
-export const health = command<Checking>({
+export const health = command<HealthState>({
   needs: "client",
   debugs: (ctl) => ctl.rules.clientPerEndpoint,
   isPerEndpoint: () => true,
@@ -33,7 +33,7 @@ export const health = command<Checking>({
   refused: (ctl, error) => {
     if (ctl.bool("cluster")) return ctl.rules.clientPerEndpoint ? ctl.fail(EXIT.error, error) : start(ctl);
     const list = ctl.list("endpoints").map((endpoint) => verdict({ endpoint, took: "" }, errorText(error)));
-    return goOn(ctl, { pending: [], list });
+    return exitIfAllAnswered(ctl, { pending: [], list });
   },
   on: (ctl, state, outcome) => {
     if (outcome.type !== "answer" && outcome.type !== "failed") return state;
@@ -45,22 +45,22 @@ export const health = command<Checking>({
     const next = step(ctl, probe, outcome);
     return "ticket" in next
       ? { ...state, pending: [...pending, next] }
-      : goOn(ctl, { pending, list: [...state.list, next] });
+      : exitIfAllAnswered(ctl, { pending, list: [...state.list, next] });
   },
 });
 
-function start(ctl: Ctl): Checking {
+function start(ctl: Ctl): HealthState {
   if (!ctl.bool("cluster")) return askAll(ctl, ctl.list("endpoints"));
   askList(ctl);
   return { pending: [], list: [] };
 }
 
-function askAll(ctl: Ctl, endpoints: readonly string[]): Checking {
+function askAll(ctl: Ctl, endpoints: readonly string[]): HealthState {
   const pending = endpoints.map((endpoint) => {
     const ticket = logIn(ctl, endpoint);
     return ticket === null ? read(ctl, endpoint) : { endpoint, ticket, since: 0, took: "" };
   });
-  return goOn(ctl, { pending, list: [] });
+  return exitIfAllAnswered(ctl, { pending, list: [] });
 }
 
 function read(ctl: Ctl, endpoint: string): Probe {
@@ -94,7 +94,7 @@ function verdict({ endpoint, took }: Pick<Probe, "endpoint" | "took">, error: st
 }
 
 /** Exits once every endpoint has answered. */
-function goOn(ctl: Ctl, state: Checking): Checking {
+function exitIfAllAnswered(ctl: Ctl, state: HealthState): HealthState {
   const { pending, list } = state;
   if (pending.length > 0) return state;
   ctl.show({ type: "health", list });

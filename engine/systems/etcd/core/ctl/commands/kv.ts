@@ -135,18 +135,18 @@ export const get = command<readonly RangeResponse[]>({
     return [];
   },
   on: (ctl, parts, outcome) => {
-    if (outcome.type === "answer") return got(ctl, outcome.body as RangeResponse);
+    if (outcome.type === "answer") return printRangeAndExit(ctl, outcome.body as RangeResponse);
     if (outcome.type === "message") {
       const { rangeResponse } = outcome.body as ResponseOf<"KV/RangeStream">;
       return rangeResponse === null ? parts : [...parts, rangeResponse];
     }
     if (outcome.type !== "failed" && outcome.type !== "ended") return parts;
     if (outcome.error !== null) return ctl.fail(EXIT.error, outcome.error);
-    return got(ctl, { ...(parts.at(-1) as RangeResponse), kvs: parts.flatMap(({ kvs }) => kvs) });
+    return printRangeAndExit(ctl, { ...(parts.at(-1) as RangeResponse), kvs: parts.flatMap(({ kvs }) => kvs) });
   },
 });
 
-function got(ctl: Ctl, response: RangeResponse): never {
+function printRangeAndExit(ctl: Ctl, response: RangeResponse): never {
   if (ctl.bool("count-only") && ctl.format !== "fields")
     return ctl.fail(EXIT.badArgs, "--count-only is only for `--write-out=fields`");
   ctl.valueOnly = ctl.bool("print-value-only");

@@ -65,13 +65,13 @@ export const list = unary({
 
 const KEPT = "lease keep-alive command needs lease ID as argument";
 
-interface Keeping {
+interface KeepAliveState {
   readonly id: LeaseId;
   /** The stream for `--once`. Otherwise null, and the client's lease keeper sends the renewals. */
   readonly ticket: EtcdTicket | null;
 }
 
-export const keepAlive = command<Keeping>({
+export const keepAlive = command<KeepAliveState>({
   needs: "client",
   check: (ctl) => void leaseOf(ctl, KEPT),
   start: (ctl) => {

@@ -46,7 +46,7 @@ export const lock = command<State>({
       case "session-ended":
         return state.pc === "hold" ? ctl.fail(EXIT.error, "session expired") : { ...state, expired: true };
       case "locked":
-        return ctl.words.length > 1 ? run(ctl, state, outcome) : look(ctl, state, outcome);
+        return ctl.words.length > 1 ? run(ctl, state, outcome) : readLockKey(ctl, state, outcome);
       case "unlocked":
         return state.error === null ? ctl.exit() : ctl.fail(EXIT.error, state.error);
       case "task-failed":
@@ -54,7 +54,7 @@ export const lock = command<State>({
       case "failed":
         return outcome.ticket === state.ticket ? ctl.fail(EXIT.error, outcome.error) : state;
       case "answer":
-        return outcome.ticket === state.ticket ? held(ctl, state, outcome.body as RangeResponse) : state;
+        return outcome.ticket === state.ticket ? onLockKeyRead(ctl, state, outcome.body as RangeResponse) : state;
       default:
         return state;
     }
@@ -76,20 +76,20 @@ export const lock = command<State>({
   },
 });
 
-type Got = Extract<CtlOutcome, { readonly type: "locked" }>;
+type AcquiredLock = Extract<CtlOutcome, { readonly type: "locked" }>;
 
-function look(ctl: Ctl, state: State, { key }: Got): State {
+function readLockKey(ctl: Ctl, state: State, { key }: AcquiredLock): State {
   return { ...state, pc: "look", ticket: ctl.call("KV/Range", { key }, { deadline: null }) };
 }
 
-function run(ctl: Ctl, state: State, { key, ownRevision, task }: Got): State {
+function run(ctl: Ctl, state: State, { key, ownRevision, task }: AcquiredLock): State {
   const env = { ...ctl.env, ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(ownRevision) };
   const ran = runProgram(ctl.words.slice(1), env);
   ctl.print(ran.stdout);
   return { ...state, pc: "release", error: ran.error, task: ctl.concurrency.unlock(task) };
 }
 
-function held(ctl: Ctl, state: State, response: RangeResponse): State {
+function onLockKeyRead(ctl: Ctl, state: State, response: RangeResponse): State {
   if (response.kvs.length === 0) return ctl.fail(EXIT.error, "lock lost on init");
   ctl.show({ type: "get", response });
   return state.expired ? ctl.fail(EXIT.error, "session expired") : { ...state, pc: "hold" };

@@ -17,7 +17,7 @@ export const alarmList = unary({
   show: (ctl, response) => ctl.show({ type: "alarm", response }),
 });
 
-interface Disarming {
+interface DisarmState {
   readonly ticket: EtcdTicket;
   readonly deadline: Micros;
   /** The alarms still to be disarmed; null until they have been listed. */
@@ -26,7 +26,7 @@ interface Disarming {
 }
 
 /** Lists the active alarms, then disarms them one at a time. */
-export const alarmDisarm = command<Disarming>({
+export const alarmDisarm = command<DisarmState>({
   needs: "client",
   check: (ctl) => {
     if (ctl.words.length > 0) ctl.fail(EXIT.badArgs, "alarm disarm command accepts no arguments");
@@ -74,7 +74,7 @@ export const downgrade = (action: "VALIDATE" | "ENABLE" | "CANCEL") =>
     show: (ctl, response) => ctl.show({ type: "downgrade", action: action.toLowerCase(), response }),
   });
 
-interface Moving {
+interface MoveLeaderState {
   readonly pc: "look" | "move";
   readonly ticket: EtcdTicket;
   readonly deadline: Micros;
@@ -90,7 +90,7 @@ function targetOf(ctl: Ctl): MemberId {
 }
 
 /** Finds the leader among the endpoints, and asks it to transfer leadership. */
-export const moveLeader = command<Moving>({
+export const moveLeader = command<MoveLeaderState>({
   needs: "client",
   check: (ctl) => void targetOf(ctl),
   start: (ctl) => ask(ctl, 0, ctl.deadline()),
@@ -110,7 +110,7 @@ export const moveLeader = command<Moving>({
   },
 });
 
-function ask(ctl: Ctl, at: number, deadline: Micros): Moving {
+function ask(ctl: Ctl, at: number, deadline: Micros): MoveLeaderState {
   const endpoints = ctl.list("endpoints");
   const endpoint = endpoints[at];
   if (endpoint === undefined) return ctl.fail(EXIT.badArgs, `no leader endpoint given at [${endpoints.join(" ")}]`);

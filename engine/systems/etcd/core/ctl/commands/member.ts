@@ -25,7 +25,7 @@ function peerUrls(ctl: Ctl): readonly string[] {
 }
 
 /** clientv3 validates the URLs before sending the request. */
-function goodUrls(ctl: Ctl, urls: readonly string[]): readonly string[] {
+function validatedUrls(ctl: Ctl, urls: readonly string[]): readonly string[] {
   const problem = urlsProblem(urls, ctl.rules);
   return problem === null ? urls : ctl.fail(EXIT.error, problem);
 }
@@ -59,17 +59,17 @@ export const promote = unary({
   show: (ctl, response) => ctl.show({ type: "member-promote", response, id: memberOf(ctl) }),
 });
 
-function updated(ctl: Ctl): { readonly id: MemberId; readonly peerUrls: readonly string[] } {
+function updateRequest(ctl: Ctl): { readonly id: MemberId; readonly peerUrls: readonly string[] } {
   const id = memberOf(ctl);
   return { id, peerUrls: peerUrls(ctl) };
 }
 
 export const update = command<EtcdTicket>({
   needs: "client",
-  check: (ctl) => void updated(ctl),
+  check: (ctl) => void updateRequest(ctl),
   start: (ctl) => {
-    const { id, peerUrls: urls } = updated(ctl);
-    return ctl.call("Cluster/MemberUpdate", { id, peerUrls: goodUrls(ctl, urls) }, { deadline: ctl.deadline() });
+    const { id, peerUrls: urls } = updateRequest(ctl);
+    return ctl.call("Cluster/MemberUpdate", { id, peerUrls: validatedUrls(ctl, urls) }, { deadline: ctl.deadline() });
   },
   on: (ctl, ticket, outcome) => {
     if (outcome.type === "failed" && outcome.ticket === ticket) return ctl.fail(EXIT.error, outcome.error);
@@ -93,7 +93,7 @@ export const add = command<EtcdTicket>({
   needs: "client",
   check: (ctl) => void newMember(ctl),
   start: (ctl) => {
-    const urls = goodUrls(ctl, newMember(ctl).urls);
+    const urls = validatedUrls(ctl, newMember(ctl).urls);
     const body = { peerUrls: urls, isLearner: ctl.bool("learner") };
     return ctl.call("Cluster/MemberAdd", body, { deadline: ctl.deadline() });
   },

@@ -85,7 +85,7 @@ export const grantPermission = unary({
     ctl.show({ type: "auth-change", action: "role-grant-permission", role: ctl.words[0] as string, header }),
 });
 
-function revoked(ctl: Ctl): { readonly role: string; readonly key: Bytes; readonly rangeEnd: Bytes } {
+function revokeRequest(ctl: Ctl): { readonly role: string; readonly key: Bytes; readonly rangeEnd: Bytes } {
   if (ctl.words.length < 2)
     return ctl.fail(EXIT.badArgs, "role revoke-permission command requires role name and key [endkey] as its argument");
   return { role: ctl.words[0] as string, ...span(ctl, 1) };
@@ -94,9 +94,9 @@ function revoked(ctl: Ctl): { readonly role: string; readonly key: Bytes; readon
 export const revokePermission = unary({
   method: "Auth/RoleRevokePermission",
   limited: false,
-  body: revoked,
+  body: revokeRequest,
   show: (ctl, { header }) => {
-    const { role, rangeEnd: end } = revoked(ctl);
+    const { role, rangeEnd: end } = revokeRequest(ctl);
     // The output shows the key as it was typed.
     ctl.show({ type: "auth-change", action: "role-revoke-permission", role, key: ctl.bytes(1), end, header });
   },

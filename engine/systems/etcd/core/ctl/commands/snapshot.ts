@@ -5,7 +5,7 @@ import type { EtcdTicket } from "../../client/channel.ts";
 import { command, type Ctl, EXIT, statusText } from "../ctl.ts";
 import { CODES } from "../../api/errors.ts";
 
-interface Saving {
+interface SaveState {
   readonly ticket: EtcdTicket;
   readonly parts: readonly SnapshotResponse[];
 }
@@ -16,7 +16,7 @@ function saveTo(ctl: Ctl): string {
     : ctl.fail(EXIT.badArgs, `snapshot save expects one argument${ctl.rules.fullerHelp ? " <filename>" : ""}`);
 }
 
-export const save = command<Saving>({
+export const save = command<SaveState>({
   needs: "client",
   check: (ctl) => {
     saveTo(ctl);

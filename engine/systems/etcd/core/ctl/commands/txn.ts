@@ -47,18 +47,18 @@ function read(ctl: Ctl, from: State): State {
   let state = from;
   while (state.part < 3 && !state.stuck && !ctl.isAsleep) {
     const line = ctl.commandLine();
-    if (line === null) return ctl.stdin.ended ? unended(ctl) : state;
-    state = take(ctl, state, line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|[\t\n\v\f\r ]+$/g, ""));
+    if (line === null) return ctl.stdin.ended ? failAtEof(ctl) : state;
+    state = consumeLine(ctl, state, line.replaceAll("\r", "").replace(/^[\t\n\v\f\r ]+|[\t\n\v\f\r ]+$/g, ""));
   }
   return state;
 }
 
-function unended(ctl: Ctl): never {
+function failAtEof(ctl: Ctl): never {
   ctl.hint({ rule: "txn-unended", figures: {} });
   return ctl.fail(EXIT.invalidInput, "EOF");
 }
 
-function take(ctl: Ctl, state: State, line: Bytes): State {
+function consumeLine(ctl: Ctl, state: State, line: Bytes): State {
   if (line !== "") {
     if (state.part === 0) return { ...state, compare: [...state.compare, parseCompare(ctl, line)] };
     const request = parseRequest(ctl, line);

@@ -16,14 +16,14 @@ function requireArgs(ctl: Ctl, count: number, missing: string): readonly string[
 }
 
 /** The state of a command that prompts for a password twice and then makes a call. */
-interface Passworded {
+interface PasswordState {
   readonly pc: "first" | "second" | "line" | "call";
   readonly user: string;
   readonly password: string;
   readonly ticket: EtcdTicket | null;
 }
 
-interface Setting {
+interface PasswordCommandSpec {
   readonly missing: string;
   /** The credentials from the command line; null if the password must be prompted for. */
   readonly known: (ctl: Ctl) => { readonly user: string; readonly password: string } | null;
@@ -31,14 +31,14 @@ interface Setting {
   readonly action: "user-add" | "user-passwd";
 }
 
-function setting(of: Setting): CtlCommand {
-  const call = (ctl: Ctl, user: string, password: string): Passworded => ({
+function passwordCommand(of: PasswordCommandSpec): CtlCommand {
+  const call = (ctl: Ctl, user: string, password: string): PasswordState => ({
     pc: "call",
     user,
     password,
     ticket: of.call(ctl, user, password),
   });
-  const read = (ctl: Ctl, state: Passworded): Passworded => {
+  const read = (ctl: Ctl, state: PasswordState): PasswordState => {
     if (state.pc === "call") return state;
     const line = ctl.stdin.lastLine();
     if (line === null) return state;
@@ -54,7 +54,7 @@ function setting(of: Setting): CtlCommand {
     if (typed !== state.password) return ctl.fail(EXIT.badArgs, "given passwords are different");
     return call(ctl, state.user, typed);
   };
-  return command<Passworded>({
+  return command<PasswordState>({
     needs: "client",
     check: (ctl) => {
       requireArgs(ctl, 1, of.missing);
@@ -79,7 +79,7 @@ function setting(of: Setting): CtlCommand {
   });
 }
 
-export const add = setting({
+export const add = passwordCommand({
   missing: "user add command requires user name as its argument",
   action: "user-add",
   known: (ctl) => {
@@ -98,7 +98,7 @@ export const add = setting({
   },
 });
 
-export const passwd = setting({
+export const passwd = passwordCommand({
   missing: "user passwd command requires user name as its argument",
   action: "user-passwd",
   known: () => null,
@@ -157,13 +157,13 @@ export const revokeRole = unary({
 
 const GET = "user get command requires user name as its argument";
 
-interface Looking {
+interface UserGetState {
   readonly ticket: EtcdTicket;
   /** With `--detail`: the roles left to print, starting with the one being fetched. Null until they are known. */
   readonly roles: readonly string[] | null;
 }
 
-export const get = command<Looking>({
+export const get = command<UserGetState>({
   needs: "client",
   check: (ctl) => void requireArgs(ctl, 1, GET),
   start: (ctl) => ({
@@ -189,7 +189,7 @@ export const get = command<Looking>({
   },
 });
 
-function nextRole(ctl: Ctl, roles: readonly string[]): Looking {
+function nextRole(ctl: Ctl, roles: readonly string[]): UserGetState {
   const [role] = roles;
   if (role === undefined) return ctl.exit();
   ctl.print("\n");

@@ -19,7 +19,7 @@ const BAD_NUMBER = "bad number of arguments";
 const NO_PROGRAM = `${BAD_NUMBER} (found separator --, but no commands)`;
 const CONFLICT = `${BAD_NUMBER} (found conflicting environment key)`;
 
-interface Asked {
+interface WatchArgs {
   readonly words: readonly string[];
   readonly prefix: boolean;
   readonly revision: number;
@@ -30,13 +30,13 @@ interface Asked {
 }
 
 /** An active watch: its client-side ID, and the program to run for its events. */
-interface Watching {
+interface ActiveWatch {
   readonly watch: number;
   readonly program: readonly string[];
 }
 
 interface State {
-  readonly watches: readonly Watching[];
+  readonly watches: readonly ActiveWatch[];
 }
 
 export const watch = command<State>({
@@ -45,11 +45,11 @@ export const watch = command<State>({
     const { ETCDCTL_WATCH_KEY: key = "", ETCDCTL_WATCH_RANGE_END: end = "" } = ctl.env;
     if (key === "" && end !== "")
       ctl.fail(EXIT.badArgs, `ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${quote(end)}`);
-    if (!ctl.bool("interactive")) fromLine(ctl);
+    if (!ctl.bool("interactive")) parseCommandLine(ctl);
   },
   start: (ctl) => {
     if (ctl.bool("interactive")) return readLines(ctl, { watches: [] });
-    const asked = fromLine(ctl);
+    const asked = parseCommandLine(ctl);
     const watching = begin(ctl, asked);
     return typeof watching === "string" ? ctl.fail(EXIT.badArgs, watching) : { watches: [watching] };
   },
@@ -62,14 +62,14 @@ export const watch = command<State>({
       printEvents(ctl, watching, outcome.header, outcome.events);
       return state;
     }
-    canceled(ctl, outcome);
+    onCanceled(ctl, outcome);
     if (!ctl.bool("interactive")) ctl.fail(EXIT.interrupted, "watch is canceled by the server");
     return { watches: state.watches.filter((one) => one !== watching) };
   },
 });
 
 /** Parses the command line. Words after `--` are a program; the key and range end may come from the environment. */
-function fromLine(ctl: Ctl): Asked {
+function parseCommandLine(ctl: Ctl): WatchArgs {
   const { raw } = ctl;
   const at = raw.indexOf("watch");
   const after = at < 0 ? raw : raw.slice(at + 1);
@@ -94,7 +94,10 @@ function fromLine(ctl: Ctl): Asked {
 }
 
 /** Starts a watch, or returns an error message. */
-function begin(ctl: Ctl, { words, prefix, revision, prevKv, progressNotify, program }: Asked): Watching | string {
+function begin(
+  ctl: Ctl,
+  { words, prefix, revision, prevKv, progressNotify, program }: WatchArgs,
+): ActiveWatch | string {
   if (words.length < 1) return BAD_NUMBER;
   if (words.length === 2 && prefix) return "`range_end` and `--prefix` are mutually exclusive";
   let key: Bytes = fromText(words[0] as string);
@@ -111,14 +114,14 @@ function readLines(ctl: Ctl, from: State): State {
   for (;;) {
     const line = ctl.commandLine();
     if (line === null) break;
-    state = typed(ctl, state, line);
+    state = onLine(ctl, state, line);
   }
   return ctl.stdin.ended
     ? ctl.fail(EXIT.invalidInput, `${ctl.rules.ownModule ? "error" : "Error"} reading watch request line: EOF`)
     : state;
 }
 
-function typed(ctl: Ctl, state: State, line: Bytes): State {
+function onLine(ctl: Ctl, state: State, line: Bytes): State {
   const words = argify(ctl, line).map(toText);
   const no = (text: Bytes): State => {
     ctl.printError(`Invalid command${text}\n`);
@@ -132,13 +135,13 @@ function typed(ctl: Ctl, state: State, line: Bytes): State {
   if (words[0] !== "watch") return no(` ${line} (only support watch)`);
   const key = ctl.env["ETCDCTL_WATCH_KEY"] ?? "";
   if (words.length < 2 && key === "") return no(` ${line} (command type or key is not provided)`);
-  const watching = begin(ctl, fromTyped(ctl, words.slice(1)));
+  const watching = begin(ctl, parseInteractiveLine(ctl, words.slice(1)));
   if (typeof watching === "string") return no(` ${line} (${watching})`);
   return { watches: [...state.watches, watching] };
 }
 
 /** Parses an interactive line. It has its own flags, and those of the command line are ignored. */
-function fromTyped(ctl: Ctl, line: readonly string[]): Asked {
+function parseInteractiveLine(ctl: Ctl, line: readonly string[]): WatchArgs {
   const separator = line.indexOf("--");
   if (separator >= 0 && separator === line.length - 1) return ctl.fail(EXIT.badArgs, NO_PROGRAM);
   const parsed = parseFlags(localFlags([keys.watch(ctl.rules)]), line);
@@ -158,7 +161,12 @@ function fromTyped(ctl: Ctl, line: readonly string[]): Asked {
   };
 }
 
-function printEvents(ctl: Ctl, { program }: Watching, header: ResponseHeader | null, events: readonly Event[]): void {
+function printEvents(
+  ctl: Ctl,
+  { program }: ActiveWatch,
+  header: ResponseHeader | null,
+  events: readonly Event[],
+): void {
   if (events.length === 0) ctl.print(`progress notify: ${header?.revision ?? 0}\n`);
   ctl.show({ type: "watch", response: create(WatchResponse, { header, events }) });
   if (program.length === 0) return;
@@ -183,7 +191,7 @@ interface Closed {
   readonly header?: ResponseHeader | null;
 }
 
-function canceled(ctl: Ctl, { error, compactRevision, header = null }: Closed): void {
+function onCanceled(ctl: Ctl, { error, compactRevision, header = null }: Closed): void {
   ctl.printError(fromText(`watch was canceled (${error?.message ?? "context canceled"})\n`));
   // For any end other than compaction, the client library synthesizes a response without a header.
   const own = compactRevision === 0;

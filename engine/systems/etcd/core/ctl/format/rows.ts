@@ -11,21 +11,24 @@ export interface TableRows {
 }
 
 type Column<T> = readonly [title: string, cell: (of: T) => string | number | boolean];
-type At<T> = T & { readonly endpoint: string };
+type WithEndpoint<T> = T & { readonly endpoint: string };
 
 /** Returns null if the response has no tabular form. */
 export function rowsOf(shown: Printable, rules: ToolRules): TableRows | null {
-  if (shown.type === "member-list") return laidOut(MEMBER, shown.response.members);
-  if (shown.type === "health") return laidOut(HEALTH, shown.list);
-  if (shown.type === "status") return laidOut(status(rules), shown.list.map(flat));
-  if (shown.type === "hash") return laidOut(hash(rules), shown.list.map(flat));
-  if (shown.type === "snapshot") return laidOut(snapshot(rules), [shown.status]);
-  return shown.type === "file-hash" ? laidOut(FILE_HASH, [shown]) : null;
+  if (shown.type === "member-list") return toTableRows(MEMBER, shown.response.members);
+  if (shown.type === "health") return toTableRows(HEALTH, shown.list);
+  if (shown.type === "status") return toTableRows(status(rules), shown.list.map(withEndpoint));
+  if (shown.type === "hash") return toTableRows(hash(rules), shown.list.map(withEndpoint));
+  if (shown.type === "snapshot") return toTableRows(snapshot(rules), [shown.status]);
+  return shown.type === "file-hash" ? toTableRows(FILE_HASH, [shown]) : null;
 }
 
-const flat = <T>({ endpoint, response }: At<{ readonly response: T }>): At<T> => ({ ...response, endpoint });
+const withEndpoint = <T>({ endpoint, response }: WithEndpoint<{ readonly response: T }>): WithEndpoint<T> => ({
+  ...response,
+  endpoint,
+});
 
-function laidOut<T>(columns: readonly Column<T>[], items: readonly T[]): TableRows {
+function toTableRows<T>(columns: readonly Column<T>[], items: readonly T[]): TableRows {
   return {
     head: columns.map(([title]) => title),
     rows: items.map((item) => columns.map(([, cell]) => String(cell(item)))),
@@ -48,7 +51,7 @@ const HEALTH: readonly Column<EndpointHealth>[] = [
   ["ERROR", (of) => of.error],
 ];
 
-function status({ moreColumns }: ToolRules): readonly Column<At<m.StatusResponse>>[] {
+function status({ moreColumns }: ToolRules): readonly Column<WithEndpoint<m.StatusResponse>>[] {
   const more = (...columns: readonly Column<m.StatusResponse>[]) => when(moreColumns, ...columns);
   return [
     ["ENDPOINT", (of) => of.endpoint],
@@ -74,7 +77,7 @@ function status({ moreColumns }: ToolRules): readonly Column<At<m.StatusResponse
   ];
 }
 
-const hash = ({ moreColumns }: ToolRules): readonly Column<At<m.HashKVResponse>>[] => [
+const hash = ({ moreColumns }: ToolRules): readonly Column<WithEndpoint<m.HashKVResponse>>[] => [
   ["ENDPOINT", (of) => of.endpoint],
   ["HASH", (of) => of.hash],
   ...when<Column<m.HashKVResponse>>(moreColumns, ["HASH REVISION", (of) => of.hashRevision]),

@@ -11,22 +11,22 @@ const WRAP = 30;
 
 export function table(shown: Printable, { rules }: Style): Rendered {
   const rows = rowsOf(shown, rules);
-  return rows === null ? UNSUPPORTED : text(fromText(rules.linedTables ? lined(rows) : dashed(rows)));
+  return rows === null ? UNSUPPORTED : text(fromText(rules.linedTables ? boxDrawingTable(rows) : asciiTable(rows)));
 }
 
-function lined({ head, rows }: TableRows): string {
+function boxDrawingTable({ head, rows }: TableRows): string {
   const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => widthOf((row[i] as string).trim()))));
   const rule = ([left, between, end]: string) =>
     `${left}${widths.map((width) => "─".repeat(width + 2)).join(between)}${end}\n`;
-  const line = (cells: readonly string[], place: typeof right) =>
+  const line = (cells: readonly string[], place: typeof alignRight) =>
     `│${cells.map((cell, i) => ` ${place(cell.trim(), widths[i] as number)} `).join("│")}│\n`;
-  const body = rows.map((row) => line(row, right)).join("");
+  const body = rows.map((row) => line(row, alignRight)).join("");
   return rule("┌┬┐") + line(head, centre) + (body === "" ? "" : rule("├┼┤") + body) + rule("└┴┘");
 }
 
 const widthOf = (line: string) => Array.from(line).length;
 
-function dashed({ head, rows }: TableRows): string {
+function asciiTable({ head, rows }: TableRows): string {
   const widths = head.map(widthOf);
   const wrapped = rows.map((row) =>
     row.map((cell, column) => {
@@ -41,14 +41,14 @@ function dashed({ head, rows }: TableRows): string {
   const body = wrapped.map((cells) => {
     const height = Math.max(1, ...cells.map((lines) => lines.length));
     return Array.from({ length: height }, (_, i) =>
-      line(cells.map((lines, column) => right(lines[i] ?? "", widths[column] as number))),
+      line(cells.map((lines, column) => alignRight(lines[i] ?? "", widths[column] as number))),
     ).join("");
   });
   const titles = line(head.map((title, column) => centre(title, widths[column] as number)));
   return rule + titles + rule + body.join("") + rule;
 }
 
-const right = (cell: string, width: number) => " ".repeat(width - widthOf(cell)) + cell;
+const alignRight = (cell: string, width: number) => " ".repeat(width - widthOf(cell)) + cell;
 
 function centre(title: string, width: number): string {
   const gap = width - widthOf(title);

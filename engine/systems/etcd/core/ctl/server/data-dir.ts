@@ -9,7 +9,7 @@ import type { Launch } from "../../../../../sim/launch.ts";
 import { Wal } from "../../../../../wal/wal.ts";
 import { type Bytes, fromArray, fromText, toText } from "../../api/bytes.ts";
 import { type ClusterMember, memberIdOf } from "../../cluster/membership.ts";
-import { inPages } from "../../member/maintenance.ts";
+import { padToPages } from "../../member/maintenance.ts";
 import type { EtcdRelease } from "../../releases.ts";
 import type { Files } from "../../shell/files.ts";
 import type { EtcdState } from "../../state.ts";
@@ -47,9 +47,9 @@ export function writeRestored(files: Files, folder: string, restore: Restore): s
   const state = stateOf(restore.file, restore.release);
   if (typeof state === "string") return state;
   if (restore.bumpRevision > BUMP_MAX) return `--bump-revision can be ${BUMP_MAX} at most here`;
-  state.membership.found(membersOf(restore));
+  state.membership.bootstrap(membersOf(restore));
   if (restore.bumpRevision > 0) state.mvcc.skip(restore.bumpRevision);
-  files.write(within(folder, DATABASE), fromArray(inPages(state.snapshot())));
+  files.write(within(folder, DATABASE), fromArray(padToPages(state.snapshot())));
   files.write(within(folder, LOG), fromText(restore.name));
   return null;
 }

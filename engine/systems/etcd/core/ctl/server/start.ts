@@ -24,7 +24,8 @@ export type Start =
   | { readonly printed: string };
 
 /** Accepted flags. Most have no effect, because a machine's addresses and the cluster's members are already known. */
-const TAKEN = /^(?:name|data-dir|initial-cluster(?:-state|-token)?|[a-z-]+-(?:peer|client)-urls|log-[a-z]+|logger)$/u;
+const ACCEPTED_FLAGS =
+  /^(?:name|data-dir|initial-cluster(?:-state|-token)?|[a-z-]+-(?:peer|client)-urls|log-[a-z]+|logger)$/u;
 
 export function isServer(word: string): boolean {
   return /(?:^|^\.\/|\bbin\/)etcd$/u.test(word);
@@ -37,7 +38,7 @@ export function startOf(args: readonly string[], { files, env, release, machines
   if (flags.has("version")) return { printed: `etcd Version: ${release}\n` };
   const given = (flag: string) => flags.get(flag) ?? env[`ETCD_${flag.toUpperCase().replaceAll("-", "_")}`];
   if (given("force-new-cluster") !== undefined) return refused("server-force");
-  const other = [...flags.keys()].find((flag) => !TAKEN.test(flag));
+  const other = [...flags.keys()].find((flag) => !ACCEPTED_FLAGS.test(flag));
   if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
 
   const folder = given("data-dir") ?? `${given("name") ?? "default"}.etcd`;
@@ -71,7 +72,7 @@ function flagsOf(args: readonly string[]): ReadonlyMap<string, string> | null {
     const [, name, value] = /^--?([^=]+)(?:=(.*))?$/su.exec(word) ?? [];
     if (name === undefined) return null;
     const next = value ?? (left[0]?.startsWith("-") === false ? left.shift() : undefined);
-    if (next === undefined && TAKEN.test(name)) return null;
+    if (next === undefined && ACCEPTED_FLAGS.test(name)) return null;
     flags.set(name, next ?? "true");
   }
   return flags;

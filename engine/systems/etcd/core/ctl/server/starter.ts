@@ -52,7 +52,7 @@ export class Starter {
     if (byShell) this.#terminal.exit("code" in start ? start.code : 0);
   }
 
-  answered(machine: ProcessId, launched: LaunchResult, files: Files): void {
+  onLaunchResult(machine: ProcessId, launched: LaunchResult, files: Files): void {
     const [first, ...asked] = this.state.asked;
     if (first === undefined) return;
     this.state = { ...this.state, asked };

@@ -19,12 +19,12 @@ export type Tool = "etcdctl" | "etcdutl";
 
 export const toolsOf = (rules: ToolRules): readonly Tool[] => ["etcdctl", ...when<Tool>(rules.etcdutl, "etcdutl")];
 
-const made = new Map<ToolRules, CobraCommand>();
+const treeCache = new Map<ToolRules, CobraCommand>();
 
 export function treeOf(tool: Tool, rules: ToolRules): CobraCommand {
   if (tool === "etcdutl") return ETCDUTL;
-  const tree = made.get(rules) ?? etcdctl(rules);
-  made.set(rules, tree);
+  const tree = treeCache.get(rules) ?? etcdctl(rules);
+  treeCache.set(rules, tree);
   return tree;
 }
 
