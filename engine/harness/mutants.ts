@@ -26,7 +26,7 @@ const USAGE =
 /** A mutant that a specific test case must catch. */
 interface CaseMutant extends SourceMutation {
   readonly meant: string;
-  /** Passed to the trial. Without one, a trial runs all of its cases. */
+  /** The request that is passed to the trial. Without a request, a trial runs all of its cases. */
   readonly request?: object;
 }
 

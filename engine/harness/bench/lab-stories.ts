@@ -13,7 +13,7 @@ const WARMING_ROUNDS = 2;
 const WARM_ROUNDS = 5;
 const SHOWN = 12;
 
-interface Timed {
+interface StoryTiming {
   readonly id: string;
   readonly first: number;
   readonly warm: number;
@@ -25,11 +25,11 @@ export function measureLabStories(what: "median" | "worst" | "first"): Measureme
     { length: what === "first" ? 0 : WARMING_ROUNDS + WARM_ROUNDS },
     () => new Map(LAB_STORIES.map((story) => [story.id, timeOf(story)])),
   ).slice(WARMING_ROUNDS);
-  const timed = LAB_STORIES.map(({ id }): Timed => {
+  const timed = LAB_STORIES.map(({ id }): StoryTiming => {
     const times = rounds.map((round) => round.get(id) ?? 0);
     return { id, first: first.get(id) ?? 0, warm: times.length === 0 ? 0 : median(times) };
   });
-  const metric = ({ first: cold, warm }: Timed): number => (what === "first" ? cold : warm);
+  const metric = ({ first: cold, warm }: StoryTiming): number => (what === "first" ? cold : warm);
   const slowest = timed.toSorted((a, b) => metric(b) - metric(a));
   const over = slowest.filter((one) => metric(one) > 50).length;
   const named = slowest.slice(0, SHOWN).map((one) => `${one.id} ${metric(one).toFixed(0)}`);

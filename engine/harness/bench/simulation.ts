@@ -16,12 +16,12 @@ interface Setting {
   readonly writesPerS: number;
   /** Log entries that are written before the measurement starts. */
   readonly entries: number;
-  /** Whether to do all that the page needs: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
+  /** Whether to record as the page does: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
   readonly recorded: boolean;
 }
 
 /** A running simulation with an event counter. */
-interface Simulated {
+interface CountedSimulation {
   readonly runTo: (at: number) => Promise<void> | void;
   readonly now: () => number;
   readonly events: () => number;
@@ -68,7 +68,7 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   return { value: median(rates), note: `${events} events per simulated second; ${spread(rates)}` };
 }
 
-function bareSimulator(timing: TimingProfile): Simulated {
+function bareSimulator(timing: TimingProfile): CountedSimulation {
   const config = { ...DEFAULT_CONFIG, timing };
   const sim = new Simulator(simulatorConfig({ seed: SEED, config }), null);
   const host = new InlineHost(build);
@@ -84,7 +84,7 @@ function bareSimulator(timing: TimingProfile): Simulated {
   };
 }
 
-function recordedSimulator(timing: TimingProfile): Simulated {
+function recordedSimulator(timing: TimingProfile): CountedSimulation {
   const config = { ...DEFAULT_CONFIG, timing };
   const run = new Run({ seed: SEED, config });
   const client = present(clientIds(config)[0], "a client");

@@ -25,7 +25,7 @@ async function longRun(): Promise<RecordedRun> {
   return { ...run.position, spec: run.spec, commands: run.commands, hash: run.hash, note: `${run.position.n} events` };
 }
 
-async function opened({ site, newPage }: BrowserFixture): Promise<OpenedPage & { readonly note: string }> {
+async function openDiagram({ site, newPage }: BrowserFixture): Promise<OpenedPage & { readonly note: string }> {
   const [run, tab] = [await longRun(), await newPage()];
   const { page, cdp } = tab;
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -45,7 +45,7 @@ const diagram = (page: Page) => page.getByRole("application", { name: "Space-tim
 
 /** Pans and zooms on every frame, from the whole run to about 40 ms and back, three times. */
 export async function diagramFrames(fixture: BrowserFixture): Promise<Measurement> {
-  const { page, cdp, note } = await opened(fixture);
+  const { page, cdp, note } = await openDiagram(fixture);
   const before = await taskSeconds(cdp);
   const intervals = await diagram(page).evaluate(async (canvas) => {
     const at = (clientX: number) => ({ clientX, clientY: 400, view: window, bubbles: true, cancelable: true });
@@ -73,7 +73,7 @@ export async function diagramFrames(fixture: BrowserFixture): Promise<Measuremen
 
 /** The time from a key press or click to the drawn answer, for the suggested questions of events across the run. */
 export async function diagramAnswers(fixture: BrowserFixture): Promise<Measurement> {
-  const { page, note } = await opened(fixture);
+  const { page, note } = await openDiagram(fixture);
   const times: number[] = [];
   for (let i = 0; i < 60; i += 1) {
     await diagram(page).press("0");

@@ -25,7 +25,7 @@ function freshState(): EtcdState {
 }
 
 /** Puts each key once, by applying a log entry. */
-function filled(keys: number): EtcdState {
+function filledStore(keys: number): EtcdState {
   const state = freshState();
   for (let n = 0; n < keys; n += 1) putOne(state, n);
   return state;
@@ -37,7 +37,7 @@ function putOne(state: EtcdState, n: number, lease?: LeaseId): ReturnType<EtcdSt
 }
 
 /** A random sequence of keys, generated before timing starts. */
-function chosen(count: number, keys: number): readonly number[] {
+function randomKeys(count: number, keys: number): readonly number[] {
   const rng = rngFor(1, "store");
   return Array.from({ length: count }, () => rng.below(keys));
 }
@@ -52,8 +52,8 @@ function rate(count: number, work: () => void): number {
 /** Each put includes its own request, its response, and the updates of the history and the index. */
 export function measureStorePuts(): Measurement {
   const COUNT = 100_000;
-  const state = filled(KEYS);
-  const keys = chosen(COUNT, KEYS);
+  const state = filledStore(KEYS);
+  const keys = randomKeys(COUNT, KEYS);
   const round = (): number =>
     rate(COUNT, () => {
       for (const key of keys) putOne(state, key);
@@ -69,8 +69,8 @@ export function measureStorePuts(): Measurement {
 
 export function measureStoreReads(): Measurement {
   const COUNT = 500_000;
-  const state = filled(KEYS);
-  const keys = chosen(COUNT, KEYS).map(keyOf);
+  const state = filledStore(KEYS);
+  const keys = randomKeys(COUNT, KEYS).map(keyOf);
   let found = 0;
   const round = (): number =>
     rate(COUNT, () => {
@@ -88,8 +88,8 @@ export function measureStoreReads(): Measurement {
 export function measureStoreRange(): Measurement {
   const COUNT = 200;
   const LENGTH = 1_000;
-  const state = filled(KEYS);
-  const starts = chosen(COUNT, KEYS - LENGTH);
+  const state = filledStore(KEYS);
+  const starts = randomKeys(COUNT, KEYS - LENGTH);
   let found = 0;
   const round = (): number => {
     const spent = stopwatch();
@@ -109,11 +109,11 @@ export function measureStoreRange(): Measurement {
 export function measureStoreWatchers(): Measurement {
   const COUNT = 50_000;
   const costWith = (watchers: number): (() => number) => {
-    const state = filled(10_000);
+    const state = filledStore(10_000);
     const watchable = new Watchable(state.mvcc, state.rules);
     watchable.openStream("s");
     for (let n = 0; n < watchers; n += 1) watchable.create("s", create(WatchCreateRequest, { key: keyOf(n) }));
-    const keys = chosen(COUNT, 10);
+    const keys = randomKeys(COUNT, 10);
     return () => {
       let delivered = 0;
       const spent = stopwatch();
@@ -176,7 +176,7 @@ export function measureStoreMemory(): Measurement {
   const collect = present(gc, "node --expose-gc");
   const heap = (): number => process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
   const COUNT = 200_000;
-  const state = filled(10_000);
+  const state = filledStore(10_000);
   collect();
   const before = heap();
   // The values must differ, because a shared string would be counted only once.

@@ -9,7 +9,7 @@ import { type Measurement, median, spread } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 
 /** Captures the page's worker script, which the page holds as a blob. */
-const KEEP_PROGRAM = `{
+const CAPTURE_WORKER_SCRIPT = `{
   const make = URL.createObjectURL.bind(URL);
   URL.createObjectURL = (blob) => {
     globalThis.workerProgram ??= blob;
@@ -27,7 +27,7 @@ interface Moment {
 
 export async function measureWorkerSteps({ site, newPage }: BrowserFixture): Promise<Measurement> {
   const { page } = await newPage();
-  await page.addInitScript(KEEP_PROGRAM);
+  await page.addInitScript(CAPTURE_WORKER_SCRIPT);
   await page.goto(`${site.address}?autoplay=0`);
   await page.waitForFunction(() => (globalThis as { workerProgram?: Blob }).workerProgram);
   const slices = await page.evaluate(

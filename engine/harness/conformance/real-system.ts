@@ -12,12 +12,12 @@ export interface Installed {
 }
 
 export interface RealSystem {
-  /** The name of its suite and of its folder of recordings. */
+  /** The name of the system's conformance suite and of its folder of recordings. */
   readonly name: string;
   readonly newest: string;
-  /** The environment variable that overrides its path. */
+  /** The environment variable that overrides the server's path. */
   readonly variable: string;
-  /** Where a package installs it. */
+  /** The path at which a system package installs the server. */
   readonly usualPath: string;
   /** Replaces the user's cache folder. */
   readonly cache?: string;
@@ -45,32 +45,33 @@ export function releaseAmong(args: readonly string[]): { readonly release?: stri
  * @param release requires exactly this release
  */
 export function findServer(system: RealSystem, release: string | undefined): Installed | null {
-  const found = installed(system, release) ?? kept(system, release ?? system.newest);
+  const found = findInstalled(system, release) ?? cachedOrFetched(system, release ?? system.newest);
   process.stdout.write(typeof found === "string" ? `skipped: ${found}\n` : `against ${system.name} ${found.release}\n`);
   return typeof found === "string" ? null : found;
 }
 
-function at(system: RealSystem, path: string): Installed | null {
+function installedAt(system: RealSystem, path: string): Installed | null {
   const release = system.releaseAt(path);
   return release === undefined ? null : { release, path };
 }
 
-function installed(system: RealSystem, release: string | undefined): Installed | null {
+function findInstalled(system: RealSystem, release: string | undefined): Installed | null {
   const named = process.env[system.variable];
-  const found = at(system, named ?? system.usualPath);
+  const found = installedAt(system, named ?? system.usualPath);
   if (found === null && named !== undefined)
     throw new UsageError(`${system.variable} is set to ${named}, which does not run. Correct or unset it.`);
   return release === undefined || found?.release === release ? found : null;
 }
 
-function kept(system: RealSystem, release: string): Installed | string {
+function cachedOrFetched(system: RealSystem, release: string): Installed | string {
   const folder = join(
     system.cache ?? process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"),
     "lockstep",
     `${system.name}-${release}`,
   );
   const path = system.pathIn(folder);
-  const found = at(system, path) ?? system.fetch(release, folder) ?? at(system, path) ?? `${path} does not run`;
+  const found =
+    installedAt(system, path) ?? system.fetch(release, folder) ?? installedAt(system, path) ?? `${path} does not run`;
   return typeof found === "string" ? `${system.name} ${release} is not installed, and ${found}` : found;
 }
 

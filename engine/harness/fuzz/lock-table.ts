@@ -37,7 +37,7 @@ export class LockTable {
   toJSON(): object {
     return {
       counts: [...this.#rows].map(([kind, { runs, caught }]) => ({ kind, runs, caught: Object.fromEntries(caught) })),
-      shortest: Object.fromEntries(this.#shrunk()),
+      shortest: Object.fromEntries(this.#shrinkExamples()),
     };
   }
 
@@ -49,11 +49,11 @@ export class LockTable {
       ...[...this.#rows]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([kind, { runs, caught }]) => line(kind, [runs, ...COLUMNS.map((rule) => caught.get(rule) ?? 0)])),
-      ...this.#shrunk().map(([name, scenario]) => `shortest: ${name}, ${describe(scenario)}`),
+      ...this.#shrinkExamples().map(([name, scenario]) => `shortest: ${name}, ${describe(scenario)}`),
     ];
   }
 
-  #shrunk(): (readonly [name: string, Scenario])[] {
+  #shrinkExamples(): (readonly [name: string, Scenario])[] {
     return [...this.#examples].map(([name, { rule, scenario }]) => [name, shrink(scenario, rule)]);
   }
 }

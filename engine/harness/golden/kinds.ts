@@ -27,12 +27,12 @@ const TYPED = {
 };
 
 export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)[]>> = {
-  "raft-faults": () => DOZEN.map((seed) => ofSeed(fuzzCluster(seed, { length: 3 * SECOND }))),
+  "raft-faults": () => DOZEN.map((seed) => runOfScenario(fuzzCluster(seed, { length: 3 * SECOND }))),
   "raft-stories": () => STORIES.map((story) => ({ name: story.id, endsAt: story.endsAt, ...recordOf(story.id) })),
-  "etcd-faults": () => DOZEN.map((seed) => ofSeed(fuzzCluster(seed, { system: "etcd", length: 3 * SECOND }))),
+  "etcd-faults": () => DOZEN.map((seed) => runOfScenario(fuzzCluster(seed, { system: "etcd", length: 3 * SECOND }))),
   "etcd-console": () =>
     RELEASES.flatMap((release) =>
-      Object.entries(TYPED).map(([name, text]) => typed(`${name} ${release}`, { release }, text)),
+      Object.entries(TYPED).map(([name, text]) => consoleRun(`${name} ${release}`, { release }, text)),
     ),
   gateway: gatewayRuns,
   ...Object.fromEntries(
@@ -40,11 +40,11 @@ export const KINDS: Readonly<Record<string, () => (NamedRun | Promise<NamedRun>)
   ),
 };
 
-function ofSeed({ scenario: { spec }, commands, at }: ScenarioResult): NamedRun {
+function runOfScenario({ scenario: { spec }, commands, at }: ScenarioResult): NamedRun {
   return { name: `seed ${spec.seed}`, endsAt: at, spec, commands };
 }
 
-async function typed(name: string, etcd: RunConfig["etcd"], text: string): Promise<NamedRun> {
+async function consoleRun(name: string, etcd: RunConfig["etcd"], text: string): Promise<NamedRun> {
   const config: RunConfig = {
     ...DEFAULT_CONFIG,
     system: "etcd",

@@ -64,7 +64,7 @@ const SCHEDULES = [MEMBERSHIP, TRANSFERS];
 function labConfig(seed: number, program: string): RunConfig {
   const { config } = lockScenario(seed, program).spec;
   const { lab } = config;
-  // Short turns keep the log growing for the whole run.
+  // Clients hold the lock only briefly, so that the log keeps growing for the whole run.
   return lab === undefined
     ? config
     : { ...config, lab: { ...lab, params: { ...lab.params, work: 500 * MS, rounds: 50 } } };

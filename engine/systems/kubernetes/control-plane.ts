@@ -9,7 +9,7 @@ import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import { ApiServer, type ApiServerCheckpoint } from "./core/api-server.ts";
 import type { ApiFrame } from "./core/api.ts";
 
-interface Saved {
+interface ControlPlaneCheckpoint {
   readonly member: unknown;
   readonly api: ApiServerCheckpoint;
   readonly loopback: ConnectionId;
@@ -27,13 +27,13 @@ export class ControlPlaneNode implements Process {
   constructor(config: EtcdProcessConfig, env: Env) {
     const { id, out } = env;
     this.#id = id;
-    this.#member = MEMBER.make(config, { ...env, out: answeringInto(this.#fromEtcd, out) });
+    this.#member = MEMBER.make(config, { ...env, out: captureResponses(this.#fromEtcd, out) });
     this.#api = new ApiServer(out, (data) => this.#toEtcd.push({ type: "received", connection: this.#loopback, data }));
   }
 
   step(input: ProcessInput, stamp: Stamp): void {
     if (input.type === "received") this.#api.fromClient(input.connection, input.data as ApiFrame);
-    else if (input.type === "closed") this.#api.giveUp(input.connection, null);
+    else if (input.type === "closed") this.#api.cancelRequests(input.connection, null);
     else if (input.type !== "accepted") this.#member.step(input, stamp);
     if (input.type !== "boot") return;
     this.#loopback = `${this.#id}/${input.incarnation}/apiserver`;
@@ -48,12 +48,12 @@ export class ControlPlaneNode implements Process {
     } while (this.#toEtcd.length > 0);
   }
 
-  checkpoint(): Saved {
+  checkpoint(): ControlPlaneCheckpoint {
     return { member: this.#member.checkpoint(), api: this.#api.checkpoint(), loopback: this.#loopback };
   }
 
   restore(checkpoint: unknown): void {
-    const { member, api, loopback } = checkpoint as Saved;
+    const { member, api, loopback } = checkpoint as ControlPlaneCheckpoint;
     this.#member.restore(member);
     this.#api.restore(api);
     this.#loopback = loopback;
@@ -61,7 +61,7 @@ export class ControlPlaneNode implements Process {
 }
 
 /** Captures the member's responses. Its only connection is the loopback, which the simulated network does not model. */
-function answeringInto(frames: ServerFrame[], out: Out): Out {
+function captureResponses(frames: ServerFrame[], out: Out): Out {
   return {
     send: out.send.bind(out),
     wake: out.wake.bind(out),

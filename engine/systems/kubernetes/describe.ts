@@ -8,20 +8,20 @@ export function describeKubernetes(data: unknown): Described {
   switch (frame.type) {
     case "http-request": {
       const { request } = frame;
-      const what = "lease" in request ? inShort(request.lease) : nameIn(request);
+      const what = "lease" in request ? summarizeLease(request.lease) : nameIn(request);
       return plain("request", 0, { value: `${request.method} ${what}` });
     }
     case "http-response": {
       const { code, lease, reason, message } = frame.response;
       if (message !== undefined) return plain("response", 0, { error: `${code} ${reason ?? message}` });
-      return plain("response", 0, { value: `${code} ${lease === undefined ? "OK" : inShort(lease)}` });
+      return plain("response", 0, { value: `${code} ${lease === undefined ? "OK" : summarizeLease(lease)}` });
     }
     case "http-reset":
       return plain("request", 0, { value: "RST_STREAM" });
   }
 }
 
-export function inShort({ metadata: { resourceVersion }, spec }: Lease): string {
+export function summarizeLease({ metadata: { resourceVersion }, spec }: Lease): string {
   return `holder=${spec.holderIdentity || '""'}${resourceVersion === undefined ? "" : ` rv=${resourceVersion}`}`;
 }
 

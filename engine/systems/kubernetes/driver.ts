@@ -50,7 +50,7 @@ export class KubernetesDriver implements Driver {
     const call = { stream: state.streams, request: request as ApiRequest, deadline };
     state.calls = [...state.calls, call];
     if (state.connection === null) this.#dial();
-    else this.#ask(call);
+    else this.#sendRequest(call);
     return call.stream;
   }
 
@@ -100,7 +100,7 @@ export class KubernetesDriver implements Driver {
     if (input.type === "closed") return this.#closed();
     state.heardAt = this.#stamp.mono;
     state.refusals = 0;
-    if (input.type === "connected") for (const call of state.calls) this.#ask(call);
+    if (input.type === "connected") for (const call of state.calls) this.#sendRequest(call);
     const frame = input.type === "received" ? (input.data as ApiFrame) : null;
     if (frame?.type !== "http-response" || !state.calls.some(({ stream }) => stream === frame.stream))
       return NO_OUTCOMES;
@@ -111,9 +111,9 @@ export class KubernetesDriver implements Driver {
   /** As behind a load balancer, a client is refused only when all servers refuse. */
   #closed(): readonly DriverOutcome[] {
     const state = this.#state;
-    if (state.heardAt !== null) return this.#lose("connection reset by peer");
+    if (state.heardAt !== null) return this.#dropConnection("connection reset by peer");
     state.refusals += 1;
-    if (state.refusals >= this.#servers.length) return this.#lose("connection refused");
+    if (state.refusals >= this.#servers.length) return this.#dropConnection("connection refused");
     this.#dial();
     return NO_OUTCOMES;
   }
@@ -127,10 +127,10 @@ export class KubernetesDriver implements Driver {
     const failures = this.#failures(late, "context deadline exceeded");
     if (heardAt !== null && mono < heardAt + SILENCE_MAX) return failures;
     this.#env.out.close(connection);
-    return [...failures, ...this.#lose("http2: client connection lost")];
+    return [...failures, ...this.#dropConnection("http2: client connection lost")];
   }
 
-  #lose(error: string): readonly DriverOutcome[] {
+  #dropConnection(error: string): readonly DriverOutcome[] {
     const failures = this.#failures(this.#state.calls, error);
     this.#state = { ...this.#state, connection: null, heardAt: null, refusals: 0, calls: [] };
     return failures;
@@ -148,7 +148,7 @@ export class KubernetesDriver implements Driver {
     this.#env.out.open(state.connection, server);
   }
 
-  #ask({ stream, request }: Call): void {
+  #sendRequest({ stream, request }: Call): void {
     this.#transmit({ type: "http-request", stream, request });
   }
 

@@ -7,7 +7,7 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 import type { LeaseSpec } from "./core/api.ts";
-import { decoded, storageKey } from "./core/storage.ts";
+import { decodeLease, storageKey } from "./core/storage.ts";
 
 interface Facts {
   readonly index: number;
@@ -27,7 +27,7 @@ export class LeaseOracle implements Oracle {
     if (event.type !== "etcd-applied" || event.index <= this.#facts.index) return false;
     const change = event.changes.find(({ kv }) => kv.key === this.#key);
     if (change === undefined) return false;
-    const queue = change.tombstone ? [] : placesOf(decoded(change.kv.value).spec, at);
+    const queue = change.tombstone ? [] : queueEntriesOf(decodeLease(change.kv.value).spec, at);
     const [before] = this.#facts.queue;
     let { gone } = this.#facts;
     if (before !== undefined && before.identity !== queue[0]?.identity)
@@ -57,7 +57,7 @@ export class LeaseOracle implements Oracle {
   }
 }
 
-function placesOf(
+function queueEntriesOf(
   { holderIdentity: identity = "", leaseDurationSeconds = 0 }: LeaseSpec,
   at: Micros,
 ): readonly QueueEntry[] {

@@ -4,15 +4,15 @@
  */
 import { type RawRequest, isRecord, refuse, type TerminalAdapter } from "../contract/terminal.ts";
 import { type ApiRequest, type ApiResponse, type Lease, METHODS } from "./core/api.ts";
-import { inShort } from "./describe.ts";
+import { summarizeLease } from "./describe.ts";
 import { MICRO_TIME } from "./core/micro-time.ts";
 
 export const TERMINAL: TerminalAdapter = {
-  order,
+  order: parseTerminalRequest,
   inOneLine(body) {
     const { lease, reason, message } = body as ApiResponse;
     if (message !== undefined) return `Error from server${reason === undefined ? "" : ` (${reason})`}: ${message}`;
-    return lease === undefined ? "deleted" : inShort(lease);
+    return lease === undefined ? "deleted" : summarizeLease(lease);
   },
 };
 
@@ -30,7 +30,7 @@ const SPEC = {
   leaseTransitions: INT32,
 };
 
-function order({ method: given, name, lease, preconditions }: RawRequest): ApiRequest {
+function parseTerminalRequest({ method: given, name, lease, preconditions }: RawRequest): ApiRequest {
   const method = METHODS.find((one) => one === given) ?? refuse("method", METHODS.join(" or "));
   if (method === "POST") return { method, lease: leaseOf(lease) };
   if (typeof name !== "string" || !/^[^/%]+$/.test(name)) return refuse("name", "a text without / and %");

@@ -2,14 +2,14 @@
 import { type Described, plain } from "../contract/describe.ts";
 import type { CallInfo } from "../contract/system.ts";
 import type { Check, PgHealth } from "./core/failover-manager.ts";
-import { inOneLine } from "./core/printing.ts";
+import { summarizeResponse } from "./core/printing.ts";
 import type { PgClientMessage, PgServerMessage } from "./core/protocol.ts";
 import type { StreamMessage } from "./core/replication.ts";
 
 type PgMessage = PgClientMessage | PgServerMessage | StreamMessage | Check | PgHealth;
 
-const SHOWN = 32;
-const ASKS: ReadonlySet<PgMessage["type"]> = new Set([
+const LABEL_LENGTH_MAX = 32;
+const REQUEST_TYPES: ReadonlySet<PgMessage["type"]> = new Set([
   "pg-startup",
   "pg-query",
   "pg-cancel",
@@ -26,8 +26,10 @@ function summarizeSql(sql: string): string {
 
 export function describePostgres(data: unknown): Described {
   const message = data as PgMessage;
-  const value = message.type === "pg-answer" ? inOneLine(message) : callIn(message).name;
-  return plain(ASKS.has(message.type) ? "request" : "response", 0, { value: value.slice(0, SHOWN) });
+  const value = message.type === "pg-answer" ? summarizeResponse(message) : callIn(message).name;
+  return plain(REQUEST_TYPES.has(message.type) ? "request" : "response", 0, {
+    value: value.slice(0, LABEL_LENGTH_MAX),
+  });
 }
 
 export function callIn(data: unknown): CallInfo {

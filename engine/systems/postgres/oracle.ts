@@ -53,7 +53,7 @@ export abstract class PostgresOracle implements Oracle {
     if (event.type === "pg-role" && event.role === "primary" && event.timeline > this.facts.timeline)
       this.facts = { ...this.facts, primary: process, timeline: event.timeline };
     else {
-      const server = this.#after(this.#server(process), traced);
+      const server = this.#stateAfter(this.#server(process), traced);
       if (server === null) return false;
       this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
       // A server that boots emits all its rows again at this instant.
@@ -99,7 +99,7 @@ export abstract class PostgresOracle implements Oracle {
   }
 
   /** The server's state after the event, or null if the event is irrelevant. */
-  #after(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
+  #stateAfter(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
     switch (event.type) {
       case "pg-sessions": {
         const all = new Map([...server.sessions, ...event.changed].map((session) => [session.pid, session]));

@@ -3,7 +3,7 @@ import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
 import { type Env, predates, type Process, type ProcessInput, type Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";
 import { type ClientState, type PgQueryOutcome, PostgresClient } from "./core/client.ts";
-import { printed } from "./core/printing.ts";
+import { formatResponse } from "./core/printing.ts";
 import type { PgResponse } from "./core/protocol.ts";
 
 export interface PsqlConfig {
@@ -40,7 +40,7 @@ export class Psql implements Process {
 
   step(input: ProcessInput, stamp: Stamp): void {
     this.#client.on(input, stamp);
-    if (input.type === "asked" && input.ask.type === "console") this.#typed(input.ask.input);
+    if (input.type === "asked" && input.ask.type === "console") this.#onTypedInput(input.ask.input);
     for (const result of this.#client.take()) this.#show(result);
   }
 
@@ -58,7 +58,7 @@ export class Psql implements Process {
     this.#client.state = { ...client };
   }
 
-  #typed(input: ConsoleInput): void {
+  #onTypedInput(input: ConsoleInput): void {
     const [call] = this.#client.state.calls;
     if (input.do === "interrupt" && call !== undefined) this.#client.cancel(call.n);
     if (input.do === "eof") this.#client.close();
@@ -67,7 +67,7 @@ export class Psql implements Process {
     const isMeta = text.startsWith("\\");
     if (!isMeta) this.#query(text);
     this.#print(`${PROMPTS[this.#state.status ?? "I"]} ${text}`, true);
-    if (isMeta) this.#print(this.#refusalOf(text) ?? this.#meta(text.split(/\s+/)));
+    if (isMeta) this.#print(this.#refusalOf(text) ?? this.#runMetaCommand(text.split(/\s+/)));
   }
 
   #query(sql: string): void {
@@ -87,7 +87,7 @@ export class Psql implements Process {
     return command === "\\c" && isOtherLogin ? "This simulation has only the database and the user postgres." : null;
   }
 
-  #meta([command, , , host = "-", port = "5432"]: readonly string[]): string {
+  #runMetaCommand([command, , , host = "-", port = "5432"]: readonly string[]): string {
     const { servers, hasPool } = this.#config;
     if (command === "\\?") return HELP;
     const refusal = predates(9, this.#env)
@@ -106,7 +106,7 @@ export class Psql implements Process {
 
   #show(result: PgQueryOutcome): void {
     this.#state = { ...this.#state, status: "answer" in result ? result.answer.status : null };
-    this.#print("answer" in result ? printed(result.answer) : result.failure);
+    this.#print("answer" in result ? formatResponse(result.answer) : result.failure);
   }
 
   #print(all: string, isEcho = false): void {

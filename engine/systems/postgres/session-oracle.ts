@@ -8,11 +8,11 @@ import { clientOf, type LockLossReason, type QueueEntry } from "../contract/orac
 import type { ReportedSession } from "./core/events.ts";
 import { ownerOf, type PgServerState, PostgresOracle } from "./oracle.ts";
 
-const ENDLESS = { order: null, expiresAt: null, renewedAt: null, span: null };
+const NO_EXPIRY = { order: null, expiresAt: null, renewedAt: null, span: null };
 
 export class SessionOracle extends PostgresOracle {
   override whyGone(identity: string): LockLossReason | null {
-    return this.primary.sessions.some((session) => this.#takers(session).indexOf(identity) > 0)
+    return this.primary.sessions.some((session) => this.#acquirers(session).indexOf(identity) > 0)
       ? "same-session"
       : super.whyGone(identity);
   }
@@ -23,18 +23,18 @@ export class SessionOracle extends PostgresOracle {
       client: session.connection === null ? null : clientOf(session.connection),
       isPooled: session.isPooled,
       state: session.state,
-      takenBy: this.#takers(session).map(ownerOf),
+      takenBy: this.#acquirers(session).map(ownerOf),
       waits: session.waits?.lock === this.lock,
     }));
   }
 
   protected placesOn({ sessions, clock }: PgServerState): readonly QueueEntry[] {
-    const holder = sessions.find((session) => this.#takers(session).length > 0);
+    const holder = sessions.find((session) => this.#acquirers(session).length > 0);
     if (holder === undefined) return [];
     const waiters = sessions
       .flatMap(({ waits }) => (waits?.lock === this.lock ? [waits] : []))
       .sort((a, b) => a.since - b.since);
-    const [first = "", ...rest] = new Set([...this.#takers(holder).slice(0, 1), ...waiters.map(({ by }) => by)]);
+    const [first = "", ...rest] = new Set([...this.#acquirers(holder).slice(0, 1), ...waiters.map(({ by }) => by)]);
     const own = new ProcessClock(clock);
     const ends = holder.timeout && {
       expiresAt: own.instantOf(holder.timeout.at),
@@ -43,17 +43,17 @@ export class SessionOracle extends PostgresOracle {
     };
     const placeOf = (identity: string): QueueEntry => {
       const connection = [holder, ...sessions].find(({ name }) => name === identity)?.connection;
-      return { ...ENDLESS, identity, owner: ownerOf(identity) ?? (connection ? clientOf(connection) : null) };
+      return { ...NO_EXPIRY, identity, owner: ownerOf(identity) ?? (connection ? clientOf(connection) : null) };
     };
     return [{ ...placeOf(first), ...ends }, ...rest.map(placeOf)];
   }
 
   protected whyLost({ identity }: QueueEntry, before: PgServerState): LockLossReason {
-    const had = before.sessions.find((session) => this.#takers(session).includes(identity));
+    const had = before.sessions.find((session) => this.#acquirers(session).includes(identity));
     return this.primary.sessions.some(({ pid }) => pid === had?.pid) ? "released" : "session-ended";
   }
 
-  #takers({ holds }: ReportedSession): string[] {
+  #acquirers({ holds }: ReportedSession): string[] {
     return holds.filter(({ lock }) => lock === this.lock).map(({ by }) => by);
   }
 }

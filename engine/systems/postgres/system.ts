@@ -45,7 +45,10 @@ export const POSTGRES: LockSystem = {
 };
 
 /** Expands the setup statements. One that contains `$1` is run once per lock name. */
-export function preparing({ initStatements, locks }: Pick<LabServers, "initStatements" | "locks">): string[] {
+export function expandInitStatements({
+  initStatements,
+  locks,
+}: Pick<LabServers, "initStatements" | "locks">): string[] {
   return initStatements.flatMap((sql) =>
     sql.includes("$1") ? locks.map((name) => sql.replace("$1", () => quoted(name))) : sql,
   );
@@ -63,7 +66,7 @@ function servers(wanted: LabServers): readonly ProcessSpec[] {
     idle_in_transaction_session_timeout: Math.ceil(options.idleTimeout / MS),
     ...(options.keepalives && SHORT_KEEPALIVES),
   };
-  const config = { isAlone, synchronous, pool, settings, prepared: preparing(wanted) };
+  const config = { isAlone, synchronous, pool, settings, prepared: expandInitStatements(wanted) };
   return [
     ...ids.map((id, i) => SERVER.spec(id, { ...config, firstPid: 100 * (i + 1) })),
     ...(isAlone ? [] : [MONITOR.spec("s1" as ProcessId, { servers: ids, synchronous })]),

@@ -21,18 +21,18 @@ export interface RedisAnswer {
   readonly reply: RedisReply;
 }
 
-interface Asked {
+interface PendingCall {
   readonly number: number;
   readonly server: number;
   readonly ticket: number;
 }
 
-interface Saved {
+interface DriverCheckpoint {
   readonly incarnation: number;
   readonly now: Micros;
   readonly primary: number;
   readonly count: number;
-  readonly asked: readonly Asked[];
+  readonly asked: readonly PendingCall[];
   readonly conns: readonly (readonly [number, RedisConnCheckpoint])[];
 }
 
@@ -48,7 +48,7 @@ export class RedisDriver implements Driver {
   #now: Micros = 0;
   #primary = 0;
   #count = 0;
-  #asked: readonly Asked[] = [];
+  #asked: readonly PendingCall[] = [];
 
   constructor(servers: readonly ProcessId[], env: Env) {
     this.#servers = servers;
@@ -96,7 +96,7 @@ export class RedisDriver implements Driver {
   }
 
   checkpoint(): unknown {
-    const saved: Saved = {
+    const saved: DriverCheckpoint = {
       incarnation: this.#incarnation,
       now: this.#now,
       primary: this.#primary,
@@ -108,7 +108,7 @@ export class RedisDriver implements Driver {
   }
 
   restore(checkpoint: unknown): void {
-    const { incarnation, now, primary, count, asked, conns } = checkpoint as Saved;
+    const { incarnation, now, primary, count, asked, conns } = checkpoint as DriverCheckpoint;
     this.#incarnation = incarnation;
     this.#now = now;
     this.#primary = primary;
@@ -129,10 +129,10 @@ export class RedisDriver implements Driver {
   }
 
   #onEvent(server: number, event: ConnEvent, outcomes: DriverOutcome[]): void {
-    if (event.type === "disconnected") return this.#leave(server);
+    if (event.type === "disconnected") return this.#skipServer(server);
     if (event.type !== "reply" && event.type !== "lost") return;
     const asked = this.#asked.find((one) => one.server === server && one.ticket === event.ticket);
-    if (event.type === "lost") this.#leave(server);
+    if (event.type === "lost") this.#skipServer(server);
     if (asked === undefined) return;
     this.forget(asked.number);
     const ticket = asked.number;
@@ -146,11 +146,11 @@ export class RedisDriver implements Driver {
       return;
     }
     const error = "value" in reply ? reply.value : "error";
-    if (error.startsWith("READONLY")) this.#leave(server);
+    if (error.startsWith("READONLY")) this.#skipServer(server);
     outcomes.push({ type: "error", ticket, error, unknown: false });
   }
 
-  #leave(server: number): void {
+  #skipServer(server: number): void {
     if (server === this.#primary) this.#primary = (server + 1) % this.#servers.length;
   }
 }

@@ -69,21 +69,21 @@ export class RedisOracle implements Oracle {
       const before = this.#facts.values.get(this.#facts.primary);
       this.#facts.primary = process;
       const now = this.#facts.values.get(process);
-      if (before !== undefined && before.value !== now?.value) this.#lose(before.value, "forgotten");
+      if (before !== undefined && before.value !== now?.value) this.#recordLoss(before.value, "forgotten");
       this.#facts.owner = now?.value ?? null;
       return true;
     }
     if (event.type === "redis-key" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined && before.value !== event.value) this.#lose(before.value, "overwritten");
+      if (before !== undefined && before.value !== event.value) this.#recordLoss(before.value, "overwritten");
       const value = { value: event.value, expireAt: event.expireAt, at: traced.at };
       this.#facts.values = new Map(this.#facts.values).set(process, value);
       return true;
     }
     if (event.type === "redis-key-gone" && event.key === this.#key) {
       const before = this.#facts.values.get(process);
-      if (before !== undefined) this.#lose(before.value, event.why);
-      if (process === this.#facts.primary) this.#disown(event.why);
+      if (before !== undefined) this.#recordLoss(before.value, event.why);
+      if (process === this.#facts.primary) this.#clearOwner(event.why);
       const values = new Map(this.#facts.values);
       values.delete(process);
       this.#facts.values = values;
@@ -98,8 +98,8 @@ export class RedisOracle implements Oracle {
       const before = this.#facts.values.get(process);
       // Keys loaded from disk were emitted at this same instant.
       if (before === undefined || before.at === traced.at) return false;
-      if (process === this.#facts.primary) this.#disown("forgotten");
-      this.#lose(before.value, "forgotten");
+      if (process === this.#facts.primary) this.#clearOwner("forgotten");
+      this.#recordLoss(before.value, "forgotten");
       const values = new Map(this.#facts.values);
       values.delete(process);
       this.#facts.values = values;
@@ -115,15 +115,15 @@ export class RedisOracle implements Oracle {
       for (const { value } of values.values()) counts.set(value, (counts.get(value) ?? 0) + 1);
       const most = [...counts].filter(([, count]) => count > this.#servers.length / 2);
       return most.map(([identity]) =>
-        this.#place(identity, { order: null, expiresAt: null, renewedAt: null, span: null }),
+        this.#queueEntry(identity, { order: null, expiresAt: null, renewedAt: null, span: null }),
       );
     }
-    if (this.#mode === "timestamp") return this.#owned(now);
+    if (this.#mode === "timestamp") return this.#timestampQueue(now);
     const held = values.get(primary);
     const expiresAt = this.#endOf(held);
     if (held === undefined || (expiresAt !== null && expiresAt <= now)) return [];
     const span = expiresAt === null ? null : expiresAt - held.at;
-    return [this.#place(held.value, { order: null, expiresAt, renewedAt: held.at, span })];
+    return [this.#queueEntry(held.value, { order: null, expiresAt, renewedAt: held.at, span })];
   }
 
   copies(): Readonly<Record<ProcessId, ProcessId>> {
@@ -139,7 +139,7 @@ export class RedisOracle implements Oracle {
   endsAt(now: Micros): Micros | null {
     // Redis deletes an expired key later, or never if it is down. No command sees the key after its expiry.
     if (this.#mode !== "timestamp") return this.queue(now)[0]?.expiresAt ?? null;
-    const end = this.#ownersEnd();
+    const end = this.#ownerExpiry();
     return end !== null && end > now ? end : null;
   }
 
@@ -180,7 +180,7 @@ export class RedisOracle implements Oracle {
     return true;
   }
 
-  #place(identity: string, rest: Omit<QueueEntry, "identity" | "owner">): QueueEntry {
+  #queueEntry(identity: string, rest: Omit<QueueEntry, "identity" | "owner">): QueueEntry {
     return { identity, owner: this.#facts.writers.get(identity) ?? null, ...rest };
   }
 
@@ -192,7 +192,7 @@ export class RedisOracle implements Oracle {
     if (name === "EVAL") {
       // The owner's release found another value and left it, so nobody owns the lock until that value expires.
       if (reply !== "0" || owner === null || !args.includes(owner)) return false;
-      this.#disown("overwritten");
+      this.#clearOwner("overwritten");
       return true;
     }
     if (key !== this.#key) return false;
@@ -203,31 +203,31 @@ export class RedisOracle implements Oracle {
     const isTaken =
       name === "SET" || (name === "SETNX" && reply === "1") || (name === "GETSET" && reply === shown.get(connection));
     if (!isTaken || value === undefined) return false;
-    if (owner !== null) this.#lose(owner, (this.#ownersEnd() ?? 0) <= at ? "expired" : "overwritten");
+    if (owner !== null) this.#recordLoss(owner, (this.#ownerExpiry() ?? 0) <= at ? "expired" : "overwritten");
     this.#facts.owner = value;
     return true;
   }
 
-  #owned(now: Micros): readonly QueueEntry[] {
+  #timestampQueue(now: Micros): readonly QueueEntry[] {
     const { owner, values, primary } = this.#facts;
-    const expiresAt = this.#ownersEnd();
+    const expiresAt = this.#ownerExpiry();
     if (owner === null || expiresAt === null || expiresAt <= now) return [];
     const renewedAt = values.get(primary)?.at ?? null;
     const span = renewedAt === null ? null : expiresAt - renewedAt;
-    return [this.#place(owner, { order: null, expiresAt, renewedAt, span })];
+    return [this.#queueEntry(owner, { order: null, expiresAt, renewedAt, span })];
   }
 
-  #ownersEnd(): Micros | null {
+  #ownerExpiry(): Micros | null {
     const until = Number(this.#facts.owner ?? Number.NaN);
     return Number.isSafeInteger(until) ? until * MS - WALL_AT_START : null;
   }
 
-  #disown(why: LockLossReason): void {
-    if (this.#facts.owner !== null) this.#lose(this.#facts.owner, why);
+  #clearOwner(why: LockLossReason): void {
+    if (this.#facts.owner !== null) this.#recordLoss(this.#facts.owner, why);
     this.#facts.owner = null;
   }
 
-  #lose(identity: string, why: LockLossReason): void {
+  #recordLoss(identity: string, why: LockLossReason): void {
     this.#facts.gone = new Map(this.#facts.gone).set(identity, why);
   }
 }

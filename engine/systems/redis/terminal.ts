@@ -4,11 +4,11 @@ import { inOneLine } from "./core/messages.ts";
 import type { RedisAnswer } from "./driver.ts";
 
 export const TERMINAL: TerminalAdapter = {
-  order: redisOrder,
+  order: parseTerminalRequest,
   inOneLine: (body) => inOneLine((body as RedisAnswer).reply) || '""',
 };
 
-function redisOrder({ args, server }: RawRequest): object {
+function parseTerminalRequest({ args, server }: RawRequest): object {
   if (!Array.isArray(args) || args.length === 0 || !args.every((arg) => typeof arg === "string"))
     return refuse("args", "texts, one at least");
   if (server !== undefined && !Number.isSafeInteger(server)) return refuse("server", "a whole number");

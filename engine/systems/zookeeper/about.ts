@@ -12,7 +12,7 @@ declare module "../contract/config.ts" {
 export const ABOUT_ZOOKEEPER = {
   name: "ZooKeeper",
   releases: RELEASES,
-  // Its reads are local, and its trace does not tie a response to a log entry.
+  // ZooKeeper's reads are local, and its trace does not tie a response to a log entry.
   raft: { unchecked: ["linearizable-read", "acknowledged-write"] },
   switches: [],
 } as const satisfies SystemInfo;

@@ -33,7 +33,7 @@ interface Renewal {
   readonly after: Micros;
 }
 
-interface Saved {
+interface DriverCheckpoint {
   readonly conn: ZkCheckpoint;
   readonly listeners: readonly (readonly [number, string])[];
   readonly count: number;
@@ -56,7 +56,7 @@ export class ZkDriver implements Driver {
   #listeners = new Map<number, string>();
   #count = 0;
   #forgotten = new Set<number>();
-  /** Each call's deadline, by ticket. */
+  /** Each call's deadline, by call ID. */
   #deadlines = new Map<number, Micros>();
   #renewals: readonly Renewal[] = [];
 
@@ -110,13 +110,13 @@ export class ZkDriver implements Driver {
   }
 
   take(): readonly DriverOutcome[] {
-    const notices = this.#notices();
-    const late = this.#deadlines.size === 0 ? [] : this.#late();
-    const renewed = this.#renewals.length === 0 ? [] : this.#renewed();
+    const notices = this.#takeNotices();
+    const late = this.#deadlines.size === 0 ? [] : this.#takeTimeouts();
+    const renewed = this.#renewals.length === 0 ? [] : this.#takeRenewals();
     return late.length === 0 && renewed.length === 0 ? notices : [...notices, ...late, ...renewed];
   }
 
-  #late(): readonly DriverOutcome[] {
+  #takeTimeouts(): readonly DriverOutcome[] {
     const late = [...this.#deadlines].filter(([, deadline]) => deadline <= this.#stamp.mono);
     return late.map(([ticket]) => {
       this.forget(ticket);
@@ -124,7 +124,7 @@ export class ZkDriver implements Driver {
     });
   }
 
-  #renewed(): readonly DriverOutcome[] {
+  #takeRenewals(): readonly DriverOutcome[] {
     const { renewedAt: sentAt, timeout, session } = this.#conn;
     const due = this.#renewals.filter(({ after }) => sentAt > after);
     if (due.length === 0) return [];
@@ -136,7 +136,7 @@ export class ZkDriver implements Driver {
     }));
   }
 
-  #notices(): readonly DriverOutcome[] {
+  #takeNotices(): readonly DriverOutcome[] {
     const notices = this.#conn.take();
     if (notices.length === 0) return NO_OUTCOMES;
     const outcomes: DriverOutcome[] = [];
@@ -175,7 +175,7 @@ export class ZkDriver implements Driver {
   }
 
   checkpoint(): unknown {
-    const saved: Saved = {
+    const saved: DriverCheckpoint = {
       conn: this.#conn.checkpoint(),
       listeners: [...this.#listeners],
       count: this.#count,
@@ -188,7 +188,7 @@ export class ZkDriver implements Driver {
   }
 
   restore(checkpoint: unknown): void {
-    const { conn, listeners, count, forgotten, deadlines, renewals, stamp } = checkpoint as Saved;
+    const { conn, listeners, count, forgotten, deadlines, renewals, stamp } = checkpoint as DriverCheckpoint;
     this.#conn.restore(conn);
     this.#listeners = new Map(listeners);
     this.#count = count;

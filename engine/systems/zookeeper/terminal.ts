@@ -4,7 +4,7 @@ import type { ZkResponse } from "./core/api.ts";
 
 export const TERMINAL: TerminalAdapter = {
   order: ({ call }) => ({ type: "call", call: zooKeeperCall(call, "call") }),
-  inOneLine: (body) => ofZooKeeper(body as ZkResponse),
+  inOneLine: (body) => formatResponse(body as ZkResponse),
 };
 
 const MODES: readonly unknown[] = ["PERSISTENT", "EPHEMERAL", "PERSISTENT_SEQUENTIAL", "EPHEMERAL_SEQUENTIAL"];
@@ -40,7 +40,7 @@ function zooKeeperCall(given: unknown, path: string): object {
   return given;
 }
 
-function ofZooKeeper(answer: ZkResponse): string {
+function formatResponse(answer: ZkResponse): string {
   if (answer.err !== "OK") return answer.err;
   const { path, data, children, stat } = answer.result;
   if (children !== undefined) return `[${children.join(", ")}]`;

@@ -40,7 +40,7 @@ interface Started {
   outcome: string;
 }
 
-export async function observe(cluster: MatrixCluster, condition: MatrixCondition): Promise<Outcomes> {
+export async function runCondition(cluster: MatrixCluster, condition: MatrixCondition): Promise<Outcomes> {
   const observation = new Observation(cluster, condition);
   try {
     return await observation.run();

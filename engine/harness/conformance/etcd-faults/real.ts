@@ -8,7 +8,7 @@ import { pause } from "../../loopback.ts";
 import type { InstalledEtcd } from "../etcd/installed.ts";
 import type { MatrixCluster } from "./cluster.ts";
 import type { MatrixCondition } from "./conditions.ts";
-import { observe, type Outcomes } from "./observe.ts";
+import { runCondition, type Outcomes } from "./observe.ts";
 
 /** Far more than any condition takes. */
 const LIMIT_MS = 180_000;
@@ -34,7 +34,7 @@ export async function observeReal({ etcd }: InstalledEtcd, condition: MatrixCond
   const watchdog = setTimeout(() => void real.destroy(), LIMIT_MS);
   try {
     await real.start();
-    return await observe(cluster, condition);
+    return await runCondition(cluster, condition);
   } finally {
     clearTimeout(watchdog);
     await real.destroy();

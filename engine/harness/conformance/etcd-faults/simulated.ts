@@ -21,7 +21,7 @@ import type { EtcdRelease } from "../../../systems/etcd/core/releases.ts";
 import type { MatrixCluster, MemberFault } from "./cluster.ts";
 import type { MatrixCondition } from "./conditions.ts";
 import { MemorySocket } from "./memory-socket.ts";
-import { observe, type Outcomes } from "./observe.ts";
+import { runCondition, type Outcomes } from "./observe.ts";
 
 export interface SimulationOptions {
   readonly release: EtcdRelease;
@@ -41,7 +41,7 @@ const PORTS = [2379, 22379, 32379];
 
 export async function observeSimulated(condition: MatrixCondition, options: SimulationOptions): Promise<Outcomes> {
   const cluster = new SimulatedCluster(options);
-  return await cluster.drive(observe(cluster, condition));
+  return await cluster.drive(runCondition(cluster, condition));
 }
 
 class SimulatedCluster implements MatrixCluster, ProtocolClock {

@@ -61,7 +61,7 @@ export class EtcdCluster {
       ...(isQuick && { network: { ...DEFAULT_CONFIG.network, latencyMin: 100, latencyMax: 300 } }),
     } as const;
     const sim = ALL_SYSTEMS.sim({ seed: 1, config });
-    const received = (input: ProcessInput): void => this.#received(input);
+    const received = (input: ProcessInput): void => this.#onInput(input);
     this.#host = new InlineHost((spec, env: Env) =>
       spec.id === PROBE ? new Probe(received) : ALL_SYSTEMS.build(spec, env),
     );
@@ -89,7 +89,7 @@ export class EtcdCluster {
     this.sim.outOf(PROBE).open(this.#connection, this.#members[0] as ProcessId);
   }
 
-  #received(input: ProcessInput): void {
+  #onInput(input: ProcessInput): void {
     if (input.type === "connected") this.#connected = true;
     if (input.type === "closed") {
       this.#connection = "";

@@ -16,7 +16,7 @@ import type { MvccChange } from "../../../systems/etcd/core/mvcc/history.ts";
 import { EtcdState } from "../../../systems/etcd/core/state.ts";
 import type { EtcdCluster } from "./cluster.ts";
 
-export class Compacting {
+export class CompactionTracker {
   readonly #cluster: EtcdCluster;
   /** The store's contents before each compaction that may still be in progress, oldest first. */
   #before: (readonly MvccChange[])[] = [];
@@ -31,15 +31,15 @@ export class Compacting {
    * @returns a function to call if the request succeeds
    */
   begin(isPhysical: boolean): () => void {
-    if (isPhysical) return () => this.settled();
-    const before = this.#stored();
+    if (isPhysical) return () => this.finishAll();
+    const before = this.#readStore();
     return () => {
       this.#before = [...this.#before, before];
     };
   }
 
   /** Marks all compactions as finished: after a physical compaction, which waits for the others, or a long pause. */
-  settled(): void {
+  finishAll(): void {
     this.#before = [];
   }
 
@@ -49,16 +49,16 @@ export class Compacting {
     const found: number[] = [];
     const stored = new Map<string, MvccChange>();
     // Assume that the last compaction is unfinished, then the last two, and so on.
-    for (const part of [this.#stored(), ...this.#before.toReversed()]) {
+    for (const part of [this.#readStore(), ...this.#before.toReversed()]) {
       for (const change of part) stored.set(`${change.main}_${change.sub}`, change);
       const changes = [...stored.values()].toSorted((a, b) => a.main - b.main || a.sub - b.sub);
-      if (isEverythingGone(changes, revision)) found.push(hashOf(changes, revision, -1));
+      if (areAllKeysDeleted(changes, revision)) found.push(hashOf(changes, revision, -1));
     }
     return found.slice(1);
   }
 
   /** Reads the store through a snapshot. Empty if the snapshot request is refused. */
-  #stored(): readonly MvccChange[] {
+  #readStore(): readonly MvccChange[] {
     const stream = this.#cluster.open("Maintenance/Snapshot");
     this.#cluster.send(stream, {});
     this.#cluster.until(() => stream.ended);
@@ -71,7 +71,7 @@ export class Compacting {
   }
 }
 
-function isEverythingGone(changes: readonly MvccChange[], revision: number): boolean {
+function areAllKeysDeleted(changes: readonly MvccChange[], revision: number): boolean {
   const newest = new Map<string, MvccChange>();
   for (const change of changes) if (change.main <= revision) newest.set(change.kv.key, change);
   return newest.size > 0 && [...newest.values()].every(({ tombstone }) => tombstone);

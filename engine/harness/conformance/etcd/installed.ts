@@ -32,7 +32,7 @@ export function findEtcd(release?: string): InstalledEtcd | null {
   if (release !== undefined && !/^3\.\d+\.\d+(?:-[\w.]+)?$/u.test(release))
     throw new UsageError(`--release takes a release of etcd, such as ${NEWEST}`);
   const named = process.env["ETCD"];
-  const installed = at(named ?? "etcd");
+  const installed = installedAt(named ?? "etcd");
   if (installed === null && named !== undefined)
     throw new UsageError(`ETCD is set to ${named}, which is not an etcd executable. Correct or unset it.`);
   if (installed !== null && installed.version === (release ?? installed.version)) return installed;
@@ -41,13 +41,13 @@ export function findEtcd(release?: string): InstalledEtcd | null {
   const folder = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "lockstep", `etcd-${wanted}`);
   const server = join(folder, `etcd${EXE}`);
   const problem = existsSync(server) ? null : build(wanted, folder);
-  const kept = problem === null ? at(server) : null;
+  const kept = problem === null ? installedAt(server) : null;
   if (kept === null)
     process.stdout.write(`skipped: etcd ${wanted} is not installed, and ${problem ?? `${server} does not run`}\n`);
   return kept;
 }
 
-function at(etcd: string): InstalledEtcd | null {
+function installedAt(etcd: string): InstalledEtcd | null {
   const { stdout } = spawnSync(etcd, ["--version"], { encoding: "utf8" });
   const version = /^etcd Version: (\S+)/u.exec(stdout ?? "")?.[1];
   const beside = (name: string): string => join(dirname(etcd), name + EXE);

@@ -9,7 +9,7 @@
 import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
-import { takeOption, twoAtOnce } from "./options.ts";
+import { takeOption, runTwoAtATime } from "./options.ts";
 import type { EtcdProgram } from "./programs/builders.ts";
 import { TOPICS } from "./programs/index.ts";
 import { recordProgram } from "./recorder.ts";
@@ -39,7 +39,7 @@ export async function live(args: readonly string[]): Promise<number> {
     return make(first + i);
   });
   const counts = { passed: 0, skipped: 0, FAILED: 0 };
-  await twoAtOnce(programs, async (program) => {
+  await runTwoAtATime(programs, async (program) => {
     const outcome = await compare(etcd, program);
     counts[outcome.type] += 1;
     if (outcome.type !== "passed") process.stdout.write(`${outcome.type} ${program.name}: ${outcome.why}\n`);

@@ -7,7 +7,7 @@ export function takeOption(words: string[], name: string): string | undefined {
 }
 
 /** Programs mostly wait for their server, so two run concurrently. */
-export async function twoAtOnce<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+export async function runTwoAtATime<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const left = items.values();
   const worker = async (): Promise<void> => {
     // oxlint-disable-next-line no-await-in-loop -- limits concurrency

@@ -8,7 +8,7 @@ import { basename, join } from "node:path";
 import { UsageError } from "../../../node/usage.ts";
 import { RECORDINGS, requiredRecordings } from "../../recordings.ts";
 import { findEtcd, type InstalledEtcd } from "./installed.ts";
-import { takeOption, twoAtOnce } from "./options.ts";
+import { takeOption, runTwoAtATime } from "./options.ts";
 import { TOPICS } from "./programs/index.ts";
 import { recordAgain, recordProgram } from "./recorder.ts";
 
@@ -29,7 +29,7 @@ export async function record(args: readonly string[]): Promise<number> {
   const folder = join(RECORDINGS, "etcd", etcd.version);
   mkdirSync(folder, { recursive: true });
   let failed = 0;
-  await twoAtOnce(jobs, async ({ name, ask }) => {
+  await runTwoAtATime(jobs, async ({ name, ask }) => {
     try {
       writeFileSync(join(folder, `${name}.jsonl`), await ask(etcd));
     } catch (error) {

@@ -168,7 +168,7 @@ class RealRecorder implements EtcdRecorder {
   }
 
   #callOf(id: string): Call {
-    return known(this.#calls, id);
+    return getOrThrow(this.#calls, id);
   }
 
   // ── watches ──
@@ -180,7 +180,7 @@ class RealRecorder implements EtcdRecorder {
 
   /** Waits until the server has created the watch and sent any historical events. */
   async watchSend(id: string, message: object): Promise<void> {
-    const { stream } = known(this.#watches, id);
+    const { stream } = getOrThrow(this.#watches, id);
     const got = stream.got as readonly WatchResponse[];
     const before = got.length;
     const fresh = (is: (response: WatchResponse) => boolean) => () => stream.ended || got.slice(before).some(is);
@@ -210,9 +210,9 @@ class RealRecorder implements EtcdRecorder {
   }
 
   async watchDrain(id: string): Promise<unknown> {
-    const watch = known(this.#watches, id);
+    const watch = getOrThrow(this.#watches, id);
     const { stream } = watch;
-    await quiet(stream);
+    await waitUntilQuiet(stream);
     const fresh = stream.got.slice(watch.taken).map((response) => writeMessage(WatchResponse, response));
     watch.taken = stream.got.length;
     const got = this.#names.watchGroups(fresh);
@@ -221,7 +221,7 @@ class RealRecorder implements EtcdRecorder {
   }
 
   watchClose(id: string): void {
-    known(this.#watches, id).stream.close();
+    getOrThrow(this.#watches, id).stream.close();
     this.#watches.delete(id);
     this.lines.push({ t: "watch_close", stream: id });
   }
@@ -237,14 +237,14 @@ class RealRecorder implements EtcdRecorder {
   }
 
   async streamDrain(id: string): Promise<void> {
-    const stream = known(this.#streams, id);
-    await quiet(stream);
+    const stream = getOrThrow(this.#streams, id);
+    await waitUntilQuiet(stream);
     const got = stream.got.splice(0).map((row) => this.#row(stream.path, row));
     this.lines.push({ t: "stream_drain", stream: id, got, ended: stream.ended });
   }
 
   streamClose(id: string): void {
-    known(this.#streams, id).close();
+    getOrThrow(this.#streams, id).close();
     this.#streams.delete(id);
     this.lines.push({ t: "stream_close", stream: id });
   }
@@ -319,12 +319,12 @@ function errorOf(json: Json): EtcdError | null {
   return { code: Number(grpcCode ?? code), message: typeof message === "string" ? message : "" };
 }
 
-async function quiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
+async function waitUntilQuiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
   const from = Date.now();
   await until(() => stream.ended || Date.now() - Math.max(from, stream.receivedAt) > QUIET_MS, DRAINED_MS);
 }
 
-function known<T>(all: ReadonlyMap<string, T>, id: string): T {
+function getOrThrow<T>(all: ReadonlyMap<string, T>, id: string): T {
   const found = all.get(id);
   if (found === undefined) throw new Error(`no open call or stream has the id ${id}`);
   return found;

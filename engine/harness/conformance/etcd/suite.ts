@@ -22,7 +22,7 @@ import { create, type Descriptor } from "../../../systems/etcd/core/api/proto.ts
 import { type EtcdRules, rulesOf } from "../../../systems/etcd/core/releases.ts";
 import type { Suite } from "../suite.ts";
 import { type ProbeResult, EtcdCluster, type OpenStream } from "./cluster.ts";
-import { Compacting } from "./compacting.ts";
+import { CompactionTracker } from "./compacting.ts";
 import { EtcdNormaliser } from "./normalise.ts";
 import { type EtcdRecordingHeader, type EtcdStep, readRecording } from "./recording.ts";
 
@@ -55,7 +55,7 @@ const streamRequestOf = (method: StreamMethod): Descriptor<object> => STREAMS[me
 
 class ConformanceRunner {
   readonly #cluster: EtcdCluster;
-  readonly #compacting: Compacting;
+  readonly #compacting: CompactionTracker;
   readonly #normaliser = new EtcdNormaliser();
   readonly #streams = new Map<string, { readonly stream: OpenStream; readonly path: string }>();
   readonly #pendingCalls = new Map<string, { readonly call: number; readonly path: string }>();
@@ -68,7 +68,7 @@ class ConformanceRunner {
     this.#gatewayVersion = gatewayOf(head.etcd);
     this.#jsonReader = this.#gatewayVersion === 1 ? jsonpb : protojson;
     this.#cluster = new EtcdCluster(members, optionsOf(head), hasFastNetwork);
-    this.#compacting = new Compacting(this.#cluster);
+    this.#compacting = new CompactionTracker(this.#cluster);
   }
 
   run(lines: readonly EtcdStep[]): string | null {
@@ -120,7 +120,7 @@ class ConformanceRunner {
         return this.#watchSend(line);
       case "watch_drain": {
         this.#cluster.pass(DRAIN_TIME);
-        this.#compacting.settled();
+        this.#compacting.finishAll();
         const { stream } = this.#streamOf(line.stream);
         const got = stream.got.splice(0).map((body) => writeMessage(STREAMS["Watch/Watch"].response, body));
         const split = findSplitRevision(got);

@@ -109,22 +109,22 @@ export function randomSession(seed: number): EtcdctlSession {
 }
 
 function stepOf(rng: Rng, line: string): EtcdctlStep {
-  const args = filled(rng, line)
+  const args = expandTemplate(rng, line)
     .trim()
     .split(/ +/u)
     .map((word) => word.replace("∅", ""));
   if (args[0] !== "txn") return { args };
   return {
     args,
-    stdin: filled(rng, "{compare}\n[{compare}\n]\n{inTxn}\n[{inTxn}\n]\n[{inTxn}\n]\n").replaceAll("∅", '""'),
+    stdin: expandTemplate(rng, "{compare}\n[{compare}\n]\n{inTxn}\n[{inTxn}\n]\n[{inTxn}\n]\n").replaceAll("∅", '""'),
   };
 }
 
-function filled(rng: Rng, text: string): string {
+function expandTemplate(rng: Rng, text: string): string {
   return text
     .replaceAll(/\[([^\]]*)\]/gu, (_, part: string) => (rng.below(4) === 0 ? part : ""))
     .replaceAll(/\{(\w+)\}/gu, (_, name: string) => {
       const texts = TEXTS[name] as readonly string[];
-      return filled(rng, texts[rng.below(texts.length)] as string);
+      return expandTemplate(rng, texts[rng.below(texts.length)] as string);
     });
 }

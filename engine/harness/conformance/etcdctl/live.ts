@@ -4,7 +4,7 @@
  */
 import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
-import { takeOption, twoAtOnce } from "../etcd/options.ts";
+import { takeOption, runTwoAtATime } from "../etcd/options.ts";
 import { randomSession } from "./generator.ts";
 import { findTools, recordSession } from "./real-environment.ts";
 import { replaySimulated } from "./suite.ts";
@@ -24,7 +24,7 @@ export async function live(args: readonly string[]): Promise<number> {
     `${count} sessions for the real etcdctl ${etcd.version} and the simulated ${releaseOf(etcd.version)}\n`,
   );
   let failed = 0;
-  await twoAtOnce(
+  await runTwoAtATime(
     Array.from({ length: count }, (_, i) => randomSession(first + i)),
     async (session) => {
       const compare = () => recordSession(etcd, session).then(replaySimulated).catch(String);

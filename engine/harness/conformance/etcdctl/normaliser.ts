@@ -103,14 +103,14 @@ export class EtcdctlNormaliser {
   }
 
   stdout(args: readonly string[], text: string): string {
-    return inOrder(args, this.#replaced(args, text));
+    return sortByPlaceholder(args, this.#replaceVolatile(args, text));
   }
 
   stderr(args: readonly string[], text: string): string {
     const output = withoutLog(text)
       .replace(/^((?:panic|fatal error): [^\n]*\n)(?:\[signal [^\n]*\n)?\ngoroutine [^]*$/mu, "$1<go stack>\n")
       .replaceAll(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ /gmu, "<date> ");
-    return inOrder(args, this.#replaced(args, output));
+    return sortByPlaceholder(args, this.#replaceVolatile(args, output));
   }
 
   #id(hex: string, kind: "lease" | "member"): string {
@@ -132,12 +132,12 @@ export class EtcdctlNormaliser {
   }
 
   /** Tables are parsed and redrawn, because placeholders change the column widths. */
-  #replaced(args: readonly string[], text: string): string {
+  #replaceVolatile(args: readonly string[], text: string): string {
     const table = TABLE.exec(text);
     if (table === null) return this.#rows(args, text);
     const [drawn] = table;
     const [before, after] = [text.slice(0, table.index), text.slice(table.index + drawn.length)];
-    return this.#rows(args, before) + this.#table(args, drawn) + this.#replaced(args, after);
+    return this.#rows(args, before) + this.#table(args, drawn) + this.#replaceVolatile(args, after);
   }
 
   #table(args: readonly string[], text: string): string {
@@ -236,15 +236,15 @@ const sortedJson = (list: string): string => sorted(list, /(?<=\}),(?=\{)/u, ","
  * Converts the output of another recorder to this normaliser's form. Such a recorder may keep an alarm's spacing, leave
  * an unnamed member unsorted, and treat the first member's id as a header line.
  */
-export function renormalised(args: readonly string[], recorded: string): string {
+export function renormalise(args: readonly string[], recorded: string): string {
   const corrected = recorded
     .replaceAll(/(memberID:\S+) +(?=alarm:)/gu, "$1 ")
     .replace(/^("ID" : .*\n)("ID" : [^]*?\n\n)(?="Name" : )/mu, "$2$1");
-  return inOrder(args, corrected);
+  return sortByPlaceholder(args, corrected);
 }
 
 /** Sorts the output by placeholder. */
-function inOrder(args: readonly string[], text: string): string {
+function sortByPlaceholder(args: readonly string[], text: string): string {
   const [command, sub] = positionalArgs(args);
   const ordered = (command === "lease" && sub === "timetolive" ? keysInOrder(text) : text)
     .replaceAll(

@@ -89,7 +89,7 @@ export class RealEtcdCluster {
   }
 
   /** Restarts a member, or starts a newly added one. */
-  async switchOn(name: string): Promise<void> {
+  async startMember(name: string): Promise<void> {
     const { members = [] } = await this.ask("cluster/member/list");
     this.#launch(
       this.#machine(name),
@@ -110,7 +110,7 @@ export class RealEtcdCluster {
   }
 
   kill(name: string): Promise<void> {
-    return killed(this.#running.get(this.#machine(name)));
+    return killAndWait(this.#running.get(this.#machine(name)));
   }
 
   /**
@@ -129,7 +129,7 @@ export class RealEtcdCluster {
   }
 
   async destroy(): Promise<void> {
-    await Promise.all([...this.#running.values()].map(killed));
+    await Promise.all([...this.#running.values()].map(killAndWait));
     await rm(this.folder, { recursive: true, force: true });
   }
 
@@ -176,7 +176,7 @@ export class RealEtcdCluster {
 /** The user's environment is not passed on, because its variables might point to another cluster. */
 export const PLAIN_ENV = { PATH: process.env["PATH"] ?? "", LC_ALL: "C.UTF-8" };
 
-export async function killed(child: ChildProcess | undefined): Promise<void> {
+export async function killAndWait(child: ChildProcess | undefined): Promise<void> {
   if (child?.kill("SIGKILL") === true) await once(child, "exit");
 }
 

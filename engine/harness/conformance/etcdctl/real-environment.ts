@@ -10,7 +10,7 @@ import { until } from "../../loopback.ts";
 import { findEtcd, type InstalledEtcd } from "../etcd/installed.ts";
 import type { Printed, SessionEnvironment } from "./environment.ts";
 import { EtcdctlNormaliser } from "./normaliser.ts";
-import { killed, PLAIN_ENV, RealEtcdCluster } from "./real-cluster.ts";
+import { killAndWait, PLAIN_ENV, RealEtcdCluster } from "./real-cluster.ts";
 import { type EtcdctlSession, recordSteps } from "./session.ts";
 
 /** An added member got an id of fewer than sixteen digits, which the normaliser would not recognise. */
@@ -123,15 +123,15 @@ class RealEnvironment implements SessionEnvironment {
   }
 
   restart(member: string): Promise<void> {
-    return this.#cluster.switchOn(member);
+    return this.#cluster.startMember(member);
   }
 
   join(member: string): Promise<void> {
-    return this.#cluster.switchOn(member);
+    return this.#cluster.startMember(member);
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#children.values()].map(killed));
+    await Promise.all([...this.#children.values()].map(killAndWait));
     await this.#cluster.destroy();
   }
 }

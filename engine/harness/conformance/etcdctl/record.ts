@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { releaseOf } from "../../../node/release.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { RECORDINGS } from "../../recordings.ts";
-import { takeOption, twoAtOnce } from "../etcd/options.ts";
+import { takeOption, runTwoAtATime } from "../etcd/options.ts";
 import { findTools, recordSession } from "./real-environment.ts";
 import { parseSession, sessionText } from "./session.ts";
 
@@ -23,7 +23,7 @@ export async function record(args: readonly string[]): Promise<number> {
   if (missing !== undefined) throw new UsageError(`no such session: ${join(from, missing)}`);
   mkdirSync(to, { recursive: true });
   let failed = 0;
-  await twoAtOnce(files, async (file) => {
+  await runTwoAtATime(files, async (file) => {
     try {
       const session = await recordSession(etcd, parseSession(readFileSync(join(from, file), "utf8")));
       writeFileSync(join(to, file), sessionText(session));

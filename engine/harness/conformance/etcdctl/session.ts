@@ -4,7 +4,7 @@ import { type Bytes, fromArray, fromText, toArray } from "../../../systems/etcd/
 import type { Tool } from "../../../systems/etcd/core/ctl/tree/index.ts";
 import { positionalArgs } from "./arguments.ts";
 import type { SessionEnvironment, SessionHead } from "./environment.ts";
-import { type EtcdctlNormaliser, renormalised, withoutLog } from "./normaliser.ts";
+import { type EtcdctlNormaliser, renormalise, withoutLog } from "./normaliser.ts";
 
 /** Text that is not UTF-8 is in base64; a long input is a repeated word. */
 type Recorded = string | { readonly b64: string } | { readonly repeat: readonly [string, number] };
@@ -60,7 +60,7 @@ const KILLED = 137;
 const RECORDER_LAG: Micros = 4 * SECOND;
 const QUIET: Micros = 300 * MS;
 
-interface Running {
+interface RunningCommand {
   readonly console: number;
   readonly args: readonly string[];
   stdout: number;
@@ -75,8 +75,8 @@ type StepResult = StepOutput | string | null;
 class SessionRunner {
   readonly #environment: SessionEnvironment;
   readonly #normaliser: EtcdctlNormaliser;
-  readonly #running = new Map<string, Running>();
-  readonly #gone = new Set<number>();
+  readonly #running = new Map<string, RunningCommand>();
+  readonly #vanishedConsoles = new Set<number>();
 
   constructor(environment: SessionEnvironment, normaliser: EtcdctlNormaliser) {
     this.#environment = environment;
@@ -96,7 +96,7 @@ class SessionRunner {
     if (name === undefined) return null;
     const running = this.#running.get(name);
     if (running === undefined) return `nothing runs under the name ${name}`;
-    return this.#about(step, name, running);
+    return this.#stepRunningCommand(step, name, running);
   }
 
   async #command(step: EtcdctlStep, args: readonly string[]): Promise<StepResult> {
@@ -117,7 +117,7 @@ class SessionRunner {
     return null;
   }
 
-  async #about(step: EtcdctlStep, name: string, running: Running): Promise<StepResult> {
+  async #stepRunningCommand(step: EtcdctlStep, name: string, running: RunningCommand): Promise<StepResult> {
     const environment = this.#environment;
     const { console } = running;
     if (step.send !== undefined) {
@@ -130,19 +130,19 @@ class SessionRunner {
       return null;
     }
     if (step.wait !== undefined) {
-      const lines = count(step.stdout) + count(step.stderr);
-      await environment.until(() => this.#fresh(running) >= lines, COMMAND_LIMIT);
+      const lines = countLines(step.stdout) + countLines(step.stderr);
+      await environment.until(() => this.#newLineCount(running) >= lines, COMMAND_LIMIT);
       await environment.until(() => false, lines === 0 ? QUIET : QUIET / 2);
       return this.#takeOutput(step, running);
     }
     if (step.stop !== undefined) {
       // A slow recorder may have let the command print more first.
-      await environment.until(() => this.#fresh(running) >= count(step.stdout), RECORDER_LAG);
+      await environment.until(() => this.#newLineCount(running) >= countLines(step.stdout), RECORDER_LAG);
       environment.interrupt(console);
     }
     if (step.vanish !== undefined) {
       environment.vanish(console);
-      this.#gone.add(console);
+      this.#vanishedConsoles.add(console);
     } else if (!(await environment.until(() => this.#code(running) !== null, COMMAND_LIMIT))) return "does not end";
     this.#running.delete(name);
     return this.#takeOutput(step, running);
@@ -158,10 +158,10 @@ class SessionRunner {
     return null;
   }
 
-  #runStep(args: readonly string[], stdin: Bytes | null, tool?: Tool): Running {
+  #runStep(args: readonly string[], stdin: Bytes | null, tool?: Tool): RunningCommand {
     const busy = new Set([...this.#running.values()].map(({ console }) => console));
     let console = 0;
-    while (busy.has(console) || this.#gone.has(console)) console += 1;
+    while (busy.has(console) || this.#vanishedConsoles.has(console)) console += 1;
     const { stdout, stderr } = this.#environment.printed(console);
     this.#environment.run(
       console,
@@ -172,13 +172,13 @@ class SessionRunner {
     return { console, args, stdout: stdout.length, stderr: stderr.length };
   }
 
-  #code({ console }: Running): number | null {
+  #code({ console }: RunningCommand): number | null {
     return this.#environment.printed(console).code;
   }
 
-  #fresh({ console, stdout, stderr }: Running): number {
+  #newLineCount({ console, stdout, stderr }: RunningCommand): number {
     const printed = this.#environment.printed(console);
-    return count(printed.stdout.slice(stdout)) + count(withoutLog(printed.stderr.slice(stderr)));
+    return countLines(printed.stdout.slice(stdout)) + countLines(withoutLog(printed.stderr.slice(stderr)));
   }
 
   #input(stdin: Recorded): Bytes {
@@ -191,7 +191,7 @@ class SessionRunner {
    * The command's output since the last call. All of it goes through the normaliser, which numbers values as it sees
    * them.
    */
-  #takeOutput(step: EtcdctlStep, running: Running): StepOutput {
+  #takeOutput(step: EtcdctlStep, running: RunningCommand): StepOutput {
     const printed = this.#environment.printed(running.console);
     const out = printed.stdout.slice(running.stdout);
     const err = text(printed.stderr.slice(running.stderr));
@@ -209,11 +209,11 @@ class SessionRunner {
 }
 
 function difference(step: EtcdctlStep, { stdout = "", stderr = "", exit }: StepOutput): string | null {
-  const recorded = typeof step.stdout === "string" ? renormalised(step.args ?? [], step.stdout) : step.stdout;
+  const recorded = typeof step.stdout === "string" ? renormalise(step.args ?? [], step.stdout) : step.stdout;
   const problems = [
-    different("stdout", recorded ?? "", matchHelpMasking(step.stdout, stdout)),
-    different("stderr", step.stderr ?? "", matchHelpMasking(step.stderr, stderr)),
-    step.exit === undefined ? null : different("exit", step.exit, exit),
+    describeMismatch("stdout", recorded ?? "", matchHelpMasking(step.stdout, stdout)),
+    describeMismatch("stderr", step.stderr ?? "", matchHelpMasking(step.stderr, stderr)),
+    step.exit === undefined ? null : describeMismatch("exit", step.exit, exit),
   ].filter((problem) => problem !== null);
   return problems.length === 0 ? null : problems.join("\n");
 }
@@ -233,7 +233,8 @@ function matchHelpMasking(recorded: Recorded | undefined, got: Recorded): Record
   return isShort && typeof got === "string" ? withoutHelp(got) : got;
 }
 
-const count = (printed: Recorded | undefined) => (typeof printed === "string" ? printed.split("\n").length - 1 : 0);
+const countLines = (printed: Recorded | undefined) =>
+  typeof printed === "string" ? printed.split("\n").length - 1 : 0;
 const text = (bytes: Bytes) => new TextDecoder().decode(toArray(bytes));
 
 function strictText(bytes: Bytes): string | null {
@@ -244,7 +245,7 @@ function strictText(bytes: Bytes): string | null {
   }
 }
 
-function different(what: string, wanted: unknown, got: unknown): string | null {
+function describeMismatch(what: string, wanted: unknown, got: unknown): string | null {
   const [a, b] = [describe(wanted), describe(got)];
   if (a.join("\n") === b.join("\n")) return null;
   const at = a.findIndex((line, i) => line !== b[i]);

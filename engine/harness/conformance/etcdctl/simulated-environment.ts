@@ -64,7 +64,7 @@ export class SimulatedEnvironment implements SessionEnvironment {
         ["ep:dead", address(2379, 0)],
       ]),
     };
-    const sim = renamed(ALL_SYSTEMS.sim({ seed: 1, config: runConfig(head) }));
+    const sim = renameMachines(ALL_SYSTEMS.sim({ seed: 1, config: runConfig(head) }));
     const desks = Array.from(
       { length: consoles + 1 },
       (_, i): ProcessSpec => ({ id: idOf(i), kind: "client", config: console, present: true }),
@@ -236,13 +236,13 @@ function runConfig({ etcd: release, members, server = [] }: SessionHead) {
 }
 
 /** Sessions call the machines m1, m2, …, and a run calls them n1, n2, … or n1:2379. This renames them in plain data. */
-function renamed<T>(data: T): T {
+function renameMachines<T>(data: T): T {
   const name = (text: string) =>
     text
       .replace(/(?<![0-9A-Za-z])n([1-9]):(2379|2380)\b/g, "127.0.0.1:$2$1")
       .replace(/(?<![0-9A-Za-z])n(?=[1-9](?![0-9A-Za-z]))/g, "m");
   if (typeof data === "string") return name(data) as T;
-  if (Array.isArray(data)) return data.map(renamed) as T;
+  if (Array.isArray(data)) return data.map(renameMachines) as T;
   if (typeof data !== "object" || data === null) return data;
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [name(key), renamed(value)])) as T;
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [name(key), renameMachines(value)])) as T;
 }

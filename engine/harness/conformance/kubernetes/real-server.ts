@@ -105,12 +105,12 @@ export class RealApiServer {
 
 export function responseOf({ code, body }: HttpAnswer): ApiResponse {
   const { kind, reason, message, ...lease } = JSON.parse(body) as Lease & Omit<ApiResponse, "code"> & { kind: string };
-  if (kind === "Lease") return { code, lease: modelled(lease) };
+  if (kind === "Lease") return { code, lease: keepModelledFields(lease) };
   return { code, ...(reason !== undefined && { reason }), ...(message !== undefined && { message }) };
 }
 
 /** Drops the fields that the simulation does not model. */
-export function modelled({ metadata, spec }: Lease): Lease {
+export function keepModelledFields({ metadata, spec }: Lease): Lease {
   const kept = Object.entries(metadata).filter(([name]) => name !== "managedFields" && name !== "creationTimestamp");
   return { metadata: Object.fromEntries(kept), spec };
 }

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { LOCK } from "../../../labs/locks/kube-lease/lock.ts";
 import { listingSource } from "../../listing-files.ts";
-import { type HttpAnswer, modelled, type RealApiServer, responseOf } from "./real-server.ts";
+import { type HttpAnswer, keepModelledFields, type RealApiServer, responseOf } from "./real-server.ts";
 import { ELECTED, type KubeLine, Placeholders } from "./recording.ts";
 
 /**
@@ -44,11 +44,12 @@ export async function recordProgram(
       return null;
     }
     const arrives = line.op === "call" || line.lost === undefined || line.lost === "answer";
-    const answer = arrives ? await server.ask(names.filled(line.request)) : null;
-    const request = "lease" in line.request ? { ...line.request, lease: modelled(line.request.lease) } : line.request;
+    const answer = arrives ? await server.ask(names.expand(line.request)) : null;
+    const request =
+      "lease" in line.request ? { ...line.request, lease: keepModelledFields(line.request.lease) } : line.request;
     lines.push({
       ...line,
-      request: names.hidden(request),
+      request: names.mask(request),
       ...(answer && { response: names.normalise(responseOf(answer)) }),
     });
     return answer;

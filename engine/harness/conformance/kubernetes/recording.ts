@@ -55,7 +55,7 @@ const UNKNOWN = "999999999";
 export class Placeholders {
   readonly #seen = { v: [] as string[], uid: [] as string[] };
 
-  filled(request: ApiRequest): ApiRequest {
+  expand(request: ApiRequest): ApiRequest {
     const real = (_: string, kind: "v" | "uid", nth: string) => this.#seen[kind].at(Number(nth) - 1) ?? UNKNOWN;
     return JSON.parse(JSON.stringify(request).replaceAll(/\$(v|uid)(\d*)/g, real)) as ApiRequest;
   }
@@ -64,15 +64,15 @@ export class Placeholders {
     const { uid, resourceVersion } = response.lease?.metadata ?? {};
     if (uid !== undefined && !this.#seen.uid.includes(uid)) this.#seen.uid.push(uid);
     if (resourceVersion !== undefined && !this.#seen.v.includes(resourceVersion)) this.#seen.v.push(resourceVersion);
-    return this.hidden(response);
+    return this.mask(response);
   }
 
-  hidden<Said extends object>(said: Said): Said {
+  mask<Value extends object>(value: Value): Value {
     const named = (kind: "v" | "uid") => (real: string) =>
       this.#seen[kind].includes(real) ? `$${kind}${this.#seen[kind].indexOf(real) + 1}` : real;
-    const text = JSON.stringify(said)
+    const text = JSON.stringify(value)
       .replaceAll(/[\da-f]{8}-[\da-f-]{27}/g, named("uid"))
       .replaceAll(/(?<="resourceVersion":"|\()\d+/g, named("v"));
-    return JSON.parse(text) as Said;
+    return JSON.parse(text) as Value;
   }
 }

@@ -45,7 +45,7 @@ function requestClient(requests: readonly ApiRequest[], responses: ApiResponse[]
         out.transmit(`${A}/${stream % servers.length}`, {
           type: "http-request",
           stream,
-          request: names.filled(request),
+          request: names.expand(request),
         } satisfies ApiFrame);
     },
     flush() {},

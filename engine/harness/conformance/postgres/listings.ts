@@ -12,24 +12,24 @@ import { DECLARED, type DeclaredProgram } from "../../../labs/catalog.ts";
 import { who } from "../../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../../labs/stories/postgres.ts";
 import { PROGRAMS } from "../../../labs/systems.ts";
-import { preparing } from "../../../systems/postgres/system.ts";
+import { expandInitStatements } from "../../../systems/postgres/system.ts";
 import { runLabStory } from "../../../verify/lab-story.ts";
 import { listingSource } from "../../listing-files.ts";
 import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { HOSTS } from "./hosts.ts";
 import { pgbouncerRelease } from "./installed.ts";
-import { askOnce, type RealPostgresCluster } from "./real-cluster.ts";
+import { queryValue, type RealPostgresCluster } from "./real-cluster.ts";
 
 type Ending = { readonly overlap: boolean; readonly tokens: readonly string[] } | { readonly counter: unknown };
 
-const OWN = DECLARED.filter(({ lock }) => lock.system === "postgres");
+const POSTGRES_PROGRAMS = DECLARED.filter(({ lock }) => lock.system === "postgres");
 /** The programs whose outcome depends on a pool in transaction mode. */
 const POOLED = ["pg-advisory-published", "pg-advisory-xact"];
 const WITHIN_MS = 60_000;
 /** Patterns in the server's log: B is waiting or has polled twice, and A has sent a heartbeat. */
 const BLOCKED = /still waiting|(INSERT INTO locks[^]*?){3}/;
-const BEAT = /: SELECT 1\n|SET until = now/;
+const HEARTBEAT = /: SELECT 1\n|SET until = now/;
 
 export async function runListings(cluster: RealPostgresCluster, server: Installed): Promise<number> {
   const verdicts: boolean[] = [];
@@ -43,9 +43,9 @@ export async function runListings(cluster: RealPostgresCluster, server: Installe
     mkdirSync(folder);
     const commands = host.build(
       folder,
-      OWN.map(({ id }) => listingSource(id, host.language)),
+      POSTGRES_PROGRAMS.map(({ id }) => listingSource(id, host.language)),
     );
-    for (const [i, program] of OWN.entries())
+    for (const [i, program] of POSTGRES_PROGRAMS.entries())
       for (const hasPool of pooled.includes(program.id) ? [false, true] : [false]) {
         await cluster.prepare(server, hasPool ? { pool: { mode: "transaction", size: 20 } } : {});
         const real = await onServer(cluster, program, hasPool, (env) => start(commands[i] ?? [], folder, env)).catch(
@@ -89,11 +89,11 @@ async function onServer(
 ): Promise<Ending> {
   const { main, pool } = cluster.servers;
   const LOCK = params.lock ?? "";
-  await askOnce(
+  await queryValue(
     main.port,
     [
       "ALTER DATABASE postgres SET log_statement = 'all'",
-      ...preparing({ initStatements: lock.initStatements ?? [], locks: [LOCK] }),
+      ...expandInitStatements({ initStatements: lock.initStatements ?? [], locks: [LOCK] }),
     ].join(";"),
   );
   const from = cluster.log().length;
@@ -118,13 +118,13 @@ async function onServer(
       if (lock.goal !== "version") client.child.stdin.write("item\n");
       await comes(`${ME} works or waits`, () => client.printed !== "" || logged(BLOCKED));
     }
-    if (PROGRAMS[id]?.threads["heartbeat"] !== undefined) await comes("a heartbeat", () => logged(BEAT));
+    if (PROGRAMS[id]?.threads["heartbeat"] !== undefined) await comes("a heartbeat", () => logged(HEARTBEAT));
     const overlap = clients.every(({ printed }) => printed !== "");
     for (const client of clients) {
       client.child.stdin.end();
       await comes("a good end", () => client.code === 0 && client.printed !== "");
     }
-    if (lock.goal === "version") return { counter: await askOnce(main.port, "SELECT value FROM counters") };
+    if (lock.goal === "version") return { counter: await queryValue(main.port, "SELECT value FROM counters") };
     return { overlap, tokens: clients.map(({ printed }) => printed.replaceAll(/\D/g, "")) };
   } finally {
     for (const { child } of clients) child.kill();

@@ -15,7 +15,7 @@ import type { PostgresStep, Setup } from "./trace.ts";
 const TRIES = 3;
 
 /** The simulation models one release, so that release is used whichever is installed. */
-const ofRelease = (args: readonly string[]) =>
+const withDefaultRelease = (args: readonly string[]) =>
   args.includes("--release") ? args : [...args, "--release", REAL_POSTGRES.newest];
 
 export function live(args: readonly string[]): Promise<number> {
@@ -27,7 +27,7 @@ export function live(args: readonly string[]): Promise<number> {
       : `every fourth through PgBouncer ${pool}\n`,
   );
   return RealPostgresCluster.with((cluster) =>
-    compareSeeds(REAL_POSTGRES, ofRelease(args), async (server, seed) => {
+    compareSeeds(REAL_POSTGRES, withDefaultRelease(args), async (server, seed) => {
       const program = randomProgram(seed, pool !== undefined);
       for (let tries = 1; ; tries += 1) {
         const difference = await compare(cluster, server, program);
@@ -65,7 +65,7 @@ async function compare(
 
 export function record(args: readonly string[]): Promise<number> {
   return RealPostgresCluster.with((cluster) =>
-    recordAgain(REAL_POSTGRES, ofRelease(args), async (server, program) => {
+    recordAgain(REAL_POSTGRES, withDefaultRelease(args), async (server, program) => {
       const [setup, ...steps] = program as [TraceLine & Setup, ...PostgresStep[]];
       await cluster.prepare(server, setup);
       const [model, recorder] = [new SimulatedPostgres(setup), new PostgresRecorder(cluster, setup)];

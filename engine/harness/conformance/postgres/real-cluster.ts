@@ -11,7 +11,7 @@ import { NOBODY, PGBOUNCER } from "./installed.ts";
 import { DEADLOCK_TIMEOUT_MS, type PostgresNode, OBSERVER, type Setup } from "./trace.ts";
 import { PostgresConnection } from "./wire.ts";
 
-const WITHIN_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const CONF = [
   "listen_addresses=127.0.0.1",
   "unix_socket_directories=",
@@ -31,12 +31,12 @@ const CONF = [
 
 type Servers = Readonly<Record<PostgresNode | "pool", ServerProcess>>;
 
-export async function askOnce(port: number, sql: string): Promise<string | null | undefined> {
+export async function queryValue(port: number, sql: string): Promise<string | null | undefined> {
   const wire = await PostgresConnection.open(port, OBSERVER);
   return (await wire.queryOrThrow(sql).finally(() => wire.close())).rows?.[0]?.[0];
 }
 
-const serves = (database: string) => (port: number) =>
+const acceptsConnections = (database: string) => (port: number) =>
   PostgresConnection.open(port, OBSERVER, database)
     .then((wire) => wire.close())
     .then(
@@ -44,8 +44,8 @@ const serves = (database: string) => (port: number) =>
       () => false,
     );
 
-async function untilCount(port: number, from: string, count: number): Promise<void> {
-  if (!(await until(async () => Number(await askOnce(port, `SELECT count(*) FROM ${from}`)) === count, WITHIN_MS)))
+async function waitForRowCount(port: number, from: string, count: number): Promise<void> {
+  if (!(await until(async () => Number(await queryValue(port, `SELECT count(*) FROM ${from}`)) === count, TIMEOUT_MS)))
     throw new Error(`${from} never had ${count} rows`);
 }
 
@@ -77,7 +77,7 @@ export class RealPostgresCluster {
     }
   }
 
-  /** Resets to an empty database without sessions. */
+  /** Starts the servers that `setup` needs, ends the previous program's sessions and drops its tables. */
   async prepare(installed: Installed, setup: Setup): Promise<void> {
     const { main, replica, pool } = this.servers;
     await Promise.all([replica.kill(), pool.kill()]);
@@ -86,12 +86,12 @@ export class RealPostgresCluster {
       await this.start("main", setup.replica === "sync");
     this.#setup = setup;
     this.primary = "main";
-    await untilCount(
+    await waitForRowCount(
       main.port,
       "(SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()) ended",
       0,
     );
-    await askOnce(main.port, "SET synchronous_commit = local; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    await queryValue(main.port, "SET synchronous_commit = local; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     if (setup.replica !== undefined) await this.#startReplica();
     if (setup.pool !== undefined) await this.#startPool(setup.pool);
   }
@@ -101,27 +101,27 @@ export class RealPostgresCluster {
     const conf = [...CONF, `port=${server.port}`, `synchronous_standby_names=${isSynchronous ? "*" : ""}`];
     return server.start(
       join(this.bin, "postgres"),
-      ["-D", this.#data(node), ...conf.flatMap((line) => ["-c", line])],
-      serves("postgres"),
-      this.#as,
+      ["-D", this.#dataFolder(node), ...conf.flatMap((line) => ["-c", line])],
+      acceptsConnections("postgres"),
+      this.#spawnOptions,
     );
   }
 
-  caughtUp(): Promise<void> {
-    return askOnce(this.servers.main.port, "SELECT pg_current_wal_flush_lsn()").then((lsn) =>
-      untilCount(this.servers.replica.port, `pg_last_wal_replay_lsn() lsn WHERE lsn >= '${lsn}'`, 1),
+  waitForReplica(): Promise<void> {
+    return queryValue(this.servers.main.port, "SELECT pg_current_wal_flush_lsn()").then((lsn) =>
+      waitForRowCount(this.servers.replica.port, `pg_last_wal_replay_lsn() lsn WHERE lsn >= '${lsn}'`, 1),
     );
   }
 
-  async cut(): Promise<void> {
-    await askOnce(this.servers.replica.port, "ALTER SYSTEM SET primary_conninfo = ''");
-    await askOnce(this.servers.replica.port, "SELECT pg_reload_conf()");
-    await untilCount(this.servers.main.port, "pg_stat_replication", 0);
+  async cutReplication(): Promise<void> {
+    await queryValue(this.servers.replica.port, "ALTER SYSTEM SET primary_conninfo = ''");
+    await queryValue(this.servers.replica.port, "SELECT pg_reload_conf()");
+    await waitForRowCount(this.servers.main.port, "pg_stat_replication", 0);
   }
 
   async failOver(): Promise<void> {
     await this.servers.main.kill();
-    await askOnce(this.servers.replica.port, "SELECT pg_promote()");
+    await queryValue(this.servers.replica.port, "SELECT pg_promote()");
     this.primary = "replica";
   }
 
@@ -129,23 +129,26 @@ export class RealPostgresCluster {
     return readFileSync(join(this.servers[this.primary].folder, "log"), "latin1");
   }
 
-  /** Whether the session's current wait has passed its deadlock check. */
-  hasChecked(pid: string): boolean {
+  /** Whether the server has run its deadlock check for this session's lock wait, which it logs as "still waiting". */
+  hasPassedDeadlockCheck(pid: string): boolean {
     const log = this.log();
     const start = `LOG:  process ${pid} `;
     return log.startsWith(`${start}still waiting`, log.lastIndexOf(start));
   }
 
-  get #as(): SpawnOptions {
+  get #spawnOptions(): SpawnOptions {
     return { ...NOBODY, cwd: this.servers.main.folder };
   }
 
-  #data(node: PostgresNode): string {
+  #dataFolder(node: PostgresNode): string {
     return join(this.servers[node].folder, "data");
   }
 
   #run(tool: string, args: readonly string[]): void {
-    const { status, stderr, error } = spawnSync(join(this.bin, tool), args, { ...this.#as, encoding: "utf8" });
+    const { status, stderr, error } = spawnSync(join(this.bin, tool), args, {
+      ...this.#spawnOptions,
+      encoding: "utf8",
+    });
     if (status !== 0) throw new Error(`${tool}: ${error?.message ?? stderr}`);
   }
 
@@ -153,7 +156,7 @@ export class RealPostgresCluster {
     this.bin = dirname(path);
     this.#run("initdb", [
       "-D",
-      this.#data("main"),
+      this.#dataFolder("main"),
       "-U",
       "postgres",
       "-A",
@@ -167,10 +170,10 @@ export class RealPostgresCluster {
 
   async #startReplica(): Promise<void> {
     const { port } = this.servers.main;
-    await rm(this.#data("replica"), { recursive: true, force: true });
+    await rm(this.#dataFolder("replica"), { recursive: true, force: true });
     this.#run("pg_basebackup", [
       "-D",
-      this.#data("replica"),
+      this.#dataFolder("replica"),
       "-h",
       "127.0.0.1",
       "-p",
@@ -183,7 +186,7 @@ export class RealPostgresCluster {
       "--no-sync",
     ]);
     await this.start("replica");
-    await untilCount(port, "pg_stat_replication WHERE state = 'streaming'", 1);
+    await waitForRowCount(port, "pg_stat_replication WHERE state = 'streaming'", 1);
   }
 
   #startPool({ mode, size }: PoolConfig): Promise<void> {
@@ -202,6 +205,6 @@ export class RealPostgresCluster {
       ...(mode === "no-reset" ? ["server_reset_query ="] : []),
     ];
     writeFileSync(file, `${lines.join("\n")}\n`);
-    return pool.start(PGBOUNCER, [file], serves("pgbouncer"), this.#as);
+    return pool.start(PGBOUNCER, [file], acceptsConnections("pgbouncer"), this.#spawnOptions);
   }
 }

@@ -49,7 +49,7 @@ export class PostgresRecorder {
     // A woken session may start a new wait, with a new deadlock check.
     if (awaited.sessions.some((state) => state.startsWith("waits")))
       await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
-    if (this.#isStreaming) await this.#cluster.caughtUp();
+    if (this.#isStreaming) await this.#cluster.waitForReplica();
     const { sessions } = await this.#observe();
     const heard = [...this.#wires].flatMap(([conn, { answers }]) =>
       answers.length === 0 ? [] : [[conn, answers.splice(0)] as const],
@@ -72,7 +72,7 @@ export class PostgresRecorder {
         return void this.#wires.delete(step.conn);
       case "cut":
         this.#isStreaming = false;
-        return this.#cluster.cut();
+        return this.#cluster.cutReplication();
       case "restart":
       case "failover":
         // A crashed machine sends no final messages.
@@ -104,7 +104,7 @@ export class PostgresRecorder {
       `${ACTIVITY} AND backend_type = 'client backend' AND application_name <> '${OBSERVER}'`,
     );
     const areChecked = (activity.rows ?? []).every(
-      ([pid, , type]) => type !== "Lock" || this.#cluster.hasChecked(String(pid)),
+      ([pid, , type]) => type !== "Lock" || this.#cluster.hasPassedDeadlockCheck(String(pid)),
     );
     return { sessions: sessionsIn(activity, this.#isPooled ? await this.#queued() : 0), areChecked };
   }

@@ -26,7 +26,7 @@ import {
 
 const [MAIN, REPLICA, CLIENTS] = ["main", "replica", "clients"] as [ProcessId, ProcessId, ProcessId];
 /** A program's timeouts are either shorter than this and fire within their step, or so long that they never fire. */
-const STEP_TAKES = SECOND;
+const STEP_DURATION = SECOND;
 
 export class SimulatedPostgres {
   readonly #sim: Simulator;
@@ -144,6 +144,6 @@ export class SimulatedPostgres {
   }
 
   #settle(): void {
-    this.#sim.runHere(this.#host, this.#sim.now + STEP_TAKES);
+    this.#sim.runHere(this.#host, this.#sim.now + STEP_DURATION);
   }
 }

@@ -137,8 +137,8 @@ class Interaction {
   #start(): void {
     const count = this.#one([1, 2, 3, 3, 3, 3, 4, 5, 5, 7]);
     const voters = this.#percent(70) ? count : this.#rng.between(1, count);
-    const conf = [`voters=(${listed(1, voters)})`];
-    if (voters < count && this.#percent(60)) conf.push(`learners=(${listed(voters + 1, count)})`);
+    const conf = [`voters=(${idRange(1, voters)})`];
+    if (voters < count && this.#percent(60)) conf.push(`learners=(${idRange(voters + 1, count)})`);
     const index = this.#rng.between(2, 11);
     const options = this.#options();
     this.#async = options.includes("async-storage-writes=true");
@@ -201,7 +201,7 @@ class Interaction {
       often(10, () => this.#runCommand(`status ${leader()}`)),
       often(10, () => this.#runCommand(`raft-log ${id()}`)),
       often(4, () => this.#runCommand(`log-level ${this.#one(["debug", "INFO", "warn", "error", "none"])}`)),
-      often(4, () => this.#addLate()),
+      often(4, () => this.#addNodeMidRun()),
     ];
   }
 
@@ -307,12 +307,12 @@ class Interaction {
     if (indexes.length > 0) this.#runCommand(`compact ${node} ${this.#one(indexes)}`);
   }
 
-  #addLate(): void {
+  #addNodeMidRun(): void {
     if (this.#nodes >= NODES_MAX) return;
     this.#addNodes(1, this.#percent(50) ? this.#options() : []);
   }
 }
 
-function listed(first: number, last: number): string {
+function idRange(first: number, last: number): string {
   return Array.from({ length: last - first + 1 }, (_, i) => first + i).join(",");
 }

@@ -43,7 +43,7 @@ function scriptOf(seed: number): readonly ScriptCommand[] {
   try {
     randomScript(seed, (text, input = "") => {
       script.push({ text, input });
-      const commands = parseTranscript(written({ text, input }, ""));
+      const commands = parseTranscript(formatCommand({ text, input }, ""));
       interpreter ??= interpreterFor(commands);
       return commands.map((command) => interpreter?.run(command)).join("");
     });
@@ -62,11 +62,11 @@ function differs(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): b
 function transcriptOf(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): string {
   return oracle
     .answers(script)
-    .map((answer, i) => written(script[i] as ScriptCommand, answer))
+    .map((answer, i) => formatCommand(script[i] as ScriptCommand, answer))
     .join("");
 }
 
-function written({ text, input }: ScriptCommand, answer: string): string {
+function formatCommand({ text, input }: ScriptCommand, answer: string): string {
   return `${text}\n${input === "" ? "" : `${input}\n`}----\n${answer.replace(/\n$/, "")}\n\n`;
 }
 

@@ -5,27 +5,28 @@ import { type LogIndex, type NodeId, nodeId } from "../../../raft/types.ts";
 import { type Argument, integer, memberId, type TranscriptCommand, TranscriptError } from "./transcript.ts";
 
 /** The distinct voters of one majority configuration. */
-type Half = readonly NodeId[];
+type MajorityConfig = readonly NodeId[];
 
 export class QuorumTables {
   run({ name, args }: TranscriptCommand): string {
-    const incoming = halfOf(args, "cfg");
-    const outgoing = halfOf(args, "cfgj");
-    const voters: Half = [...new Set([...incoming, ...outgoing])];
-    if (name === "vote") return this.#vote(incoming, outgoing, assigned(voters, args, "votes", voteOf));
-    if (name === "committed") return this.#committed(incoming, outgoing, assigned(voters, args, "idx", indexOf));
+    const incoming = majorityConfigOf(args, "cfg");
+    const outgoing = majorityConfigOf(args, "cfgj");
+    const voters: MajorityConfig = [...new Set([...incoming, ...outgoing])];
+    if (name === "vote") return this.#vote(incoming, outgoing, assignToVoters(voters, args, "votes", voteOf));
+    if (name === "committed") return this.#committed(incoming, outgoing, assignToVoters(voters, args, "idx", indexOf));
     return "unknown command";
   }
 
-  #vote(incoming: Half, outgoing: Half, votes: ReadonlyMap<NodeId, boolean> | string): string {
+  #vote(incoming: MajorityConfig, outgoing: MajorityConfig, votes: ReadonlyMap<NodeId, boolean> | string): string {
     if (typeof votes === "string") return votes;
     const resultNames = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" };
     return `${resultNames[jointVoteResult(incoming, outgoing, votes)]}\n`;
   }
 
-  #committed(incoming: Half, outgoing: Half, acks: ReadonlyMap<NodeId, LogIndex> | string): string {
+  #committed(incoming: MajorityConfig, outgoing: MajorityConfig, acks: ReadonlyMap<NodeId, LogIndex> | string): string {
     if (typeof acks === "string") return acks;
-    const matches = (half: Half): { readonly match: LogIndex }[] => half.map((id) => ({ match: acks.get(id) ?? 0 }));
+    const matches = (half: MajorityConfig): { readonly match: LogIndex }[] =>
+      half.map((id) => ({ match: acks.get(id) ?? 0 }));
     const index = jointCommittedIndex(matches(incoming), matches(outgoing));
     const voters = [...new Set([...incoming, ...outgoing])].sort(byLengthThenUnits);
     return `${table(voters, acks)}${index === Number.POSITIVE_INFINITY ? "∞" : index}\n`;
@@ -33,7 +34,7 @@ export class QuorumTables {
 }
 
 /** Draws a bar for each voter, whose length is the number of voters that acknowledged a lower index. */
-function table(voters: Half, acks: ReadonlyMap<NodeId, LogIndex>): string {
+function table(voters: MajorityConfig, acks: ReadonlyMap<NodeId, LogIndex>): string {
   const n = voters.length;
   if (n === 0) return "<empty majority quorum>";
   const indexOfVoter = (id: NodeId): LogIndex => acks.get(id) ?? 0;
@@ -54,7 +55,7 @@ function table(voters: Half, acks: ReadonlyMap<NodeId, LogIndex>): string {
   return `${" ".repeat(n)}    idx\n${rows.join("")}`;
 }
 
-function halfOf(args: readonly Argument[], key: string): Half {
+function majorityConfigOf(args: readonly Argument[], key: string): MajorityConfig {
   const values = args.find((arg) => arg.key === key)?.values ?? [];
   if (key === "cfgj" && values.length === 1 && values[0] === "zero") return [];
   return [...new Set(values.map((value) => memberId(value, key)))];
@@ -64,8 +65,8 @@ function halfOf(args: readonly Argument[], key: string): Half {
 const PLACEHOLDERS: Readonly<Record<string, string>> = { _: "0", n: "1", y: "2" };
 
 /** Assigns the values to the voters in order. `_` assigns none. */
-function assigned<T>(
-  voters: Half,
+function assignToVoters<T>(
+  voters: MajorityConfig,
   args: readonly Argument[],
   key: string,
   read: (text: string) => T,

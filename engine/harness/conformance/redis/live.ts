@@ -97,7 +97,7 @@ class SideBySide {
   async runStep(step: RedisStep): Promise<string | null> {
     if (step.op === "sleep") return pause(step.ms).then(() => null);
     const client = await this.#client(step.conn);
-    const args = this.#ids.filled(step.args);
+    const args = this.#ids.expand(step.args);
     const sentAt = Date.now() - this.#began;
     const wanted = await client.real.command(args);
     // On a busy machine a key can expire while the real server responds, so simulated time follows real time.

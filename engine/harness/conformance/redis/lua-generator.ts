@@ -166,17 +166,17 @@ export function luaScript(chooser: Chooser): string {
   const head = "local x, done, t = 1, false, {a = 1, 5, 6}\nlocal f = function(a) return a end\n";
   if (kind === "return") return `${head}return ${expression(chooser, 2)}`;
   const count = chooser.pick([1, 2, 3]);
-  const body = Array.from({ length: count }, () => filled(chooser, chooser.pick(STATEMENTS))).join("\n");
+  const body = Array.from({ length: count }, () => expandTemplate(chooser, chooser.pick(STATEMENTS))).join("\n");
   return `${head}${body}\nreturn ${chooser.pick(["x", "t", "{x, t}", "tostring(x)", "type(x)", "#t", "t.a"])}`;
 }
 
 function expression(chooser: Chooser, depth: number): string {
   const kind = depth === 0 ? "atom" : chooser.pick(["atom", "operator", "operator", "call", "call"]);
   if (kind === "atom") return chooser.pick(ATOMS);
-  if (kind === "call") return filled(chooser, chooser.pick(CALLS), depth - 1);
+  if (kind === "call") return expandTemplate(chooser, chooser.pick(CALLS), depth - 1);
   return `(${expression(chooser, depth - 1)} ${chooser.pick(OPERATORS)} ${expression(chooser, depth - 1)})`;
 }
 
-function filled(chooser: Chooser, template: string, depth = 1): string {
+function expandTemplate(chooser: Chooser, template: string, depth = 1): string {
   return template.replaceAll(/\bE\b/g, () => expression(chooser, depth));
 }

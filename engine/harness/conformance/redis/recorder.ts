@@ -81,7 +81,7 @@ class Recorder {
   }
 
   async #command(line: RedisLine & { readonly op: "cmd" }): Promise<TraceLine> {
-    const reply = await this.#connection(line.conn).command(this.#ids.filled(line.args).map(toBytes));
+    const reply = await this.#connection(line.conn).command(this.#ids.expand(line.args).map(toBytes));
     if (reply === null) throw new Error(`no answer to ${line.args.join(" ")}`);
     this.#ids.noteReply(line.conn, line.args, reply);
     // Keep a recorded reply that still matches, because it may allow a range of values.

@@ -45,7 +45,7 @@ function replayLine(testbed: TraceTestbed, ids: ClientIds, line: RedisLine): str
       testbed.open(line.conn, line.node ?? "main");
       return null;
     case "cmd": {
-      const reply = testbed.command(line.conn, ids.filled(line.args).map(toBytes));
+      const reply = testbed.command(line.conn, ids.expand(line.args).map(toBytes));
       ids.noteReply(line.conn, line.args, reply);
       const got = reply === null ? null : readable(reply);
       if (got !== null && matches(line.reply, got)) return null;

@@ -59,7 +59,7 @@ export function readablePush(push: Push): Push {
 export class ClientIds {
   readonly #ids = new Map<string, string>();
 
-  filled(args: readonly string[]): readonly string[] {
+  expand(args: readonly string[]): readonly string[] {
     return args.map((word) => this.#ids.get(word) ?? word);
   }
 

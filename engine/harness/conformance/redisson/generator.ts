@@ -27,7 +27,7 @@ export function programOf(seed: number): RedissonRecording {
   const variant = pick(rng, ...VARIANTS);
   for (;;) {
     const program = randomProgram(rng, variant);
-    if (!hasRace(program) && isSteady(program)) return program;
+    if (!hasRace(program) && toleratesJitter(program)) return program;
   }
 }
 
@@ -86,7 +86,7 @@ function hasRace([{ variant }, ...lines]: RedissonRecording): boolean {
   return variant === "fair" && unlocksTwice && lines.some(({ op }) => op === "hand");
 }
 
-function isSteady(program: RedissonRecording): boolean {
+function toleratesJitter(program: RedissonRecording): boolean {
   const seen = simulate(program);
   const shifted = program.flatMap((line, i) =>
     Object.entries(line)

@@ -55,7 +55,7 @@ export class RedissonRecorder {
       const began = Date.now();
       await Promise.all(this.#program.map((line) => this.#play(line)));
       const seen = this.#seen.map((one) => ({ ...one, at: one.at - began })).filter(({ at }) => at >= 0);
-      return [...this.#program, ...thinned(seen.toSorted((a, b) => a.at - b.at))];
+      return [...this.#program, ...thinBusyPolling(seen.toSorted((a, b) => a.at - b.at))];
     } finally {
       for (const cleanUp of this.#cleanUps.toReversed()) await cleanUp();
     }
@@ -111,7 +111,7 @@ export class RedissonRecorder {
 }
 
 /** Keeps at most six attempts per 300 ms from a busy-polling client. */
-function thinned(seen: readonly RedissonObservation[]): readonly RedissonObservation[] {
+function thinBusyPolling(seen: readonly RedissonObservation[]): readonly RedissonObservation[] {
   const kept: RedissonObservation[] = [];
   for (const one of seen)
     if (kept.filter(({ at, by, what }) => by === one.by && what === one.what && one.at - at < 300).length < 6)

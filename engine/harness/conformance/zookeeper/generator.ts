@@ -104,7 +104,7 @@ export class ZkGenerator {
   }
 
   /** The path prefix for a sequential node. */
-  #below(): string {
+  #sequentialPrefix(): string {
     return `${this.#path().replace(/^\/$/, "")}/n-`;
   }
 
@@ -136,7 +136,7 @@ export class ZkGenerator {
         this.#pick(["PERSISTENT", "PERSISTENT", "EPHEMERAL", "CONTAINER"]),
         { acl: this.#rng.below(4) === 0 ? this.#pick(ACLS) : OPEN_ACL },
       ];
-    if (kind < 6) return [this.#pick(["create", "create2"]), this.#below(), "", this.#pick(SEQUENTIAL)];
+    if (kind < 6) return [this.#pick(["create", "create2"]), this.#sequentialPrefix(), "", this.#pick(SEQUENTIAL)];
     if (kind < 8) return ["delete", this.#path(), this.#pick(VERSIONS)];
     return ["setData", this.#path(), this.#pick(DATA), this.#pick(VERSIONS)];
   }

@@ -87,7 +87,7 @@ class Recorder {
       case "closedByServer":
         return until(() => this.#client(line["client"]).connection.isClosed, WAIT_MS);
       case "gone":
-        return this.#gone(line);
+        return this.#waitForDeletion(line);
       default:
         throw new TraceError(`${line.op} cannot be recorded`);
     }
@@ -121,7 +121,7 @@ class Recorder {
     return op === "event" && lines.length > 0 ? lines : [...lines, { op: "noevent", client: name }];
   }
 
-  async #gone({ seenBy, path, betweenMs }: TraceLine): Promise<boolean> {
+  async #waitForDeletion({ seenBy, path, betweenMs }: TraceLine): Promise<boolean> {
     const [least, most] = betweenMs as readonly [number, number];
     const from = Date.now();
     const isGone = async (): Promise<boolean> =>

@@ -8,9 +8,9 @@ import type { ClientFrame, ResponseOf, ServerFrame, UnaryMethod } from "../../et
 import type { ConnectionId, Out } from "../../../sim/process.ts";
 import { type ApiFrame, type ApiRequest, type ApiResponse, type Lease, nameIn } from "./api.ts";
 import { decide, type Write } from "./registry.ts";
-import { leaseIn, reading, replacing, versioned } from "./storage.ts";
+import { leaseIn, readRequest, compareAndSwapRequest, withResourceVersion } from "./storage.ts";
 
-interface Handling {
+interface PendingRequest {
   readonly connection: ConnectionId;
   readonly stream: number;
   readonly request: ApiRequest;
@@ -20,7 +20,7 @@ interface Handling {
 
 export interface ApiServerCheckpoint {
   readonly calls: number;
-  readonly open: ReadonlyMap<number, Handling>;
+  readonly open: ReadonlyMap<number, PendingRequest>;
 }
 
 export class ApiServer {
@@ -28,7 +28,7 @@ export class ApiServer {
   readonly #toEtcd: (frame: ClientFrame) => void;
   #calls = 0;
   /** Requests in flight, keyed by the etcd call that each waits for. */
-  #open = new Map<number, Handling>();
+  #open = new Map<number, PendingRequest>();
 
   constructor(out: Out, toEtcd: (frame: ClientFrame) => void) {
     this.#out = out;
@@ -36,15 +36,15 @@ export class ApiServer {
   }
 
   fromClient(connection: ConnectionId, frame: ApiFrame): void {
-    if (frame.type !== "http-request") return this.giveUp(connection, frame.stream);
+    if (frame.type !== "http-request") return this.cancelRequests(connection, frame.stream);
     const { stream, request } = frame;
-    this.#call({ connection, stream, request, writing: null }, "KV/Range", reading(nameIn(request)));
+    this.#call({ connection, stream, request, writing: null }, "KV/Range", readRequest(nameIn(request)));
   }
 
   /**
    * Cancels a request, or all of a connection's if `stream` is null. A write that etcd has proposed is still applied.
    */
-  giveUp(connection: ConnectionId, stream: number | null): void {
+  cancelRequests(connection: ConnectionId, stream: number | null): void {
     for (const [call, one] of this.#open) {
       if (one.connection !== connection || one.stream !== (stream ?? one.stream)) continue;
       this.#open.delete(call);
@@ -62,7 +62,10 @@ export class ApiServer {
     const { succeeded, responses, header } = frame.body as ResponseOf<"KV/Txn">;
     if (!succeeded) return this.#decide(handling, leaseIn(present(responses[0]?.responseRange, "what came first")));
     const { code, write } = handling.writing;
-    this.#answer(handling, write === null ? { code } : { code, lease: versioned(write, header?.revision ?? 0) });
+    this.#answer(
+      handling,
+      write === null ? { code } : { code, lease: withResourceVersion(write, header?.revision ?? 0) },
+    );
   }
 
   checkpoint(): ApiServerCheckpoint {
@@ -74,24 +77,28 @@ export class ApiServer {
     this.#open = new Map(open);
   }
 
-  #decide(handling: Handling, stored: Lease | null): void {
+  #decide(handling: PendingRequest, stored: Lease | null): void {
     const decided = decide(handling.request, stored, uidFor(handling));
     if (!("write" in decided)) return this.#answer(handling, decided);
-    this.#call({ ...handling, writing: decided }, "KV/Txn", replacing(nameIn(handling.request), stored, decided.write));
+    this.#call(
+      { ...handling, writing: decided },
+      "KV/Txn",
+      compareAndSwapRequest(nameIn(handling.request), stored, decided.write),
+    );
   }
 
-  #call(handling: Handling, method: UnaryMethod, body: object): void {
+  #call(handling: PendingRequest, method: UnaryMethod, body: object): void {
     this.#calls += 1;
     this.#open.set(this.#calls, handling);
     this.#toEtcd({ type: "call", call: this.#calls, method, metadata: { token: null, hasLeader: false }, body });
   }
 
-  #answer({ connection, stream }: Handling, response: ApiResponse): void {
+  #answer({ connection, stream }: PendingRequest, response: ApiResponse): void {
     this.#out.transmit(connection, { type: "http-response", stream, response } satisfies ApiFrame);
   }
 }
 
-function uidFor({ connection, stream }: Handling): string {
+function uidFor({ connection, stream }: PendingRequest): string {
   const rng = rngFor(stream, connection);
   return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () => rng.below(16).toString(16));
 }

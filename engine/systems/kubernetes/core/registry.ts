@@ -14,7 +14,7 @@ import {
   NAMESPACE,
   type ObjectVersion,
 } from "./api.ts";
-import { faultsOfNew, faultsOfSpec, invalidValue } from "./validation.ts";
+import { validateCreate, validateSpec, invalidValue } from "./validation.ts";
 
 export interface Write {
   readonly code: number;
@@ -44,19 +44,19 @@ export function decide(request: ApiRequest, stored: Lease | null, uid: string): 
 
 function create(lease: Lease, stored: Lease | null, uid: string): ApiResponse | Write {
   const { name = "", resourceVersion = "" } = lease.metadata;
-  const faults = faultsOfNew(lease);
+  const faults = validateCreate(lease);
   if (faults.length > 0) return invalid(KIND, name, faults);
   if (/^0*[1-9]\d*$/.test(resourceVersion))
     return { code: 500, message: "resourceVersion should not be set on objects to be created" };
   if (stored !== null) return { code: 409, reason: "AlreadyExists", message: `${RESOURCE} "${name}" already exists` };
-  return { code: 201, write: { metadata: { name, namespace: NAMESPACE, uid }, spec: inOrder(lease.spec) } };
+  return { code: 201, write: { metadata: { name, namespace: NAMESPACE, uid }, spec: withSortedKeys(lease.spec) } };
 }
 
 function update(name: string, { metadata, spec }: Lease, stored: Lease | null, newUid: string): ApiResponse | Write {
   const { name: named = "", uid: given = "", resourceVersion = "" } = metadata;
-  if (named !== name) return badRequest(otherName(named, name));
+  if (named !== name) return badRequest(nameMismatchMessage(named, name));
   const uid = stored?.metadata.uid ?? "";
-  if (given !== "" && given !== uid) return conflict(name, otherObject(name, given, uid));
+  if (given !== "" && given !== uid) return conflict(name, uidMismatchMessage(name, given, uid));
   if (!/^\d*$/.test(resourceVersion))
     return { code: 500, message: `strconv.ParseUint: parsing "${resourceVersion}": invalid syntax` };
   // The Lease is one of the few kinds that a PUT can create.
@@ -64,11 +64,11 @@ function update(name: string, { metadata, spec }: Lease, stored: Lease | null, n
   if (Number(resourceVersion) === 0)
     return invalid(RESOURCE, name, [invalidValue("metadata.resourceVersion", 0, "must be specified for an update")]);
   if (Number(resourceVersion) !== Number(stored.metadata.resourceVersion)) return conflict(name, MODIFIED);
-  const faults = faultsOfSpec(spec);
+  const faults = validateSpec(spec);
   if (faults.length > 0) return invalid(KIND, name, faults);
   // An update that changes nothing is not written, so the resource version stays the same.
-  if (JSON.stringify(inOrder(spec)) === JSON.stringify(stored.spec)) return { code: 200, lease: stored };
-  return { code: 200, write: { metadata: { name, namespace: NAMESPACE, uid }, spec: inOrder(spec) } };
+  if (JSON.stringify(withSortedKeys(spec)) === JSON.stringify(stored.spec)) return { code: 200, lease: stored };
+  return { code: 200, write: { metadata: { name, namespace: NAMESPACE, uid }, spec: withSortedKeys(spec) } };
 }
 
 const PRECONDITIONS = [
@@ -85,17 +85,17 @@ function remove(name: string, wanted: ObjectVersion, { metadata }: Lease): ApiRe
   return { code: 200, write: null };
 }
 
-function inOrder(spec: LeaseSpec): LeaseSpec {
+function withSortedKeys(spec: LeaseSpec): LeaseSpec {
   return Object.fromEntries(Object.entries(spec).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function otherName(named: string, name: string): string {
+function nameMismatchMessage(named: string, name: string): string {
   return named === ""
     ? `the name of the object (${name} based on URL) was undeterminable: name must be provided`
     : `the name of the object (${named}) does not match the name on the URL (${name})`;
 }
 
-function otherObject(name: string, given: string, uid: string): string {
+function uidMismatchMessage(name: string, given: string, uid: string): string {
   return `StorageError: invalid object, Code: 4, Key: ${keyOf(name)}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${given}, UID in object meta: ${uid}`;
 }
 

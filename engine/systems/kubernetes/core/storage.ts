@@ -13,22 +13,22 @@ import { create } from "../../etcd/core/api/proto.ts";
 import { keyOf, type Lease } from "./api.ts";
 
 export const storageKey = (name: string): Bytes => fromText(keyOf(name));
-export const decoded = (value: Bytes): Lease => JSON.parse(toText(value)) as Lease;
+export const decodeLease = (value: Bytes): Lease => JSON.parse(toText(value)) as Lease;
 
-export function reading(name: string): RangeRequest {
+export function readRequest(name: string): RangeRequest {
   return create(RangeRequest, { key: storageKey(name) });
 }
 
 export function leaseIn({ kvs: [kv] }: ResponseOf<"KV/Range">): Lease | null {
-  return kv === undefined ? null : versioned(decoded(kv.value), kv.modRevision);
+  return kv === undefined ? null : withResourceVersion(decodeLease(kv.value), kv.modRevision);
 }
 
-export function versioned({ metadata, spec }: Lease, revision: number): Lease {
+export function withResourceVersion({ metadata, spec }: Lease, revision: number): Lease {
   return { metadata: { ...metadata, resourceVersion: String(revision) }, spec };
 }
 
 /** If the comparison fails, the transaction reads the current value instead. */
-export function replacing(name: string, before: Lease | null, after: Lease | null): TxnRequest {
+export function compareAndSwapRequest(name: string, before: Lease | null, after: Lease | null): TxnRequest {
   const key = storageKey(name);
   const modRevision = Number(before?.metadata.resourceVersion ?? 0);
   const change =
@@ -38,6 +38,6 @@ export function replacing(name: string, before: Lease | null, after: Lease | nul
   return {
     compare: [create(Compare, { target: "MOD", result: "EQUAL", key, modRevision })],
     success: [create(RequestOp, change)],
-    failure: [create(RequestOp, { requestRange: reading(name) })],
+    failure: [create(RequestOp, { requestRange: readRequest(name) })],
   };
 }

@@ -1,7 +1,7 @@
 /** Typed expressions, and the casts between types. */
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
-import { roundedQuotient, scaled, withPrecision } from "./numeric.ts";
+import { roundedQuotient, toScaledInteger, withPrecision } from "./numeric.ts";
 import {
   fromText,
   inRange,
@@ -28,7 +28,7 @@ const POSTGRES_EPOCH = 946_684_800_000_000n;
 export const constant = (type: SqlType, value: SqlValue): TypedExpression => ({ type, of: () => value });
 
 /** Builds a strict expression: its result is null if any operand is null. */
-export function strict(
+export function strictExpression(
   type: SqlType,
   operands: readonly TypedExpression[],
   calculate: (...values: never[]) => SqlValue,
@@ -55,32 +55,34 @@ export function commonType(all: readonly TypedExpression[]): SqlType | undefined
 }
 
 /** Applies an assignment cast. Returns null if the conversion is not allowed in an assignment. */
-export function converted(from: TypedExpression, to: SqlType): TypedExpression | null {
+export function assignmentCast(from: TypedExpression, to: SqlType): TypedExpression | null {
   if (from.type === to) return from;
   if (from.type === "unknown") return constant(to, fromText(from.of([]) as string | null, to));
   if (from.type === "regclass" && !isInteger(to)) unsupported("this use of the type regclass");
   if ((isInteger(from.type) || from.type === "regclass") && isInteger(to))
-    return strict(to, [from], (value: bigint) => inRange(value, to));
+    return strictExpression(to, [from], (value: bigint) => inRange(value, to));
   if (from.type === "numeric" && isInteger(to)) {
     if (isEngine8()) unsupported("arithmetic with the type numeric");
-    return strict(to, [from], (value: string) => inRange(scaled(value, 0), to));
+    return strictExpression(to, [from], (value: string) => inRange(toScaledInteger(value, 0), to));
   }
   if (isTimestamp(from.type) && isTimestamp(to)) return { ...from, type: to };
   if (!isString(to) && !isImplicit(from.type, to)) return null;
-  return strict(to, [from], (value: SqlValue) =>
+  return strictExpression(to, [from], (value: SqlValue) =>
     typeof value === "boolean" ? String(value) : toText(value, from.type),
   );
 }
 
 export function cast(from: TypedExpression, to: SqlType): TypedExpression {
-  if (isString(from.type)) return strict(to, [from], (text: string) => fromText(text, to));
-  if (from.type === "boolean" && to === "integer") return strict(to, [from], BigInt);
-  if (from.type === "integer" && to === "boolean") return strict(to, [from], Boolean);
-  return converted(from, to) ?? fail("42846", `cannot cast type ${from.type} to ${to}`);
+  if (isString(from.type)) return strictExpression(to, [from], (text: string) => fromText(text, to));
+  if (from.type === "boolean" && to === "integer") return strictExpression(to, [from], BigInt);
+  if (from.type === "integer" && to === "boolean") return strictExpression(to, [from], Boolean);
+  return assignmentCast(from, to) ?? fail("42846", `cannot cast type ${from.type} to ${to}`);
 }
 
 export function argumentOf(what: string, given: TypedExpression, type: SqlType): TypedExpression {
-  return converted(given, type) ?? fail("42804", `argument of ${what} must be type ${type}, not type ${given.type}`);
+  return (
+    assignmentCast(given, type) ?? fail("42804", `argument of ${what} must be type ${type}, not type ${given.type}`)
+  );
 }
 
 /** Applies the length or precision of `varchar(64)`, `timestamp(3)` or `numeric(10, 2)`. */
@@ -93,16 +95,20 @@ export function withModifiers(
   const { type } = value;
   const [size = 0, scale = 0] = modifiers;
   if (type === VARCHAR && modifiers.length === 1 && size > 0 && size <= 1_000_000)
-    return strict(type, [value], (text: string) => {
+    return strictExpression(type, [value], (text: string) => {
       const characters = Array.from(text);
       const isCut = by === "cast" || characters.slice(size).every((character) => character === " ");
       return isCut ? characters.slice(0, size).join("") : fail("22001", `value too long for type ${type}(${size})`);
     });
   if (isTimestamp(type) && modifiers.length === 1 && size <= 6) {
     const unit = 10n ** BigInt(6 - size);
-    return strict(type, [value], (at: bigint) => roundedQuotient(at - POSTGRES_EPOCH, unit) * unit + POSTGRES_EPOCH);
+    return strictExpression(
+      type,
+      [value],
+      (at: bigint) => roundedQuotient(at - POSTGRES_EPOCH, unit) * unit + POSTGRES_EPOCH,
+    );
   }
   if (type === "numeric" && modifiers.length <= 2 && size > 0 && size <= 100 && scale <= size)
-    return strict(type, [value], (text: string) => withPrecision(text, size, scale));
+    return strictExpression(type, [value], (text: string) => withPrecision(text, size, scale));
   return unsupported(`the type ${type}(${modifiers.join(", ")})`);
 }

@@ -75,7 +75,7 @@ export class PostgresClient {
     if (this.#hosts[asked.server ?? 0] === undefined) throw new Error(`there is no server ${Number(asked.server) + 1}`);
     const n = ++state.count;
     state.calls = [...state.calls, { ...asked, n, until: timeout === null ? null : state.now + timeout }];
-    this.#goOn();
+    this.#sendNextCall();
     return n;
   }
 
@@ -85,7 +85,7 @@ export class PostgresClient {
     if (calls[0]?.n === n && phase === "busy") return this.#send({ type: "pg-cancel" });
     if (calls[0]?.n === n && phase === "connecting") this.#hangUp(NO_CONNECTION);
     this.#finish({ n, failure: "canceled", wasSent: false });
-    this.#goOn();
+    this.#sendNextCall();
   }
 
   /** Closes the connection and fails all pending calls. Returns a call number, whose outcome is available at once. */
@@ -106,10 +106,10 @@ export class PostgresClient {
       const login = state.calls[0]?.login;
       if (input.type === "connected" && login !== undefined)
         this.#send({ type: "pg-startup", ...login, name: login.name || `${this.#env.id}/psql` });
-      if (input.type === "received") this.#received(input.data as PgServerMessage);
-      if (input.type === "closed") this.#broken(state.phase === "connecting" ? "Connection refused" : CLOSED);
+      if (input.type === "received") this.#onMessage(input.data as PgServerMessage);
+      if (input.type === "closed") this.#onConnectionLost(state.phase === "connecting" ? "Connection refused" : CLOSED);
     }
-    this.#goOn();
+    this.#sendNextCall();
   }
 
   take(): readonly PgQueryOutcome[] {
@@ -124,14 +124,14 @@ export class PostgresClient {
     return running([calls[0]?.until ?? null, phase === "connecting" ? connectBy : null]);
   }
 
-  #received(message: PgServerMessage): void {
+  #onMessage(message: PgServerMessage): void {
     const { state } = this;
     if (message.type === "pg-ready") {
-      if (message.standby && state.calls[0]?.server === undefined) this.#broken("session is read-only");
+      if (message.standby && state.calls[0]?.server === undefined) this.#onConnectionLost("session is read-only");
       else state.phase = "idle";
     } else if (message.status === null) {
       const last = errorIn(message);
-      this.#broken(last === undefined ? CLOSED : `FATAL:  ${last.message}`);
+      this.#onConnectionLost(last === undefined ? CLOSED : `FATAL:  ${last.message}`);
     } else {
       state.phase = "idle";
       this.#finish({ n: message.n, answer: { said: message.said, status: message.status } });
@@ -141,10 +141,10 @@ export class PostgresClient {
   #timeOut(): void {
     const { state } = this;
     if ((state.calls[0]?.until ?? Number.POSITIVE_INFINITY) <= state.now) state.tried = this.#hosts.length;
-    if (this.timers().some((at) => at <= state.now)) this.#broken("timeout expired");
+    if (this.timers().some((at) => at <= state.now)) this.#onConnectionLost("timeout expired");
   }
 
-  #broken(failure: string): void {
+  #onConnectionLost(failure: string): void {
     const { state } = this;
     const {
       phase,
@@ -170,7 +170,7 @@ export class PostgresClient {
     state.tried = 0;
   }
 
-  #goOn(): void {
+  #sendNextCall(): void {
     const { state } = this;
     for (let [call] = state.calls; call !== undefined && state.phase === "idle"; [call] = state.calls) {
       if (state.connection !== null) {

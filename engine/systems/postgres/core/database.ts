@@ -44,16 +44,16 @@ const ENDED_NOT_REPLICATED: PgNotice = {
 
 export class Database {
   state: DatabaseState;
-  readonly #around: DatabaseHost;
+  readonly #host: DatabaseHost;
 
-  constructor(state: DatabaseState, around: DatabaseHost) {
+  constructor(state: DatabaseState, host: DatabaseHost) {
     this.state = state;
-    this.#around = around;
+    this.#host = host;
   }
 
   connect(settings: PgSettings): Pid {
     const pid = this.state.nextPid++;
-    const idleSince = this.#around.now.mono;
+    const idleSince = this.#host.now.mono;
     this.state.sessions.push({
       pid,
       atLogin: settings,
@@ -61,7 +61,7 @@ export class Database {
       transaction: null,
       query: null,
       lastSql: "",
-      changedAtWall: this.#around.now.wall,
+      changedAtWall: this.#host.now.wall,
       idleSince,
       abandonedAt: null,
       signal: null,
@@ -79,7 +79,7 @@ export class Database {
   /** Starts a query. The session's previous query must have finished. */
   ask(pid: Pid, sql: string): void {
     const session = this.session(pid);
-    const { mono, wall } = this.#around.now;
+    const { mono, wall } = this.#host.now;
     const query = {
       statements: [],
       isSeveral: false,
@@ -100,7 +100,7 @@ export class Database {
   }
 
   abandon(pid: Pid): void {
-    this.session(pid).abandonedAt = this.#around.now.mono;
+    this.session(pid).abandonedAt = this.#host.now.mono;
   }
 
   /** Advances sessions until all are waiting. The oldest runnable query goes first; on a real server they race. */
@@ -123,7 +123,7 @@ export class Database {
     const { query, signal, pid } = session;
     const wait = query?.wait ?? null;
     if (query !== null && wait?.on === "commit") return this.#awaitCommit(session, query, wait);
-    const { mono } = this.#around.now;
+    const { mono } = this.#host.now;
     const [timeout] = timeoutsOf(session);
     const waits = wait?.on === "sleep" ? wait.until > mono : waitOf(this.state.locks, pid) !== undefined;
     session.signal = null;
@@ -151,7 +151,7 @@ export class Database {
   #runNext(session: PgSession, query: Query): void {
     const [statement, ...rest] = query.statements;
     if (statement === undefined) return this.#answer(session, query);
-    const { now } = this.#around;
+    const { now } = this.#host;
     const { settings } = session;
     const transaction = (session.transaction ??= {
       block: "implicit",
@@ -175,9 +175,9 @@ export class Database {
 
   #commit(session: PgSession, query: Query, { xid }: Transaction): void {
     const level = session.settings.synchronous_commit;
-    const lsn = xid === null ? null : this.#around.log(redoOf(this.state.heap, xid));
+    const lsn = xid === null ? null : this.#host.log(redoOf(this.state.heap, xid));
     if (lsn === null || level === "off") this.#end(session, true);
-    else query.wait = { on: "commit", lsn, needsReplica: this.#around.isSynchronous && level !== "local" };
+    else query.wait = { on: "commit", lsn, needsReplica: this.#host.isSynchronous && level !== "local" };
   }
 
   /**
@@ -185,9 +185,9 @@ export class Database {
    * wait but does not undo the commit.
    */
   #awaitCommit(session: PgSession, query: Query, { lsn, needsReplica }: Wait & { on: "commit" }): boolean {
-    if (this.#around.flushed() < lsn) return false;
+    if (this.#host.flushed() < lsn) return false;
     const { signal } = session;
-    const isUnconfirmed = needsReplica && this.#around.replicated() < lsn;
+    const isUnconfirmed = needsReplica && this.#host.replicated() < lsn;
     if (isUnconfirmed && signal === null) return false;
     query.wait = null;
     this.#end(session, true);
@@ -221,15 +221,15 @@ export class Database {
   #close({ pid }: PgSession, said: PgResponse["said"]): void {
     release(this.state.locks, pid, () => true);
     this.state.sessions = this.state.sessions.filter((one) => one.pid !== pid);
-    this.#around.answer(pid, { said, status: null });
+    this.#host.answer(pid, { said, status: null });
   }
 
   #answer(session: PgSession, { said }: Query): void {
     const { pid, transaction } = session;
     session.query = null;
-    session.idleSince = this.#around.now.mono;
-    session.changedAtWall = this.#around.now.wall;
+    session.idleSince = this.#host.now.mono;
+    session.changedAtWall = this.#host.now.wall;
     const inBlock = transaction?.block === "failed" ? "E" : "T";
-    this.#around.answer(pid, { said, status: transaction === null ? "I" : inBlock });
+    this.#host.answer(pid, { said, status: transaction === null ? "I" : inBlock });
   }
 }

@@ -8,7 +8,7 @@ import {
   grantWaiters,
   type Locks,
   locksConflict,
-  overtaken,
+  firstBlockedWaiter,
   type PgLockRequest,
   type Pid,
   waitOf,
@@ -31,8 +31,8 @@ export function checkDeadlock(locks: Locks, pid: Pid): PgNotice | null {
 }
 
 /** Two sessions that share a lock and both try to upgrade it deadlock at once, without the timeout. */
-export function deadlockAtOnce(locks: Locks, request: PgLockRequest): PgNotice | null {
-  const other = overtaken(locks, request);
+export function immediateDeadlock(locks: Locks, request: PgLockRequest): PgNotice | null {
+  const other = firstBlockedWaiter(locks, request);
   if (other === undefined || !locks.held.some((lock) => lock.pid === other.pid && locksConflict(lock, request)))
     return null;
   return report([

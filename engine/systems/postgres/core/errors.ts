@@ -2,7 +2,7 @@
 import { isEngine8 } from "./engine8.ts";
 import type { PgNotice } from "./protocol.ts";
 
-type More = Pick<PgNotice, "detail" | "hint">;
+type NoticeDetails = Pick<PgNotice, "detail" | "hint">;
 
 export class SqlError extends Error {
   readonly notice: PgNotice;
@@ -13,7 +13,7 @@ export class SqlError extends Error {
   }
 }
 
-export function error(code: string, message: string, more: More = {}): PgNotice {
+export function error(code: string, message: string, more: NoticeDetails = {}): PgNotice {
   return { severity: "ERROR", code, message, ...more };
 }
 
@@ -21,7 +21,7 @@ export function fatal(code: string, message: string): PgNotice {
   return { severity: "FATAL", code, message };
 }
 
-export function fail(code: string, message: string, more: More = {}): never {
+export function fail(code: string, message: string, more: NoticeDetails = {}): never {
   throw new SqlError(error(code, message, more));
 }
 

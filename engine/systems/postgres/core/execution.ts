@@ -7,7 +7,7 @@
  */
 import { present } from "../../../base/assert.ts";
 import type { Stamp } from "../../../sim/process.ts";
-import { deadlockAtOnce } from "./deadlock.ts";
+import { immediateDeadlock } from "./deadlock.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";
 import { isVisible, type PgTable, type Xid } from "./heap.ts";
@@ -57,14 +57,14 @@ export class Execution {
     throw SUSPENDED;
   }
 
-  say(severity: PgNotice["severity"], code: string, message: string): void {
+  sendNotice(severity: PgNotice["severity"], code: string, message: string): void {
     this.query.said.push({ severity, code, message });
   }
 
   /** Sends a notice about the simulation itself. A statement that is rerun after a wait does not repeat it. */
-  remark(message: string): void {
+  sendSimulationNotice(message: string): void {
     if (!isEngine8() && !this.query.said.some((one) => "message" in one && one.message === message))
-      this.say("NOTICE", SIMULATION_NOTICE, message);
+      this.sendNotice("NOTICE", SIMULATION_NOTICE, message);
   }
 
   /** Whether this is inside a transaction block. A multi-statement query counts as one. */
@@ -112,7 +112,7 @@ export class Execution {
 
   queueFor(wanted: LockSpec, row: number | null = null): never {
     const request = this.#request(wanted);
-    const deadlock = deadlockAtOnce(this.db.locks, request);
+    const deadlock = immediateDeadlock(this.db.locks, request);
     if (deadlock !== null) throw new SqlError(deadlock);
     enqueue(this.db.locks, request);
     return this.suspend({ on: "lock", since: this.now.mono, row, checked: false });

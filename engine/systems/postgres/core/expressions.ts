@@ -1,10 +1,10 @@
 /** Resolves the names and types of an expression, and compiles it to a function. */
 import { aggregate, isAggregate } from "./aggregates.ts";
-import { argumentOf, cast, constant, strict, type TypedExpression, withModifiers } from "./casts.ts";
+import { argumentOf, cast, constant, strictExpression, type TypedExpression, withModifiers } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
-import { call, unified } from "./functions.ts";
+import { call, castToCommonType } from "./functions.ts";
 import { operate } from "./operators.ts";
 import { regclass, regclassName } from "./regclass.ts";
 import { columnIn, type Plan, type SqlScope } from "./scope.ts";
@@ -21,7 +21,8 @@ export interface Context {
 export function typeOf(context: Context, expression: SqlExpression): TypedExpression {
   const { run, scope, subquery } = context;
   const inner = (one: SqlExpression): TypedExpression => typeOf(context, one);
-  if (isAggregate(expression) && (expression.is === "count" || !isEngine8())) return aggregated(context, expression);
+  if (isAggregate(expression) && (expression.is === "count" || !isEngine8()))
+    return compileAggregate(context, expression);
   switch (expression.is) {
     case "literal":
       return constant(expression.type, fromText(expression.text, expression.type));
@@ -32,7 +33,11 @@ export function typeOf(context: Context, expression: SqlExpression): TypedExpres
     case "minus":
       return operate("*", inner(expression.of), constant("integer", -1n));
     case "not":
-      return strict("boolean", [argumentOf("NOT", inner(expression.of), "boolean")], (value: boolean) => !value);
+      return strictExpression(
+        "boolean",
+        [argumentOf("NOT", inner(expression.of), "boolean")],
+        (value: boolean) => !value,
+      );
     case "null": {
       const { of } = inner(expression.of);
       return { type: "boolean", of: (row) => of(row) === null };
@@ -45,7 +50,7 @@ export function typeOf(context: Context, expression: SqlExpression): TypedExpres
       return withModifiers(cast(from, type), expression.modifiers, "cast");
     }
     case "case":
-      return conditional(expression, inner);
+      return compileCase(expression, inner);
     case "call":
       return call(run, expression.name, expression.args.map(inner));
     case "count":
@@ -56,7 +61,7 @@ export function typeOf(context: Context, expression: SqlExpression): TypedExpres
       return { type: "boolean", of: () => [...rows()].length > 0 };
     }
     case "scalar":
-      return scalar(subquery(expression.select, scope, 2));
+      return compileScalarSubquery(subquery(expression.select, scope, 2));
     case "in":
       return inQuery(inner(expression.of), subquery(expression.select, scope));
     case "any":
@@ -76,7 +81,7 @@ export function contains(expression: SqlExpression, test: (part: SqlExpression) 
   );
 }
 
-function aggregated(context: Context, expression: SqlExpression): TypedExpression {
+function compileAggregate(context: Context, expression: SqlExpression): TypedExpression {
   const { aggregated: rows, ...scope } = context.scope;
   if (rows === undefined)
     unsupported(isEngine8() ? "count(*) beside or inside anything else" : "an aggregate in this place");
@@ -88,18 +93,18 @@ function aggregated(context: Context, expression: SqlExpression): TypedExpressio
   );
 }
 
-function conditional(
+function compileCase(
   { whens, otherwise }: SqlExpression & { is: "case" },
   inner: (one: SqlExpression) => TypedExpression,
 ): TypedExpression {
   const tests = whens.map(([test]) => argumentOf("CASE/WHEN", inner(test), "boolean"));
   // PostgreSQL resolves the type with ELSE first.
-  const results = unified("CASE", [otherwise, ...whens.map(([, result]) => result)].map(inner));
+  const results = castToCommonType("CASE", [otherwise, ...whens.map(([, result]) => result)].map(inner));
   const of = (row: SqlRow): SqlValue => results[tests.findIndex((test) => test.of(row) === true) + 1]?.of(row) ?? null;
   return { type: (results[0] as TypedExpression).type, of };
 }
 
-function scalar({ columns: [column, another], rows }: Plan): TypedExpression {
+function compileScalarSubquery({ columns: [column, another], rows }: Plan): TypedExpression {
   if (column === undefined || another !== undefined) return fail("42601", "subquery must return only one column");
   const of = (): SqlValue => {
     const [first, second] = [...rows()];

@@ -6,17 +6,18 @@ import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { Env, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
 
-export interface Regime {
+/** The failover manager's choice of primary. Each promotion starts a new timeline. */
+export interface PrimaryAssignment {
   readonly timeline: number;
   /** Null while a new primary is being chosen. */
   readonly primary: ProcessId | null;
 }
 
-export type Check = { readonly type: "pg-check"; readonly regime: Regime };
+export type Check = { readonly type: "pg-check"; readonly regime: PrimaryAssignment };
 /** A server's response to a health check. `timeline` and `lsn` identify the last commit on its disk. */
 export type PgHealth = {
   readonly type: "pg-health";
-  readonly regime: Regime;
+  readonly regime: PrimaryAssignment;
   readonly timeline: number;
   readonly lsn: number;
 };
@@ -31,7 +32,7 @@ export interface MonitorConfig {
 }
 
 interface State {
-  readonly regime: Regime;
+  readonly regime: PrimaryAssignment;
   readonly checksAt: Micros;
   /** The number of health checks since the primary last responded. */
   readonly missed: number;
@@ -42,7 +43,7 @@ interface State {
 const PERIOD: Micros = 500 * MS;
 const MISSED_MAX = 4;
 
-export function isNewer(regime: Regime, than: Regime): boolean {
+export function isNewer(regime: PrimaryAssignment, than: PrimaryAssignment): boolean {
   return regime.timeline === than.timeline
     ? than.primary === null && regime.primary !== null
     : regime.timeline > than.timeline;
@@ -87,7 +88,7 @@ export class FailoverManager implements Process {
     this.#env.out.wake(this.#state.checksAt);
   }
 
-  #decide(): Regime {
+  #decide(): PrimaryAssignment {
     const { regime, missed, heard } = this.#state;
     const { servers, synchronous } = this.#config;
     if (heard.size < (synchronous ? servers.length - 1 : 1)) return regime;

@@ -36,7 +36,7 @@ interface Item extends ScopeTable {
 
 const TUPLES_MAX = 100_000;
 
-const derived = (values: SqlRow): RowSnapshot => ({ id: 0, row: 0, values });
+const derivedRow = (values: SqlRow): RowSnapshot => ({ id: 0, row: 0, values });
 export const valuesOf = (tuple: Tuple): SqlRow => tuple.flatMap(({ values }) => values);
 
 export function sourceOf(
@@ -54,7 +54,7 @@ export function sourceOf(
     if (isLeft && item.locked && locking)
       fail("0A000", `${clauseOf(locking)} cannot be applied to the nullable side of an outer join`);
     items.push(item);
-    const missing = isLeft ? derived(item.columns.map(() => null)) : null;
+    const missing = isLeft ? derivedRow(item.columns.map(() => null)) : null;
     return { ...item, missing, matches: on === null ? () => true : planner.condition(scope(), on) };
   });
   const unknown = locking?.of?.find((name) => items.every(({ as }) => as !== name));
@@ -110,7 +110,7 @@ function itemOf(
       as,
       columns,
       *read() {
-        for (const row of rows()) yield derived(row);
+        for (const row of rows()) yield derivedRow(row);
       },
     };
   };
@@ -125,7 +125,7 @@ function itemOf(
       as,
       view: item.name,
       columns: view.columns,
-      read: () => (rows ??= run.once(() => view.rows(run.db).map(derived))),
+      read: () => (rows ??= run.once(() => view.rows(run.db).map(derivedRow))),
     };
   }
   const table = run.open(item.name, locking === null ? "AccessShare" : "RowShare");

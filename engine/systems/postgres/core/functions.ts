@@ -1,7 +1,7 @@
 /** Built-in SQL functions: advisory locks, clocks, and the administrative functions that find and end a lock holder. */
 import { SECOND } from "../../../base/units.ts";
 import { extreme } from "./aggregates.ts";
-import { cast, commonType, isImplicit, strict, type TypedExpression } from "./casts.ts";
+import { cast, commonType, isImplicit, strictExpression, type TypedExpression } from "./casts.ts";
 import { isInCatalog } from "./catalog.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
@@ -10,7 +10,7 @@ import { hashtext } from "./hashtext.ts";
 import { intervalOf, microsOf } from "./interval.ts";
 import { advisoryTag, blockersOf, release, waitOf } from "./locks.ts";
 import type { LockMode } from "./modes.ts";
-import { numericText, scaled } from "./numeric.ts";
+import { numericText, toScaledInteger } from "./numeric.ts";
 import { RELEASE } from "./protocol.ts";
 import type { PgSession } from "./state.ts";
 import { setSetting, shownSetting } from "./utility.ts";
@@ -50,7 +50,7 @@ function unlock(run: Execution, tag: string, mode: LockMode): boolean {
     (lock) => lock.pid === pid && lock.tag === tag && lock.mode === mode && lock.scope === "session",
   );
   const one = own.findLast(({ by }) => by === settings.application_name) ?? own.at(-1);
-  if (one === undefined) run.say("WARNING", "01000", `you don't own a lock of type ${mode}Lock`);
+  if (one === undefined) run.sendNotice("WARNING", "01000", `you don't own a lock of type ${mode}Lock`);
   else release(run.db.locks, pid, (lock) => lock === one);
   return one !== undefined;
 }
@@ -60,10 +60,10 @@ function unlockAll({ db, session }: Execution): SqlValue {
   return VOID;
 }
 
-function signalling(signal: PgSession["signal"]): Body {
+function signalFunction(signal: PgSession["signal"]): Body {
   return (run, [pid]: [bigint]) => {
     const session = run.db.sessions.find((one) => one.pid === Number(pid));
-    if (session === undefined) run.say("WARNING", "01000", `PID ${pid} is not a PostgreSQL backend process`);
+    if (session === undefined) run.sendNotice("WARNING", "01000", `PID ${pid} is not a PostgreSQL backend process`);
     else if (session.signal !== "terminate") session.signal = signal;
     // A session that signals itself handles the signal before it can respond.
     if (session === run.session) run.suspend({ on: "sleep", until: run.now.mono });
@@ -98,8 +98,8 @@ const BUILTINS: readonly Builtin[] = [
   ["pg_sleep", ["numeric"], "void", sleep],
   ["pg_backend_pid", [], "integer", (run) => BigInt(run.session.pid)],
   ["pg_blocking_pids", ["integer"], "integer[]", blockingPids],
-  ["pg_cancel_backend", ["integer"], "boolean", signalling("cancel")],
-  ["pg_terminate_backend", ["integer"], "boolean", signalling("terminate")],
+  ["pg_cancel_backend", ["integer"], "boolean", signalFunction("cancel")],
+  ["pg_terminate_backend", ["integer"], "boolean", signalFunction("terminate")],
   ["pg_is_in_recovery", [], "boolean", (run) => run.db.isStandby],
   ["current_setting", ["text"], "text", (run, [name]: [string]) => shownSetting(run, name)],
   ["set_config", ["text", "text", "boolean"], "text", setConfig],
@@ -110,7 +110,7 @@ function atTimeZone(_: Execution, [zone, at]: [string, bigint]): SqlValue {
 }
 
 function makeInterval(_: Execution, [days, hours, minutes, seconds]: [bigint, bigint, bigint, string]): SqlValue {
-  return intervalOf(((days * 24n + hours) * 60n + minutes) * 60_000_000n + scaled(seconds, 6), days);
+  return intervalOf(((days * 24n + hours) * 60n + minutes) * 60_000_000n + toScaledInteger(seconds, 6), days);
 }
 
 /** The functions that engine 8 does not support. */
@@ -134,9 +134,9 @@ const NEW_BUILTINS: readonly Builtin[] = [
 ];
 
 export function call(run: Execution, name: string, args: readonly TypedExpression[]): TypedExpression {
-  if (name === "coalesce" && args.length > 0) return coalesce(unified("COALESCE", args));
+  if (name === "coalesce" && args.length > 0) return coalesce(castToCommonType("COALESCE", args));
   if ((name === "greatest" || name === "least") && args.length > 0 && !isEngine8()) {
-    const alike = unified(name.toUpperCase(), args);
+    const alike = castToCommonType(name.toUpperCase(), args);
     const { type } = alike[0] as TypedExpression;
     return {
       type,
@@ -155,16 +155,20 @@ export function call(run: Execution, name: string, args: readonly TypedExpressio
   // A quoted constant has no type yet, so a call to an overloaded function can be ambiguous.
   const isAmbiguous = (name === "timezone" || name === "extract") && args.at(-1)?.type === "unknown";
   const [, takes, gives, body] =
-    BUILTINS.find(fits) ?? (isEngine8() || isAmbiguous ? undefined : NEW_BUILTINS.find(fits)) ?? missing(name, args);
+    BUILTINS.find(fits) ??
+    (isEngine8() || isAmbiguous ? undefined : NEW_BUILTINS.find(fits)) ??
+    failUnknownFunction(name, args);
   const operands = args.map((arg, i) => cast(arg, takes[i] as SqlType));
-  return strict(gives, operands, (...values) => run.once((hasWaited) => body(run, values as never, hasWaited)));
+  return strictExpression(gives, operands, (...values) =>
+    run.once((hasWaited) => body(run, values as never, hasWaited)),
+  );
 }
 
 /**
  * Fails a call that matches no function. Every overload of the advisory lock functions is simulated, so a mismatch
  * there is the user's mistake.
  */
-function missing(name: string, args: readonly TypedExpression[]): never {
+function failUnknownFunction(name: string, args: readonly TypedExpression[]): never {
   const signature = `${name}(${args.map(({ type }) => type).join(", ")})`;
   const isReal = isInCatalog("function", name) || isInCatalog("keyword", name);
   if (isReal && !name.includes("advisory") && !isEngine8()) unsupported(`the function ${signature}`);
@@ -174,7 +178,7 @@ function missing(name: string, args: readonly TypedExpression[]): never {
 }
 
 /** Casts all values to their common type. */
-export function unified(what: string, values: readonly TypedExpression[]): TypedExpression[] {
+export function castToCommonType(what: string, values: readonly TypedExpression[]): TypedExpression[] {
   const known = isEngine8() ? values : values.filter(({ type }) => type !== "unknown");
   const other = isEngine8()
     ? known.at(-1)

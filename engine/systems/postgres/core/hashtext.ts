@@ -1,7 +1,7 @@
 /** `hashtext`, which programs use to derive an advisory lock key from a name: Bob Jenkins' lookup3, little-endian. */
 import { utf8Encode } from "../../../base/bytes.ts";
 
-const turned = (word: number, by: number): number => (word << by) | (word >>> (32 - by));
+const rotateLeft = (word: number, by: number): number => (word << by) | (word >>> (32 - by));
 
 export function hashtext(text: string): number {
   const bytes = [...utf8Encode(text)];
@@ -10,9 +10,9 @@ export function hashtext(text: string): number {
   let [a, b, c, at] = [seed, seed, seed, 0];
   for (; at + 12 <= bytes.length; at += 12) {
     [a, b, c] = [a + word(at), b + word(at + 4), c + word(at + 8)];
-    for (const by of [4, 6, 8, 16, 19, 4]) [a, b, c] = [b, (c + b) | 0, (a - c) ^ turned(c, by)];
+    for (const by of [4, 6, 8, 16, 19, 4]) [a, b, c] = [b, (c + b) | 0, (a - c) ^ rotateLeft(c, by)];
   }
   [a, b, c] = [a + word(at), b + word(at + 4), c + (word(at + 8) << 8)];
-  for (const by of [14, 11, 25, 16, 4, 14, 24]) [a, b, c] = [b, ((c ^ b) - turned(b, by)) | 0, a];
+  for (const by of [14, 11, 25, 16, 4, 14, 24]) [a, b, c] = [b, ((c ^ b) - rotateLeft(b, by)) | 0, a];
   return b;
 }

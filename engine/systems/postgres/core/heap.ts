@@ -135,14 +135,14 @@ export function replay(heap: Heap, changes: readonly Redo[]): void {
 
 export function commit(heap: Heap, xid: Xid): void {
   heap.commits += 1;
-  for (const { xmin, xmax } of everything(heap))
+  for (const { xmin, xmax } of allVersioned(heap))
     for (const stamp of [xmin, xmax]) if (stamp?.xid === xid) stamp.commit = heap.commits;
   unlockRows(heap, xid);
 }
 
 export function rollBack(heap: Heap, xid: Xid): void {
   keepOnly(heap, ({ xmin }) => xmin.xid !== xid);
-  for (const one of everything(heap)) if (one.xmax?.xid === xid) one.xmax = null;
+  for (const one of allVersioned(heap)) if (one.xmax?.xid === xid) one.xmax = null;
   unlockRows(heap, xid);
 }
 
@@ -151,7 +151,7 @@ export function vacuum(heap: Heap, oldest: number): void {
   keepOnly(heap, ({ xmax }) => (xmax?.commit ?? Number.POSITIVE_INFINITY) > oldest);
 }
 
-const everything = ({ tables }: Heap): Versioned[] =>
+const allVersioned = ({ tables }: Heap): Versioned[] =>
   tables.flatMap((table) => [table, ...table.versions, ...table.indexes]);
 
 function keepOnly(heap: Heap, stays: (one: Versioned) => boolean): void {

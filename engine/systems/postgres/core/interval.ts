@@ -43,7 +43,7 @@ export function intervalFrom(given: string): bigint | null {
   if (/\d\s*(week|mon|year)/.test(text)) unsupported("weeks, months and years");
   const parts = [...text.matchAll(PART)];
   if (parts.length === 0 || parts.map(([all]) => all).join("") !== text) return null;
-  if (!isEngine8() && !isPlain(parts)) return null;
+  if (!isEngine8() && !canSumParts(parts)) return null;
   let [sum, days] = [0n, 0n];
   for (const [, clock, count, unit = ""] of parts) {
     const size = sizeOf(unit);
@@ -61,7 +61,7 @@ const sizeOf = (unit: string): number | undefined => UNITS.find(([names]) => nam
  * Whether the parts can simply be added up. Next to other parts a bare number can mean days, and PostgreSQL rejects a
  * field that is given twice.
  */
-function isPlain(parts: readonly RegExpMatchArray[]): boolean {
+function canSumParts(parts: readonly RegExpMatchArray[]): boolean {
   const sizes = parts.flatMap(([, clock, , unit = ""]) =>
     clock === undefined ? [sizeOf(unit)] : ["h", "m", "s", "ms", "us"].map(sizeOf),
   );

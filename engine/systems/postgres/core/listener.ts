@@ -26,7 +26,7 @@ export interface PgClientConnection {
 
 const MAX_CONNECTIONS = 100;
 /** The simulated network has no TCP ACKs. A response that takes this long probes the client, which may be gone. */
-const LATE: Micros = 100_000;
+const PROBE_AFTER: Micros = 100_000;
 
 export class PgListener {
   /** Ordered by the arrival of each client's last query. */
@@ -45,7 +45,7 @@ export class PgListener {
     this.#now = now;
   }
 
-  received(connection: ConnectionId, message: PgClientMessage): void {
+  onMessage(connection: ConnectionId, message: PgClientMessage): void {
     if (message.type === "pg-startup") return this.#logIn(connection, message);
     const client = this.noteActivity(connection);
     if (client === undefined) return;
@@ -61,7 +61,7 @@ export class PgListener {
     return client;
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     const queued = this.state.find((one) => one.connection === connection && one.queued !== null);
     if (queued === undefined) this.#remove(connection);
     else queued.isGone = true;
@@ -71,17 +71,17 @@ export class PgListener {
     const client = this.state.find((one) => one.connection === connection);
     this.state = this.state.filter((other) => other !== client);
     if (client === undefined || client.pid === null) return;
-    if (client.isPooled) this.#pool?.clientLeft(client.pid);
+    if (client.isPooled) this.#pool?.onClientDisconnect(client.pid);
     else this.#database.abandon(client.pid);
   }
 
-  turnAway(connection: ConnectionId, notice: PgNotice): void {
+  rejectClient(connection: ConnectionId, notice: PgNotice): void {
     this.#send(connection, { type: "pg-answer", n: 0, said: [notice], status: null });
     this.#hangUp(connection);
   }
 
   /** Sends a session's response to its client. */
-  answered(pid: Pid, answer: PgResponse): void {
+  onResponse(pid: Pid, answer: PgResponse): void {
     const client = this.state.find((one) => one.pid === pid);
     if (answer.status === null) this.#pool?.forget(pid);
     if (client === undefined) return this.#pool?.takeBack(pid);
@@ -94,23 +94,23 @@ export class PgListener {
       this.#pool?.takeBack(pid);
     }
     if (answer.status === null) return this.#hangUp(connection);
-    if (this.#now.mono - client.askedAt < LATE) return;
+    if (this.#now.mono - client.askedAt < PROBE_AFTER) return;
     client.liveness = { ...client.liveness, unackedSince: this.#now.mono };
     this.#out.probe?.(connection);
   }
 
   /** Runs the sessions and the pool until no more progress is possible at this instant. */
   settle(): void {
-    for (const client of this.state) this.#lookAfter(client);
+    for (const client of this.state) this.#checkClientTimers(client);
     do {
       this.#pool?.closeOld();
       this.#database.settle();
-    } while (this.state.some((client) => this.#passOn(client)));
+    } while (this.state.some((client) => this.#forwardQuery(client)));
   }
 
   timers(): Micros[] {
     return this.state.flatMap((client) => [
-      this.#nextLook(client).at,
+      this.#nextKeepalive(client).at,
       ...(client.queued === null ? [] : [client.askedAt + QUERY_WAIT_TIMEOUT]),
     ]);
   }
@@ -119,7 +119,7 @@ export class PgListener {
     const { sessions, isStandby } = this.#database.state;
     const isPooled = this.#pool !== null && !direct;
     if (!isPooled && sessions.length >= MAX_CONNECTIONS)
-      return this.turnAway(connection, fatal("53300", "sorry, too many clients already"));
+      return this.rejectClient(connection, fatal("53300", "sorry, too many clients already"));
     const pid = isPooled ? null : this.#database.connect({ ...this.#settings, application_name: name });
     this.state.push({
       connection,
@@ -134,7 +134,7 @@ export class PgListener {
     this.#send(connection, { type: "pg-ready", standby: isStandby });
   }
 
-  #passOn(client: PgClientConnection): boolean {
+  #forwardQuery(client: PgClientConnection): boolean {
     if (client.queued === null) return false;
     client.pid ??= this.#pool?.lend(client.name) ?? null;
     if (client.pid === null) return false;
@@ -145,16 +145,16 @@ export class PgListener {
   }
 
   /** A pooled client's settings apply to the pool's server connection, not to its own socket. */
-  #nextLook({ liveness, isPooled, pid }: PgClientConnection): ReturnType<typeof nextProbe> {
+  #nextKeepalive({ liveness, isPooled, pid }: PgClientConnection): ReturnType<typeof nextProbe> {
     return nextProbe(liveness, isPooled || pid === null ? this.#settings : this.#database.session(pid).settings);
   }
 
-  #lookAfter(client: PgClientConnection): void {
+  #checkClientTimers(client: PgClientConnection): void {
     const { connection, queued, askedAt, liveness } = client;
     const { mono } = this.#now;
     if (queued !== null && askedAt + QUERY_WAIT_TIMEOUT <= mono)
-      return this.turnAway(connection, fatal("08P01", "query_wait_timeout"));
-    const { at, givesUp } = this.#nextLook(client);
+      return this.rejectClient(connection, fatal("08P01", "query_wait_timeout"));
+    const { at, givesUp } = this.#nextKeepalive(client);
     if (at > mono) return;
     if (givesUp) return this.#hangUp(connection);
     client.liveness = { ...liveness, probes: liveness.probes + 1, probedAt: mono };

@@ -34,19 +34,19 @@ export function holds({ held }: Locks, { pid, tag, mode }: PgLockRequest): boole
 }
 
 /** The first waiter that conflicts with a lock the requester already holds. The requester is queued ahead of it. */
-export function overtaken({ held, waiting }: Locks, { pid, tag }: PgLockRequest): PgLockRequest | undefined {
+export function firstBlockedWaiter({ held, waiting }: Locks, { pid, tag }: PgLockRequest): PgLockRequest | undefined {
   return waiting.find(
     (waiter) => waiter.tag === tag && held.some((own) => own.pid === pid && locksConflict(own, waiter)),
   );
 }
 
-function placeOf(locks: Locks, request: PgLockRequest): number {
-  const behind = overtaken(locks, request);
+function queueIndexFor(locks: Locks, request: PgLockRequest): number {
+  const behind = firstBlockedWaiter(locks, request);
   return behind === undefined ? locks.waiting.length : locks.waiting.indexOf(behind);
 }
 
 export function tryLock(locks: Locks, request: PgLockRequest): boolean {
-  return grant(locks, request, holds(locks, request) ? [] : locks.waiting.slice(0, placeOf(locks, request)));
+  return grant(locks, request, holds(locks, request) ? [] : locks.waiting.slice(0, queueIndexFor(locks, request)));
 }
 
 function grant({ held }: Locks, request: PgLockRequest, ahead: readonly PgLockRequest[]): boolean {
@@ -57,7 +57,7 @@ function grant({ held }: Locks, request: PgLockRequest, ahead: readonly PgLockRe
 }
 
 export function enqueue(locks: Locks, request: PgLockRequest): void {
-  locks.waiting = locks.waiting.toSpliced(placeOf(locks, request), 0, request);
+  locks.waiting = locks.waiting.toSpliced(queueIndexFor(locks, request), 0, request);
 }
 
 /** Releases the matching locks of one session, and removes it from any wait queue. */

@@ -18,12 +18,12 @@ export interface LogState {
 
 const FILE = "pg_wal";
 const NEWLINE = 10;
-const SUM_LENGTH = 8;
-const sumOf = (bytes: Uint8Array): string => (crc32c(bytes) >>> 0).toString(16).padStart(SUM_LENGTH, "0");
+const CHECKSUM_LENGTH = 8;
+const checksumOf = (bytes: Uint8Array): string => (crc32c(bytes) >>> 0).toString(16).padStart(CHECKSUM_LENGTH, "0");
 
 function lineOf(commit: Commit): Uint8Array {
   const text = JSON.stringify(commit);
-  return utf8Encode(`${sumOf(utf8Encode(text))}${text}\n`);
+  return utf8Encode(`${checksumOf(utf8Encode(text))}${text}\n`);
 }
 
 export class Log {
@@ -40,8 +40,8 @@ export class Log {
     const commits: Commit[] = [];
     let at = 0;
     for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, at)) {
-      const body = bytes.subarray(at + SUM_LENGTH, end);
-      if (String.fromCharCode(...bytes.subarray(at, at + SUM_LENGTH)) !== sumOf(body)) break;
+      const body = bytes.subarray(at + CHECKSUM_LENGTH, end);
+      if (String.fromCharCode(...bytes.subarray(at, at + CHECKSUM_LENGTH)) !== checksumOf(body)) break;
       commits.push(JSON.parse(utf8Decode(body)) as Commit);
       at = end + 1;
     }
@@ -57,7 +57,7 @@ export class Log {
     return commits.length;
   }
 
-  synced(): void {
+  onSynced(): void {
     const [flushed = 0, ...syncing] = this.state.syncing;
     this.state = { ...this.state, flushed, syncing };
   }

@@ -1,5 +1,5 @@
 /** INSERT, UPDATE and DELETE. Like SELECT (`select.ts`), each is planned first and then executed. */
-import { constant, converted, type TypedExpression, withModifiers } from "./casts.ts";
+import { constant, assignmentCast, type TypedExpression, withModifiers } from "./casts.ts";
 import { fail } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { type Tuple, valuesOf } from "./from.ts";
@@ -10,24 +10,24 @@ import {
   addVersion,
   findConflictingRow,
   lockRow,
-  mustSee,
+  assertVisible,
   nextValue,
   removeVersion,
   type RowSnapshot,
   scanner,
 } from "./rows.ts";
 import { columnsOf, NO_TABLES, type SqlScope } from "./scope.ts";
-import { condition, type Output, outputs, plan, resultOf, source, typed, withQueries } from "./select.ts";
+import { condition, type Output, outputs, plan, resultOf, source, compileExpression, withQueries } from "./select.ts";
 import type { Assignment, Insert, OnConflict, SqlUpdateOrDelete } from "./sql/ast.ts";
 import { rowText, type SqlRow } from "./values.ts";
 
-export function assigned(
+export function castToColumn(
   given: TypedExpression,
   { name, type, modifiers }: Column,
   what = "expression",
 ): TypedExpression {
   const value =
-    converted(given, type) ??
+    assignmentCast(given, type) ??
     fail("42804", `column "${name}" is of type ${type} but ${what} is of type ${given.type}`, {
       hint: "You will need to rewrite or cast the expression.",
     });
@@ -41,34 +41,34 @@ function columnOf(table: PgTable, name: string): Column {
   );
 }
 
-export const firstTwice = (names: readonly string[]): string | undefined =>
+export const firstDuplicate = (names: readonly string[]): string | undefined =>
   names.find((name, i) => names.indexOf(name) < i);
 
 function defaultOf(run: Execution, table: PgTable, column: Column): TypedExpression {
   if (column.isSerial) return { type: column.type, of: () => nextValue(run, table, column.name) };
   return column.default === null
     ? constant(column.type, null)
-    : assigned(typed(run, NO_TABLES, column.default), column);
+    : castToColumn(compileExpression(run, NO_TABLES, column.default), column);
 }
 
 function valueOf(run: Execution, table: PgTable, scope: SqlScope, [name, value]: Assignment): TypedExpression {
   if (value.is === "default") return defaultOf(run, table, columnOf(table, name));
-  return assigned(typed(run, scope, value), columnOf(table, name));
+  return castToColumn(compileExpression(run, scope, value), columnOf(table, name));
 }
 
 /** Returns the function that computes the new row from the old one. */
 function setter(run: Execution, table: PgTable, scope: SqlScope, set: readonly Assignment[]): (old: SqlRow) => SqlRow {
   const given = new Map(set.map((assignment) => [assignment[0], valueOf(run, table, scope, assignment)]));
-  const twice = firstTwice(set.map(([name]) => name));
+  const twice = firstDuplicate(set.map(([name]) => name));
   if (twice !== undefined) fail("42601", `multiple assignments to same column "${twice}"`);
   return (old) =>
-    checked(
+    checkNotNull(
       table,
       table.columns.map(({ name, type }, i) => (given.get(name) ?? constant(type, old[i] ?? null)).of(old)),
     );
 }
 
-function checked(table: PgTable, values: SqlRow): SqlRow {
+function checkNotNull(table: PgTable, values: SqlRow): SqlRow {
   const texts = rowText(values, table.columns);
   const empty = table.columns.find((_, i) => values[i] === null && isNotNull(table, i));
   if (empty === undefined) return values;
@@ -118,7 +118,9 @@ export function planChange(run: Execution, change: SqlUpdateOrDelete): () => PgR
     const rows = scan().flatMap((seen) => {
       const [joined, another] = tuples.map(valuesOf).filter((row) => passes([...seen.values, ...row]));
       if (another !== undefined)
-        run.remark("the result depends on PostgreSQL's plan: a row joins several others, and any of them may be used");
+        run.sendSimulationNotice(
+          "the result depends on PostgreSQL's plan: a row joins several others, and any of them may be used",
+        );
       return joined === undefined ? [] : changed(seen, joined);
     });
     return resultOf(run, change.is, returning, rows);
@@ -145,7 +147,7 @@ export function planInsert(run: Execution, insert: Insert): () => PgResult {
   return () => {
     const rows: SqlRow[] = [];
     for (const values of newRows()) {
-      const added = add(checked(table, values));
+      const added = add(checkNotNull(table, values));
       if (added !== null) rows.push(returning.map(({ of }) => of(added.values)));
     }
     return resultOf(run, "INSERT 0", returning, rows);
@@ -162,7 +164,7 @@ function rowsOf(run: Execution, table: PgTable, { columns, rows }: Insert, scope
     const names = (columns?.map((name) => columnOf(table, name)) ?? table.columns.slice(0, width)).map(
       ({ name }) => name,
     );
-    const twice = firstTwice(names);
+    const twice = firstDuplicate(names);
     if (twice !== undefined) fail("42701", `column "${twice}" specified more than once`);
     if (width !== firstWidth) fail("42601", "VALUES lists must all be the same length");
     if (width > names.length) fail("42601", "INSERT has more expressions than target columns");
@@ -175,7 +177,7 @@ function rowsOf(run: Execution, table: PgTable, { columns, rows }: Insert, scope
     const query = plan(run, rows, scope, undefined, true);
     const selected = columnsOf({ tables: [{ as: "", columns: query.columns }] });
     const values = filled(selected.length, selected.length, (at, column) =>
-      assigned((selected[at]?.type === "unknown" ? query.columns[at] : selected[at]) as Output, column),
+      castToColumn((selected[at]?.type === "unknown" ? query.columns[at] : selected[at]) as Output, column),
     );
     return function* () {
       for (const row of query.rows()) yield values.map(({ of }) => of(row));
@@ -238,7 +240,7 @@ function upserter(
       });
     if (renew !== null && lockRow(run, table, rival, { mode, waitPolicy: "wait", by: "upsert" }) === null)
       return upsert(values);
-    mustSee(run, table, rival);
+    assertVisible(run, table, rival);
     const both = [...rival.values, ...values];
     if (renew === null || !passes(both)) return null;
     const renewed = renew(both);

@@ -7,7 +7,7 @@ const DIGITS_MAX = 100;
 const scaleOf = (text: string): number => text.split(".")[1]?.length ?? 0;
 
 /** The value in units of 10^-scale, rounded half away from zero. */
-export function scaled(text: string, scale: number): bigint {
+export function toScaledInteger(text: string, scale: number): bigint {
   const digits = BigInt(text.replace(".", "").replace(/^([-+]?)$/, "$10"));
   const excess = scaleOf(text) - scale;
   return excess <= 0 ? digits * 10n ** BigInt(-excess) : roundedQuotient(digits, 10n ** BigInt(excess));
@@ -24,19 +24,20 @@ export function numericText(units: bigint, scale: number): string {
   return `${units < 0n ? "-" : ""}${digits.slice(0, point)}${scale > 0 ? "." : ""}${digits.slice(point)}`;
 }
 
-export const canonical = (text: string): string => numericText(scaled(text, scaleOf(text)), scaleOf(text));
-export const numericKey = (text: string): bigint => scaled(text, SCALE_MAX);
+export const canonical = (text: string): string => numericText(toScaledInteger(text, scaleOf(text)), scaleOf(text));
+export const numericKey = (text: string): bigint => toScaledInteger(text, SCALE_MAX);
 
 export function calculate(operator: string, a: string, b: string): string {
-  if (operator === "*") return numericText(scaled(a, scaleOf(a)) * scaled(b, scaleOf(b)), scaleOf(a) + scaleOf(b));
+  if (operator === "*")
+    return numericText(toScaledInteger(a, scaleOf(a)) * toScaledInteger(b, scaleOf(b)), scaleOf(a) + scaleOf(b));
   if (operator !== "+" && operator !== "-") return unsupported(`the operator ${operator} for the type numeric`);
   const scale = Math.max(scaleOf(a), scaleOf(b));
-  return numericText(scaled(a, scale) + (operator === "+" ? 1n : -1n) * scaled(b, scale), scale);
+  return numericText(toScaledInteger(a, scale) + (operator === "+" ? 1n : -1n) * toScaledInteger(b, scale), scale);
 }
 
 /** Rounds a value for storage as `numeric(precision, scale)`, and fails if it overflows. */
 export function withPrecision(text: string, precision: number, scale: number): string {
-  const units = scaled(text, scale);
+  const units = toScaledInteger(text, scale);
   if (String(units < 0n ? -units : units).length <= precision) return numericText(units, scale);
   const limit = precision === scale ? "1" : `10^${precision - scale}`;
   return fail("22003", "numeric field overflow", {

@@ -1,5 +1,5 @@
 /** Binary operators, chosen by the types of their operands. */
-import { argumentOf, cast, commonType, isImplicit, strict, type TypedExpression } from "./casts.ts";
+import { argumentOf, cast, commonType, isImplicit, strictExpression, type TypedExpression } from "./casts.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import { daysOf, intervalOf, microsOf } from "./interval.ts";
@@ -59,11 +59,11 @@ export function operate(operator: string, left: TypedExpression, right: TypedExp
   const types = [left.type, right.type];
   if (isEngine8() && types.includes("numeric")) unsupported("arithmetic with the type numeric");
   const signature = `${left.type} ${operator} ${right.type}`;
-  if (!isEngine8() && isBeyond(operator, types)) unsupported(`the operator ${signature}`);
+  if (!isEngine8() && needsUnsimulatedType(operator, types)) unsupported(`the operator ${signature}`);
   return (
-    onText(operator, [left, right]) ??
-    compared(operator, [left, right]) ??
-    calculated(operator, left, right) ??
+    compileTextOperator(operator, [left, right]) ??
+    compileComparison(operator, [left, right]) ??
+    compileArithmetic(operator, left, right) ??
     fail("42883", `operator does not exist: ${signature}`, {
       hint: "No operator matches the given name and argument types. You might need to add explicit type casts.",
     })
@@ -71,7 +71,7 @@ export function operate(operator: string, left: TypedExpression, right: TypedExp
 }
 
 /** Whether PostgreSQL would resolve the operator through an unsimulated type, such as double precision or an array. */
-function isBeyond(operator: string, types: readonly SqlType[]): boolean {
+function needsUnsimulatedType(operator: string, types: readonly SqlType[]): boolean {
   if (types.includes("integer[]") || (types.includes("regclass") && !(operator in COMPARISONS))) return true;
   if (operator === "-" && types[0] === "unknown" && types.some(isString)) return true;
   if (operator in BITWISE) return !types.every(isInteger);
@@ -79,33 +79,33 @@ function isBeyond(operator: string, types: readonly SqlType[]): boolean {
   return (operator === "*" || operator === "/") && types.includes("interval") && isScaled;
 }
 
-function onText(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
+function compileTextOperator(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
   const isText = ({ type }: TypedExpression): boolean => isImplicit(type, "text");
   const texts = (): TypedExpression[] => both.map((one) => cast(one, "text"));
   if (operator === "||" && both.some(isText))
-    return strict("text", texts(), (a: string, b: string) =>
+    return strictExpression("text", texts(), (a: string, b: string) =>
       a.length + b.length > TEXT_MAX ? unsupported(`texts of more than ${TEXT_MAX} characters`) : a + b,
     );
   if (!operator.includes("~~") || !both.every(isText)) return null;
-  return strict(
+  return strictExpression(
     "boolean",
     texts(),
     (text: string, pattern: string) => matchesLike(text, pattern, operator.endsWith("*")) !== operator.startsWith("!"),
   );
 }
 
-function compared(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
+function compileComparison(operator: string, both: readonly TypedExpression[]): TypedExpression | null {
   const [orders, common] = [COMPARISONS[operator], commonType(both)];
   if (orders === undefined || common === undefined || common === "void") return null;
   const type = isString(common) ? "text" : common;
-  return strict(
+  return strictExpression(
     "boolean",
     both.map((one) => cast(one, type)),
     (a: SqlValue, b: SqlValue) => orders.includes(compare(a, b, type)),
   );
 }
 
-function calculated(operator: string, left: TypedExpression, right: TypedExpression): TypedExpression | null {
+function compileArithmetic(operator: string, left: TypedExpression, right: TypedExpression): TypedExpression | null {
   const found = SIGNATURES.find(
     ([a, operators, b]) =>
       operators.split(" ").includes(operator) &&
@@ -121,8 +121,8 @@ function calculated(operator: string, left: TypedExpression, right: TypedExpress
     });
   const [first, , second, type] = found;
   const operands = [cast(left, first), cast(right, second)];
-  if (type === "numeric") return strict(type, operands, (a: string, b: string) => calculate(operator, a, b));
-  return strict(type, operands, arithmeticOf(operator, found));
+  if (type === "numeric") return strictExpression(type, operands, (a: string, b: string) => calculate(operator, a, b));
+  return strictExpression(type, operands, arithmeticOf(operator, found));
 }
 
 function arithmeticOf(operator: string, [first, , second, type]: Signature): Arithmetic {

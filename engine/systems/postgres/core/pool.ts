@@ -14,7 +14,7 @@ export interface PoolConfig {
   readonly size: number;
 }
 
-export interface Pooled {
+export interface PooledSession {
   readonly pid: Pid;
   readonly openedAt: Micros;
   /** Null while the session is lent to a client or is being reset. */
@@ -25,12 +25,12 @@ export const QUERY_WAIT_TIMEOUT: Micros = 120 * SECOND;
 const SERVER_IDLE_TIMEOUT: Micros = 600 * SECOND;
 const SERVER_LIFETIME: Micros = 3_600 * SECOND;
 
-const endOf = ({ openedAt, freeSince }: Pooled): Micros =>
+const closeTimeOf = ({ openedAt, freeSince }: PooledSession): Micros =>
   freeSince === null ? Number.POSITIVE_INFINITY : Math.min(freeSince + SERVER_IDLE_TIMEOUT, openedAt + SERVER_LIFETIME);
 
 export class Pool {
   /** LIFO: the most recently returned session is last, and is lent first. */
-  state: readonly Pooled[] = [];
+  state: readonly PooledSession[] = [];
   readonly config: PoolConfig;
   readonly #database: Database;
   readonly #settings: PgSettings;
@@ -60,7 +60,7 @@ export class Pool {
   }
 
   /** A session with a running query or an open transaction cannot be reused. */
-  clientLeft(pid: Pid): void {
+  onClientDisconnect(pid: Pid): void {
     const { query, transaction } = this.#database.session(pid);
     if (query !== null || transaction !== null) this.#close(pid);
     else if (this.config.mode === "session") this.#database.ask(pid, "DISCARD ALL");
@@ -72,11 +72,11 @@ export class Pool {
   }
 
   closeOld(): void {
-    for (const one of this.state) if (endOf(one) <= this.#now.mono) this.#close(one.pid);
+    for (const one of this.state) if (closeTimeOf(one) <= this.#now.mono) this.#close(one.pid);
   }
 
   timers(): Micros[] {
-    return this.state.map(endOf);
+    return this.state.map(closeTimeOf);
   }
 
   #close(pid: Pid): void {
@@ -84,7 +84,7 @@ export class Pool {
     this.#database.abandon(pid);
   }
 
-  #put(one: Pooled): void {
+  #put(one: PooledSession): void {
     this.forget(one.pid);
     this.state = [...this.state, one];
   }

@@ -3,7 +3,7 @@ import { errorIn, type PgNotice, type PgResponse, type PgResult, resultIn } from
 
 const NUMBERS: ReadonlySet<string> = new Set(["integer", "bigint", "numeric"]);
 
-export function printed({ said }: PgResponse): string {
+export function formatResponse({ said }: PgResponse): string {
   return said.flatMap((one) => ("tag" in one ? table(one) : notice(one))).join("\n");
 }
 
@@ -35,7 +35,7 @@ function table({ tag, columns, rows = [] }: PgResult): string[] {
 }
 
 /** Summarises a response in one line: its error, or else its rows in `psql -At` format, or else its command tag. */
-export function inOneLine(answer: PgResponse): string {
+export function summarizeResponse(answer: PgResponse): string {
   const result = resultIn(answer);
   return errorIn(answer)?.message ?? (result?.rows?.map((row) => row.join("|")).join(", ") || (result?.tag ?? ""));
 }

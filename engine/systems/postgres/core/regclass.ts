@@ -1,5 +1,5 @@
 /** The casts `relation::regclass` and `'jobs'::regclass`, which `pg_locks` queries use to map table names and OIDs. */
-import { strict, type TypedExpression } from "./casts.ts";
+import { strictExpression, type TypedExpression } from "./casts.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { isVisible, type PgTable } from "./heap.ts";
@@ -13,7 +13,7 @@ function tablesOf({ db: { heap }, transaction }: Execution): PgTable[] {
 export function regclass(run: Execution, value: TypedExpression): TypedExpression {
   if (isInteger(value.type)) return { ...value, type: "regclass" };
   if (value.type !== "unknown") unsupported(`casting ${value.type} to regclass`);
-  return strict("regclass", [value], (name: string) => {
+  return strictExpression("regclass", [value], (name: string) => {
     if (quotedName(name) !== name || name.startsWith("pg_")) unsupported(`'${name}'::regclass`);
     const id = run.once(() => tablesOf(run).find((table) => table.name === name)?.id);
     return id === undefined ? fail("42P01", `relation "${name}" does not exist`) : BigInt(id);
@@ -21,7 +21,7 @@ export function regclass(run: Execution, value: TypedExpression): TypedExpressio
 }
 
 export function regclassName(run: Execution, value: TypedExpression): TypedExpression {
-  return strict("text", [value], (id: bigint) => {
+  return strictExpression("text", [value], (id: bigint) => {
     const name = run.once(() => tablesOf(run).find((table) => table.id === Number(id))?.name);
     return name === undefined ? unsupported(`the name of relation ${id}`) : quotedName(name);
   });

@@ -20,10 +20,10 @@ export interface ReplicationState {
   isInStep: boolean;
 }
 
-const alone = (): ReplicationState => ({ replicas: [], confirmed: 0, upstream: null, isInStep: false });
+const initialState = (): ReplicationState => ({ replicas: [], confirmed: 0, upstream: null, isInStep: false });
 
 export class Replication {
-  state = alone();
+  state = initialState();
   readonly #log: Log;
   readonly #out: Out;
 
@@ -36,11 +36,11 @@ export class Replication {
     const { replicas, upstream } = this.state;
     for (const { connection } of replicas) this.#out.close(connection);
     if (upstream !== null) this.#out.close(upstream);
-    this.state = alone();
+    this.state = initialState();
   }
 
-  closed(connection: ConnectionId): void {
-    if (connection === this.state.upstream) this.state = alone();
+  onClose(connection: ConnectionId): void {
+    if (connection === this.state.upstream) this.state = initialState();
     this.state.replicas = this.state.replicas.filter((one) => one.connection !== connection);
   }
 
@@ -64,7 +64,7 @@ export class Replication {
   }
 
   /** Called when more of the WAL has been flushed to disk. */
-  flushed(): void {
+  onWalFlush(): void {
     const { replicas, upstream, isInStep } = this.state;
     const lsn = this.#log.state.flushed;
     for (const replica of replicas) if (replica.sent < lsn) this.#ship(replica);

@@ -4,7 +4,7 @@ import { isVisible, type PgTable } from "./heap.ts";
 import { microsOf } from "./interval.ts";
 import type { PgClientConnection } from "./listener.ts";
 import { waitOf } from "./locks.ts";
-import type { Pooled } from "./pool.ts";
+import type { PooledSession } from "./pool.ts";
 import type { DatabaseState, PgSession } from "./state.ts";
 import { timeoutsOf } from "./timeouts.ts";
 import { rowText, type SqlRow } from "./values.ts";
@@ -28,7 +28,7 @@ export function rowsOf({ heap }: DatabaseState): ReportedRow[] {
 export function sessionsOf(
   db: DatabaseState,
   clients: readonly PgClientConnection[],
-  pooled: readonly Pooled[],
+  pooled: readonly PooledSession[],
 ): ReportedSession[] {
   return db.sessions.map((session) => {
     const { pid } = session;
@@ -54,7 +54,7 @@ function heldBy(db: DatabaseState, { pid, transaction, settings }: PgSession): R
   );
   return [
     ...advisory.map(({ tag, by }) => ({ lock: tag, by })),
-    ...rows.map(({ row }) => ({ lock: rowCalled(db, row), by: settings.application_name })),
+    ...rows.map(({ row }) => ({ lock: rowLabel(db, row), by: settings.application_name })),
   ];
 }
 
@@ -62,10 +62,10 @@ function awaitedBy(db: DatabaseState, { pid, query }: PgSession): ReportedSessio
   const request = waitOf(db.locks, pid);
   if (request === undefined || query?.wait?.on !== "lock") return null;
   const { row } = query.wait;
-  return { lock: row === null ? request.tag : rowCalled(db, row), by: request.by, since: query.cameAt };
+  return { lock: row === null ? request.tag : rowLabel(db, row), by: request.by, since: query.cameAt };
 }
 
-function rowCalled({ heap }: DatabaseState, row: number): string {
+function rowLabel({ heap }: DatabaseState, row: number): string {
   for (const table of heap.tables) {
     const version = table.versions.find((one) => one.row === row);
     if (version !== undefined) return nameOf(table, version.values);

@@ -22,7 +22,7 @@ export interface RowLockRequest {
   readonly by: "select" | "change" | "upsert";
 }
 
-const seen = ({ id, row, values }: RowVersion): RowSnapshot => ({ id, row, values });
+const snapshotOf = ({ id, row, values }: RowVersion): RowSnapshot => ({ id, row, values });
 const isOutdated = ({ xmax }: RowVersion): boolean => xmax !== null && xmax.commit !== null;
 const sees = ({ transaction }: Execution, version: RowVersion): boolean =>
   isVisible(version, transaction.xid, transaction.snapshot ?? 0);
@@ -40,7 +40,7 @@ function cannotSerialize(what: "update" | "delete"): never {
 export function scanner(run: Execution, table: PgTable): () => readonly RowSnapshot[] {
   let rows: readonly RowSnapshot[] | undefined;
   const scan = (): readonly RowSnapshot[] =>
-    (rows ??= run.once(() => table.versions.filter((version) => sees(run, version)).map(seen)));
+    (rows ??= run.once(() => table.versions.filter((version) => sees(run, version)).map(snapshotOf)));
   if (!isEngine8()) run.scans.push(scan);
   return scan;
 }
@@ -61,14 +61,19 @@ export function nextValue(run: Execution, table: PgTable, column: string): bigin
 /** @returns the locked version, which is newer if the row was updated meanwhile; null if it was deleted or skipped */
 export function lockRow(run: Execution, table: PgTable, from: RowSnapshot, claim: RowLockRequest): RowSnapshot | null {
   return run.once(() => {
-    const version = newest(run, table, from, claim);
-    const isLocked = version !== null && take(run, table, version, claim, version.id !== from.id);
+    const version = latestVersion(run, table, from, claim);
+    const isLocked = version !== null && acquireRowLock(run, table, version, claim, version.id !== from.id);
     release(run.db.locks, run.session.pid, ({ kind }) => kind === "tuple");
-    return isLocked ? seen(version) : null;
+    return isLocked ? snapshotOf(version) : null;
   });
 }
 
-function newest(run: Execution, table: PgTable, from: RowSnapshot, { mode, by }: RowLockRequest): RowVersion | null {
+function latestVersion(
+  run: Execution,
+  table: PgTable,
+  from: RowSnapshot,
+  { mode, by }: RowLockRequest,
+): RowVersion | null {
   const chain = table.versions.filter(({ row, id }) => row === from.row && id >= from.id);
   const matters = chain.some((version) => isOutdated(version) && (mode !== "key share" || version.keyGone));
   // A FOR KEY SHARE lock survives an update, and the request waits for that lock before it notices the update.
@@ -84,7 +89,7 @@ function newest(run: Execution, table: PgTable, from: RowSnapshot, { mode, by }:
  * Only holders are checked, so a shared lock can overtake waiters. Waiters queue on the tuple lock, and the first waits
  * for the holder's transaction. The queue dissolves when the row is updated.
  */
-function take(
+function acquireRowLock(
   run: Execution,
   table: PgTable,
   version: RowVersion,
@@ -136,14 +141,14 @@ export function findConflictingRow(
   return run.once(() => {
     for (const key of keys) {
       const found = conflictingRow(run, table, values, key);
-      if (found !== undefined) return seen(found);
+      if (found !== undefined) return snapshotOf(found);
     }
     return null;
   });
 }
 
 /** ON CONFLICT may act on a row that its snapshot does not see only under READ COMMITTED. */
-export function mustSee(run: Execution, table: PgTable, version: RowSnapshot): void {
+export function assertVisible(run: Execution, table: PgTable, version: RowSnapshot): void {
   run.once(() => {
     if (run.keepsSnapshot && !sees(run, versionOf(table, version))) cannotSerialize("update");
   });
@@ -170,6 +175,6 @@ export function addVersion(run: Execution, table: PgTable, values: SqlRow, row: 
     const id = run.db.heap.nextId++;
     const version = { id, row: row ?? id, values, xmin, xmax: null, keyGone: false };
     table.versions.push(version);
-    return seen(version);
+    return snapshotOf(version);
   });
 }

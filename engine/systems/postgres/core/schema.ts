@@ -5,9 +5,9 @@ import { fail, unsupported } from "./errors.ts";
 import type { Execution } from "./execution.ts";
 import { isVisible, newTable, type PgTable } from "./heap.ts";
 import { isSameKey, keysOf, keyText } from "./keys.ts";
-import { assigned, firstTwice } from "./modify.ts";
+import { castToColumn, firstDuplicate } from "./modify.ts";
 import { NO_TABLES } from "./scope.ts";
-import { typed } from "./select.ts";
+import { compileExpression } from "./select.ts";
 import type { IndexDefinition, StatementOf } from "./sql/ast.ts";
 import { isInteger, typeNamed } from "./values.ts";
 
@@ -24,13 +24,14 @@ export function createTable(
   if (heap.tables.some((table) => table.name === name && table.xmax === null))
     unsupported("two transactions that create the same table");
   const columns = given.map((column) => ({ ...column, type: typeNamed(column.type) }));
-  const twice = firstTwice(columns.map((column) => column.name));
+  const twice = firstDuplicate(columns.map((column) => column.name));
   if (columns.filter(({ key }) => key === "primary").length > 1) twoPrimaryKeys(name);
   if (twice !== undefined) fail("42701", `column "${twice}" specified more than once`);
   for (const column of columns) {
     withModifiers({ type: column.type, of: () => null }, column.modifiers, "assignment");
     if (column.isSerial && (column.default !== null || !isInteger(column.type))) unsupported("this use of a sequence");
-    if (column.default !== null) assigned(typed(run, NO_TABLES, column.default), column, "default expression");
+    if (column.default !== null)
+      castToColumn(compileExpression(run, NO_TABLES, column.default), column, "default expression");
   }
   const table = newTable(heap.nextId++, name, columns, { xid: run.xid(), commit: null });
   heap.tables.push(table);
@@ -42,7 +43,7 @@ export function dropTable(run: Execution, { is, name, lenient }: StatementOf<"DR
   run.takeSnapshot();
   const table = run.find(name, "AccessExclusive");
   if (table !== undefined) table.xmax = { xid: run.xid(), commit: null };
-  else if (lenient) run.say("NOTICE", "00000", `table "${name}" does not exist, skipping`);
+  else if (lenient) run.sendNotice("NOTICE", "00000", `table "${name}" does not exist, skipping`);
   else fail("42P01", `table "${name}" does not exist`);
 }
 
@@ -74,7 +75,8 @@ function addIndex(
   const name =
     given ??
     [table.name, ...(kind === "primary" ? [] : names), SUFFIXES[by === "CREATE INDEX" ? "plain" : kind]].join("_");
-  if (firstTwice(names) !== undefined || isTaken(run, name)) unsupported("an index that repeats a column or a name");
+  if (firstDuplicate(names) !== undefined || isNameInUse(run, name))
+    unsupported("an index that repeats a column or a name");
   const rows = table.versions
     .filter((version) => isVisible(version, run.transaction.xid, run.db.heap.commits))
     .map(({ values }) => values);
@@ -100,7 +102,7 @@ function addIndex(
 }
 
 /** Whether a name is in use. Tables and indexes share one namespace. */
-function isTaken({ db: { heap }, transaction }: Execution, name: string): boolean {
+function isNameInUse({ db: { heap }, transaction }: Execution, name: string): boolean {
   const hasIndex = (table: PgTable): boolean =>
     !isEngine8() && [...table.indexes, ...keysOf(table)].some((index) => index.name === name);
   return heap.tables.some(
@@ -109,10 +111,10 @@ function isTaken({ db: { heap }, transaction }: Execution, name: string): boolea
 }
 
 function exists(run: Execution, name: string, lenient: boolean): boolean {
-  if (!isTaken(run, name)) return false;
+  if (!isNameInUse(run, name)) return false;
   const message = `relation "${name}" already exists`;
   if (!lenient) fail("42P07", message);
-  run.say("NOTICE", "42P07", `${message}, skipping`);
+  run.sendNotice("NOTICE", "42P07", `${message}, skipping`);
   return true;
 }
 

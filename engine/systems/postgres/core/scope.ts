@@ -5,20 +5,20 @@ import { isEngine8 } from "./engine8.ts";
 import { fail, unsupported } from "./errors.ts";
 import type { SqlRow, SqlType } from "./values.ts";
 
-export interface Named {
+export interface NamedColumn {
   readonly name: string;
   readonly type: SqlType;
 }
 
 export interface Plan {
-  readonly columns: readonly Named[];
+  readonly columns: readonly NamedColumn[];
   /** Each row is computed once, when it is first needed. */
   readonly rows: () => Iterable<SqlRow>;
 }
 
 export interface ScopeTable {
   readonly as: string;
-  readonly columns: readonly Named[];
+  readonly columns: readonly NamedColumn[];
   /** The name of a system view, which has more columns on a real server. */
   readonly view?: string;
 }
@@ -39,7 +39,7 @@ export function queryNamed(scope: SqlScope | undefined, name: string): Plan | un
   return scope && (scope.queries?.get(name) ?? queryNamed(scope.outer, name));
 }
 
-export function columnsOf({ tables }: SqlScope): (Named & TypedExpression & { readonly as: string })[] {
+export function columnsOf({ tables }: SqlScope): (NamedColumn & TypedExpression & { readonly as: string })[] {
   return tables
     .flatMap(({ as, columns }) => columns.map(({ name, type }) => ({ name, type, as })))
     .map((column, at) => ({ ...column, of: (row) => row[at] ?? null }));

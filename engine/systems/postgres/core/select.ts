@@ -12,11 +12,11 @@ import { contains, typeOf } from "./expressions.ts";
 import { clauseOf, type Source, sourceOf, type Tuple, valuesOf } from "./from.ts";
 import type { PgResult } from "./protocol.ts";
 import { regclassName } from "./regclass.ts";
-import { columnsOf, type Named, type Plan, type SqlScope, ungrouped } from "./scope.ts";
+import { columnsOf, type NamedColumn, type Plan, type SqlScope, ungrouped } from "./scope.ts";
 import type { Join, Select, SqlExpression, SqlTarget, With } from "./sql/ast.ts";
 import { catalogName, compare, rowText, type SqlRow, type SqlValue } from "./values.ts";
 
-export type Output = TypedExpression & Named;
+export type Output = TypedExpression & NamedColumn;
 
 const LOCKS_BY_PLAN =
   "the result depends on PostgreSQL's plan: it may call the lock function for other rows than this simulation did, and keep those locks";
@@ -24,7 +24,7 @@ const ROWS_BY_PLAN =
   "the result depends on PostgreSQL's plan: without ORDER BY, LIMIT and OFFSET may choose other rows";
 const FEWER_COLUMNS = "this simulation has only the main columns and rows of this view";
 
-export function typed(run: Execution, scope: SqlScope, expression: SqlExpression): TypedExpression {
+export function compileExpression(run: Execution, scope: SqlScope, expression: SqlExpression): TypedExpression {
   return typeOf({ run, scope, subquery: (select, outer, needed) => plan(run, select, outer, needed) }, expression);
 }
 
@@ -39,8 +39,8 @@ export function condition(
   clause = "WHERE",
 ): (row: SqlRow) => boolean {
   if (where === null) return () => true;
-  const { of } = argumentOf(clause, typed(run, scope, where), "boolean");
-  if (scope.tables.length > 0 && contains(where, takesLock)) run.remark(LOCKS_BY_PLAN);
+  const { of } = argumentOf(clause, compileExpression(run, scope, where), "boolean");
+  if (scope.tables.length > 0 && contains(where, takesLock)) run.sendSimulationNotice(LOCKS_BY_PLAN);
   return (row) => of(row) === true;
 }
 
@@ -53,7 +53,7 @@ export function outputs(
 ): Output[] {
   return targets.flatMap((target) => {
     if (target === "*" || "allOf" in target) return allColumns(run, scope, target === "*" ? null : target.allOf);
-    const value = typed(run, scope, target.value);
+    const value = compileExpression(run, scope, target.value);
     return {
       ...(value.type === "unknown" && !keepsUnknown ? cast(value, "text") : value),
       name: target.as ?? nameOf(target.value) ?? "?column?",
@@ -65,7 +65,7 @@ function allColumns(run: Execution, scope: SqlScope, table: string | null): Outp
   const tables = scope.tables.filter(({ as }) => as === (table ?? as));
   if (tables.length === 0 && table === null) fail("42601", "SELECT * with no tables specified is not valid");
   if (tables.length === 0) unsupported(`${table}.* outside the query whose FROM clause has ${table}`);
-  if (tables.some(({ view }) => view !== undefined)) run.remark(FEWER_COLUMNS);
+  if (tables.some(({ view }) => view !== undefined)) run.sendSimulationNotice(FEWER_COLUMNS);
   const columns = columnsOf(scope).filter(({ as }) => as === (table ?? as));
   return scope.aggregated && columns[0] ? ungrouped(columns[0]) : columns;
 }
@@ -125,7 +125,9 @@ export function plan(
   const aggregated = (): readonly SqlRow[] => (all ??= Array.from(passing(), valuesOf));
   const columns = outputs(run, isAggregated ? { ...scope, aggregated } : scope, targets, keepsUnknown);
   const passes = condition(run, scope, where);
-  const [offset, limit] = (["offset", "limit"] as const).map((clause) => count(run, select, clause, outer));
+  const [offset, limit] = (["offset", "limit"] as const).map((clause) =>
+    compileLimitOrOffset(run, select, clause, outer),
+  );
   const sort = isAggregated ? null : sorter(run, scope, select, columns);
   const project = (row: SqlRow): SqlRow => columns.map(({ of }) => of(row));
 
@@ -153,8 +155,8 @@ export function plan(
       const row = locked === tuple ? shown : project(valuesOf(locked));
       if (++found > skipped) yield row;
     }
-    const mayLookOn = sort === null && needed > 1 && end === skipped + given && !isEngine8() && isHarmless(select);
-    if (mayLookOn && hasMore(candidates)) run.remark(ROWS_BY_PLAN);
+    const mayLookOn = sort === null && needed > 1 && end === skipped + given && !isEngine8() && canReadAhead(select);
+    if (mayLookOn && hasMore(candidates)) run.sendSimulationNotice(ROWS_BY_PLAN);
   }
   return { columns, rows: memoized(rows()) };
 }
@@ -170,7 +172,7 @@ function hasMore(candidates: Iterator<Tuple>): boolean {
 }
 
 /** Whether reading one more row than the query returns is free of side effects. */
-function isHarmless({ from, joins, where, with: queries }: Select): boolean {
+function canReadAhead({ from, joins, where, with: queries }: Select): boolean {
   const isSubquery = (part: SqlExpression): boolean => "select" in part;
   const isPlain = where === null || !contains(where, (part) => hasEffect(part) || isSubquery(part));
   return isPlain && from !== null && "name" in from && joins === undefined && queries === undefined;
@@ -199,7 +201,7 @@ function aggregates({ targets, locking, order }: Select): boolean {
   return has;
 }
 
-function count(
+function compileLimitOrOffset(
   run: Execution,
   select: Select,
   clause: "limit" | "offset",
@@ -209,7 +211,7 @@ function count(
   if (!expression) return null;
   const { of } = argumentOf(
     name,
-    typed(run, { tables: [], ...(outer && !isEngine8() && { outer }) }, expression),
+    compileExpression(run, { tables: [], ...(outer && !isEngine8() && { outer }) }, expression),
     "bigint",
   );
   return () => {
@@ -229,10 +231,10 @@ function sorter(
   const keys = order.map(({ by }) => {
     if (by.is === "literal" && by.type === "integer")
       return columns[Number(by.text) - 1] ?? fail("42P10", `ORDER BY position ${by.text} is not in select list`);
-    if (contains(by, takesLock)) run.remark(LOCKS_BY_PLAN);
+    if (contains(by, takesLock)) run.sendSimulationNotice(LOCKS_BY_PLAN);
     const [named, another] = columns.filter(({ name }) => by.is === "column" && by.table === null && by.name === name);
     if (another !== undefined && !isEngine8()) unsupported("ORDER BY a name that several output columns have");
-    return named ?? typed(run, scope, by);
+    return named ?? compileExpression(run, scope, by);
   });
   const byKey = (a: SqlValue, b: SqlValue, i: number): number => {
     const { descending, nulls } = order[i] as Select["order"][number];
@@ -246,7 +248,12 @@ function sorter(
       .map(({ tuple }) => tuple);
 }
 
-export function resultOf(run: Execution, verb: string, columns: readonly Named[], rows: readonly SqlRow[]): PgResult {
+export function resultOf(
+  run: Execution,
+  verb: string,
+  columns: readonly NamedColumn[],
+  rows: readonly SqlRow[],
+): PgResult {
   const tag = `${verb} ${rows.length}`;
   if (verb !== "SELECT" && columns.length === 0) return { tag };
   const shown = columnsOf({ tables: [{ as: "", columns }] }).map((column) =>

@@ -13,7 +13,7 @@ import { Database } from "./database.ts";
 import { withEngine8 } from "./engine8.ts";
 import { fatal, TERMINATED } from "./errors.ts";
 import type { ReportedRow, ReportedSession } from "./events.ts";
-import { type Check, datagram, isNewer, type Regime } from "./failover-manager.ts";
+import { type Check, datagram, isNewer, type PrimaryAssignment } from "./failover-manager.ts";
 import { replay } from "./heap.ts";
 import { PgListener } from "./listener.ts";
 import { Log } from "./log.ts";
@@ -37,10 +37,10 @@ export interface ServerConfig {
   readonly firstPid: number;
 }
 
-interface Own {
+interface ServerState {
   incarnation: number;
   connections: number;
-  regime: Regime;
+  regime: PrimaryAssignment;
   reportedSessions: readonly ReportedSession[];
   reportedRows: readonly ReportedRow[];
   reportedCommits: number;
@@ -55,7 +55,7 @@ export class PostgresServer implements Process {
   readonly #database: Database;
   readonly #pool: Pool | null;
   readonly #listener: PgListener;
-  #own: Own = {
+  #state: ServerState = {
     incarnation: 0,
     connections: 0,
     regime: { timeline: 0, primary: null },
@@ -73,8 +73,8 @@ export class PostgresServer implements Process {
     this.#database = new Database(newDatabase(config.firstPid), {
       now: this.#now,
       isSynchronous: config.synchronous,
-      answer: (pid, answer) => this.#listener.answered(pid, answer),
-      log: (changes) => this.#log.append([{ timeline: this.#own.regime.timeline, changes }]),
+      answer: (pid, answer) => this.#listener.onResponse(pid, answer),
+      log: (changes) => this.#log.append([{ timeline: this.#state.regime.timeline, changes }]),
       flushed: () => this.#log.state.flushed,
       replicated: () => this.#replication.state.confirmed,
     });
@@ -85,7 +85,7 @@ export class PostgresServer implements Process {
   step(input: ProcessInput, stamp: Stamp): void {
     Object.assign(this.#now, stamp);
     withEngine8(predates(9, this.#env), () => {
-      this.#take(input);
+      this.#onInput(input);
       this.#listener.settle();
       this.#report();
     });
@@ -103,7 +103,7 @@ export class PostgresServer implements Process {
       database: this.#database.state,
       clients: this.#listener.state,
     };
-    return { changing: copyOf(changing), own: { ...this.#own }, log: this.#log.state, pool: this.#pool?.state ?? [] };
+    return { changing: copyOf(changing), own: { ...this.#state }, log: this.#log.state, pool: this.#pool?.state ?? [] };
   }
 
   restore(checkpoint: unknown): void {
@@ -113,52 +113,52 @@ export class PostgresServer implements Process {
       database: this.#database.state,
       clients: this.#listener.state,
     } = copyOf(changing));
-    this.#own = { ...own };
+    this.#state = { ...own };
     this.#log.state = log;
     if (this.#pool !== null) this.#pool.state = pool;
   }
 
-  #take(input: ProcessInput): void {
+  #onInput(input: ProcessInput): void {
     switch (input.type) {
       case "boot":
-        this.#own.incarnation = input.incarnation;
+        this.#state.incarnation = input.incarnation;
         this.#log.recover(input.files);
         this.#restart();
         return this.#config.isAlone ? this.#assumeRole({ timeline: 1, primary: this.#env.id }) : this.#emitRole();
       case "message":
-        return this.#checked(input.from, (input.message as { data: Check }).data);
+        return this.#onHealthCheck(input.from, (input.message as { data: Check }).data);
       case "synced":
-        this.#log.synced();
-        return this.#replication.flushed();
+        this.#log.onSynced();
+        return this.#replication.onWalFlush();
       case "received":
-        return this.#received(input.connection, input.data as PgClientMessage | StreamMessage);
+        return this.#onMessage(input.connection, input.data as PgClientMessage | StreamMessage);
       case "connected":
         return void this.#listener.noteActivity(input.connection);
       case "closed":
-        this.#replication.closed(input.connection);
-        return this.#listener.closed(input.connection);
+        this.#replication.onClose(input.connection);
+        return this.#listener.onClose(input.connection);
       default:
     }
   }
 
-  #received(connection: ConnectionId, message: PgClientMessage | StreamMessage): void {
-    const { timeline, primary } = this.#own.regime;
+  #onMessage(connection: ConnectionId, message: PgClientMessage | StreamMessage): void {
+    const { timeline, primary } = this.#state.regime;
     switch (message.type) {
       case "pg-follow":
         if (primary !== this.#env.id || message.timeline !== timeline) return this.#env.out.close(connection);
         return this.#replication.serve(connection, message.history);
       case "pg-wal":
-        return connection === this.#replication.state.upstream ? this.#streamed(message) : undefined;
+        return connection === this.#replication.state.upstream ? this.#onWal(message) : undefined;
       case "pg-flushed":
         return this.#replication.confirm(connection, message.lsn);
       default:
         if (timeline === 0)
-          return this.#listener.turnAway(connection, fatal("57P03", "the database system is starting up"));
-        return this.#listener.received(connection, message);
+          return this.#listener.rejectClient(connection, fatal("57P03", "the database system is starting up"));
+        return this.#listener.onMessage(connection, message);
     }
   }
 
-  #streamed({ after, commits }: StreamMessage & { type: "pg-wal" }): void {
+  #onWal({ after, commits }: StreamMessage & { type: "pg-wal" }): void {
     const { length } = this.#log.state.commits;
     // A message was lost, so the replica reconnects.
     if (after > length) return this.#replication.stop();
@@ -171,12 +171,12 @@ export class PostgresServer implements Process {
     for (const { changes } of commits) replay(this.#database.state.heap, changes);
   }
 
-  #checked(monitor: ProcessId, check: Check): void {
-    if (isNewer(check.regime, this.#own.regime)) this.#assumeRole(check.regime);
-    const { regime, incarnation } = this.#own;
+  #onHealthCheck(monitor: ProcessId, check: Check): void {
+    if (isNewer(check.regime, this.#state.regime)) this.#assumeRole(check.regime);
+    const { regime, incarnation } = this.#state;
     const { id, out } = this.#env;
     if (regime.primary !== null && regime.primary !== id && this.#replication.state.upstream === null)
-      this.#replication.follow(regime.primary, regime.timeline, `${id}/${incarnation}/${++this.#own.connections}`);
+      this.#replication.follow(regime.primary, regime.timeline, `${id}/${incarnation}/${++this.#state.connections}`);
     const { commits, flushed } = this.#log.state;
     out.send(
       monitor,
@@ -190,26 +190,26 @@ export class PostgresServer implements Process {
   }
 
   /** Sessions survive a promotion. A demotion needs a restart. */
-  #assumeRole(regime: Regime): void {
+  #assumeRole(regime: PrimaryAssignment): void {
     const [was, is] = [!this.#database.state.isStandby, regime.primary === this.#env.id];
-    this.#own.regime = regime;
+    this.#state.regime = regime;
     this.#replication.stop();
     if (was) this.#restart();
     this.#database.state.isStandby = !is;
     if (was || is) this.#emitRole();
-    if (is && this.#log.state.commits.length === 0) this.#prepare();
+    if (is && this.#log.state.commits.length === 0) this.#runInitStatements();
   }
 
   /** Restarts the database from its WAL. */
   #restart(): void {
-    for (const { connection } of this.#listener.state) this.#listener.turnAway(connection, TERMINATED);
+    for (const { connection } of this.#listener.state) this.#listener.rejectClient(connection, TERMINATED);
     if (this.#pool !== null) this.#pool.state = [];
     this.#database.state = newDatabase(this.#database.state.nextPid);
     for (const { changes } of this.#log.state.commits) replay(this.#database.state.heap, changes);
-    this.#own.reportedCommits = -1;
+    this.#state.reportedCommits = -1;
   }
 
-  #prepare(): void {
+  #runInitStatements(): void {
     const pid = this.#database.connect({ ...DEFAULTS, synchronous_commit: "off" });
     for (const sql of ["BEGIN", ...this.#config.prepared, "COMMIT"]) {
       this.#database.ask(pid, sql);
@@ -220,11 +220,11 @@ export class PostgresServer implements Process {
 
   #emitRole(): void {
     const role = this.#database.state.isStandby ? "replica" : "primary";
-    this.#env.out.emit?.({ type: "pg-role", role, timeline: this.#own.regime.timeline });
+    this.#env.out.emit?.({ type: "pg-role", role, timeline: this.#state.regime.timeline });
   }
 
   #report(): void {
-    const [own, db] = [this.#own, this.#database.state];
+    const [own, db] = [this.#state, this.#database.state];
     const sessions = sessionsOf(db, this.#listener.state, this.#pool?.state ?? []);
     const ofSessions = difference(own.reportedSessions, sessions, ({ pid }) => pid);
     own.reportedSessions = sessions;

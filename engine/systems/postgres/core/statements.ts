@@ -15,17 +15,17 @@ export function execute(run: Execution, statement: Statement): PgResult {
     fail("25P02", "current transaction is aborted, commands ignored until end of transaction block");
   switch (statement.is) {
     case "SELECT":
-      return reading(run, () => planSelect(run, statement));
+      return planAndRun(run, () => planSelect(run, statement));
     case "INSERT":
-      return reading(run, () => planInsert(run, statement));
+      return planAndRun(run, () => planInsert(run, statement));
     case "UPDATE":
     case "DELETE":
-      return reading(run, () => planChange(run, statement));
+      return planAndRun(run, () => planChange(run, statement));
     case "SHOW":
       return { tag: "SHOW", columns: [[statement.name, "text"]], rows: [[shownSetting(run, statement.name)]] };
     case "COMMIT":
     case "ROLLBACK":
-      if (block === "implicit") run.say("WARNING", "25P01", "there is no transaction in progress");
+      if (block === "implicit") run.sendNotice("WARNING", "25P01", "there is no transaction in progress");
       return { tag: block === "failed" ? "ROLLBACK" : statement.is };
     case "BEGIN":
     case "START TRANSACTION":
@@ -59,7 +59,7 @@ export function execute(run: Execution, statement: Statement): PgResult {
  * Plans and runs a statement that reads data. Planning may wait for a table lock: READ COMMITTED sees the commits made
  * during that wait, and REPEATABLE READ does not.
  */
-function reading(run: Execution, plan: () => () => PgResult): PgResult {
+function planAndRun(run: Execution, plan: () => () => PgResult): PgResult {
   run.takeSnapshot();
   const carryOut = plan();
   run.takeSnapshot();

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Database } from "./database.ts";
-import { printed } from "./printing.ts";
+import { formatResponse } from "./printing.ts";
 import type { PgResponse } from "./protocol.ts";
 import { DEFAULTS } from "./settings.ts";
 import { newDatabase } from "./state.ts";
@@ -32,7 +32,7 @@ function answerTo(sql: string): string {
     database.ask(pid, query);
     database.settle();
   }
-  return printed(answers[1] as PgResponse);
+  return formatResponse(answers[1] as PgResponse);
 }
 
 it("valid SQL runs, violates a constraint or is not supported, but is never called a mistake", () => {

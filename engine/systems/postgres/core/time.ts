@@ -4,12 +4,12 @@ import { fail, unsupported } from "./errors.ts";
 const SECOND = 1_000_000;
 export const DAY = 86_400_000_000n;
 
-const two = (n: bigint | number): string => String(n).padStart(2, "0");
+const twoDigits = (n: bigint | number): string => String(n).padStart(2, "0");
 
 export function clockText(micros: bigint): string {
   const seconds = micros / 1_000_000n;
   const fraction = `.${String(micros % 1_000_000n).padStart(6, "0")}`.replace(/\.?0*$/, "");
-  return `${two(seconds / 3_600n)}:${two((seconds / 60n) % 60n)}:${two(seconds % 60n)}${fraction}`;
+  return `${twoDigits(seconds / 3_600n)}:${twoDigits((seconds / 60n) % 60n)}:${twoDigits(seconds % 60n)}${fraction}`;
 }
 
 export function clockFrom(text: string): bigint {
@@ -32,7 +32,8 @@ export function instantText(micros: bigint): string {
   while (daysUntil(year, 1) > days) year -= 1;
   while (daysUntil(year, month) > days) month -= 1;
   if (year < 1 || year > 9_999) unsupported("years before 1 and after 9999");
-  return `${String(year).padStart(4, "0")}-${two(month)}-${two(days - daysUntil(year, month) + 1)} ${clockText(clock)}`;
+  const date = `${String(year).padStart(4, "0")}-${twoDigits(month)}-${twoDigits(days - daysUntil(year, month) + 1)}`;
+  return `${date} ${clockText(clock)}`;
 }
 
 /** @param hasZone if false, a UTC offset in the text is ignored, as for `timestamp without time zone` */

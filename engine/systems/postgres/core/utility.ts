@@ -23,7 +23,7 @@ export function shownSetting({ session, transaction }: Execution, name: string):
 }
 
 function warnOutsideBlock(run: Execution, what: string): void {
-  if (!run.isInBlock) run.say("WARNING", "25P01", `${what} can only be used in transaction blocks`);
+  if (!run.isInBlock) run.sendNotice("WARNING", "25P01", `${what} can only be used in transaction blocks`);
 }
 
 export function set(run: Execution, { is, name, value, local }: StatementOf<"SET" | "RESET">): void {
@@ -38,7 +38,8 @@ export function begin(
 ): void {
   const { transaction } = run;
   if (is === "SET TRANSACTION") warnOutsideBlock(run, is);
-  else if (transaction.block === "explicit") run.say("WARNING", "25001", "there is already a transaction in progress");
+  else if (transaction.block === "explicit")
+    run.sendNotice("WARNING", "25001", "there is already a transaction in progress");
   if (isolation !== null && isolation !== transaction.isolation && transaction.snapshot !== null)
     fail("25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query");
   transaction.isolation = isolation ?? transaction.isolation;

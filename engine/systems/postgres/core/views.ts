@@ -1,20 +1,20 @@
 /** The views `pg_locks` and `pg_stat_activity`, with the columns needed to find a lock holder. */
 import { isEngine8 } from "./engine8.ts";
 import { DATABASE, type PgLockRequest, waitOf } from "./locks.ts";
-import type { Named } from "./scope.ts";
+import type { NamedColumn } from "./scope.ts";
 import type { DatabaseState, PgSession } from "./state.ts";
 import { INSTANT, type SqlRow, type SqlType } from "./values.ts";
 
 export interface SystemView {
-  readonly columns: readonly Named[];
+  readonly columns: readonly NamedColumn[];
   readonly rows: (db: DatabaseState) => readonly SqlRow[];
 }
 
-const named = (types: Readonly<Record<string, SqlType>>): Named[] =>
+const columnsOf = (types: Readonly<Record<string, SqlType>>): NamedColumn[] =>
   Object.entries(types).map(([name, type]) => ({ name, type }));
 
 const LOCKS: SystemView = {
-  columns: named({
+  columns: columnsOf({
     locktype: "text",
     database: "bigint",
     relation: "bigint",
@@ -39,7 +39,7 @@ function lockRow({ kind, tag, pid, mode }: PgLockRequest, granted: boolean): Sql
 }
 
 const ACTIVITY: SystemView = {
-  columns: named({
+  columns: columnsOf({
     datname: "name",
     pid: "integer",
     usename: "name",

@@ -97,7 +97,7 @@ export class AppendOnlyFile {
 
   /**
    * Starts a new file with the whole dataset as one transaction, so that a torn rewrite is ignored in favour of the old
-   * file. The caller syncs it and then calls `rewritten`.
+   * file. The caller syncs it and then calls `finishRewrite`.
    *
    * @param keepOld whether there is an old file
    */
@@ -125,14 +125,14 @@ export class AppendOnlyFile {
   }
 
   /** Removes the old file. Called once the rewritten file is durable. */
-  rewritten(): void {
+  finishRewrite(): void {
     if (this.#old !== null) this.#out.remove(this.#old);
     this.#old = null;
     this.#oldBuffer = "";
   }
 
   remove(): void {
-    this.rewritten();
+    this.finishRewrite();
     this.#buffer = "";
     this.#out.remove(this.#name);
   }
@@ -165,13 +165,13 @@ export class AppendOnlyFile {
 
 function read(bytes: string): Loaded & { readonly kept: number } {
   const { commands, end } = decodeCommands(bytes);
-  const whole = wholeTransactions(commands);
+  const whole = completeCommandCount(commands);
   const kept = whole === commands.length ? end : commands.slice(0, whole).map(encodeCommand).join("").length;
   return { commands: commands.slice(0, whole), kept, tornBytes: bytes.length - kept };
 }
 
 /** Returns the number of commands to keep: all of them, or those before a MULTI whose EXEC is missing. */
-function wholeTransactions(commands: readonly (readonly string[])[]): number {
+function completeCommandCount(commands: readonly (readonly string[])[]): number {
   const names = commands.map(([name = ""]) => lower(name));
   const begun = names.lastIndexOf("multi");
   return begun > names.lastIndexOf("exec") ? begun : commands.length;

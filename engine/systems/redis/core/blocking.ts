@@ -20,7 +20,7 @@ export function blockingTimeout(args: readonly string[], rules: RedisRules): num
   return seconds;
 }
 
-export interface Popped {
+export interface PopResult {
   readonly reply: RedisReply;
   /** The equivalent non-blocking command, which is propagated to replicas. */
   readonly done: readonly string[];
@@ -31,7 +31,7 @@ export interface Popped {
  *
  * @throws RedisCommandError if a key has the wrong type
  */
-export function popFrom(keys: Keyspace, args: readonly string[]): Popped | null {
+export function popFrom(keys: Keyspace, args: readonly string[]): PopResult | null {
   const name = lower(args[0] ?? "");
   const [, first = "", second = "", third = "", fourth = ""] = args;
   if (name === "blmove" || name === "brpoplpush") {

@@ -6,20 +6,20 @@ import type { RedisOptions } from "./options.ts";
 import { array, bulk, bulks, int, type RedisReply } from "./reply.ts";
 import { type RedisSession, subscriptions } from "./session.ts";
 
-interface Surroundings {
+interface ChannelsHost {
   readonly options: RedisOptions;
   push(session: RedisSession, message: readonly string[]): void;
 }
 
 export class Channels {
   readonly #sessions: ReadonlyMap<unknown, RedisSession>;
-  readonly #around: Surroundings;
+  readonly #host: ChannelsHost;
   /** Messages to send after the current command's reply. */
   readonly #afterAnswer: (() => void)[] = [];
 
-  constructor(sessions: ReadonlyMap<unknown, RedisSession>, around: Surroundings) {
+  constructor(sessions: ReadonlyMap<unknown, RedisSession>, host: ChannelsHost) {
     this.#sessions = sessions;
-    this.#around = around;
+    this.#host = host;
   }
 
   /** The (P)SUBSCRIBE and (P)UNSUBSCRIBE commands. The first channel is the reply, and each further one is a push. */
@@ -34,11 +34,11 @@ export class Channels {
     });
     const [first, ...rest] = rows;
     for (const { channel, count } of rest)
-      this.#afterAnswer.push(() => this.#around.push(session, [name, channel, String(count)]));
+      this.#afterAnswer.push(() => this.#host.push(session, [name, channel, String(count)]));
     return array([bulk(name), bulk(first?.channel ?? null), int(first?.count ?? subscriptions(session))]);
   }
 
-  answered(): void {
+  onReplySent(): void {
     for (const action of this.#afterAnswer.splice(0)) action();
   }
 
@@ -47,13 +47,13 @@ export class Channels {
     let receivers = 0;
     for (const session of this.#sessions.values())
       if (session.channels.includes(channel)) {
-        this.#around.push(session, ["message", channel, message]);
+        this.#host.push(session, ["message", channel, message]);
         receivers += 1;
       }
     for (const session of this.#sessions.values())
       for (const pattern of session.patterns)
         if (globMatches(pattern, channel)) {
-          this.#around.push(session, ["pmessage", pattern, channel, message]);
+          this.#host.push(session, ["pmessage", pattern, channel, message]);
           receivers += 1;
         }
     return receivers;
@@ -61,7 +61,7 @@ export class Channels {
 
   /** Publishes a keyspace notification if `notify-keyspace-events` enables its class. */
   notify(kind: NotifyClass, event: string, key: string, db: number): void {
-    const { events } = this.#around.options;
+    const { events } = this.#host.options;
     if (events === "") return;
     const wanted = events.includes(kind) || (events.includes("A") && !"nmoc".includes(kind));
     if (!wanted) return;
@@ -70,7 +70,7 @@ export class Channels {
   }
 
   /** Handles the PUBSUB command. */
-  show(args: readonly string[]): RedisReply {
+  pubsubCommand(args: readonly string[]): RedisReply {
     const all = [...this.#sessions.values()];
     const channels = [...new Set(all.flatMap((session) => session.channels))];
     switch (lower(args[1] ?? "")) {

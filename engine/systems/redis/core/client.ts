@@ -12,7 +12,7 @@ import { bytesToText, textToBytes } from "./bytes.ts";
 import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
 import type { RedisReply } from "./reply.ts";
 
-/** Identifies a call on one `RedisConn`. Tickets start at 1. */
+/** A call's ID on one `RedisConn`, which its reply or failure repeats. IDs start at 1. */
 export type RedisTicket = number;
 
 export interface RedisConnConfig {
@@ -130,13 +130,13 @@ export class RedisConn {
     const { connection, server } = this.#state;
     switch (input.type) {
       case "connected":
-        return input.connection === connection ? this.#opened() : [];
+        return input.connection === connection ? this.#onOpen() : [];
       case "received":
-        return input.connection === connection ? this.#received(input.data as RedisServerMessage) : [];
+        return input.connection === connection ? this.#onMessage(input.data as RedisServerMessage) : [];
       case "closed": {
         if (input.connection !== connection) return [];
         const why = this.#state.open ? "closed" : "refused";
-        return [...this.#broken(now), { type: "disconnected", server, why }];
+        return [...this.#onConnectionLost(now), { type: "disconnected", server, why }];
       }
       case "wake":
         return this.#timeOut(now);
@@ -163,7 +163,7 @@ export class RedisConn {
     this.#out.open(connection, this.#state.server);
   }
 
-  #opened(): ConnEvent[] {
+  #onOpen(): ConnEvent[] {
     const { calls, server } = this.#state;
     this.#state = { ...this.#state, open: true, dueAt: null, calls: calls.map((call) => ({ ...call, sent: true })) };
     for (const call of this.#state.calls) this.#transmit(call);
@@ -176,7 +176,7 @@ export class RedisConn {
     this.#out.transmit(connection, { type: "cmd", n: ticket, args } satisfies ClientCommand);
   }
 
-  #received(message: RedisServerMessage): ConnEvent[] {
+  #onMessage(message: RedisServerMessage): ConnEvent[] {
     if (message.type === "push")
       return [{ type: "push", message: message.message.flatMap((word) => word ?? []).map(bytesToText) }];
     const { calls } = this.#state;
@@ -193,7 +193,7 @@ export class RedisConn {
   }
 
   /** Handles a broken connection. Sent calls are lost, and unsent calls wait for the next connection. */
-  #broken(now: Micros): ConnEvent[] {
+  #onConnectionLost(now: Micros): ConnEvent[] {
     const { calls } = this.#state;
     const lost = calls.filter(({ sent }) => sent);
     this.#state = {
@@ -219,7 +219,7 @@ export class RedisConn {
       if (isDue) this.#connect(now);
     } else if (isDue || late.some(({ sent }) => sent)) {
       this.#out.close(connection);
-      events.push(...this.#broken(now), { type: "disconnected", server, why: "timeout" });
+      events.push(...this.#onConnectionLost(now), { type: "disconnected", server, why: "timeout" });
     }
     return events;
   }

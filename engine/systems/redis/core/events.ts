@@ -6,7 +6,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId } from "../../../sim/process.ts";
 import type { ValueType } from "./values.ts";
 
-export const SHOWN_MAX = 200;
+export const TRACE_TEXT_MAX = 200;
 
 /** The reason for a server's role: its configuration or a REPLICAOF command. */
 export type RoleReason = { readonly rule: "configured" } | { readonly rule: "replicaof"; readonly by: ConnectionId };
@@ -67,6 +67,6 @@ declare module "../../../sim/events.ts" {
   }
 }
 
-export function shown(text: string): string {
-  return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
+export function truncateForTrace(text: string): string {
+  return text.length > TRACE_TEXT_MAX ? `${text.slice(0, TRACE_TEXT_MAX)}…` : text;
 }

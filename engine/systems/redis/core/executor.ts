@@ -14,10 +14,10 @@ import type { RedisCommandSpec } from "./call.ts";
 import { Channels } from "./channels.ts";
 import { readDb } from "./commands/keys.ts";
 import type { AofPosition } from "./durability.ts";
-import { type RedisEvent, shown } from "./events.ts";
+import { type RedisEvent, truncateForTrace } from "./events.ts";
 import { auth, hello } from "./handshake.ts";
 import { Keyspace, type KeyspaceCheckpoint } from "./keyspace.ts";
-import { arityError, hasFlag, inOneLine, inShort, unknownCommand } from "./messages.ts";
+import { arityError, hasFlag, inOneLine, summarizeValue, unknownCommand } from "./messages.ts";
 import type { RedisOptions } from "./options.ts";
 import type { Push } from "./protocol.ts";
 import { rulesOf } from "./releases.ts";
@@ -83,27 +83,27 @@ const UNRESTRICTED_IN_MULTI = new Set(["exec", "discard", "multi", "watch", "qui
 export class Executor {
   readonly keys: Keyspace;
   readonly commands: RedisCommandTable;
-  readonly #around: ExecutorHost;
+  readonly #host: ExecutorHost;
   readonly #sessions = new Map<ConnectionId, RedisSession>();
   readonly #scripts: ScriptCommands;
   readonly #channels: Channels;
   readonly #tracking: Tracking;
   /** The last client ID. The server uses some IDs itself before any client connects. */
-  #numbers: number;
+  #lastClientId: number;
   /** The commands to propagate to replicas and the AOF when the current command ends. */
   #toPropagate: { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[] = [];
   /** The keys that the current command changed, for trace events. */
   readonly #changed = new Map<string, { readonly db: number; readonly key: string }>();
   readonly #expired = new Set<string>();
 
-  constructor(around: ExecutorHost) {
-    this.#around = around;
-    const rules = rulesOf(around.release);
-    this.#numbers = rules.vectorSetModule ? 3 : 2;
-    this.#tracking = new Tracking(this.#sessions, (session, message) => around.push(session, message));
+  constructor(host: ExecutorHost) {
+    this.#host = host;
+    const rules = rulesOf(host.release);
+    this.#lastClientId = rules.vectorSetModule ? 3 : 2;
+    this.#tracking = new Tracking(this.#sessions, (session, message) => host.push(session, message));
     this.commands = commandsOf(rules);
     this.keys = new Keyspace(rules, {
-      touched: (db, key) => this.#touched(db, key),
+      onKeyTouch: (db, key) => this.#onKeyTouch(db, key),
       invalidated: (key, hasExpired) => this.#tracking.invalidate(key, !hasExpired && this.#scripts.givenKeys === null),
       notify: (kind, event, key, db) => this.#channels.notify(kind, event, key, db),
       expired: (db, key) => {
@@ -111,14 +111,14 @@ export class Executor {
         this.#expired.add(`${db} ${key}`);
       },
     });
-    this.#channels = new Channels(this.#sessions, around);
+    this.#channels = new Channels(this.#sessions, host);
     this.#scripts = new ScriptCommands({
-      release: around.release,
+      release: host.release,
       commands: this.commands,
       keys: this.keys,
-      emit: around.emit,
-      isStale: () => around.isStale(),
-      now: () => around.now(),
+      emit: host.emit,
+      isStale: () => host.isStale(),
+      now: () => host.now(),
       whyNoWrite: () => this.#whyNoWrite(),
       run: (session, args) => this.#run(session, 0, args, false) ?? OK,
     });
@@ -130,7 +130,7 @@ export class Executor {
       sessions: [...this.#sessions.values()].map((session) => ({ ...session })),
       scripts: this.#scripts.checkpoint(),
       readers: this.#tracking.checkpoint(),
-      numbers: this.#numbers,
+      numbers: this.#lastClientId,
     };
   }
 
@@ -139,7 +139,7 @@ export class Executor {
     for (const session of saved.sessions) this.#sessions.set(session.id, { ...session });
     this.#scripts.restore(saved.scripts);
     this.#tracking.restore(saved.readers);
-    this.#numbers = saved.numbers;
+    this.#lastClientId = saved.numbers;
   }
 
   /** The FUNCTION LOAD commands that recreate the function libraries. */
@@ -149,12 +149,12 @@ export class Executor {
 
   // ── connections ──
 
-  opened(id: ConnectionId): void {
-    this.#numbers += 1;
-    this.#sessions.set(id, newSession(id, this.#numbers));
+  onOpen(id: ConnectionId): void {
+    this.#lastClientId += 1;
+    this.#sessions.set(id, newSession(id, this.#lastClientId));
   }
 
-  closed(id: ConnectionId): void {
+  onClose(id: ConnectionId): void {
     this.#sessions.delete(id);
   }
 
@@ -175,14 +175,14 @@ export class Executor {
     this.#tracking.begin(session);
     const reply = this.#process(session, n, args);
     endCaching(session, args);
-    this.#settle(session);
-    this.#around.emit?.({
+    this.#propagateEffects(session);
+    this.#host.emit?.({
       type: "redis-command",
       connection: session.id,
-      args: args.map(shown),
-      reply: reply === null ? null : shown(inOneLine(reply)),
+      args: args.map(truncateForTrace),
+      reply: reply === null ? null : truncateForTrace(inOneLine(reply)),
     });
-    if (reply !== null) this.#around.answer(session, n, reply);
+    if (reply !== null) this.#host.answer(session, n, reply);
     this.#serveBlocked();
   }
 
@@ -191,28 +191,28 @@ export class Executor {
     const { blocked } = session;
     if (blocked === null) return;
     session.blocked = null;
-    this.#around.answer(session, blocked.n, reply);
+    this.#host.answer(session, blocked.n, reply);
     const { pending } = session;
     session.pending = [];
     for (const { n, args } of pending) this.take(session, n, args);
   }
 
   /** Called after the current command's reply has been sent. */
-  answered(): void {
-    this.#channels.answered();
+  onReplySent(): void {
+    this.#channels.onReplySent();
   }
 
   /** Unblocks the clients whose timeout has expired. */
   timeOut(): void {
     for (const session of this.#sessions.values()) {
       const { blocked } = session;
-      if (blocked?.type === "list" && blocked.until !== null && this.#around.now() >= blocked.until)
+      if (blocked?.type === "list" && blocked.until !== null && this.#host.now() >= blocked.until)
         this.unblock(session, NIL_ARRAY);
     }
   }
 
   /** Fails all blocked pops, because a replica cannot serve them. */
-  becameReplica(): void {
+  onDemotion(): void {
     for (const session of this.#sessions.values())
       if (session.blocked?.type === "list")
         this.unblock(
@@ -226,7 +226,7 @@ export class Executor {
   /** Runs the active expiry cycle. */
   expireAll(): void {
     this.keys.expireAll();
-    this.#settle(null);
+    this.#propagateEffects(null);
   }
 
   /** Applies commands from the primary or the AOF, without checks or propagation. */
@@ -239,12 +239,12 @@ export class Executor {
       const spec = this.commands.get(name);
       this.keys.selected = state.db;
       if (name === "publish") this.#channels.publish(args[1] ?? "", args[2] ?? "");
-      else if (name === "function") this.#scripts.functions.manage(args);
+      else if (name === "function") this.#scripts.functions.functionCommand(args);
       else if (spec?.handler) this.#handle(spec, args);
     }
     this.#toPropagate = [];
     this.keys.expiry = expiry;
-    this.#record();
+    this.#emitKeyChanges();
     this.#tracking.end();
     this.#serveBlocked();
   }
@@ -254,7 +254,7 @@ export class Executor {
   #process(session: RedisSession, n: number, args: readonly string[]): RedisReply | null {
     const name = lower(args[0] ?? "");
     if (name === "quit") {
-      this.#around.closeAfterAnswer(session);
+      this.#host.closeAfterAnswer(session);
       return OK;
     }
     const refusal = this.#refusal(session, name, args);
@@ -284,14 +284,14 @@ export class Executor {
     if (unwritable !== null) return unwritable;
     if (subscriptions(session) > 0 && !spec.flags.has("pubsub"))
       return `ERR Can't execute '${spec.name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`;
-    return this.#around.isStale() && !hasFlag(spec, args, "stale") ? PRIMARY_DOWN : null;
+    return this.#host.isStale() && !hasFlag(spec, args, "stale") ? PRIMARY_DOWN : null;
   }
 
   /** The error that currently rejects every write, or null. */
   #whyNoWrite(): string | null {
-    const around = this.#around;
-    if (around.isReplica()) return around.options.flag("replica-read-only") ? READ_ONLY : null;
-    return around.enoughReplicas() ? null : "NOREPLICAS Not enough good replicas to write.";
+    const host = this.#host;
+    if (host.isReplica()) return host.options.flag("replica-read-only") ? READ_ONLY : null;
+    return host.enoughReplicas() ? null : "NOREPLICAS Not enough good replicas to write.";
   }
 
   /** Executes a command that has passed the checks. Returns null if the reply is deferred. */
@@ -300,7 +300,7 @@ export class Executor {
     try {
       const spec = present(this.commands.get(name), "a command that was checked");
       const own = spec.subcommands?.find((one) => one.name === lower(args[1] ?? "")) ?? spec;
-      if (own.handler === null) return this.#special(session, name, args, n, mayBlock);
+      if (own.handler === null) return this.#runSessionCommand(session, name, args, n, mayBlock);
       const reply = this.#handle(own, args);
       if (!own.flags.has("write"))
         this.#tracking.read(session, args, this.keys.rules.scriptReadsTracked ? null : this.#scripts.givenKeys);
@@ -324,7 +324,7 @@ export class Executor {
       )({
         keys,
         args,
-        rng: this.#around.rng(),
+        rng: this.#host.rng(),
         rewrite: (...commands) => {
           rewritten = commands;
         },
@@ -338,7 +338,7 @@ export class Executor {
     return reply;
   }
 
-  #special(
+  #runSessionCommand(
     session: RedisSession,
     name: string,
     args: readonly string[],
@@ -362,7 +362,7 @@ export class Executor {
         this.keys.selected = session.db;
         return OK;
       case "hello":
-        return hello(session, args, this.#around.release, this.#around.isReplica());
+        return hello(session, args, this.#host.release, this.#host.isReplica());
       case "auth":
         return auth(args.slice(1));
       case "reset":
@@ -396,9 +396,11 @@ export class Executor {
       case "fcall_ro":
         return this.#scripts.callFunction(session, name, args);
       case "function":
-        return this.#scripts.functions.manage(args, () => this.#toPropagate.push({ db: session.db, args, file: true }));
+        return this.#scripts.functions.functionCommand(args, () =>
+          this.#toPropagate.push({ db: session.db, args, file: true }),
+        );
       case "script":
-        return this.#scripts.manage(args);
+        return this.#scripts.scriptCommand(args);
       case "subscribe":
       case "psubscribe":
       case "unsubscribe":
@@ -410,7 +412,7 @@ export class Executor {
         return int(receivers);
       }
       case "pubsub":
-        return this.#channels.show(args);
+        return this.#channels.pubsubCommand(args);
       case "blpop":
       case "brpop":
       case "blmove":
@@ -419,7 +421,7 @@ export class Executor {
       case "bzpopmax":
         return this.#blockingPop(session, args, n, mayBlock);
       default:
-        return this.#around.serverCommand(session, name, args, n, mayBlock);
+        return this.#host.serverCommand(session, name, args, n, mayBlock);
     }
   }
 
@@ -453,7 +455,7 @@ export class Executor {
     );
   }
 
-  #touched(db: number, key: string): void {
+  #onKeyTouch(db: number, key: string): void {
     for (const session of this.#sessions.values()) {
       const found = session.watched.find((one) => one.db === db && one.key === key);
       if (found === undefined) continue;
@@ -461,7 +463,7 @@ export class Executor {
       // The key had already expired at WATCH, so its removal is not a change.
       else session.watched = session.watched.map((one) => (one === found ? { ...one, wasExpired: false } : one));
     }
-    if (this.#around.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
+    if (this.#host.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
   }
 
   // ── blocking pops ──
@@ -472,7 +474,7 @@ export class Executor {
     if (popped !== null) return popped;
     const name = lower(args[0] ?? "");
     if (!mayBlock) return name === "blmove" || name === "brpoplpush" ? { type: "nil" } : NIL_ARRAY;
-    const until = seconds === 0 ? null : this.#around.now() + Math.ceil(seconds * 1_000_000);
+    const until = seconds === 0 ? null : this.#host.now() + Math.ceil(seconds * 1_000_000);
     session.blocked = { type: "list", n, args, until } satisfies Blocked;
     return null;
   }
@@ -487,7 +489,7 @@ export class Executor {
 
   /** Serves blocked pops, in the order in which their clients connected. */
   #serveBlocked(): void {
-    if (this.#around.isReplica()) return;
+    if (this.#host.isReplica()) return;
     for (const session of this.#sessions.values()) {
       if (session.blocked?.type !== "list") continue;
       this.keys.selected = session.db;
@@ -500,7 +502,7 @@ export class Executor {
         continue;
       }
       if (reply === null) continue;
-      this.#settle(session);
+      this.#propagateEffects(session);
       this.unblock(session, reply);
     }
   }
@@ -508,25 +510,25 @@ export class Executor {
   // ── propagation ──
 
   /** Propagates a command's effects to replicas and the AOF. Several effects are wrapped in a transaction. */
-  #settle(session: RedisSession | null): void {
+  #propagateEffects(session: RedisSession | null): void {
     const all = this.#toPropagate;
     this.#toPropagate = [];
-    this.#record();
+    this.#emitKeyChanges();
     this.#tracking.end();
     if (all.length === 0) return;
-    if (this.#around.isReplica()) return;
-    const { offset, writes } = this.#passAll(all);
+    if (this.#host.isReplica()) return;
+    const { offset, writes } = this.#propagateAll(all);
     if (session === null) return;
     session.wrote = offset;
     session.filed = writes;
   }
 
-  #passAll(
+  #propagateAll(
     all: readonly { readonly db: number; readonly args: readonly string[]; readonly file: boolean }[],
   ): AofPosition {
     const [first] = all;
     const file = all.some((one) => one.file);
-    if (all.length === 1 && first !== undefined) return this.#around.propagate(first.db, [first.args], file);
+    if (all.length === 1 && first !== undefined) return this.#host.propagate(first.db, [first.args], file);
     let db = first?.db ?? 0;
     const commands: (readonly string[])[] = [["MULTI"]];
     for (const { db: its, args } of all) {
@@ -535,12 +537,12 @@ export class Executor {
       commands.push(args);
     }
     commands.push(["EXEC"]);
-    return this.#around.propagate(first?.db ?? 0, commands, file);
+    return this.#host.propagate(first?.db ?? 0, commands, file);
   }
 
   /** Emits trace events for the changed keys. */
-  #record(): void {
-    const { emit } = this.#around;
+  #emitKeyChanges(): void {
+    const { emit } = this.#host;
     if (emit === null || this.#changed.size === 0) {
       this.#expired.clear();
       return;
@@ -553,14 +555,14 @@ export class Executor {
       const expired = this.#expired.has(id);
       // A key that expired and was rewritten by the same command gets both events.
       if (value === null || expired)
-        emit({ type: "redis-key-gone", db, key: shown(key), why: expired ? "expired" : "deleted" });
+        emit({ type: "redis-key-gone", db, key: truncateForTrace(key), why: expired ? "expired" : "deleted" });
       if (value !== null)
         emit({
           type: "redis-key",
           db,
-          key: shown(key),
+          key: truncateForTrace(key),
           kind: value.type,
-          value: shown(inShort(value)),
+          value: truncateForTrace(summarizeValue(value)),
           expireAt: this.keys.expireAt(key),
         });
     }

@@ -59,10 +59,10 @@ export class Functions {
    *
    * @param changed called if the command must be propagated
    */
-  manage([, sub = "", ...args]: readonly string[], changed?: () => void): RedisReply {
+  functionCommand([, sub = "", ...args]: readonly string[], changed?: () => void): RedisReply {
     const before = this.#libraries;
     try {
-      const reply = this.#carryOut(sub, args);
+      const reply = this.#runSubcommand(sub, args);
       if (this.#libraries !== before) changed?.();
       return reply;
     } catch (failure) {
@@ -77,7 +77,7 @@ export class Functions {
     return this.#engine;
   }
 
-  #carryOut(sub: string, args: readonly string[]): RedisReply {
+  #runSubcommand(sub: string, args: readonly string[]): RedisReply {
     switch (lower(sub)) {
       case "load":
         return this.#load(args.slice(0, -1), args.at(-1) ?? "");
@@ -106,7 +106,7 @@ export class Functions {
   #load(options: readonly string[], code: string): RedisReply {
     const unknown = options.find((word) => lower(word) !== "replace");
     if (unknown !== undefined) throw new RedisCommandError(`ERR Unknown option given: ${untilNul(unknown)}`);
-    const { name, body } = readHead(code);
+    const { name, body } = parseShebang(code);
     const others = this.#libraries.filter((one) => one.name !== name);
     if (others.length < this.#libraries.length && options.length === 0)
       return error(`ERR Library '${name}' already exists`);
@@ -127,7 +127,7 @@ function findIn(libraries: readonly Library[], name: string): StoredFunction | u
 }
 
 /** Parses the shebang line, `#!lua name=…`. The body keeps its newline, so line numbers are preserved. */
-function readHead(code: string): { readonly name: string; readonly body: string } {
+function parseShebang(code: string): { readonly name: string; readonly body: string } {
   if (!code.startsWith("#!")) throw new RedisCommandError("ERR Missing library metadata");
   const end = code.indexOf("\n");
   if (end < 0) throw new RedisCommandError("ERR Invalid library metadata");
@@ -158,11 +158,13 @@ function list(libraries: readonly Library[], args: readonly string[]): RedisRepl
     } else return error(`ERR Unknown argument ${word}`);
   }
   return array(
-    libraries.filter(({ name }) => globMatches(lower(pattern ?? "*"), lower(name))).map((one) => shown(one, withCode)),
+    libraries
+      .filter(({ name }) => globMatches(lower(pattern ?? "*"), lower(name)))
+      .map((one) => describeLibrary(one, withCode)),
   );
 }
 
-function shown({ name, code, functions }: Library, withCode: boolean): RedisReply {
+function describeLibrary({ name, code, functions }: Library, withCode: boolean): RedisReply {
   const rows = functions.map((one) =>
     fields({ name: bulk(one.name), description: bulk(one.description), flags: array(one.flags.map(status)) }),
   );

@@ -4,7 +4,7 @@
  */
 
 /** Returns whether a character class matches `char`, and the index at which the class ends. */
-function classTakes(pattern: string, from: number, char: string): { readonly takes: boolean; readonly end: number } {
+function matchClass(pattern: string, from: number, char: string): { readonly takes: boolean; readonly end: number } {
   let at = from;
   const not = pattern[at] === "^";
   if (not) at += 1;
@@ -41,7 +41,7 @@ export function globMatches(pattern: string, text: string): boolean {
       let takes = mark === char;
       let end = p;
       if (mark === "?") takes = true;
-      else if (mark === "[") ({ takes, end } = classTakes(pattern, p + 1, char));
+      else if (mark === "[") ({ takes, end } = matchClass(pattern, p + 1, char));
       else if (mark === "\\" && p + 1 < pattern.length) {
         end = p + 1;
         takes = pattern[end] === char;

@@ -15,7 +15,7 @@ export type NotifyClass = "g" | "$" | "l" | "s" | "h" | "z" | "x" | "e" | "t" | 
 
 export interface KeyspaceHooks {
   /** A key's value or expiry changed, which WATCH must notice. */
-  touched(db: number, key: string): void;
+  onKeyTouch(db: number, key: string): void;
   /** Client-side caches of the key are invalid; null means all keys. */
   invalidated(key: string | null, hasExpired: boolean): void;
   notify(kind: NotifyClass, event: string, key: string, db: number): void;
@@ -87,11 +87,11 @@ export class Keyspace {
 
   /** @throws RedisCommandError WRONGTYPE if the key holds another type */
   readAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
-    return typed(this.read(key), type);
+    return expectType(this.read(key), type);
   }
 
   peekAs<T extends ValueType>(key: string, type: T): Extract<RedisValue, { type: T }> | null {
-    return typed(this.peek(key), type);
+    return expectType(this.peek(key), type);
   }
 
   expireAt(key: string): number | null {
@@ -125,7 +125,7 @@ export class Keyspace {
 
   // ── writing ──
 
-  /** Returns a mutable value, creating it if needed. The caller must then call `changed`. */
+  /** Returns a mutable value, creating it if needed. The caller must then call `onKeyChange`. */
   edit<T extends Exclude<ValueType, "string">>(key: string, type: T): Extract<RedisValue, { type: T }> {
     const old = this.peekAs(key, type);
     if (old === null) {
@@ -154,16 +154,16 @@ export class Keyspace {
     const isNew = this.peek(key) === null;
     this.#put(key, { value, expireAt });
     if (isNew) this.notify("n", "new", key);
-    this.touched(key);
+    this.onKeyTouch(key);
   }
 
   /** Like `put`, but also sends `overwritten` and `type_changed`. For values that do not derive from the old one. */
   replace(key: string, value: RedisValue, expireAt: number | null = null): void {
-    this.overwritten(key, this.peek(key), value);
+    this.notifyOverwrite(key, this.peek(key), value);
     this.put(key, value, expireAt);
   }
 
-  overwritten(key: string, old: RedisValue | null, value: RedisValue): void {
+  notifyOverwrite(key: string, old: RedisValue | null, value: RedisValue): void {
     if (old === null) return;
     this.notify("o", "overwritten", key);
     if (old.type !== value.type) this.notify("c", "type_changed", key);
@@ -187,7 +187,7 @@ export class Keyspace {
   drop(key: string): boolean {
     if (!this.#keys().has(key)) return false;
     this.#remove(key);
-    this.touched(key);
+    this.onKeyTouch(key);
     return true;
   }
 
@@ -199,7 +199,7 @@ export class Keyspace {
       removed += keys.size;
       for (const [key, { expireAt }] of keys) {
         if (expireAt !== null) this.#volatile -= 1;
-        this.#hooks.touched(db, key);
+        this.#hooks.onKeyTouch(db, key);
       }
       keys.clear();
     }
@@ -213,18 +213,18 @@ export class Keyspace {
     this.#databases.set(a, second);
     this.#databases.set(b, first);
     for (const key of new Set([...first.keys(), ...second.keys()]))
-      for (const db of [a, b]) this.#hooks.touched(db, key);
+      for (const db of [a, b]) this.#hooks.onKeyTouch(db, key);
   }
 
   /** Records a change: increments `dirty`, signals WATCH and sends the notification. */
-  changed(kind: NotifyClass, event: string, key: string): void {
+  onKeyChange(kind: NotifyClass, event: string, key: string): void {
     this.dirty += 1;
-    this.touched(key);
+    this.onKeyTouch(key);
     this.notify(kind, event, key);
   }
 
-  touched(key: string): void {
-    this.#hooks.touched(this.selected, key);
+  onKeyTouch(key: string): void {
+    this.#hooks.onKeyTouch(this.selected, key);
     this.#hooks.invalidated(key, false);
   }
 
@@ -276,7 +276,7 @@ export class Keyspace {
     this.#remove(key);
     this.#hooks.expired(db, key);
     this.notify("x", "expired", key);
-    this.#hooks.touched(db, key);
+    this.#hooks.onKeyTouch(db, key);
     this.#hooks.invalidated(key, true);
     this.selected = selected;
   }
@@ -306,7 +306,7 @@ function isExpired({ expireAt }: Entry, now: number): boolean {
   return expireAt !== null && now > expireAt;
 }
 
-function typed<T extends ValueType>(value: RedisValue | null, type: T): Extract<RedisValue, { type: T }> | null {
+function expectType<T extends ValueType>(value: RedisValue | null, type: T): Extract<RedisValue, { type: T }> | null {
   if (value !== null && value.type !== type) throw new RedisCommandError(WRONG_TYPE);
   return value as Extract<RedisValue, { type: T }> | null;
 }

@@ -23,7 +23,7 @@ function parse(text: string): LongDouble | "inf" | null {
   const tens = Number(power) - part.length;
   if (digits === 0n || whole.length + part.length + tens < -DECIMAL_EXPONENT_MAX) return { mantissa: 0n, exponent: 0 };
   if (String(digits).length + tens > DECIMAL_EXPONENT_MAX) return "inf";
-  const value = tens >= 0 ? rounded(digits * 10n ** BigInt(tens), 0) : divided(digits, 10n ** BigInt(-tens));
+  const value = tens >= 0 ? roundMantissa(digits * 10n ** BigInt(tens), 0) : divide(digits, 10n ** BigInt(-tens));
   return sign === "-" ? { ...value, mantissa: -value.mantissa } : value;
 }
 
@@ -32,7 +32,7 @@ function bits(value: bigint): number {
 }
 
 /** Rounds the mantissa to 64 bits, with ties to even. */
-function rounded(mantissa: bigint, exponent: number): LongDouble {
+function roundMantissa(mantissa: bigint, exponent: number): LongDouble {
   const extra = bits(mantissa) - MANTISSA_BITS;
   if (extra <= 0) return { mantissa, exponent };
   return { mantissa: shiftedToEven(mantissa, BigInt(extra)), exponent: exponent + extra };
@@ -51,18 +51,18 @@ function quotientToEven(value: bigint, divisor: bigint): bigint {
   return negative ? -(whole + up) : whole + up;
 }
 
-function divided(above: bigint, below: bigint): LongDouble {
+function divide(above: bigint, below: bigint): LongDouble {
   // Two guard bits and a sticky bit for the remainder are enough to round correctly.
   const shift = Math.max(0, MANTISSA_BITS + 2 - (bits(above) - bits(below)));
   const scaled = above << BigInt(shift);
   const sticky = scaled % below === 0n ? 0n : 1n;
-  return rounded(((scaled / below) << 1n) | sticky, -shift - 1);
+  return roundMantissa(((scaled / below) << 1n) | sticky, -shift - 1);
 }
 
 function sum(a: LongDouble, b: LongDouble): LongDouble {
   const low = Math.min(a.exponent, b.exponent);
   const [x, y] = [a, b].map(({ mantissa, exponent }) => mantissa << BigInt(exponent - low));
-  return rounded((x as bigint) + (y as bigint), low);
+  return roundMantissa((x as bigint) + (y as bigint), low);
 }
 
 function write({ mantissa, exponent }: LongDouble): string {

@@ -50,7 +50,7 @@ export function inOneLine(reply: RedisReply): string {
   }
 }
 
-export function inShort(value: RedisValue): string {
+export function summarizeValue(value: RedisValue): string {
   switch (value.type) {
     case "string":
       return value.text;

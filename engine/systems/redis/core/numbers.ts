@@ -38,11 +38,11 @@ export function toDouble(text: string): number | null {
 /** Parses a score. Overflow and underflow are errors, but an explicit infinity is valid. */
 export function double(text: string, message = NOT_A_FLOAT): number {
   const value = toDouble(text);
-  if (value === null || (DECIMAL.test(text) && isBeyond(text, value))) throw new RedisCommandError(message);
+  if (value === null || (DECIMAL.test(text) && isOutOfRange(text, value))) throw new RedisCommandError(message);
   return value;
 }
 
-function isBeyond(text: string, value: number): boolean {
+function isOutOfRange(text: string, value: number): boolean {
   return !Number.isFinite(value) || (value === 0 && /^[^eE]*[1-9]/.test(text));
 }
 
@@ -54,7 +54,7 @@ const DIGITS_MAX = 100;
 export function exponential(value: number, digits: number): string {
   const text = value.toExponential(digits);
   const [mantissa = "", exponent = "0"] = value.toExponential(Math.min(DIGITS_MAX, digits + MORE_DIGITS)).split("e");
-  const cut = isEvenHalf(mantissa.replace(/[-.]/g, ""), digits + 1);
+  const cut = isTieAfterEven(mantissa.replace(/[-.]/g, ""), digits + 1);
   return !cut ? text : `${mantissa.slice(0, mantissa.indexOf(".") + 1 + digits).replace(/\.$/, "")}e${exponent}`;
 }
 
@@ -63,12 +63,12 @@ export function fixedPoint(value: number, digits: number): string {
   const text = value.toFixed(digits);
   const long = value.toFixed(Math.min(DIGITS_MAX, digits + MORE_DIGITS));
   const point = long.indexOf(".");
-  const cut = point >= 0 && isEvenHalf(long.replace(/[-.]/g, ""), point - (value < 0 ? 1 : 0) + digits);
+  const cut = point >= 0 && isTieAfterEven(long.replace(/[-.]/g, ""), point - (value < 0 ? 1 : 0) + digits);
   return !cut ? text : long.slice(0, point + 1 + digits).replace(/\.$/, "");
 }
 
 /** Whether the digits from `at` on are an exact tie (5, then zeros) and the preceding digit is even. */
-function isEvenHalf(digits: string, at: number): boolean {
+function isTieAfterEven(digits: string, at: number): boolean {
   const before = Number(digits[at - 1] ?? "0");
   return before % 2 === 0 && /^50*$/.test(digits.slice(at));
 }

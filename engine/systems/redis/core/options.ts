@@ -105,13 +105,13 @@ export class RedisOptions {
       for (const name of [...Object.keys(OPTIONS), ...Object.keys(ALIASES)]) {
         // A literal option name is echoed in the client's letter case.
         const shown = lower(pattern) === name ? pattern : name;
-        if (globMatches(lower(pattern), name)) found.set(shown, this.#shown(ALIASES[name] ?? name));
+        if (globMatches(lower(pattern), name)) found.set(shown, this.#formatValue(ALIASES[name] ?? name));
       }
     return bulks([...found].flat());
   }
 
   /** Formats a value for CONFIG GET. After `A`, Redis omits the classes n, o and c, even though they are enabled. */
-  #shown(name: string): string {
+  #formatValue(name: string): string {
     return name === "notify-keyspace-events" ? this.#events.replace(/^A[noc]+/, "A") : this.text(name);
   }
 
@@ -132,7 +132,7 @@ export class RedisOptions {
       const checked = canonical(option.kind, value, this.#rules);
       if ("why" in checked) {
         // Redis rolls back to the old values as CONFIG GET shows them, which can drop event classes.
-        this.restore(new Map([...this.#values, ...[...seen].map((one) => [one, this.#shown(one)] as const)]));
+        this.restore(new Map([...this.#values, ...[...seen].map((one) => [one, this.#formatValue(one)] as const)]));
         return failed(checked.why);
       }
       next.set(name, checked.value);

@@ -1,7 +1,7 @@
 /** The restricted environment in which a function library is loaded, with `redis.register_function`. */
 import { lower } from "./bytes.ts";
 import { library } from "./lua/arguments.ts";
-import { isFunction, joinable, type Machine } from "./lua/machine.ts";
+import { isFunction, toConcatString, type Machine } from "./lua/machine.ts";
 import { LuaError, type LuaFunction, LuaTable, type LuaValue } from "./lua/value.ts";
 import { errorTable } from "./script-values.ts";
 
@@ -72,7 +72,7 @@ export function seal(table: LuaTable, machine: Machine): LuaTable {
 
 function positional(values: readonly LuaValue[], fail: Fail): Registered {
   if (values.length !== 2) fail(`wrong number of arguments to ${REGISTER}`);
-  const name = joinable(values[0]) ?? fail(`first argument to ${REGISTER} must be a string`);
+  const name = toConcatString(values[0]) ?? fail(`first argument to ${REGISTER} must be a string`);
   const callback = isFunction(values[1]) ? values[1] : fail(`second argument to ${REGISTER} must be a function`);
   return { name, callback, description: null, flags: [] };
 }
@@ -82,7 +82,7 @@ function named(table: LuaValue, fail: Fail): Registered {
     fail(`calling ${REGISTER} with a single argument is only applicable to Lua table (representing named arguments).`);
   const given: Partial<Registered> = {};
   for (const key of table.keys()) {
-    const word = joinable(key) ?? fail(`named argument key given to ${REGISTER} is not a string`);
+    const word = toConcatString(key) ?? fail(`named argument key given to ${REGISTER} is not a string`);
     Object.assign(given, field(lower(word), table.get(key), fail));
   }
   const name = given.name ?? fail(`${REGISTER} must get a function name argument`);
@@ -92,12 +92,12 @@ function named(table: LuaValue, fail: Fail): Registered {
 
 function field(key: string, value: LuaValue, fail: Fail): Partial<Registered> {
   const mustBe = (kind: string): never => fail(`${key} argument given to ${REGISTER} must be a ${kind}`);
-  if (key === "function_name") return { name: joinable(value) ?? mustBe("string") };
-  if (key === "description") return { description: joinable(value) ?? mustBe("string") };
+  if (key === "function_name") return { name: toConcatString(value) ?? mustBe("string") };
+  if (key === "description") return { description: toConcatString(value) ?? mustBe("string") };
   if (key === "callback") return { callback: isFunction(value) ? value : mustBe("function") };
   if (key !== "flags") fail(`unknown argument given to ${REGISTER}`);
   if (!(value instanceof LuaTable)) fail(`flags argument to ${REGISTER} must be a table representing function flags`);
-  const words = value.items.map((item) => lower(joinable(item) ?? ""));
+  const words = value.items.map((item) => lower(toConcatString(item) ?? ""));
   if (words.some((word) => !FLAGS.includes(word))) fail("unknown flag given");
   return { flags: FLAGS.filter((flag) => words.includes(flag)) };
 }

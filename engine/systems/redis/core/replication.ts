@@ -112,7 +112,7 @@ export class ReplicationStream {
     for (const [name, text] of commands) if (name === "SELECT") this.#db = Number(text);
     const bytes = whole.reduce((sum, command) => sum + encodeCommand(command).length, 0);
     const part: StreamPart = { from: this.#offset, to: this.#offset + bytes, commands: whole };
-    this.#keep(part, backlogBytes);
+    this.#addToBacklog(part, backlogBytes);
     return part;
   }
 
@@ -129,10 +129,10 @@ export class ReplicationStream {
   /** Appends a segment of the primary's stream unchanged, so that it can be forwarded to sub-replicas. */
   follow(part: StreamPart, backlogBytes: number): void {
     assert(part.from === this.#offset, "the stream has no gap");
-    this.#keep(part, backlogBytes);
+    this.#addToBacklog(part, backlogBytes);
   }
 
-  #keep(part: StreamPart, backlogBytes: number): void {
+  #addToBacklog(part: StreamPart, backlogBytes: number): void {
     this.#offset = part.to;
     this.#parts.push(part);
     const cut = this.#parts.findIndex(({ from }) => from >= part.to - backlogBytes);
@@ -142,7 +142,7 @@ export class ReplicationStream {
   /**
    * Returns the backlog after an offset, for a partial resync. Null if the ID is unknown or the offset is not covered.
    */
-  after(replid: string | null, offset: number): readonly StreamPart[] | null {
+  backlogAfter(replid: string | null, offset: number): readonly StreamPart[] | null {
     const isOurs = replid === this.#replid;
     const isFormer = this.#former !== null && replid === this.#former.replid && offset <= this.#former.until;
     if ((!isOurs && !isFormer) || offset > this.#offset || offset < this.backlogStart) return null;
@@ -194,11 +194,11 @@ export class ReplicationStream {
     if (follower !== undefined) this.#followers.set(connection, { ...follower, acked: offset, synced, heardAt: now });
   }
   /** Counts the replicas that have acknowledged or fsynced at least this offset. */
-  countAt(offset: number, how: "acked" | "synced"): number {
+  countAcknowledged(offset: number, how: "acked" | "synced"): number {
     return [...this.#followers.values()].filter((follower) => follower[how] >= offset).length;
   }
   /** The number of replicas whose lag is at most `lagSeconds`. */
-  countNear(now: Micros, lagSeconds: number): number {
+  countWithinLag(now: Micros, lagSeconds: number): number {
     return [...this.#followers.values()].filter(({ heardAt }) => now - heardAt <= lagSeconds * SECOND).length;
   }
 }

@@ -13,8 +13,8 @@ import { library } from "./lua/arguments.ts";
 import { installBit } from "./lua/bit.ts";
 import { installCjson } from "./lua/cjson.ts";
 import { type JsonSettings, jsonSettings } from "./lua/json-settings.ts";
-import { installLibrary, opaque } from "./lua/library.ts";
-import { isFunction, joinable, Machine, STEPS_MAX } from "./lua/machine.ts";
+import { installLibrary, formatReference } from "./lua/library.ts";
+import { isFunction, toConcatString, Machine, STEPS_MAX } from "./lua/machine.ts";
 import { installMsgpack } from "./lua/msgpack.ts";
 import { compile } from "./lua/parser.ts";
 import { RANDOM_START, type RandomState } from "./lua/random.ts";
@@ -64,7 +64,7 @@ const PROGRAMS_MAX = 500;
 export class ScriptEngine {
   readonly #machine = new Machine(CHUNK, new LuaTable(), new LuaTable());
   readonly #programs = new Map<string, Program>();
-  readonly #running: Running = { host: null, isReadOnly: false, resp: 2 };
+  readonly #running: RunningScript = { host: null, isReadOnly: false, resp: 2 };
 
   readonly #rules: RedisRules;
 
@@ -205,7 +205,7 @@ function readShebang(
 }
 
 /** The state of the running script. */
-interface Running {
+interface RunningScript {
   host: ScriptHost | null;
   isReadOnly: boolean;
   /** The RESP version of the replies that the script receives, set by `redis.setresp`. */
@@ -214,15 +214,15 @@ interface Running {
 
 function failureText({ value }: LuaError): string {
   return withoutLines(
-    value instanceof LuaTable ? (joinable(value.get("err")) ?? "ERR unknown error") : `ERR ${plainText(value)}`,
+    value instanceof LuaTable ? (toConcatString(value.get("err")) ?? "ERR unknown error") : `ERR ${plainText(value)}`,
   );
 }
 
 function plainText(value: LuaValue): string {
   if (value === undefined) return "nil";
-  if (value instanceof LuaTable || isFunction(value)) return opaque(value);
+  if (value instanceof LuaTable || isFunction(value)) return formatReference(value);
   if (typeof value === "object") return "userdata: (nil)";
-  return joinable(value) ?? String(value);
+  return toConcatString(value) ?? String(value);
 }
 
 /** Protects the globals as Redis does: reading an undefined global or writing any global is an error. */
@@ -244,12 +244,12 @@ function tableOf(texts: readonly string[]): LuaTable {
 }
 
 /** Installs `os.clock`. Redis returns CPU time; this returns the server's time plus 1 µs per script step. */
-function installClock(machine: Machine, running: Running): void {
+function installClock(machine: Machine, running: RunningScript): void {
   const clock = (): readonly LuaValue[] => [((running.host?.now ?? 0) + STEPS_MAX - machine.steps) / SECOND];
   machine.globals.set("os", library(machine, { clock }));
 }
 
-function installRedis(machine: Machine, running: Running, release: string): void {
+function installRedis(machine: Machine, running: RunningScript, release: string): void {
   const rules = rulesOf(release);
   const hostOf = (): ScriptHost => present(running.host, "a script that runs has a host");
   const raise = (text: string): never => {
@@ -286,12 +286,12 @@ function installRedis(machine: Machine, running: Running, release: string): void
     status_reply: ({ values }) => [single(values, "ok")],
     sha1hex: ({ values }) => {
       if (values.length !== 1) return [raise("ERR wrong number of arguments")];
-      return [sha1Hex(joinable(values[0]) ?? "")];
+      return [sha1Hex(toConcatString(values[0]) ?? "")];
     },
     log: (args) => {
       if (args.values.length < 2) return [raise("ERR redis.log() requires two arguments or more.")];
       if (typeof args.values[0] !== "number") return [raise("ERR First argument must be a number (log level).")];
-      const level = args.whole(0);
+      const level = args.integer(0);
       if (level < 0 || level > 3) return [raise(`ERR Invalid ${rules.logLevelNamed ? "log" : "debug"} level.`)];
       return [];
     },

@@ -21,7 +21,7 @@ import { SCRIPT_START, ScriptEngine, type ScriptHost, type ScriptState, sha1Hex 
 import type { RedisSession } from "./session.ts";
 import type { RedisCommandTable } from "./table.ts";
 
-interface Surroundings {
+interface ScriptCommandsHost {
   readonly release: string;
   readonly commands: RedisCommandTable;
   readonly keys: Keyspace;
@@ -47,7 +47,7 @@ export class ScriptCommands {
   readonly functions: Functions;
   /** The KEYS of the running script, or null if no script is running. */
   givenKeys: readonly string[] | null = null;
-  readonly #around: Surroundings;
+  readonly #host: ScriptCommandsHost;
   readonly #known = new Map<string, string>();
   /** Caches each script's SHA-1 digest. Digests are recomputed after a restart. */
   readonly #shas = new Map<string, string>();
@@ -56,10 +56,10 @@ export class ScriptCommands {
   /** The number of commands that the current script has called. */
   #calls = 0;
 
-  constructor(around: Surroundings) {
-    this.#around = around;
-    this.#lua = new ScriptEngine(around.release);
-    this.functions = new Functions(around.release);
+  constructor(host: ScriptCommandsHost) {
+    this.#host = host;
+    this.#lua = new ScriptEngine(host.release);
+    this.functions = new Functions(host.release);
   }
 
   checkpoint(): ScriptsCheckpoint {
@@ -83,7 +83,7 @@ export class ScriptCommands {
     if (shebang !== null) return error(shebang);
     if (this.#lua.isDeclaredWriter(source)) this.#admitWriter(name);
     this.#lua.state = this.#state;
-    const reply = this.#hosting(session, name, this.#shaOf(source), keys, (host) =>
+    const reply = this.#scriptHost(session, name, this.#shaOf(source), keys, (host) =>
       this.#lua.run(source, keys, rest, host),
     );
     this.#state = this.#lua.state;
@@ -96,8 +96,8 @@ export class ScriptCommands {
     if (found === undefined) return error("ERR Function not found");
     const [keys, rest] = split(args, "ERR Bad number of keys provided");
     if (!found.flags.includes("no-writes")) this.#admitWriter(name);
-    if (this.#around.isStale() && !found.flags.includes("allow-stale")) return error(PRIMARY_DOWN);
-    return this.#hosting(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
+    if (this.#host.isStale() && !found.flags.includes("allow-stale")) return error(PRIMARY_DOWN);
+    return this.#scriptHost(session, name, found.name, keys, (host) => this.functions.run(found, keys, rest, host));
   }
 
   /**
@@ -106,14 +106,14 @@ export class ScriptCommands {
    * @throws RedisCommandError
    */
   #admitWriter(command: string): void {
-    const unwritable = this.#around.whyNoWrite();
+    const unwritable = this.#host.whyNoWrite();
     if (unwritable !== null) throw new RedisCommandError(unwritable);
     if (command.endsWith("_ro"))
       throw new RedisCommandError("ERR Can not execute a script with write flag using *_ro command.");
   }
 
   /** @param sha the script's digest, or the function's name */
-  #hosting(
+  #scriptHost(
     session: RedisSession,
     command: string,
     sha: string,
@@ -123,22 +123,22 @@ export class ScriptCommands {
     this.#calls = 0;
     this.givenKeys = keys;
     const reply = run({
-      now: this.#around.now(),
+      now: this.#host.now(),
       call: (words, isReader) => this.#call(session, words, isReader || command.endsWith("_ro")),
       checkCommand: (words) => {
-        const spec = this.#around.commands.get(lower(words[0] ?? ""));
+        const spec = this.#host.commands.get(lower(words[0] ?? ""));
         if (spec === undefined || arityError(spec, words) !== null)
           return "ERR Invalid command passed to redis.acl_check_cmd()";
         return null;
       },
     });
     this.givenKeys = null;
-    this.#around.emit?.({ type: "redis-script", connection: session.id, sha, calls: this.#calls });
+    this.#host.emit?.({ type: "redis-script", connection: session.id, sha, calls: this.#calls });
     return reply;
   }
 
   /** Handles the SCRIPT command. */
-  manage(args: readonly string[]): RedisReply {
+  scriptCommand(args: readonly string[]): RedisReply {
     const sub = lower(args[1] ?? "");
     switch (sub) {
       case "load": {
@@ -178,22 +178,22 @@ export class ScriptCommands {
 
   #call(session: RedisSession, args: readonly string[], isReadOnly: boolean): RedisReply {
     this.#calls += 1;
-    const spec = this.#around.commands.get(lower(args[0] ?? ""));
+    const spec = this.#host.commands.get(lower(args[0] ?? ""));
     if (spec === undefined) return error("ERR Unknown Redis command called from script");
     const arity = arityError(spec, args);
     if (arity !== null) return error("ERR Wrong number of args calling Redis command from script");
     if (spec.flags.has("noscript")) return error("ERR This Redis command is not allowed from script");
-    if (this.#around.isStale() && !hasFlag(spec, args, "stale"))
+    if (this.#host.isStale() && !hasFlag(spec, args, "stale"))
       return error("ERR Can not execute the command on a stale replica");
     if (spec.flags.has("write")) {
       if (isReadOnly) return error("ERR Write commands are not allowed from read-only scripts.");
-      const unwritable = this.#around.whyNoWrite();
+      const unwritable = this.#host.whyNoWrite();
       if (unwritable !== null) return error(unwritable);
     }
-    const { keys } = this.#around;
+    const { keys } = this.#host;
     const { db } = session;
     const { selected } = keys;
-    const reply = this.#around.run(session, args);
+    const reply = this.#host.run(session, args);
     // A SELECT inside a script does not affect the calling client.
     if (spec.name !== "select") keys.selected = selected;
     session.db = db;

@@ -39,7 +39,7 @@ export interface SentinelConfig {
 export const SENTINEL_PERIOD: Micros = SECOND;
 const CHANNEL = "+switch-master";
 
-interface Seen {
+interface ServerStatus {
   readonly heardAt: Micros;
   readonly down: boolean;
   readonly role: "master" | "slave" | null;
@@ -52,7 +52,7 @@ interface State {
   incarnation: number;
   primary: ProcessId;
   askAt: Micros;
-  seen: Map<ProcessId, Seen>;
+  seen: Map<ProcessId, ServerStatus>;
   /** The promotion in progress. No other decision is made until its reply arrives. */
   promoting: { readonly server: ProcessId; readonly ticket: RedisTicket } | null;
   /** Whether `sentinel-gave-up` has been emitted. It is not repeated until a replica has been found to promote. */
@@ -93,15 +93,15 @@ export class Sentinel implements Process {
   step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
     if (input.type === "boot") return this.#boot(input.incarnation);
-    if (input.type === "received" && this.#ask(input.connection, input.data)) return;
+    if (input.type === "received" && this.#onClientCommand(input.connection, input.data)) return;
     if (input.type === "closed") {
       const { connection } = input;
       this.#state.listeners = this.#state.listeners.filter((one) => one !== connection);
     }
     for (const [server, conn] of this.#conns)
       for (const event of conn.on(input, this.#now)) this.#onConnectionEvent(server, event);
-    if (this.#now >= this.#state.askAt) this.#askAll();
-    this.#judge();
+    if (this.#now >= this.#state.askAt) this.#pollServers();
+    this.#detectFailures();
   }
 
   flush(): void {
@@ -147,7 +147,7 @@ export class Sentinel implements Process {
     return present(this.#conns.get(server), "a server that is watched");
   }
 
-  #seen(server: ProcessId): Seen {
+  #seen(server: ProcessId): ServerStatus {
     return present(this.#state.seen.get(server), "a server that is watched");
   }
 
@@ -160,7 +160,7 @@ export class Sentinel implements Process {
 
   // ── watching ──
 
-  #askAll(): void {
+  #pollServers(): void {
     this.#state.askAt = this.#now + this.#config.period;
     for (const conn of this.#conns.values()) if (conn.isOpen) conn.call(["INFO", "replication"], this.#now);
   }
@@ -179,11 +179,11 @@ export class Sentinel implements Process {
     if (server === this.#state.primary && seen.role === "slave" && !predates(9, this.#env)) return;
     if (this.#seen(server).down) this.#emit?.({ type: "sentinel-up", server });
     this.#state.seen.set(server, seen);
-    this.#correct(server, seen);
+    this.#reconfigureReplica(server, seen);
   }
 
   /** Reconfigures a server that does not replicate from the current primary. */
-  #correct(server: ProcessId, { role, follows }: Seen): void {
+  #reconfigureReplica(server: ProcessId, { role, follows }: ServerStatus): void {
     const { primary, promoting } = this.#state;
     if (server === primary || promoting !== null || this.#seen(primary).down) return;
     const { host, port } = this.#peer(primary);
@@ -191,7 +191,7 @@ export class Sentinel implements Process {
     if (!isRight) this.#conn(server).call(["REPLICAOF", host, String(port)], this.#now);
   }
 
-  #judge(): void {
+  #detectFailures(): void {
     const { primary, promoting } = this.#state;
     for (const [server, seen] of this.#state.seen) {
       const silent = this.#now - seen.heardAt;
@@ -238,7 +238,7 @@ export class Sentinel implements Process {
   // ── clients ──
 
   /** Handles a client's command. Returns false if the message is not a command. */
-  #ask(connection: ConnectionId, data: unknown): boolean {
+  #onClientCommand(connection: ConnectionId, data: unknown): boolean {
     const command = data as ClientCommand;
     if (command.type !== "cmd") return false;
     const { n, args } = command;
@@ -271,7 +271,7 @@ export class Sentinel implements Process {
   }
 }
 
-function readInfo(text: string, now: Micros): Seen {
+function readInfo(text: string, now: Micros): ServerStatus {
   const field = (name: string): string | null => new RegExp(`^${name}:(.*?)\r?$`, "m").exec(text)?.[1] ?? null;
   const role = field("role") === "master" ? "master" : "slave";
   const host = field("master_host");

@@ -35,7 +35,7 @@ import { copyOf } from "./values.ts";
 import { progress } from "./waits.ts";
 
 /** A reply held back until its write has been fsynced. */
-interface Held {
+interface HeldReply {
   readonly connection: ConnectionId;
   readonly data: unknown;
   readonly close: boolean;
@@ -60,7 +60,7 @@ interface State {
   /** The end of a DEBUG SLEEP. Inputs are queued in `asleep` until then. */
   asleepUntil: Micros | null;
   asleep: ProcessInput[];
-  held: Held[];
+  held: HeldReply[];
   /** The token of the fsync that the `held` replies wait for, or null. */
   holdsFor: number | null;
   /** The token of the fsync that makes a rewritten AOF durable, or null. */
@@ -90,7 +90,7 @@ export class RedisServer implements Process, RedisServerView {
   readonly #stream: ReplicationStream;
   #rng: Rng;
   #now: Micros = 0;
-  #outbox: Held[] = [];
+  #outbox: HeldReply[] = [];
   #state: State = {
     incarnation: 0,
     connections: 0,
@@ -150,7 +150,7 @@ export class RedisServer implements Process, RedisServerView {
       return;
     }
     this.#wakeUp(stamp);
-    this.#take(input, stamp);
+    this.#onInput(input, stamp);
   }
 
   flush(stamp: Stamp): void {
@@ -165,7 +165,7 @@ export class RedisServer implements Process, RedisServerView {
       options: this.options.checkpoint(),
       stream: this.#stream.checkpoint(),
       file: this.#file.checkpoint(),
-      state: copied(this.#state),
+      state: copyState(this.#state),
     };
   }
 
@@ -176,7 +176,7 @@ export class RedisServer implements Process, RedisServerView {
     this.options.restore(saved.options);
     this.#stream.restore(saved.stream);
     this.#file.restore(saved.file);
-    this.#state = copied(saved.state);
+    this.#state = copyState(saved.state);
     this.executor.keys.expiry = this.#state.link === null ? "remove" : "hide";
   }
 
@@ -205,21 +205,22 @@ export class RedisServer implements Process, RedisServerView {
 
   // ── inputs ──
 
-  #take(input: ProcessInput, stamp: Stamp): void {
+  #onInput(input: ProcessInput, stamp: Stamp): void {
     const { keys } = this.executor;
     keys.now = wallMs(stamp);
     switch (input.type) {
       case "accepted":
-        return this.executor.opened(input.connection);
+        return this.executor.onOpen(input.connection);
       case "connected":
-        return this.#linkOpened(input.connection);
+        return this.#onLinkOpen(input.connection);
       case "received":
-        if (input.connection === this.#state.link?.connection) return this.#fromPrimary(input.data as PrimaryMessage);
-        return this.#received(input.connection, input.data as ClientCommand | ReplicaMessage);
+        if (input.connection === this.#state.link?.connection)
+          return this.#onPrimaryMessage(input.data as PrimaryMessage);
+        return this.#onMessage(input.connection, input.data as ClientCommand | ReplicaMessage);
       case "closed":
-        if (input.connection === this.#state.link?.connection) return this.#linkDown();
+        if (input.connection === this.#state.link?.connection) return this.#onLinkDown();
         this.#stream.drop(input.connection);
-        return this.executor.closed(input.connection);
+        return this.executor.onClose(input.connection);
       case "synced":
         this.#synced(input.token);
         return this.#serveWaits();
@@ -233,7 +234,7 @@ export class RedisServer implements Process, RedisServerView {
     }
   }
 
-  #received(connection: ConnectionId, data: ClientCommand | ReplicaMessage): void {
+  #onMessage(connection: ConnectionId, data: ClientCommand | ReplicaMessage): void {
     const session = this.executor.session(connection);
     if (session === null) return;
     switch (data.type) {
@@ -263,7 +264,7 @@ export class RedisServer implements Process, RedisServerView {
         state.asleep.push(...missed.slice(i));
         return;
       }
-      this.#take(input, stamp);
+      this.#onInput(input, stamp);
     }
   }
 
@@ -287,13 +288,13 @@ export class RedisServer implements Process, RedisServerView {
     if (link !== null) {
       const { connection, state } = link;
       if (state === "connect") this.#connect();
-      else if (this.#now - link.heardAt > timeout) this.#linkDown();
+      else if (this.#now - link.heardAt > timeout) this.#onLinkDown();
       else if (state === "connected" && connection !== null) this.#acknowledge(connection);
     }
     for (const [connection, { heardAt }] of this.#stream.followers)
       if (this.#now - heardAt > timeout) {
         this.#stream.drop(connection);
-        this.executor.closed(connection);
+        this.executor.onClose(connection);
         this.#outbox.push({ connection, data: null, close: true });
       }
     if (link === null && this.#now >= this.#state.pingAt) {
@@ -326,12 +327,12 @@ export class RedisServer implements Process, RedisServerView {
 
   #answer(session: RedisSession, n: number, reply: RedisReply): void {
     this.#send(session.id, { type: "reply", n, reply } satisfies RedisServerMessage);
-    this.executor.answered();
+    this.executor.onReplySent();
     const closing = this.#state.closing.indexOf(session.id);
     if (closing < 0) return;
     this.#state.closing.splice(closing, 1);
     this.#outbox.push({ connection: session.id, data: null, close: true });
-    this.executor.closed(session.id);
+    this.executor.onClose(session.id);
   }
 
   hangUp(session: RedisSession, asker: RedisSession): void {
@@ -340,7 +341,7 @@ export class RedisServer implements Process, RedisServerView {
       return;
     }
     this.#outbox.push({ connection: session.id, data: null, close: true });
-    this.executor.closed(session.id);
+    this.executor.onClose(session.id);
   }
 
   #send(connection: ConnectionId, data: unknown): void {
@@ -375,7 +376,7 @@ export class RedisServer implements Process, RedisServerView {
     const state = this.#state;
     state.durability = afterSyncEnded(state.durability, token);
     if (token === state.rewrites) {
-      this.#file.rewritten();
+      this.#file.finishRewrite();
       state.rewrites = null;
     }
     if (token !== state.holdsFor) return;
@@ -385,7 +386,7 @@ export class RedisServer implements Process, RedisServerView {
     for (const one of held) this.#release(one);
   }
 
-  #release({ connection, data, close }: Held): void {
+  #release({ connection, data, close }: HeldReply): void {
     if (close) this.#out.close(connection);
     else this.#out.transmit(connection, data);
   }
@@ -419,7 +420,7 @@ export class RedisServer implements Process, RedisServerView {
 
   #feed(db: number, commands: readonly (readonly string[])[]): number {
     const part = this.#stream.append(db, commands, this.options.number("repl-backlog-size"));
-    this.#sendOn({ type: "stream", part });
+    this.#sendToReplicas({ type: "stream", part });
     this.#emit?.({ type: "redis-offset", offset: part.to });
     return part.to;
   }
@@ -432,10 +433,10 @@ export class RedisServer implements Process, RedisServerView {
   #enoughReplicas(): boolean {
     const least = this.options.number("min-replicas-to-write");
     const lag = this.options.number("min-replicas-max-lag");
-    return least === 0 || lag === 0 || this.#stream.countNear(this.#now, lag) >= least;
+    return least === 0 || lag === 0 || this.#stream.countWithinLag(this.#now, lag) >= least;
   }
 
-  #sendOn(message: PrimaryMessage): void {
+  #sendToReplicas(message: PrimaryMessage): void {
     for (const [connection] of this.#stream.followers) this.#send(connection, message);
   }
 
@@ -444,9 +445,9 @@ export class RedisServer implements Process, RedisServerView {
     if (link !== null && link.state !== "connected")
       return this.#send(connection, { type: "not-now" } satisfies PrimaryMessage);
     const stream = this.#stream;
-    const parts = stream.after(replid, offset);
-    this.executor.closed(connection);
-    this.executor.opened(connection);
+    const parts = stream.backlogAfter(replid, offset);
+    this.executor.onClose(connection);
+    this.executor.onOpen(connection);
     if (parts !== null) {
       this.#send(connection, { type: "continue", replid: stream.replid } satisfies PrimaryMessage);
       for (const part of parts) this.#send(connection, { type: "stream", part } satisfies PrimaryMessage);
@@ -488,7 +489,7 @@ export class RedisServer implements Process, RedisServerView {
     const { link } = this.#state;
     if (link?.primary === primary) return;
     if (link !== null) this.#closeLink(link);
-    else this.executor.becameReplica();
+    else this.executor.onDemotion();
     this.#state.link = { primary, state: "connect", connection: null, heardAt: NO_LINK_HEARD, downSince: this.#now };
     this.executor.keys.expiry = "hide";
     this.#dropFollowers();
@@ -525,7 +526,7 @@ export class RedisServer implements Process, RedisServerView {
   #dropFollowers(): void {
     for (const [connection] of this.#stream.followers) {
       this.#stream.drop(connection);
-      this.executor.closed(connection);
+      this.executor.onClose(connection);
       this.#outbox.push({ connection, data: null, close: true });
     }
   }
@@ -545,7 +546,7 @@ export class RedisServer implements Process, RedisServerView {
     if (connection !== null) this.#outbox.push({ connection, data: null, close: true });
   }
 
-  #linkOpened(connection: ConnectionId): void {
+  #onLinkOpen(connection: ConnectionId): void {
     const { link } = this.#state;
     if (link === null || link.connection !== connection) return;
     this.#state.link = { ...link, state: "sync", heardAt: this.#now };
@@ -553,7 +554,7 @@ export class RedisServer implements Process, RedisServerView {
     this.#send(connection, { type: "psync", replica: this.id, replid, offset } satisfies ReplicaMessage);
   }
 
-  #linkDown(): void {
+  #onLinkDown(): void {
     const link = present(this.#state.link, "a link that broke");
     this.#closeLink(link);
     const downSince = link.downSince ?? this.#now;
@@ -561,32 +562,32 @@ export class RedisServer implements Process, RedisServerView {
     this.#emit?.({ type: "redis-link", primary: link.primary, state: "down", offset: this.#stream.offset });
   }
 
-  #fromPrimary(message: PrimaryMessage): void {
+  #onPrimaryMessage(message: PrimaryMessage): void {
     const link = present(this.#state.link, "a link to hear from");
     const connection = present(link.connection, "its connection");
     this.#state.link = { ...link, heardAt: this.#now };
     switch (message.type) {
       case "not-now":
-        return this.#linkDown();
+        return this.#onLinkDown();
       case "continue":
         this.#stream.rename(message.replid);
-        return this.#linked(connection, "partial-sync");
+        return this.#onSyncComplete(connection, "partial-sync");
       case "fullresync":
         this.#load(message);
-        return this.#linked(connection, "full-sync");
+        return this.#onSyncComplete(connection, "full-sync");
       case "stream": {
         const { part } = message;
         this.#stream.follow(part, this.options.number("repl-backlog-size"));
         this.#append(this.#state.applied.db, replayable(part.commands));
         this.executor.apply(this.#state.applied, part.commands);
-        this.#sendOn(message);
+        this.#sendToReplicas(message);
         this.#emit?.({ type: "redis-offset", offset: part.to });
         if (part.commands.some(([name]) => name === "REPLCONF")) this.#acknowledge(connection);
       }
     }
   }
 
-  #linked(connection: ConnectionId, state: "full-sync" | "partial-sync"): void {
+  #onSyncComplete(connection: ConnectionId, state: "full-sync" | "partial-sync"): void {
     const link = present(this.#state.link, "its link");
     this.#state.link = { ...link, state: "connected", downSince: null };
     this.#emit?.({ type: "redis-link", primary: link.primary, state, offset: this.#stream.offset });
@@ -645,7 +646,7 @@ export class RedisServer implements Process, RedisServerView {
   }
 }
 
-function copied(state: State): State {
+function copyState(state: State): State {
   return {
     ...state,
     applied: { ...state.applied },

@@ -137,7 +137,7 @@ const CONTAINERS: Readonly<Record<string, readonly RedisCommandSpec[]>> = {
 
 export type RedisCommandTable = ReadonlyMap<string, RedisCommandSpec>;
 
-const made = new Map<RedisRules, RedisCommandTable>();
+const tableCache = new Map<RedisRules, RedisCommandTable>();
 
 /** The commands of a release, by name. */
 export function commandsOf(rules: RedisRules): RedisCommandTable {
@@ -146,7 +146,7 @@ export function commandsOf(rules: RedisRules): RedisCommandTable {
     const subcommands = CONTAINERS[spec.name]?.filter(holds);
     return subcommands === undefined ? spec : { ...spec, subcommands };
   };
-  const commands = made.get(rules) ?? new Map(ROWS.filter(holds).map((spec) => [spec.name, whole(spec)]));
-  made.set(rules, commands);
+  const commands = tableCache.get(rules) ?? new Map(ROWS.filter(holds).map((spec) => [spec.name, whole(spec)]));
+  tableCache.set(rules, commands);
   return commands;
 }

@@ -17,7 +17,7 @@ export class Tracking {
    * Keys changed by the current command, and whether the client changed them itself, not through a script or expiry.
    */
   readonly #changed = new Map<string, boolean>();
-  #asker: RedisSession | null = null;
+  #currentClient: RedisSession | null = null;
 
   constructor(sessions: ReadonlyMap<unknown, RedisSession>, push: (session: RedisSession, message: Push) => void) {
     this.#sessions = sessions;
@@ -31,8 +31,8 @@ export class Tracking {
     this.#readers = new Map(readers);
   }
 
-  begin(asker: RedisSession): void {
-    this.#asker = asker;
+  begin(currentClient: RedisSession): void {
+    this.#currentClient = currentClient;
   }
 
   /**
@@ -56,21 +56,21 @@ export class Tracking {
     }
     this.#changed.set(key, isByAsker);
     for (const number of this.#readers.get(key) ?? []) {
-      const reader = this.#numbered(number);
+      const reader = this.#sessionByClientId(number);
       if (reader?.tracking == null || has(reader, "bcast")) continue;
-      if (reader !== this.#asker || !has(reader, "noloop")) this.#sendInvalidation(reader, [key]);
+      if (reader !== this.#currentClient || !has(reader, "noloop")) this.#sendInvalidation(reader, [key]);
     }
     this.#readers.delete(key);
   }
 
   /** Ends the current command, and sends each broadcast-mode client one invalidation per matching prefix. */
   end(): void {
-    const asker = this.#asker;
-    this.#asker = null;
+    const currentClient = this.#currentClient;
+    this.#currentClient = null;
     if (this.#changed.size === 0) return;
     for (const session of this.#sessions.values())
       for (const prefix of session.tracking?.prefixes ?? []) {
-        const sparesOwn = session === asker && has(session, "noloop");
+        const sparesOwn = session === currentClient && has(session, "noloop");
         const keys = [...this.#changed].flatMap(([key, isOwn]) =>
           key.startsWith(prefix) && !(sparesOwn && isOwn) ? [key] : [],
         );
@@ -82,12 +82,12 @@ export class Tracking {
   #sendInvalidation(session: RedisSession, keys: readonly string[] | null): void {
     const { tracking } = session;
     if (tracking === null || tracking.redirect === 0) return;
-    const listener = this.#numbered(tracking.redirect);
+    const listener = this.#sessionByClientId(tracking.redirect);
     if (listener === undefined) addFlag(session, "broken_redirect");
     else if (subscriptions(listener) > 0) this.#push(listener, ["message", "__redis__:invalidate", keys]);
   }
 
-  #numbered(number: number): RedisSession | undefined {
+  #sessionByClientId(number: number): RedisSession | undefined {
     return [...this.#sessions.values()].find((one) => one.number === number);
   }
 }

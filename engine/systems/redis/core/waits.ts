@@ -22,7 +22,7 @@ export interface WaitView {
 }
 
 type Wait = Blocked & { readonly type: "wait" };
-type Asked = Pick<Wait, "replicas" | "local" | "until">;
+type WaitRequest = Pick<Wait, "replicas" | "local" | "until">;
 
 const NOT_POSITIVE = "ERR value is out of range, must be positive";
 const NO_FILE = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
@@ -50,7 +50,7 @@ export function progress(
   session: RedisSession,
   { offset, replicas, local }: Wait,
 ): { readonly isEnough: boolean; readonly reply: RedisReply } {
-  const count = server.stream.countAt(offset, local === null ? "acked" : "synced");
+  const count = server.stream.countAcknowledged(offset, local === null ? "acked" : "synced");
   if (local === null) return { isEnough: count >= replicas, reply: int(count) };
   const hasFile = server.options.flag("appendonly");
   if (local && !hasFile) return { isEnough: true, reply: error(NO_FILE) };
@@ -58,7 +58,7 @@ export function progress(
   return { isEnough: count >= replicas && (isSynced || !local), reply: array([int(isSynced), int(count)]) };
 }
 
-function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly string[]): Asked {
+function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly string[]): WaitRequest {
   if (server.link !== null)
     throw new RedisCommandError(
       "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.",
@@ -66,7 +66,7 @@ function readWait(server: WaitView, [replicas = "", timeout = ""]: readonly stri
   return { replicas: integer(replicas), local: null, until: readTimeout(server, timeout) };
 }
 
-function readWaitAof(server: WaitView, [own = "", others = "", timeout = ""]: readonly string[]): Asked {
+function readWaitAof(server: WaitView, [own = "", others = "", timeout = ""]: readonly string[]): WaitRequest {
   const local = integer(own);
   if (local !== 0 && local !== 1) throw new RedisCommandError("ERR value is out of range, value must between 0 and 1");
   const replicas = integer(others, NOT_POSITIVE);

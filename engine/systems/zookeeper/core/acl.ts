@@ -117,6 +117,6 @@ function matches(shown: string, { scheme, id }: Id): boolean {
 }
 
 /** The ACL as users without admin permission see it: without password hashes. */
-export function masked(acl: readonly Acl[]): readonly Acl[] {
+export function maskPasswords(acl: readonly Acl[]): readonly Acl[] {
   return acl.map((entry) => (entry.scheme === "digest" ? { ...entry, id: entry.id.replace(/:.*/s, ":x") } : entry));
 }

@@ -14,7 +14,7 @@ export class ClientWatches {
   };
 
   /** Records the watch that a call leaves. `exists` on a missing node watches for its creation. */
-  answered(call: ZkCall, answer: ZkResponse): void {
+  onResponse(call: ZkCall, answer: ZkResponse): void {
     const { data, exist, child, persistent, recursive } = this.#paths;
     if (call.call === "exists" && call.watch) {
       if (answer.err === "OK") data.add(call.path);
@@ -36,7 +36,7 @@ export class ClientWatches {
   }
 
   /** Removes the one-time watches that an event consumes. */
-  fired({ type, path }: WatchEvent): void {
+  onWatchEvent({ type, path }: WatchEvent): void {
     const { data, exist, child } = this.#paths;
     if (type !== "NodeChildrenChanged") {
       data.delete(path);

@@ -46,7 +46,7 @@ export type ZkNotice =
   | { readonly type: "reply"; readonly xid: number; readonly answer: ZkResponse; readonly zxid: Zxid | null }
   | { readonly type: "event"; readonly event: WatchEvent };
 
-interface Asked {
+interface PendingRequest {
   readonly xid: number;
   readonly call: ZkCall;
   /** Null until the request has been sent. */
@@ -79,8 +79,8 @@ interface Saved {
   /** When the connection was lost; null while connected, and before the first connection. */
   lostAt: Micros | null;
   /** Requests not sent yet. `unanswered` holds those that await a reply. */
-  queue: readonly Asked[];
-  unanswered: readonly Asked[];
+  queue: readonly PendingRequest[];
+  unanswered: readonly PendingRequest[];
 }
 
 export interface ZkCheckpoint {
@@ -165,9 +165,9 @@ export class ZkConn {
   /** Sends a request, in order, and returns the xid of its reply. Without a connection it waits for the next one. */
   request(call: ZkCall, stamp: Stamp): number {
     this.#s.xid += 1;
-    const asked: Asked = { xid: this.#s.xid, call, sentAt: null };
+    const asked: PendingRequest = { xid: this.#s.xid, call, sentAt: null };
     this.#emit({ type: "zk-request", xid: asked.xid, label: callLabel(call) });
-    if (this.#s.state === "expired" || this.#s.state === "closed") this.#end([asked], "SessionExpired");
+    if (this.#s.state === "expired" || this.#s.state === "closed") this.#failRequests([asked], "SessionExpired");
     else if (this.#s.state === "connected") this.#send(asked, stamp);
     else this.#s.queue = [...this.#s.queue, asked];
     return asked.xid;
@@ -180,16 +180,16 @@ export class ZkConn {
 
   /** Handles a process input, ignoring those for other connections. */
   step(input: ProcessInput, stamp: Stamp): void {
-    this.#checkTimes(stamp);
+    this.#checkTimeouts(stamp);
     if (!("connection" in input) || input.connection !== this.#s.connection) return;
     switch (input.type) {
       case "connected":
-        return this.#greet(stamp);
+        return this.#sendConnectRequest(stamp);
       case "received":
         this.#s.heardAt = stamp.mono;
-        return this.#packet(input.data as ToClient, stamp);
+        return this.#onPacket(input.data as ToClient, stamp);
       case "closed":
-        return this.#lost({ rule: "connection-closed" }, stamp);
+        return this.#onConnectionLost({ rule: "connection-closed" }, stamp);
       default:
         return;
     }
@@ -208,11 +208,11 @@ export class ZkConn {
     const due = (...ends: Micros[]): Micros[] => running(ends).map((at) => awake + Math.max(0, at - mono));
     switch (state) {
       case "connecting":
-        return due(heardAt + this.#connectTimeout, this.#givesUpAt);
+        return due(heardAt + this.#connectTimeout, this.#abandonsAt);
       case "connected":
         return due(heardAt + this.#readTimeout, sentAt + Math.floor(timeout / 3));
       case "disconnected":
-        return due(retryAt, this.#givesUpAt);
+        return due(retryAt, this.#abandonsAt);
       default:
         return [];
     }
@@ -239,14 +239,14 @@ export class ZkConn {
   }
 
   /** When the session will be abandoned; Infinity if it will not be. */
-  get #givesUpAt(): Micros {
+  get #abandonsAt(): Micros {
     const { lostAt, credentials, timeout } = this.#s;
     const mayGiveUp = this.#config.givesUp && lostAt !== null && credentials !== null;
     return mayGiveUp ? lostAt + timeout : Number.POSITIVE_INFINITY;
   }
 
   /** Like creating a new handle: forgets the session, so that the next connect request asks for a new one. */
-  #giveSessionUp(stamp: Stamp): void {
+  #abandonSession(stamp: Stamp): void {
     const s = this.#s;
     if (s.connection !== null) this.#out.close(s.connection);
     if (s.credentials !== null) this.#emit({ type: "zk-given-up", session: s.credentials.session, timeout: s.timeout });
@@ -255,7 +255,7 @@ export class ZkConn {
     s.lastZxid = 0;
     this.#watches.load(NO_WATCHES);
     this.#notices.push({ type: "state", state: "Lost" });
-    this.#endAll("ConnectionLoss");
+    this.#failAll("ConnectionLoss");
     this.#connect(stamp);
   }
 
@@ -272,33 +272,34 @@ export class ZkConn {
     this.#out.open(s.connection, server);
   }
 
-  #greet(stamp: Stamp): void {
+  #sendConnectRequest(stamp: Stamp): void {
     const { credentials, lastZxid } = this.#s;
     this.#s.greetedAt = stamp.mono;
     this.#transmit({ type: "connect", timeout: this.#config.timeout, lastZxid, session: credentials }, stamp);
   }
 
-  #checkTimes(stamp: Stamp): void {
+  #checkTimeouts(stamp: Stamp): void {
     const { state, heardAt, sentAt, retryAt, timeout } = this.#s;
     const silent = stamp.mono - heardAt;
-    if ((state === "disconnected" || state === "connecting") && stamp.mono >= this.#givesUpAt)
-      return this.#giveSessionUp(stamp);
+    if ((state === "disconnected" || state === "connecting") && stamp.mono >= this.#abandonsAt)
+      return this.#abandonSession(stamp);
     if (state === "disconnected" && stamp.mono >= retryAt) return this.#connect(stamp);
     if (state === "connecting" && silent >= this.#connectTimeout)
-      return this.#giveUp({ rule: "connect-timeout", timeout: this.#connectTimeout }, stamp);
+      return this.#disconnect({ rule: "connect-timeout", timeout: this.#connectTimeout }, stamp);
     if (state !== "connected") return;
-    if (silent >= this.#readTimeout) return this.#giveUp({ rule: "read-timeout", timeout: this.#readTimeout }, stamp);
+    if (silent >= this.#readTimeout)
+      return this.#disconnect({ rule: "read-timeout", timeout: this.#readTimeout }, stamp);
     if (stamp.mono - sentAt < Math.floor(timeout / 3)) return;
     this.#s.pingedAt = stamp.mono;
     this.#transmit({ type: "ping" }, stamp);
   }
 
-  #giveUp(why: ZooKeeperReason, stamp: Stamp): void {
+  #disconnect(why: ZooKeeperReason, stamp: Stamp): void {
     if (this.#s.connection !== null) this.#out.close(this.#s.connection);
-    this.#lost(why, stamp);
+    this.#onConnectionLost(why, stamp);
   }
 
-  #lost(why: ZooKeeperReason, { mono }: Stamp): void {
+  #onConnectionLost(why: ZooKeeperReason, { mono }: Stamp): void {
     const s = this.#s;
     const wasConnected = s.state === "connected";
     s.connection = null;
@@ -312,33 +313,35 @@ export class ZkConn {
     if (isClosing && this.#config.closesUnheard !== false) s.state = "closed";
     // The program sees the state change before the failures of its calls.
     if (wasConnected) this.#notices.push({ type: "state", state: "Disconnected" });
-    this.#endAll("ConnectionLoss");
+    this.#failAll("ConnectionLoss");
   }
 
   // ── packets ──
 
-  #packet(packet: ToClient, stamp: Stamp): void {
+  #onPacket(packet: ToClient, stamp: Stamp): void {
     switch (packet.type) {
       case "connected":
-        return packet.session === null ? this.#expired() : this.#joined(packet.session, packet.timeout, stamp);
+        return packet.session === null
+          ? this.#onSessionExpired()
+          : this.#onSessionEstablished(packet.session, packet.timeout, stamp);
       case "pong":
-        return this.#renewed(this.#s.pingedAt);
+        return this.#recordRenewal(this.#s.pingedAt);
       case "event":
-        this.#watches.fired(packet.event);
+        this.#watches.onWatchEvent(packet.event);
         this.#emit({ type: "zk-event", event: packet.event.type, path: packet.event.path });
         this.#notices.push({ type: "event", event: packet.event });
         return;
       case "reply":
-        return this.#replied(packet);
+        return this.#onReply(packet);
     }
   }
 
-  #joined(credentials: ZkCredentials, timeout: Micros, stamp: Stamp): void {
+  #onSessionEstablished(credentials: ZkCredentials, timeout: Micros, stamp: Stamp): void {
     const s = this.#s;
     const again = s.credentials !== null;
     s.credentials = credentials;
     s.timeout = timeout;
-    this.#renewed(s.greetedAt);
+    this.#recordRenewal(s.greetedAt);
     s.state = "connected";
     s.lostAt = null;
     const member = s.server as ProcessId;
@@ -354,15 +357,15 @@ export class ZkConn {
     for (const asked of queue) this.#send(asked, stamp);
   }
 
-  #replied({ xid, zxid, answer }: ToClient & { readonly type: "reply" }): void {
+  #onReply({ xid, zxid, answer }: ToClient & { readonly type: "reply" }): void {
     const s = this.#s;
     const asked = s.unanswered.find((one) => one.xid === xid);
     s.unanswered = s.unanswered.filter((one) => one.xid !== xid);
     s.lastZxid = Math.max(s.lastZxid, zxid);
     if (asked === undefined) return;
-    this.#renewed(asked.sentAt ?? 0);
+    this.#recordRenewal(asked.sentAt ?? 0);
     if (xid === SET_WATCHES_XID) return;
-    this.#watches.answered(asked.call, answer);
+    this.#watches.onResponse(asked.call, answer);
     this.#emit({ type: "zk-reply", xid, err: answer.err, zxid });
     this.#notices.push({ type: "reply", xid, answer, zxid });
     if (asked.call.call !== "closeSession") return;
@@ -370,23 +373,23 @@ export class ZkConn {
     this.#notices.push({ type: "state", state: "Closed" });
     if (s.connection !== null) this.#out.close(s.connection);
     s.connection = null;
-    this.#endAll("SessionExpired");
+    this.#failAll("SessionExpired");
   }
 
-  #renewed(at: Micros): void {
+  #recordRenewal(at: Micros): void {
     this.#s.renewedAt = Math.max(this.#s.renewedAt, at);
   }
 
-  #expired(): void {
+  #onSessionExpired(): void {
     const s = this.#s;
     s.state = "expired";
     s.connection = null;
     if (s.credentials !== null) this.#emit({ type: "zk-expired", session: s.credentials.session });
     this.#notices.push({ type: "state", state: "Expired" });
-    this.#endAll("SessionExpired");
+    this.#failAll("SessionExpired");
   }
 
-  #send(asked: Asked, stamp: Stamp): void {
+  #send(asked: PendingRequest, stamp: Stamp): void {
     this.#s.unanswered = [...this.#s.unanswered, { ...asked, sentAt: stamp.mono }];
     this.#transmit({ type: "request", xid: asked.xid, call: asked.call }, stamp);
   }
@@ -397,14 +400,14 @@ export class ZkConn {
     this.#out.transmit(this.#s.connection, packet);
   }
 
-  #endAll(err: "ConnectionLoss" | "SessionExpired"): void {
+  #failAll(err: "ConnectionLoss" | "SessionExpired"): void {
     const asked = [...this.#s.unanswered, ...this.#s.queue];
     this.#s.unanswered = [];
     this.#s.queue = [];
-    this.#end(asked, err);
+    this.#failRequests(asked, err);
   }
 
-  #end(asked: readonly Asked[], err: "ConnectionLoss" | "SessionExpired"): void {
+  #failRequests(asked: readonly PendingRequest[], err: "ConnectionLoss" | "SessionExpired"): void {
     for (const { xid } of asked) {
       if (xid === SET_WATCHES_XID) continue;
       this.#emit({ type: "zk-reply", xid, err, zxid: null });

@@ -122,7 +122,7 @@ export class ZooKeeperMachine {
     this.#zxid += 1;
     const zxid = this.#zxid;
     const session = `0x1${zxid.toString(16).padStart(15, "0")}` as SessionId;
-    // Not a secret. It only has to be equal on all members and differ between sessions.
+    // The password is not a secret. It only has to be equal on all members and differ between sessions.
     const password = (mixString(zxid, session) >>> 0).toString(16).padStart(8, "0");
     this.#sessions.set(session, { password, timeout, member });
     return { type: "opened", zxid, credentials: { session, password }, timeout };
@@ -151,7 +151,7 @@ export class ZooKeeperMachine {
   resume({ zxid, tree, sessions, pipes }: MachineCheckpoint): void {
     this.#zxid = zxid;
     this.tree.resume(tree);
-    this.#keep(sessions, pipes);
+    this.#loadSessionsAndPipes(sessions, pipes);
   }
 
   snapshot(): Uint8Array {
@@ -168,10 +168,10 @@ export class ZooKeeperMachine {
     const { zxid, tree, sessions, pipes } = JSON.parse(utf8Decode(snapshot)) as MachineState;
     this.#zxid = zxid;
     this.tree.load(tree);
-    this.#keep(sessions, pipes);
+    this.#loadSessionsAndPipes(sessions, pipes);
   }
 
-  #keep(sessions: MachineState["sessions"], pipes: MachineState["pipes"]): void {
+  #loadSessionsAndPipes(sessions: MachineState["sessions"], pipes: MachineState["pipes"]): void {
     this.#sessions.clear();
     for (const [id, session] of sessions) this.#sessions.set(id, session);
     this.#pipes.clear();

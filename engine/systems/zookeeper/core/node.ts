@@ -69,11 +69,11 @@ export function inOrder(node: Znode): readonly string[] {
 export function addChild(parent: Znode, path: string): void {
   const name = nameOf(path);
   parent.children.add(name);
-  parent.inOrder &&= parent.inOrder.toSpliced(placeIn(parent.inOrder, name), 0, name);
+  parent.inOrder &&= parent.inOrder.toSpliced(sortedIndex(parent.inOrder, name), 0, name);
 }
 
 /** The number of names in a sorted list that precede `name`. */
-function placeIn(names: readonly string[], name: string): number {
+function sortedIndex(names: readonly string[], name: string): number {
   let [low, high] = [0, names.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -86,7 +86,7 @@ function placeIn(names: readonly string[], name: string): number {
 export function removeChild(parent: Znode, path: string): void {
   const name = nameOf(path);
   parent.children.delete(name);
-  const at = parent.inOrder === null ? -1 : placeIn(parent.inOrder, name);
+  const at = parent.inOrder === null ? -1 : sortedIndex(parent.inOrder, name);
   if (parent.inOrder?.[at] === name) parent.inOrder = parent.inOrder.toSpliced(at, 1);
 }
 
@@ -111,7 +111,7 @@ export function statOf(node: Znode): Stat {
   };
 }
 
-export function savedFrom(node: Znode): SavedNode {
+export function serializeNode(node: Znode): SavedNode {
   const { data, czxid, mzxid, pzxid, ctime, mtime, version, counter, owner, acl, aversion, ttl } = node;
   return {
     data,
@@ -129,7 +129,7 @@ export function savedFrom(node: Znode): SavedNode {
   };
 }
 
-export function loadedFrom(node: SavedNode, epoch: number): Znode {
+export function deserializeNode(node: SavedNode, epoch: number): Znode {
   const { acl = OPEN_ACL, aversion = 0, ttl = null } = node;
   return { ...node, acl, aversion, ttl, epoch, children: new Set(), inOrder: null };
 }

@@ -53,7 +53,7 @@ export class Outbox {
   }
 
   /** Handles an applied command. If it is this member's next one, returns the connection that waits for it. */
-  arrived({ member, incarnation, era, number }: ZkCommand, self: ProcessId, now: Micros): ConnectionId | null {
+  onApplied({ member, incarnation, era, number }: ZkCommand, self: ProcessId, now: Micros): ConnectionId | null {
     if (member !== self || incarnation !== this.#incarnation || era !== this.#era) return null;
     const first = this.#sent[0];
     if (first?.number !== number) return null;
@@ -62,13 +62,13 @@ export class Outbox {
     return first.connection;
   }
 
-  againAt(after: Micros): Micros {
+  retryAt(after: Micros): Micros {
     return this.#sent.length === 0 ? Number.POSITIVE_INFINITY : this.#movedAt + after;
   }
 
   /** The commands to propose again, if none has been applied for `after`. */
-  again(now: Micros, after: Micros): readonly Uint8Array[] {
-    if (now < this.againAt(after)) return [];
+  takeRetries(now: Micros, after: Micros): readonly Uint8Array[] {
+    if (now < this.retryAt(after)) return [];
     this.#movedAt = now;
     return this.#sent.map(({ bytes }) => bytes);
   }

@@ -84,7 +84,7 @@ export interface ZooKeeperHost {
 }
 
 /** A request queued for an in-order reply. Reads wait only for earlier writes. */
-type Waiting =
+type QueuedRequest =
   | { readonly type: "ping" }
   | { readonly type: "request"; readonly xid: number; readonly call: ZkCall; readonly inLog: boolean };
 
@@ -94,7 +94,7 @@ interface Client {
   readonly state: "greeting" | "joining" | "ready";
   readonly session: SessionId | null;
   readonly timeout: Micros;
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly QueuedRequest[];
   /** The client's authenticated IDs, apart from its address. */
   readonly ids: readonly Id[];
 }
@@ -151,7 +151,7 @@ export class ZooKeeperServer {
   }
 
   /** Called when the replica's leader changes. */
-  follows(leader: ProcessId | null, stamp: Stamp): void {
+  onLeaderChange(leader: ProcessId | null, stamp: Stamp): void {
     this.#stamp = stamp;
     if (leader === this.#leader) return;
     const from = this.#leader;
@@ -163,20 +163,20 @@ export class ZooKeeperServer {
     for (const connection of this.#clients.keys()) this.#drop(connection, why);
     if (leader === this.#id) {
       this.#cleanedAt = stamp.mono;
-      this.#countSessions();
+      this.#restartSessionTimeouts();
     }
   }
 
-  accepted(connection: ConnectionId, client: ProcessId): void {
+  onAccept(connection: ConnectionId, client: ProcessId): void {
     this.#clients.set(connection, { id: client, state: "greeting", session: null, timeout: 0, waiting: [], ids: [] });
     if (this.#leader === null) this.#drop(connection, { rule: "no-leader" });
   }
 
-  received(connection: ConnectionId, packet: ToServer, stamp: Stamp): void {
+  onPacket(connection: ConnectionId, packet: ToServer, stamp: Stamp): void {
     this.#stamp = stamp;
     const client = this.#clients.get(connection);
     if (client === undefined) return;
-    if (packet.type === "connect") return this.#greeted(connection, client, packet);
+    if (packet.type === "connect") return this.#onConnectRequest(connection, client, packet);
     const { session } = client;
     if (client.state !== "ready" || session === null) return this.#drop(connection, { rule: "connection-closed" });
     if (packet.type === "request") {
@@ -188,7 +188,7 @@ export class ZooKeeperServer {
     else this.#request(connection, client, session, packet.xid, packet.call);
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     this.#forget(connection);
   }
 
@@ -198,10 +198,10 @@ export class ZooKeeperServer {
       case "touched":
         if (this.#leader !== this.#id) return;
         for (const [session, timeout, age] of message.sessions)
-          this.#recount(session, timeout, () => this.#expiry.touchPast(session, timeout, stamp.mono - age));
+          this.#updateExpiry(session, timeout, () => this.#expiry.touchPast(session, timeout, stamp.mono - age));
         return this.#host.sendToPeer(from, { type: "touched-ack", report: message.report });
       case "touched-ack":
-        return this.#touches.acknowledged(message.report);
+        return this.#touches.onAck(message.report);
       default:
         return unreachable(message);
     }
@@ -214,9 +214,9 @@ export class ZooKeeperServer {
     const applied = this.#machine.apply(command);
     if (applied.type === "passed-over") return;
     if (this.#emit !== null) emitApplied(this.#emit, this.#machine.tree, command.member, applied);
-    const origin = this.#outbox.arrived(command, this.#id, stamp.awake);
+    const origin = this.#outbox.onApplied(command, this.#id, stamp.awake);
     if ("changes" in applied) this.#notifyWatchers(applied.changes);
-    this.#followSession(applied);
+    this.#trackSessionChange(applied);
     if (origin !== null) this.#answer(origin, applied);
     this.#closeConnectionsOf(applied, origin);
   }
@@ -232,7 +232,7 @@ export class ZooKeeperServer {
     this.#clean();
     const report = this.#leader === this.#id ? null : this.#touches.due(stamp.mono);
     if (report !== null && this.#leader !== null) this.#host.sendToPeer(this.#leader, report);
-    for (const bytes of this.#outbox.again(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
+    for (const bytes of this.#outbox.takeRetries(stamp.awake, this.#config.proposeAgain)) this.#host.propose(bytes);
   }
 
   /** The awake times at which `tick` must run. */
@@ -240,7 +240,7 @@ export class ZooKeeperServer {
     const due = [this.#expiry.nextAt, this.#leader === this.#id ? this.#cleanAt() : this.#touches.nextAt];
     return running([
       ...due.map((at) => awake + Math.max(0, at - mono)),
-      this.#outbox.againAt(this.#config.proposeAgain),
+      this.#outbox.retryAt(this.#config.proposeAgain),
     ]);
   }
 
@@ -249,7 +249,8 @@ export class ZooKeeperServer {
     const { mono, wall } = this.#stamp;
     if (this.#leader !== this.#id || mono < this.#cleanAt()) return;
     this.#cleanedAt = mono;
-    for (const path of this.#machine.tree.over(Math.floor(wall / MS))) this.#propose(null, { type: "clean", path });
+    for (const path of this.#machine.tree.expiredNodes(Math.floor(wall / MS)))
+      this.#propose(null, { type: "clean", path });
   }
 
   /** The monotonic time of the next cleanup; Infinity while there are no containers or TTL nodes. */
@@ -308,7 +309,7 @@ export class ZooKeeperServer {
 
   // ── connections ──
 
-  #greeted(connection: ConnectionId, client: Client, packet: ToServer & { readonly type: "connect" }): void {
+  #onConnectRequest(connection: ConnectionId, client: Client, packet: ToServer & { readonly type: "connect" }): void {
     if (client.state !== "greeting") return this.#drop(connection, { rule: "connection-closed" });
     const { lastZxid, session } = packet;
     if (lastZxid > this.#machine.zxid) {
@@ -321,7 +322,7 @@ export class ZooKeeperServer {
     this.#propose(connection, { type: "renew", ...session, timeout });
   }
 
-  #joined(connection: ConnectionId, credentials: ZkCredentials): void {
+  #attachSession(connection: ConnectionId, credentials: ZkCredentials): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
     const { session } = credentials;
@@ -367,7 +368,7 @@ export class ZooKeeperServer {
     this.#wait(connection, { type: "request", xid, call, inLog: body !== null });
   }
 
-  #wait(connection: ConnectionId, waiting: Waiting): void {
+  #wait(connection: ConnectionId, waiting: QueuedRequest): void {
     const client = present(this.#clients.get(connection), "the client that asks");
     if (client.waiting.length === 0 && !isInLog(waiting)) return this.#answerRead(connection, client, waiting);
     this.#clients.set(connection, { ...client, waiting: [...client.waiting, waiting] });
@@ -385,7 +386,7 @@ export class ZooKeeperServer {
     }
   }
 
-  #answerRead(connection: ConnectionId, client: Client, asked: Waiting): void {
+  #answerRead(connection: ConnectionId, client: Client, asked: QueuedRequest): void {
     const { zxid } = this.#machine;
     if (asked.type === "ping") this.#host.transmit(connection, { type: "pong", zxid });
     else this.#reply(connection, asked.xid, zxid, this.#read(connection, client, asked.call as ReadCall));
@@ -480,11 +481,11 @@ export class ZooKeeperServer {
   #answer(connection: ConnectionId, applied: ZkApplyResult): void {
     const client = this.#clients.get(connection);
     if (client === undefined) return;
-    if (applied.type === "opened") return this.#joined(connection, applied.credentials);
+    if (applied.type === "opened") return this.#attachSession(connection, applied.credentials);
     if (applied.type === "renewed") {
       const session = applied.ok ? this.#machine.sessions.get(applied.session) : undefined;
       if (session !== undefined)
-        return this.#joined(connection, { session: applied.session, password: session.password });
+        return this.#attachSession(connection, { session: applied.session, password: session.password });
       this.#host.transmit(connection, { type: "connected", timeout: 0, session: null });
       return this.#drop(connection, { rule: "session-expired", session: applied.session });
     }
@@ -533,19 +534,19 @@ export class ZooKeeperServer {
   // ── sessions ──
 
   /** A new leader gives every session its full timeout. */
-  #countSessions(): void {
+  #restartSessionTimeouts(): void {
     const { sessions } = this.#machine;
     for (const [session, { timeout }] of sessions)
-      this.#recount(session, timeout, () => this.#expiry.track(session, timeout, this.#stamp.mono));
+      this.#updateExpiry(session, timeout, () => this.#expiry.track(session, timeout, this.#stamp.mono));
     this.#emit?.({ type: "session-timers-restarted", sessions: sessions.size });
   }
 
-  #followSession(applied: ZkApplyResult): void {
+  #trackSessionChange(applied: ZkApplyResult): void {
     if (this.#leader !== this.#id) return;
     const { mono } = this.#stamp;
     if (applied.type === "opened") {
       const { session } = applied.credentials;
-      this.#recount(session, applied.timeout, () => this.#expiry.track(session, applied.timeout, mono));
+      this.#updateExpiry(session, applied.timeout, () => this.#expiry.track(session, applied.timeout, mono));
     }
     if (applied.type === "renewed" && applied.ok) this.#touch(applied.session, applied.timeout);
     if (applied.type === "ended") this.#expiry.remove(applied.session);
@@ -553,12 +554,13 @@ export class ZooKeeperServer {
 
   #touch(session: SessionId, timeout: Micros): void {
     const { mono } = this.#stamp;
-    if (this.#leader === this.#id) this.#recount(session, timeout, () => this.#expiry.touch(session, timeout, mono));
+    if (this.#leader === this.#id)
+      this.#updateExpiry(session, timeout, () => this.#expiry.touch(session, timeout, mono));
     else this.#touches.add(session, timeout, this.#stamp.mono);
   }
 
   /** Emits an event if the session's expiry changed. Touches within one tick do not change it. */
-  #recount(session: SessionId, timeout: Micros, count: () => void): void {
+  #updateExpiry(session: SessionId, timeout: Micros, count: () => void): void {
     const before = this.#expiry.endOf(session);
     count();
     const end = this.#expiry.endOf(session);
@@ -569,7 +571,7 @@ export class ZooKeeperServer {
 
 const OK: ZkResponse = { err: "OK", result: {} };
 
-function isInLog(waiting: Waiting): boolean {
+function isInLog(waiting: QueuedRequest): boolean {
   return waiting.type === "request" && waiting.inLog;
 }
 

@@ -44,16 +44,16 @@ export class ZooKeeperService implements Service {
   }
 
   accepted(connection: ConnectionId, from: ProcessId): void {
-    this.#server.accepted(connection, from);
+    this.#server.onAccept(connection, from);
   }
 
   received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
-    this.#server.received(connection, data as ToServer, stamp);
+    this.#server.onPacket(connection, data as ToServer, stamp);
     this.#sleep(stamp);
   }
 
   closed(connection: ConnectionId): void {
-    this.#server.closed(connection);
+    this.#server.onClose(connection);
   }
 
   message(from: NodeId, data: unknown, stamp: Stamp): void {
@@ -74,7 +74,7 @@ export class ZooKeeperService implements Service {
   refused(): void {}
 
   roleChanged({ leader }: PeerStatus, stamp: Stamp): void {
-    this.#server.follows(leader as string | null as ProcessId | null, stamp);
+    this.#server.onLeaderChange(leader as string | null as ProcessId | null, stamp);
     this.#sleep(stamp);
   }
 

@@ -65,7 +65,7 @@ export class TouchReport {
     return { type: "touched", report, sessions };
   }
 
-  acknowledged(report: number): void {
+  onAck(report: number): void {
     for (const [session, touched] of this.#touched) {
       if (touched.report !== null && touched.report <= report) this.#touched.delete(session);
     }

@@ -129,11 +129,11 @@ it("a container that has had children and a TTL node that was not written in tim
   made("/c", "CONTAINER");
   const write = (call: WriteCall, zxid: number) => tree.write(call, { session: A, zxid, time: 0, ids: [] });
   write({ call: "create", path: "/t", data: "", mode: "PERSISTENT_WITH_TTL", ttl: 100 }, 5);
-  expect(tree.over(100)).toEqual([]);
-  expect(tree.over(101)).toEqual(["/t"]);
+  expect(tree.expiredNodes(100)).toEqual([]);
+  expect(tree.expiredNodes(101)).toEqual(["/t"]);
   made("/c/a");
-  expect(tree.over(0)).toEqual([]);
+  expect(tree.expiredNodes(0)).toEqual([]);
   write({ call: "delete", path: "/c/a", version: -1 }, 8);
-  expect(tree.over(0)).toEqual(["/c"]);
+  expect(tree.expiredNodes(0)).toEqual(["/c"]);
   expect(tree.clean("/c", 9)).toMatchObject([{ type: "NodeDeleted", path: "/c" }]);
 });

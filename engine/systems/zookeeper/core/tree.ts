@@ -6,7 +6,7 @@
  * into watch events.
  */
 import { assert, present } from "../../../base/assert.ts";
-import { type Acl, allows, fixupAcl, type Id, idsOf, masked, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
+import { type Acl, allows, fixupAcl, type Id, idsOf, maskPasswords, OPEN_ACL, PERMS, READ_ONLY_ACL } from "./acl.ts";
 import {
   type CreateMode,
   type ErrorName,
@@ -25,10 +25,10 @@ import { JavaSet, type JavaSetState } from "./java-set.ts";
 import {
   addChild,
   inOrder,
-  loadedFrom,
+  deserializeNode,
   newNode,
   removeChild,
-  savedFrom,
+  serializeNode,
   type SavedNode,
   statOf,
   type Znode,
@@ -51,7 +51,7 @@ export interface TreeOptions {
 }
 
 /** The context of a write. `time` is the receiving member's wall clock, in milliseconds. */
-export interface Stamped {
+export interface WriteContext {
   readonly session: SessionId;
   readonly zxid: Zxid;
   readonly time: number;
@@ -87,7 +87,7 @@ export interface TreeState {
 }
 
 /** A write in progress: its undo log and its changes. */
-interface Attempt extends Stamped {
+interface Attempt extends WriteContext {
   readonly undo: (() => void)[];
   readonly changes: ZnodeChange[];
   /** Sequence counters within a multi, which can run ahead of a stuck counter in the tree. Null outside a multi. */
@@ -129,7 +129,7 @@ export class Tree {
   }
 
   /** Applies a write atomically, or changes nothing and returns an error. */
-  write(call: WriteCall, stamped: Stamped): ZkWriteResult {
+  write(call: WriteCall, stamped: WriteContext): ZkWriteResult {
     this.#checkpoint = null;
     const { ids, session, zxid, time } = stamped;
     const counters = call.call === "multi" ? new Map<string, number>() : null;
@@ -179,7 +179,7 @@ export class Tree {
     if (node === undefined) return { err: "NoNode" };
     const all = idsOf(ids);
     if (!allows(node.acl, PERMS.read | PERMS.admin, all)) return { err: "NoAuth" };
-    const acl = allows(node.acl, PERMS.admin, all) ? node.acl : masked(node.acl);
+    const acl = allows(node.acl, PERMS.admin, all) ? node.acl : maskPasswords(node.acl);
     return { err: "OK", result: { acl, stat: statOf(node) } };
   }
 
@@ -199,7 +199,7 @@ export class Tree {
   /**
    * The nodes to clean up: empty containers that once had children, and childless nodes not written within their TTL.
    */
-  over(time: number): readonly string[] {
+  expiredNodes(time: number): readonly string[] {
     return [...this.#transient].filter((path) => {
       const node = this.#nodes.get(path);
       if (node === undefined || node.children.size > 0) return false;
@@ -307,9 +307,9 @@ export class Tree {
     if (!isValidPath(path)) return "BadArguments";
     if (this.#nodes.has(path)) return "NodeExists";
     if (parent.owner !== null) return "NoChildrenForEphemerals";
-    const own = this.#own(nodeKey(parentPath));
+    const own = this.#mutableNode(nodeKey(parentPath));
     this.#add(path, own, { ...op, acl, ttl }, attempt);
-    this.#count(nodeKey(parentPath), own, (counter + 1) | 0, attempt);
+    this.#setChildCounter(nodeKey(parentPath), own, (counter + 1) | 0, attempt);
     attempt.changes.push(this.#changeOf("NodeCreated", path));
     return op.call === "create" ? { path } : { path, stat: present(this.stat(path), "the node just made") };
   }
@@ -339,7 +339,7 @@ export class Tree {
     undo.push(() => owned.delete(path));
   }
 
-  #count(path: string, parent: Znode, counter: number, { zxid, undo, counters }: Attempt): void {
+  #setChildCounter(path: string, parent: Znode, counter: number, { zxid, undo, counters }: Attempt): void {
     counters?.set(path, counter);
     if (this.#options.overflow === "sticks" && counter < parent.counter) return;
     const before = { counter: parent.counter, pzxid: parent.pzxid };
@@ -357,7 +357,7 @@ export class Tree {
     if (!allows(parent.acl, PERMS.delete, idsOf(ids))) return "NoAuth";
     const node = this.#nodes.get(path);
     if (node === undefined) return "NoNode";
-    if (isOtherVersion(op.version, node.version)) return "BadVersion";
+    if (isVersionMismatch(op.version, node.version)) return "BadVersion";
     if (node.children.size > 0) return "NotEmpty";
     const { pzxid } = parent;
     const change = this.#changeOf("NodeDeleted", path);
@@ -381,9 +381,9 @@ export class Tree {
     const node = this.#nodes.get(path);
     if (node === undefined) return "NoNode";
     if (!allows(node.acl, PERMS.write, idsOf(ids))) return "NoAuth";
-    if (isOtherVersion(op.version, node.version)) return "BadVersion";
+    if (isVersionMismatch(op.version, node.version)) return "BadVersion";
     const before = { data: node.data, version: node.version, mzxid: node.mzxid, mtime: node.mtime };
-    const own = this.#own(path);
+    const own = this.#mutableNode(path);
     Object.assign(own, { data, version: (node.version + 1) | 0, mzxid: zxid, mtime: time });
     undo.push(() => Object.assign(own, before));
     changes.push(this.#changeOf("NodeDataChanged", path));
@@ -397,8 +397,8 @@ export class Tree {
     const node = this.#nodes.get(path);
     if (node === undefined) return "NoNode";
     if (!allows(node.acl, PERMS.admin, idsOf(ids))) return "NoAuth";
-    if (isOtherVersion(version, node.aversion)) return "BadVersion";
-    const own = this.#own(path);
+    if (isVersionMismatch(version, node.aversion)) return "BadVersion";
+    const own = this.#mutableNode(path);
     own.acl = wanted;
     own.aversion = (own.aversion + 1) | 0;
     return { stat: statOf(own) };
@@ -409,12 +409,12 @@ export class Tree {
     const node = this.#nodes.get(path);
     if (node === undefined) return "NoNode";
     if (!allows(node.acl, PERMS.read, idsOf(ids))) return "NoAuth";
-    return isOtherVersion(version, node.version) ? "BadVersion" : {};
+    return isVersionMismatch(version, node.version) ? "BadVersion" : {};
   }
 
   /** @returns the parent */
   #remove(path: string, zxid: Zxid): Znode {
-    const parent = this.#own(nodeKey(parentOf(path) ?? ""));
+    const parent = this.#mutableNode(nodeKey(parentOf(path) ?? ""));
     this.#nodes.delete(path);
     this.#transient.delete(path);
     removeChild(parent, path);
@@ -423,7 +423,7 @@ export class Tree {
   }
 
   /** Returns a node that is safe to mutate, copying it first if a checkpoint shares it. */
-  #own(path: string): Znode {
+  #mutableNode(path: string): Znode {
     const node = present(this.#nodes.get(path), "the node that changes");
     if (node.epoch === this.#epoch) return node;
     const copy: Znode = { ...node, epoch: this.#epoch, children: new Set(node.children) };
@@ -470,7 +470,7 @@ export class Tree {
 
   state(): TreeState {
     return {
-      nodes: [...this.#nodes].map(([path, node]) => [path, savedFrom(node)]),
+      nodes: [...this.#nodes].map(([path, node]) => [path, serializeNode(node)]),
       ephemerals: [...this.#ephemerals].map(([session, paths]) => [session, paths.state()]),
     };
   }
@@ -480,7 +480,7 @@ export class Tree {
     this.#nodes.clear();
     this.#transient.clear();
     for (const [path, saved] of nodes) {
-      const node = loadedFrom(saved, this.#epoch);
+      const node = deserializeNode(saved, this.#epoch);
       this.#nodes.set(path, node);
       if (node.ttl !== null) this.#transient.add(path);
     }
@@ -500,7 +500,7 @@ function ttlOf({ mode, ttl = -1 }: { readonly mode: CreateMode; readonly ttl?: n
   return ttl > 0 && ttl <= TTL_MAX ? ttl : "bad";
 }
 
-function isOtherVersion(expected: number, actual: number): boolean {
+function isVersionMismatch(expected: number, actual: number): boolean {
   return expected !== -1 && expected !== actual;
 }
 

@@ -42,7 +42,7 @@ export interface EtcdProgram {
 }
 
 /** Seeded random choices. */
-export class Draw {
+export class RandomChoices {
   readonly #rng: Rng;
 
   constructor(seed: number, name: string) {

@@ -1,7 +1,7 @@
 /** Generates random programs on MVCC history: reads of old revisions, compactions and hashes, with restarts. */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   EVERYTHING,
   keyOf,
@@ -19,7 +19,7 @@ export function historyProgram(seed: number): EtcdProgram {
     about: "old revisions, compactions, hashes and restarts",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "history");
+      const draw = new RandomChoices(seed, "history");
       const keys = draw.pick([3, 8, 40]);
       const key = (): string => `k${draw.below(keys)}`;
       const span = (): RequestRange =>

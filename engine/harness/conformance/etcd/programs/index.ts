@@ -2,7 +2,7 @@
 import type { EtcdProgram } from "./builders.ts";
 import { historyProgram } from "./history.ts";
 import { leasingProgram } from "./leasing.ts";
-import { upkeepProgram } from "./maintenance.ts";
+import { maintenanceProgram } from "./maintenance.ts";
 import { mixProgram } from "./mix.ts";
 import { readsProgram } from "./reads.ts";
 import { rightsProgram } from "./rights.ts";
@@ -22,6 +22,6 @@ export const TOPICS: Readonly<Record<string, (seed: number) => EtcdProgram>> = {
   services: servicesProgram,
   history: historyProgram,
   spelling: spellingProgram,
-  upkeep: upkeepProgram,
+  upkeep: maintenanceProgram,
   rights: rightsProgram,
 };

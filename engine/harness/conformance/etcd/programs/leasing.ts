@@ -2,7 +2,17 @@
  * Generates random lease programs: unusual TTLs and ids, keys that move between leases, revocations, renewals and
  * restarts.
  */
-import { b64, Draw, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, restart, runSequentially } from "./builders.ts";
+import {
+  b64,
+  RandomChoices,
+  type EtcdProgram,
+  EVERYTHING,
+  keyOf,
+  KV,
+  LEASE,
+  restart,
+  runSequentially,
+} from "./builders.ts";
 
 const KEYS = ["a", "b", "c", "d", "e"];
 const IDS = ["1", "2", "3", "77", "-5", "9223372036854775807", "-9223372036854775808", "4611686018427387904"];
@@ -26,7 +36,7 @@ export function leasingProgram(seed: number): EtcdProgram {
     about: "leases with odd times and ids, their keys, their ends",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "leasing");
+      const draw = new RandomChoices(seed, "leasing");
       let made = 0;
       let watches = 0;
       const key = (): string => b64(draw.pick(KEYS));

@@ -1,10 +1,10 @@
 /** Generates random maintenance programs: membership, alarms, the quota and size limits. */
-import { b64, Draw, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, runSequentially } from "./builders.ts";
+import { b64, RandomChoices, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, runSequentially } from "./builders.ts";
 
 const MEMBER = "/v3/cluster/member/";
 const MAINTENANCE = "/v3/maintenance/";
 
-export function upkeepProgram(seed: number): EtcdProgram {
+export function maintenanceProgram(seed: number): EtcdProgram {
   const small = seed % 2 === 0;
   return {
     name: `upkeep-${seed}`,
@@ -12,7 +12,7 @@ export function upkeepProgram(seed: number): EtcdProgram {
     seed,
     ...(small && { flags: ["--quota-backend-bytes", String(20_000_000 + (seed % 7) * 1_000_000)] }),
     run: async (recorder) => {
-      const draw = new Draw(seed, "upkeep");
+      const draw = new RandomChoices(seed, "upkeep");
       let members = 1;
       const member = (): string =>
         draw.percent(85) ? `$member:${1 + draw.below(members)}` : draw.pick(["12345", "0", "18446744073709551615"]);

@@ -1,7 +1,7 @@
 /** Generates random programs that mix puts, ranges, transactions, leases, compactions and watches on a few keys. */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   type EtcdRecorder,
   EVERYTHING,
@@ -35,18 +35,18 @@ export function mixProgram(seed: number): EtcdProgram {
     name: `mix-${seed}`,
     about: "puts, ranges, transactions, leases, compactions and watches",
     seed,
-    run: (recorder) => new Mix(recorder, new Draw(seed, "mix")).run(),
+    run: (recorder) => new Mix(recorder, new RandomChoices(seed, "mix")).run(),
   };
 }
 
 class Mix {
   readonly #recorder: EtcdRecorder;
-  readonly #draw: Draw;
+  readonly #draw: RandomChoices;
   readonly #streams: string[] = [];
   #values = 0;
   #compacted = 0;
 
-  constructor(recorder: EtcdRecorder, draw: Draw) {
+  constructor(recorder: EtcdRecorder, draw: RandomChoices) {
     this.#recorder = recorder;
     this.#draw = draw;
   }

@@ -3,7 +3,7 @@
  */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   EVERYTHING,
   keyOf,
@@ -23,7 +23,7 @@ export function readsProgram(seed: number): EtcdProgram {
     about: "many rows with ties, sorted and filtered in every way",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "reads");
+      const draw = new RandomChoices(seed, "reads");
       const rows = draw.between(13, 140);
       const values = draw.pick([1, 2, 3, 5, 12, 60]);
       const key = (): string =>

@@ -1,7 +1,7 @@
 /** Generates random programs with authentication on, which send requests as root, two ordinary users and no user. */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   type EtcdRecorder,
   EVERYTHING,
@@ -28,7 +28,7 @@ export function rightsProgram(seed: number): EtcdProgram {
     seed,
     flags: ["--bcrypt-cost", "4"],
     run: async (recorder) => {
-      const draw = new Draw(seed, "rights");
+      const draw = new RandomChoices(seed, "rights");
       await setUp(recorder, draw);
       const turns = ["root", "ann", "bob", null, "root", "ann"];
       await runSequentially(turns.length, async (turn) => {
@@ -40,7 +40,7 @@ export function rightsProgram(seed: number): EtcdProgram {
   };
 }
 
-async function setUp(recorder: EtcdRecorder, draw: Draw): Promise<void> {
+async function setUp(recorder: EtcdRecorder, draw: RandomChoices): Promise<void> {
   const perm = (): object => ({ ...span(draw), permType: draw.pick(["READ", "WRITE", "READWRITE"]) });
   const calls = USERS.flatMap((name): Call[] => [
     [`${AUTH}user/add`, { name, password: PASSWORD }],
@@ -52,14 +52,14 @@ async function setUp(recorder: EtcdRecorder, draw: Draw): Promise<void> {
   await runSequentially(calls.length, (i) => recorder.call(...(calls[i] as Call)));
 }
 
-function span(draw: Draw): RequestRange {
+function span(draw: RandomChoices): RequestRange {
   const key = draw.pick(KEYS);
   return draw.pick([keyOf(key), keyOf(key), keyOf(key), prefixOf(key), rangeOf(key, "\0"), rangeOf("a", "c")]);
 }
 
-const lease = (draw: Draw): string => draw.pick(["1", "1", "2"]);
+const lease = (draw: RandomChoices): string => draw.pick(["1", "1", "2"]);
 
-function put(draw: Draw): object {
+function put(draw: RandomChoices): object {
   return {
     ...keyOf(draw.pick(KEYS)),
     value: b64("v"),
@@ -68,7 +68,7 @@ function put(draw: Draw): object {
   };
 }
 
-function txn(draw: Draw): object {
+function txn(draw: RandomChoices): object {
   const operation = draw.weighted<object>([
     [3, () => ({ request_put: put(draw) })],
     [1, () => ({ request_range: span(draw) })],
@@ -79,7 +79,7 @@ function txn(draw: Draw): object {
   return { compare, [draw.percent(80) ? "success" : "failure"]: [operation] };
 }
 
-function storeCall(draw: Draw): Call {
+function storeCall(draw: RandomChoices): Call {
   return draw.weighted<Call>([
     [5, () => [`${KV}put`, put(draw)]],
     [2, () => [`${KV}range`, span(draw)]],
@@ -92,7 +92,7 @@ function storeCall(draw: Draw): Call {
   ]);
 }
 
-function otherCall(draw: Draw): Call {
+function otherCall(draw: RandomChoices): Call {
   return draw.pick<Call>([
     [`${KV}compaction`, { revision: "1", physical: true }],
     ["/v3/cluster/member/list", {}],
@@ -111,7 +111,7 @@ function otherCall(draw: Draw): Call {
   ]);
 }
 
-async function watch(recorder: EtcdRecorder, draw: Draw): Promise<void> {
+async function watch(recorder: EtcdRecorder, draw: RandomChoices): Promise<void> {
   recorder.watchOpen("w");
   await runSequentially(3, () =>
     recorder.watchSend("w", { create_request: draw.percent(90) ? span(draw) : EVERYTHING }),

@@ -2,7 +2,17 @@
  * Generates random programs for the Lock and Election services: waiters that queue, cancel or acquire, sessions that
  * end, and observers.
  */
-import { b64, Draw, type EtcdProgram, EVERYTHING, keyOf, KV, LEASE, prefixOf, runSequentially } from "./builders.ts";
+import {
+  b64,
+  RandomChoices,
+  type EtcdProgram,
+  EVERYTHING,
+  keyOf,
+  KV,
+  LEASE,
+  prefixOf,
+  runSequentially,
+} from "./builders.ts";
 
 const LEASES = [0x51, 0x52, 0x53, 0x54];
 
@@ -12,7 +22,7 @@ export function servicesProgram(seed: number): EtcdProgram {
     about: "locks and elections with waiters",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "services");
+      const draw = new RandomChoices(seed, "services");
       let calls = 0;
       // The lock's queue. The first entry is the holder.
       const locks: { readonly id: string; readonly lease: number }[] = [];

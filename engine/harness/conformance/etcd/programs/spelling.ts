@@ -2,7 +2,7 @@
  * Generates requests in unusual but possibly valid JSON: field names, numbers, bytes, whitespace, and missing or
  * duplicate fields.
  */
-import { b64, Draw, type EtcdProgram, EVERYTHING, KV, LEASE, runSequentially } from "./builders.ts";
+import { b64, RandomChoices, type EtcdProgram, EVERYTHING, KV, LEASE, runSequentially } from "./builders.ts";
 
 export function spellingProgram(seed: number): EtcdProgram {
   return {
@@ -10,7 +10,7 @@ export function spellingProgram(seed: number): EtcdProgram {
     about: "what the JSON gateway reads in odd spellings",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "spelling");
+      const draw = new RandomChoices(seed, "spelling");
       const space = (): string => draw.pick(["", "", "", " ", "\n\t ", "\r"]);
       const text = (): string =>
         draw.pick([

@@ -1,7 +1,7 @@
 /** Generates random transactions: range comparisons, nested branches, many operations, and invalid ones. */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   EVERYTHING,
   keyOf,
@@ -29,7 +29,7 @@ export function txnsProgram(seed: number): EtcdProgram {
     about: "nested transactions over compares of ranges",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "txns");
+      const draw = new RandomChoices(seed, "txns");
       const key = (): string => draw.pick(KEYS);
       const value = (): string => b64(`v${draw.below(4)}`);
       const lease = (): string => (draw.percent(95) ? draw.pick(["11", "12", "0"]) : "99");

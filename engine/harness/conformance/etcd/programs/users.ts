@@ -1,7 +1,7 @@
 /** Generates random programs on users, roles and permissions, before and after authentication is enabled. */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   EVERYTHING,
   keyOf,
@@ -25,7 +25,7 @@ export function usersProgram(seed: number): EtcdProgram {
     // The minimum bcrypt cost, because a real etcd is slow to hash passwords.
     flags: ["--bcrypt-cost", "4"],
     run: async (recorder) => {
-      const draw = new Draw(seed, "users");
+      const draw = new RandomChoices(seed, "users");
       const user = (): string => draw.pick(USERS);
       const role = (): string => draw.pick(ROLES);
       const password = (): string => draw.pick(["pw", "secret", "", "pw"]);

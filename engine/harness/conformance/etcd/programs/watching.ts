@@ -3,7 +3,7 @@
  */
 import {
   b64,
-  Draw,
+  RandomChoices,
   type EtcdProgram,
   EVERYTHING,
   keyOf,
@@ -23,7 +23,7 @@ export function watchingProgram(seed: number): EtcdProgram {
     about: "watches from now, the past and the future, filtered, cancelled, compacted",
     seed,
     run: async (recorder) => {
-      const draw = new Draw(seed, "watching");
+      const draw = new RandomChoices(seed, "watching");
       const key = (): string => draw.pick(KEYS);
       const value = (): string => b64(draw.percent(3) ? "x".repeat(draw.pick([2_000, 60_000])) : `v${draw.below(9)}`);
       const open = new Set<string>();

@@ -1,4 +1,7 @@
-/** A cursor over the tokens of a query. */
+/**
+ * A cursor over the tokens of a query. `isAt` only looks ahead, `accept…` consumes tokens if they match, and `expect…`
+ * fails if they do not. The `…New` forms match syntax that engine 8 lacks (see `../engine8.ts`).
+ */
 import { isInCatalog } from "../catalog.ts";
 import { isEngine8 } from "../engine8.ts";
 import { fail, unsupported } from "../errors.ts";
@@ -25,23 +28,23 @@ export class SqlTokens {
   }
 
   /** Whether the next tokens match `phrase`, a space-separated list of keywords and symbols. Consumes nothing. */
-  sees(phrase: string): boolean {
+  isAt(phrase: string): boolean {
     return phrase.split(" ").every((word, i) => this.#all[this.#at + i]?.typed.toLowerCase() === word);
   }
 
-  takes(phrase: string): boolean {
-    const isThere = this.sees(phrase);
+  accept(phrase: string): boolean {
+    const isThere = this.isAt(phrase);
     if (isThere) this.#at += phrase.split(" ").length;
     return isThere;
   }
 
-  /** Like `sees`, but always false under engine 8, which lacks the syntax. */
-  seesNew(phrase: string): boolean {
-    return !isEngine8() && this.sees(phrase);
+  /** Like `isAt`, but always false under engine 8, which lacks the syntax. */
+  isAtNew(phrase: string): boolean {
+    return !isEngine8() && this.isAt(phrase);
   }
 
-  takesNew<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
-    return isEngine8() ? undefined : this.takesOne(...phrases);
+  acceptNew<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
+    return isEngine8() ? undefined : this.acceptOneOf(...phrases);
   }
 
   /** Returns the token `ahead` positions after the next one. */
@@ -49,58 +52,58 @@ export class SqlTokens {
     return this.#all[this.#at + ahead];
   }
 
-  takesOne<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
-    return phrases.find((phrase) => this.takes(phrase));
+  acceptOneOf<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
+    return phrases.find((phrase) => this.accept(phrase));
   }
 
-  needs(phrase: string): void {
-    for (const word of phrase.split(" ")) if (!this.takes(word)) this.refuse();
+  expect(phrase: string): void {
+    for (const word of phrase.split(" ")) if (!this.accept(word)) this.failUnparsed();
   }
 
   /**
    * Consumes one of the phrases, or reports a syntax error at the first word that matches none of them. Use it only
    * where PostgreSQL accepts nothing else.
    */
-  needsOne<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
-    const found = this.takesOne(...phrases);
+  expectOneOf<Phrase extends string>(...phrases: readonly Phrase[]): Phrase {
+    const found = this.acceptOneOf(...phrases);
     if (found !== undefined) return found;
     const fitting = phrases.map((phrase) =>
       phrase.split(" ").findIndex((word, i) => this.#all[this.#at + i]?.text !== word),
     );
     this.#at += Math.max(0, ...fitting);
-    return isEngine8() ? this.refuse() : this.reject();
+    return isEngine8() ? this.failUnparsed() : this.failSyntax();
   }
 
-  takesKind(...kinds: readonly SqlToken["kind"][]): string | null {
+  acceptKind(...kinds: readonly SqlToken["kind"][]): string | null {
     const { next } = this;
     if (next === undefined || !kinds.includes(next.kind)) return null;
     this.#at += 1;
     return next.text;
   }
 
-  takesName(): string | null {
+  acceptName(): string | null {
     const text = this.next?.text ?? "";
     const isReserved = isEngine8() ? ENGINE_8.reserved.has(text) || ENGINE_8.beyond.has(text) : RESERVED.has(text);
-    const name = isReserved ? this.takesKind("name") : this.takesKind("word", "name");
+    const name = isReserved ? this.acceptKind("name") : this.acceptKind("word", "name");
     if (name !== null) this.#namesUntil = this.#at;
     return name;
   }
 
   name(): string {
-    return this.takesName() ?? this.refuse();
+    return this.acceptName() ?? this.failUnparsed();
   }
 
   list<Item>(item: () => Item): Item[] {
     const items = [item()];
-    while (this.takes(",")) items.push(item());
+    while (this.accept(",")) items.push(item());
     return items;
   }
 
   inBrackets<Inner>(inner: () => Inner): Inner {
-    this.needs("(");
+    this.expect("(");
     if (++this.#depth > DEPTH_MAX) unsupported(`brackets more than ${DEPTH_MAX} deep`);
     const found = inner();
-    this.needs(")");
+    this.expect(")");
     this.#depth -= 1;
     return found;
   }
@@ -110,7 +113,7 @@ export class SqlTokens {
    * the missing parts all begin with a keyword or a symbol. So it reports a syntax error only where neither can be the
    * cause, and otherwise reports the syntax as unsupported.
    */
-  refuse(): never {
+  failUnparsed(): never {
     const { next } = this;
     if (isEngine8()) {
       const typed = next?.typed.toLowerCase() ?? "";
@@ -123,11 +126,11 @@ export class SqlTokens {
         "If PostgreSQL does not accept it either, it is a syntax error.",
       );
     }
-    return this.reject();
+    return this.failSyntax();
   }
 
   /** Throws a syntax error at the next token, which PostgreSQL is known to reject. */
-  reject(): never {
+  failSyntax(): never {
     return fail(
       "42601",
       `syntax error at ${this.next === undefined ? "end of input" : `or near "${this.next.typed}"`}`,

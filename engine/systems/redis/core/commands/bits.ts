@@ -43,7 +43,7 @@ function setbit(call: RedisCall): RedisReply {
   return int(before);
 }
 
-interface Stretch {
+interface BitRange {
   /** Bit offsets. `from` is inclusive and `to` is exclusive. */
   readonly from: number;
   readonly to: number;
@@ -51,7 +51,7 @@ interface Stretch {
 }
 
 /** Parses `start [end [BYTE|BIT]]` at argument `at`, for a string of `length` bytes. Null if the range is empty. */
-function stretchOf(call: RedisCall, at: number, length: number): Stretch | null {
+function parseBitRange(call: RedisCall, at: number, length: number): BitRange | null {
   const { args } = call;
   if (args.length <= at) return length === 0 ? null : { from: 0, to: length * 8, hasEnd: false };
   const unit = lower(args[at + 2] ?? "byte");
@@ -71,9 +71,9 @@ function stretchOf(call: RedisCall, at: number, length: number): Stretch | null 
 }
 
 function bitcount(call: RedisCall): RedisReply {
-  const within = (length: number): Stretch | null => {
+  const within = (length: number): BitRange | null => {
     if (call.args.length === 3 || call.args.length > 5) throw new RedisCommandError(SYNTAX);
-    return stretchOf(call, 2, length);
+    return parseBitRange(call, 2, length);
   };
   if (call.keys.rules.bitRangeCheckedFirst) within(0);
   const text = call.keys.readAs(arg(call, 1), "string")?.text;
@@ -87,9 +87,9 @@ function bitcount(call: RedisCall): RedisReply {
 
 function bitpos(call: RedisCall): RedisReply {
   const bit = bitOf(arg(call, 2), "ERR The bit argument must be 1 or 0.");
-  const within = (length: number): Stretch | null => {
+  const within = (length: number): BitRange | null => {
     if (call.args.length > 6) throw new RedisCommandError(SYNTAX);
-    return stretchOf(call, 3, length);
+    return parseBitRange(call, 3, length);
   };
   if (call.keys.rules.bitRangeCheckedFirst) within(0);
   const value = call.keys.readAs(arg(call, 1), "string");

@@ -39,7 +39,7 @@ function delex(call: RedisCall): RedisReply {
     call.rewrite(["DEL", key]);
   }
   keys.delete(key);
-  keys.changed("g", "del", key);
+  keys.onKeyChange("g", "del", key);
   return int(1);
 }
 

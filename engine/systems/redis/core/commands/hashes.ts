@@ -32,7 +32,7 @@ function hset(call: RedisCall): RedisReply {
   const hash = keys.edit(key, "hash").fields;
   const before = hash.size;
   for (let i = 2; i < args.length; i += 2) hash.set(arg(call, i), arg(call, i + 1));
-  keys.changed("h", "hset", key);
+  keys.onKeyChange("h", "hset", key);
   return name === "hmset" ? OK : int(hash.size - before);
 }
 
@@ -41,7 +41,7 @@ function hsetnx(call: RedisCall): RedisReply {
   const key = arg(call, 1);
   if (keys.peekAs(key, "hash")?.fields.has(arg(call, 2))) return int(0);
   keys.edit(key, "hash").fields.set(arg(call, 2), arg(call, 3));
-  keys.changed("h", "hset", key);
+  keys.onKeyChange("h", "hset", key);
   return int(1);
 }
 
@@ -52,7 +52,7 @@ function hdel(call: RedisCall): RedisReply {
   const hash = keys.edit(key, "hash").fields;
   const removed = args.slice(2).filter((field) => hash.delete(field)).length;
   if (removed > 0) {
-    keys.changed("h", "hdel", key);
+    keys.onKeyChange("h", "hdel", key);
     keys.dropIfEmpty(key);
   }
   return int(removed);
@@ -84,7 +84,7 @@ function hincrby(call: RedisCall): RedisReply {
   const next = old + by;
   if (next > INT64_MAX || next < INT64_MIN) throw new RedisCommandError("ERR increment or decrement would overflow");
   keys.edit(key, "hash").fields.set(field, String(next));
-  keys.changed("h", "hincrby", key);
+  keys.onKeyChange("h", "hincrby", key);
   return int(next);
 }
 
@@ -98,7 +98,7 @@ function hincrbyfloat(call: RedisCall): RedisReply {
   const sum = addLongDouble(old, by);
   if (typeof sum === "string") throw new RedisCommandError("ERR increment would produce NaN or Infinity");
   keys.edit(key, "hash").fields.set(field, sum.value);
-  keys.changed("h", "hincrbyfloat", key);
+  keys.onKeyChange("h", "hincrbyfloat", key);
   call.rewrite(["HSET", key, field, sum.value]);
   return bulk(sum.value);
 }
@@ -109,12 +109,12 @@ function hrandfield(call: RedisCall): RedisReply {
   if (call.args.length > 3 && !withValues) throw new RedisCommandError(SYNTAX);
   const all = [...fields(call)];
   if (count === null) return all.length === 0 ? NIL : bulk(all[call.rng.below(all.length)]?.[0]);
-  const some = drawn(call, all, count);
+  const some = pickRandom(call, all, count);
   return some.length === 0 ? EMPTY : bulks(some.flatMap(([field, value]) => (withValues ? [field, value] : [field])));
 }
 
 /** Picks up to `count` distinct items at random. A negative count picks exactly -count items, allowing repeats. */
-export function drawn<T>({ rng }: RedisCall, all: readonly T[], count: number): T[] {
+export function pickRandom<T>({ rng }: RedisCall, all: readonly T[], count: number): T[] {
   if (all.length === 0) return [];
   if (count < 0) return Array.from({ length: -count }, () => all[rng.below(all.length)] as T);
   const rest = [...all];

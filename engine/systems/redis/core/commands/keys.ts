@@ -44,7 +44,7 @@ function expire(unit: TimeUnit) {
       return int(1);
     }
     keys.setExpiry(key, at);
-    keys.changed("g", "expire", key);
+    keys.onKeyChange("g", "expire", key);
     call.rewrite(["PEXPIREAT", key, String(at)]);
     return int(1);
   };
@@ -78,14 +78,14 @@ function time(show: (at: number, now: number) => number) {
 }
 
 const seconds = (ms: number): number => Math.floor((ms + 500) / 1_000);
-const left = (at: number, now: number): number => Math.max(0, at - now);
+const remainingMs = (at: number, now: number): number => Math.max(0, at - now);
 
 function persist(call: RedisCall): RedisReply {
   const { keys } = call;
   const key = arg(call, 1);
   if (keys.peek(key) === null || keys.expireAt(key) === null) return int(0);
   keys.setExpiry(key, null);
-  keys.changed("g", "persist", key);
+  keys.onKeyChange("g", "persist", key);
   return int(1);
 }
 
@@ -102,7 +102,7 @@ function rename(call: RedisCall, onlyNew: boolean): RedisReply {
   keys.dirty += 1;
   keys.notify("g", "rename_from", from);
   keys.notify("g", "rename_to", to);
-  keys.overwritten(to, old, value);
+  keys.notifyOverwrite(to, old, value);
   return onlyNew ? int(1) : OK;
 }
 
@@ -130,7 +130,7 @@ function copy(call: RedisCall): RedisReply {
     keys.put(to, copyOf(value, 0), at);
     keys.dirty += 1;
     keys.notify("g", "copy_to", to);
-    keys.overwritten(to, old, value);
+    keys.notifyOverwrite(to, old, value);
   }
   keys.selected = home;
   return int(done);
@@ -215,7 +215,7 @@ function scanOptions(call: RedisCall, from: number): ScanOptions {
 }
 
 /** One scan step: returns `count` names from the cursor on, plus any that share the last name's hash. */
-function walk(
+function scanStep(
   names: readonly string[],
   cursor: string,
   count: number,
@@ -240,7 +240,7 @@ function scan(call: RedisCall): RedisReply {
   const { keys } = call;
   const cursor = cursorOf(arg(call, 1));
   const { match, count, type } = scanOptions(call, 2);
-  const { next, names } = walk(keys.allKeys(), cursor, count);
+  const { next, names } = scanStep(keys.allKeys(), cursor, count);
   const found = names.filter(
     (name) =>
       (match === null || globMatches(match, name)) &&
@@ -257,7 +257,7 @@ export function scanWithin(call: RedisCall, all: readonly (readonly [string, ...
   const { match, count, withValues } = scanOptions(call, 3);
   const byName = new Map(all.map((row) => [row[0], row]));
   const { next, names } =
-    all.length <= 128 ? { next: "0", names: [...byName.keys()] } : walk([...byName.keys()], cursor, count);
+    all.length <= 128 ? { next: "0", names: [...byName.keys()] } : scanStep([...byName.keys()], cursor, count);
   const found = names.filter((name) => match === null || globMatches(match, name));
   return array([bulk(next), bulks(withValues ? found.flatMap((name) => byName.get(name) ?? []) : found)]);
 }
@@ -324,9 +324,9 @@ export const keyCommands: readonly RedisCommandSpec[] = [
     "ttl",
     2,
     "",
-    time((at, now) => seconds(left(at, now))),
+    time((at, now) => seconds(remainingMs(at, now))),
   ),
-  command("pttl", 2, "", time(left)),
+  command("pttl", 2, "", time(remainingMs)),
   command("expiretime", 2, "", time(seconds)),
   command(
     "pexpiretime",

@@ -32,7 +32,7 @@ function push(end: End, onlyExisting: boolean) {
       if (end === "left") items.unshift(value);
       else items.push(value);
     }
-    keys.changed("l", end === "left" ? "lpush" : "rpush", key);
+    keys.onKeyChange("l", end === "left" ? "lpush" : "rpush", key);
     return int(items.length);
   };
 }
@@ -42,7 +42,7 @@ export function popOne(keys: Keyspace, key: string, end: End): string | null {
   if (keys.peekAs(key, "list") === null) return null;
   const { items } = keys.edit(key, "list");
   const value = (end === "left" ? items.shift() : items.pop()) ?? null;
-  keys.changed("l", end === "left" ? "lpop" : "rpop", key);
+  keys.onKeyChange("l", end === "left" ? "lpop" : "rpop", key);
   keys.dropIfEmpty(key);
   return value;
 }
@@ -65,7 +65,7 @@ function mpop(call: RedisCall): RedisReply {
     const { items } = keys.edit(key, "list");
     const taken = end === "left" ? items.splice(0, most) : items.splice(Math.max(0, items.length - most)).reverse();
     const name = end === "left" ? "lpop" : "rpop";
-    keys.changed("l", name, key);
+    keys.onKeyChange("l", name, key);
     keys.dropIfEmpty(key);
     call.rewrite([name.toUpperCase(), key, String(taken.length)]);
     return array([bulk(key), bulks(taken)]);
@@ -89,7 +89,7 @@ function pop(end: End) {
     if (count === 0) return EMPTY;
     const { items } = keys.edit(key, "list");
     const taken = end === "left" ? items.splice(0, count) : items.splice(-count).reverse();
-    keys.changed("l", end === "left" ? "lpop" : "rpop", key);
+    keys.onKeyChange("l", end === "left" ? "lpop" : "rpop", key);
     keys.dropIfEmpty(key);
     return bulks(taken);
   };
@@ -103,7 +103,7 @@ function items(call: RedisCall): readonly string[] {
  * Resolves a range whose `start` and `stop` are inclusive. Negative indices count from the end. The range is empty if
  * start is after stop.
  */
-export function span(start: number, stop: number, length: number): readonly [number, number] {
+export function resolveRange(start: number, stop: number, length: number): readonly [number, number] {
   const from = Math.max(0, start < 0 ? length + start : start);
   const to = Math.min(length - 1, stop < 0 ? length + stop : stop);
   return from > to || from >= length ? [0, 0] : [from, to + 1];
@@ -112,7 +112,7 @@ export function span(start: number, stop: number, length: number): readonly [num
 function lrange(call: RedisCall): RedisReply {
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
   const all = items(call);
-  return bulks(all.slice(...span(start, stop, all.length)));
+  return bulks(all.slice(...resolveRange(start, stop, all.length)));
 }
 
 function ltrim(call: RedisCall): RedisReply {
@@ -121,15 +121,15 @@ function ltrim(call: RedisCall): RedisReply {
   const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
   if (keys.peekAs(key, "list") === null) return OK;
   const list = keys.edit(key, "list").items;
-  const [from, to] = span(start, stop, list.length);
+  const [from, to] = resolveRange(start, stop, list.length);
   list.splice(0, list.length, ...list.slice(from, to));
-  keys.changed("l", "ltrim", key);
+  keys.onKeyChange("l", "ltrim", key);
   keys.dropIfEmpty(key);
   return OK;
 }
 
 /** Parses an integer whose sign gives a direction. `isChecked` rejects INT64_MIN, which cannot be negated. */
-function negatable(text: string, isChecked: boolean): number {
+function parseSignedCount(text: string, isChecked: boolean): number {
   if (isChecked && int64(text) === INT64_MIN)
     throw new RedisCommandError(`ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
   return integer(text);
@@ -138,14 +138,14 @@ function negatable(text: string, isChecked: boolean): number {
 function lrem(call: RedisCall): RedisReply {
   const { keys } = call;
   const [key, value] = [arg(call, 1), arg(call, 3)];
-  const count = negatable(arg(call, 2), keys.rules.removalCountChecked);
+  const count = parseSignedCount(arg(call, 2), keys.rules.removalCountChecked);
   if (keys.peekAs(key, "list") === null) return int(0);
   const list = keys.edit(key, "list").items;
   const places = [...list.keys()].filter((i) => list[i] === value);
   const doomed = new Set(count === 0 ? places : count > 0 ? places.slice(0, count) : places.slice(count));
   if (doomed.size === 0) return int(0);
   list.splice(0, list.length, ...list.filter((_, i) => !doomed.has(i)));
-  keys.changed("l", "lrem", key);
+  keys.onKeyChange("l", "lrem", key);
   keys.dropIfEmpty(key);
   return int(doomed.size);
 }
@@ -160,7 +160,7 @@ function lset(call: RedisCall): RedisReply {
   const at = index < 0 ? found.items.length + index : index;
   if (at < 0 || at >= found.items.length) throw new RedisCommandError(OUT_OF_RANGE);
   keys.edit(key, "list").items[at] = arg(call, 3);
-  keys.changed("l", "lset", key);
+  keys.onKeyChange("l", "lset", key);
   return OK;
 }
 
@@ -175,7 +175,7 @@ function linsert(call: RedisCall): RedisReply {
   if (at < 0) return int(-1);
   const list = keys.edit(key, "list").items;
   list.splice(where === "before" ? at : at + 1, 0, arg(call, 4));
-  keys.changed("l", "linsert", key);
+  keys.onKeyChange("l", "linsert", key);
   return int(list.length);
 }
 
@@ -189,7 +189,7 @@ function lpos(call: RedisCall): RedisReply {
     const next = args[i + 1];
     if (next === undefined) throw new RedisCommandError(SYNTAX);
     if (word === "rank") {
-      rank = negatable(next, call.keys.rules.overflowsRefused);
+      rank = parseSignedCount(next, call.keys.rules.overflowsRefused);
       if (rank === 0)
         throw new RedisCommandError(
           "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",
@@ -226,8 +226,8 @@ export function moveOne(keys: Keyspace, from: string, to: string, take: End, put
   const target = keys.edit(to, "list").items;
   if (put === "left") target.unshift(value);
   else target.push(value);
-  keys.changed("l", put === "left" ? "lpush" : "rpush", to);
-  keys.changed("l", take === "left" ? "lpop" : "rpop", from);
+  keys.onKeyChange("l", put === "left" ? "lpush" : "rpush", to);
+  keys.onKeyChange("l", take === "left" ? "lpop" : "rpop", from);
   keys.dropIfEmpty(from);
   return value;
 }

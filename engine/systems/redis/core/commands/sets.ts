@@ -5,7 +5,7 @@ import { lower } from "../bytes.ts";
 import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { integer, toInt64 } from "../numbers.ts";
 import { bulk, bulks, int, NIL, RedisCommandError, type RedisReply, SYNTAX } from "../reply.ts";
-import { drawn } from "./hashes.ts";
+import { pickRandom } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
 
 const INTSET_MAX = 512;
@@ -28,7 +28,7 @@ function sadd(call: RedisCall): RedisReply {
   const set = keys.edit(key, "set").members;
   const before = set.size;
   for (const member of args.slice(2)) set.add(member);
-  if (set.size > before) keys.changed("s", "sadd", key);
+  if (set.size > before) keys.onKeyChange("s", "sadd", key);
   return int(set.size - before);
 }
 
@@ -37,7 +37,7 @@ function removeFrom({ keys }: RedisCall, key: string, members: readonly string[]
   const set = keys.edit(key, "set").members;
   const removed = members.filter((member) => set.delete(member)).length;
   if (removed > 0) {
-    keys.changed("s", event, key);
+    keys.onKeyChange("s", event, key);
     keys.dropIfEmpty(key);
   }
   return removed;
@@ -57,7 +57,7 @@ function smove(call: RedisCall): RedisReply {
   const target = keys.edit(to, "set").members;
   if (!target.has(member)) {
     target.add(member);
-    keys.changed("s", "sadd", to);
+    keys.onKeyChange("s", "sadd", to);
   }
   return int(1);
 }
@@ -67,7 +67,7 @@ function spop(call: RedisCall): RedisReply {
   if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2), "ERR value is out of range, must be positive") : 1;
   if (count < 0) throw new RedisCommandError("ERR value is out of range, must be positive");
-  const taken = drawn(call, inOrder(membersOf(call, key)), count);
+  const taken = pickRandom(call, inOrder(membersOf(call, key)), count);
   if (taken.length > 0) {
     removeFrom(call, key, taken, "spop");
     call.rewrite(["SREM", key, ...taken]);
@@ -79,8 +79,8 @@ function srandmember(call: RedisCall): RedisReply {
   if (call.args.length > 3) throw new RedisCommandError(SYNTAX);
   const count = call.args.length === 3 ? integer(arg(call, 2)) : null;
   const all = inOrder(membersOf(call, arg(call, 1)));
-  if (count !== null) return bulks(drawn(call, all, count));
-  return all.length === 0 ? NIL : bulk(drawn(call, all, 1)[0]);
+  if (count !== null) return bulks(pickRandom(call, all, count));
+  return all.length === 0 ? NIL : bulk(pickRandom(call, all, 1)[0]);
 }
 
 type Combine = (sets: readonly ReadonlySet<string>[]) => string[];
@@ -91,12 +91,12 @@ const union: Combine = (sets) => [...new Set(sets.flatMap((set) => [...set]))];
 const difference: Combine = ([first, ...rest]) =>
   [...(first ?? [])].filter((member) => rest.every((set) => !set.has(member)));
 
-function combined(combine: Combine) {
+function combineHandler(combine: Combine) {
   return (call: RedisCall): RedisReply =>
     bulks(inOrder(combine(call.args.slice(1).map((key) => membersOf(call, key)))));
 }
 
-function stored(combine: Combine, event: string) {
+function storeHandler(combine: Combine, event: string) {
   return (call: RedisCall): RedisReply => {
     const { keys, args } = call;
     const key = arg(call, 1);
@@ -109,7 +109,7 @@ function stored(combine: Combine, event: string) {
       return int(0);
     }
     keys.replace(key, { type: "set", epoch: -1, members: new Set(members) });
-    keys.changed("s", event, key);
+    keys.onKeyChange("s", event, key);
     return int(members.length);
   };
 }
@@ -142,12 +142,12 @@ export const setCommands: readonly RedisCommandSpec[] = [
     const set = membersOf(call, arg(call, 1));
     return { type: "array", items: call.args.slice(2).map((member) => int(set.has(member))) };
   }),
-  command("sinter", -2, "", combined(intersection)),
-  command("sunion", -2, "", combined(union)),
-  command("sdiff", -2, "", combined(difference)),
-  command("sinterstore", -3, "write", stored(intersection, "sinterstore")),
-  command("sunionstore", -3, "write", stored(union, "sunionstore")),
-  command("sdiffstore", -3, "write", stored(difference, "sdiffstore")),
+  command("sinter", -2, "", combineHandler(intersection)),
+  command("sunion", -2, "", combineHandler(union)),
+  command("sdiff", -2, "", combineHandler(difference)),
+  command("sinterstore", -3, "write", storeHandler(intersection, "sinterstore")),
+  command("sunionstore", -3, "write", storeHandler(union, "sunionstore")),
+  command("sdiffstore", -3, "write", storeHandler(difference, "sdiffstore")),
   command("sintercard", -3, "", sintercard),
   command("sscan", -3, "", (call) =>
     scanWithin(

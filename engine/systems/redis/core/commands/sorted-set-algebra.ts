@@ -3,13 +3,13 @@ import { lower } from "../bytes.ts";
 import { arg, command, type RedisCall, type RedisCommandSpec } from "../call.ts";
 import { double, integer } from "../numbers.ts";
 import { int, RedisCommandError, type RedisReply, SYNTAX, WRONG_TYPE } from "../reply.ts";
-import { answer, ordered, type ScoredMember } from "./sorted-sets.ts";
+import { answer, sortByScore, type ScoredMember } from "./sorted-sets.ts";
 import { store } from "./store.ts";
 
 type Scores = ReadonlyMap<string, number>;
 type Kind = "union" | "inter" | "diff";
 
-interface Asked {
+interface CombineOptions {
   readonly sources: readonly Scores[];
   readonly weights: readonly number[];
   readonly aggregate: (a: number, b: number) => number;
@@ -18,20 +18,20 @@ interface Asked {
 
 /** Adds two scores. Opposite infinities sum to 0 instead of NaN. */
 const sum = (a: number, b: number): number => (Number.isNaN(a + b) ? 0 : a + b);
-const AGGREGATES: Readonly<Record<string, Asked["aggregate"]>> = { sum, min: Math.min, max: Math.max };
+const AGGREGATES: Readonly<Record<string, CombineOptions["aggregate"]>> = { sum, min: Math.min, max: Math.max };
 
-const ones = (members: Iterable<string>): Scores => new Map([...members].map((member) => [member, 1]));
+const withUnitScores = (members: Iterable<string>): Scores => new Map([...members].map((member) => [member, 1]));
 
 function sourceOf({ keys }: RedisCall, key: string): Scores {
   const value = keys.read(key);
   if (value === null) return new Map();
   if (value.type === "zset") return value.scores;
-  if (value.type === "set") return ones(value.members);
+  if (value.type === "set") return withUnitScores(value.members);
   throw new RedisCommandError(WRONG_TYPE);
 }
 
 /** Parses `numkeys key … [WEIGHTS …] [AGGREGATE …] [WITHSCORES]`, where `numkeys` is argument `at`. */
-function asked(call: RedisCall, at: number, kind: Kind, isStored: boolean): Asked {
+function parseCombineOptions(call: RedisCall, at: number, kind: Kind, isStored: boolean): CombineOptions {
   const { args } = call;
   const name = lower(arg(call, 0));
   const count = integer(arg(call, at));
@@ -39,7 +39,7 @@ function asked(call: RedisCall, at: number, kind: Kind, isStored: boolean): Aske
   if (count > args.length - at - 1) throw new RedisCommandError(SYNTAX);
   const sources = args.slice(at + 1, at + 1 + count).map((key) => sourceOf(call, key));
   let weights = sources.map(() => 1);
-  let aggregate: Asked["aggregate"] = sum;
+  let aggregate: CombineOptions["aggregate"] = sum;
   let withScores = false;
   let counts = false;
   for (let i = at + 1 + count; i < args.length; i += 1) {
@@ -57,12 +57,17 @@ function asked(call: RedisCall, at: number, kind: Kind, isStored: boolean): Aske
     } else if (!isStored && word === "withscores") withScores = true;
     else throw new RedisCommandError(SYNTAX);
   }
-  return { sources: counts ? sources.map((source) => ones(source.keys())) : sources, weights, aggregate, withScores };
+  return {
+    sources: counts ? sources.map((source) => withUnitScores(source.keys())) : sources,
+    weights,
+    aggregate,
+    withScores,
+  };
 }
 
 const weighted = (score: number, weight: number): number => (Number.isNaN(score * weight) ? 0 : score * weight);
 
-function combined(kind: Kind, { sources, weights, aggregate }: Asked): ScoredMember[] {
+function combineScores(kind: Kind, { sources, weights, aggregate }: CombineOptions): ScoredMember[] {
   const [first, ...rest] = sources;
   if (first === undefined) return [];
   if (kind === "diff") return [...first].filter(([member]) => rest.every((other) => !other.has(member)));
@@ -77,16 +82,16 @@ function combined(kind: Kind, { sources, weights, aggregate }: Asked): ScoredMem
   return [...result];
 }
 
-function answered(kind: Kind) {
+function combineHandler(kind: Kind) {
   return (call: RedisCall): RedisReply => {
-    const wanted = asked(call, 1, kind, false);
-    return answer(call, ordered(combined(kind, wanted)), wanted.withScores);
+    const wanted = parseCombineOptions(call, 1, kind, false);
+    return answer(call, sortByScore(combineScores(kind, wanted)), wanted.withScores);
   };
 }
 
-function stored(kind: Kind) {
+function storeHandler(kind: Kind) {
   return (call: RedisCall): RedisReply =>
-    store(call, arg(call, 1), combined(kind, asked(call, 2, kind, true)), `z${kind}store`);
+    store(call, arg(call, 1), combineScores(kind, parseCombineOptions(call, 2, kind, true)), `z${kind}store`);
 }
 
 function intercard(call: RedisCall): RedisReply {
@@ -101,16 +106,16 @@ function intercard(call: RedisCall): RedisReply {
     limit = integer(arg(call, i + 1), "ERR LIMIT can't be negative");
     if (limit < 0) throw new RedisCommandError("ERR LIMIT can't be negative");
   }
-  const size = combined("inter", { sources, weights: [], aggregate: sum, withScores: false }).length;
+  const size = combineScores("inter", { sources, weights: [], aggregate: sum, withScores: false }).length;
   return int(limit === 0 ? size : Math.min(limit, size));
 }
 
 export const sortedSetAlgebra: readonly RedisCommandSpec[] = [
-  command("zunion", -3, "", answered("union")),
-  command("zinter", -3, "", answered("inter")),
-  command("zdiff", -3, "", answered("diff")),
-  command("zunionstore", -4, "write", stored("union")),
-  command("zinterstore", -4, "write", stored("inter")),
-  command("zdiffstore", -4, "write", stored("diff")),
+  command("zunion", -3, "", combineHandler("union")),
+  command("zinter", -3, "", combineHandler("inter")),
+  command("zdiff", -3, "", combineHandler("diff")),
+  command("zunionstore", -4, "write", storeHandler("union")),
+  command("zinterstore", -4, "write", storeHandler("inter")),
+  command("zdiffstore", -4, "write", storeHandler("diff")),
   command("zintercard", -3, "", intercard),
 ];

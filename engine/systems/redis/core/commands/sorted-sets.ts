@@ -15,9 +15,9 @@ import {
   SYNTAX,
   wrongArity,
 } from "../reply.ts";
-import { drawn } from "./hashes.ts";
+import { pickRandom } from "./hashes.ts";
 import { scanWithin } from "./keys.ts";
-import { span } from "./lists.ts";
+import { resolveRange } from "./lists.ts";
 import { store } from "./store.ts";
 
 export type ScoredMember = readonly [member: string, score: number];
@@ -30,11 +30,11 @@ type WithKeys = Pick<RedisCall, "keys">;
 
 function rows({ keys }: WithKeys, key: string): ScoredMember[] {
   const scores = keys.readAs(key, "zset")?.scores;
-  return scores === undefined ? [] : ordered([...scores]);
+  return scores === undefined ? [] : sortByScore([...scores]);
 }
 
 /** Sorts by score, then by the member's bytes. */
-export function ordered(found: readonly ScoredMember[]): ScoredMember[] {
+export function sortByScore(found: readonly ScoredMember[]): ScoredMember[] {
   return found.toSorted(([a, x], [b, y]) => (x === y ? compareBytes(a, b) : x < y ? -1 : 1));
 }
 
@@ -91,7 +91,7 @@ function addRows(
   if (changes.size > 0) {
     const { scores } = keys.edit(key, "zset");
     for (const [member, score] of changes) scores.set(member, score);
-    keys.changed("z", words.has("incr") ? "zincr" : "zadd", key);
+    keys.onKeyChange("z", words.has("incr") ? "zincr" : "zadd", key);
   }
   if (words.has("incr")) return result === null ? NIL : bulk(formatDouble(result, keys.rules));
   return int(words.has("ch") ? added + updated : added);
@@ -108,7 +108,7 @@ function remove({ keys }: WithKeys, key: string, members: readonly string[], eve
   const { scores } = keys.edit(key, "zset");
   const removed = members.filter((member) => scores.delete(member)).length;
   if (removed > 0) {
-    keys.changed("z", event, key);
+    keys.onKeyChange("z", event, key);
     keys.dropIfEmpty(key);
   }
   return removed;
@@ -202,7 +202,7 @@ function found(call: RedisCall, at: number, options: RangeOptions): readonly Sco
     const [start, stop] = [integer(first), integer(second)];
     const all = rows(call, key);
     if (options.reverse) all.reverse();
-    return all.slice(...span(start, stop, all.length));
+    return all.slice(...resolveRange(start, stop, all.length));
   }
   const [min, max] = options.reverse ? [second, first] : [first, second];
   const takes = options.by === "score" ? byScore(min, max) : null;
@@ -327,8 +327,8 @@ function randmember(call: RedisCall): RedisReply {
   const count = args.length > 2 ? integer(arg(call, 2)) : null;
   if (args.length > 4 || (args.length === 4 && !withScores)) throw new RedisCommandError(SYNTAX);
   const all = rows(call, arg(call, 1));
-  if (count === null) return all.length === 0 ? NIL : bulk(drawn(call, all, 1)[0]?.[0]);
-  return answer(call, drawn(call, all, count), withScores);
+  if (count === null) return all.length === 0 ? NIL : bulk(pickRandom(call, all, 1)[0]?.[0]);
+  return answer(call, pickRandom(call, all, count), withScores);
 }
 
 /** Formats a score for ZSCAN, which shows the stored form. A listpack stores whole scores as integers. */
@@ -377,7 +377,7 @@ export const sortedSetCommands: readonly RedisCommandSpec[] = [
     "write",
     removeRange("zremrangebyrank", (call) => {
       const [start, stop] = [integer(arg(call, 2)), integer(arg(call, 3))];
-      return (all) => all.slice(...span(start, stop, all.length));
+      return (all) => all.slice(...resolveRange(start, stop, all.length));
     }),
   ),
   command(

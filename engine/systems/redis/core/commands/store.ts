@@ -17,6 +17,6 @@ export function store(
     return int(0);
   }
   keys.replace(key, { type: "zset", epoch: -1, scores: new Map(found) });
-  keys.changed("z", event, key);
+  keys.onKeyChange("z", event, key);
   return int(found.length);
 }

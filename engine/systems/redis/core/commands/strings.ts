@@ -85,7 +85,7 @@ function set(call: RedisCall): RedisReply {
   if ((exists === "nx" && found) || (exists === "xx" && !found)) return old ?? NIL;
   if (condition !== null && !holds(condition, keys.peekAs(key, "string")?.text ?? null)) return old ?? NIL;
   if (keys.rules.pastSetDeletes && at !== null && at <= keys.now && keys.expiry === "remove") {
-    if (keys.delete(key)) keys.changed("g", "del", key);
+    if (keys.delete(key)) keys.onKeyChange("g", "del", key);
     call.rewrite(["DEL", key]);
     return old ?? OK;
   }
@@ -156,15 +156,15 @@ function getex(call: RedisCall): RedisReply {
   const at = time === null ? null : readTime(time.text, time.unit, keys.now, "getex");
   if (at !== null && at <= keys.now && (time?.unit === "at-s" || time?.unit === "at-ms")) {
     keys.delete(key);
-    keys.changed("g", "del", key);
+    keys.onKeyChange("g", "del", key);
     call.rewrite(["DEL", key]);
   } else if (at !== null) {
     keys.setExpiry(key, at);
-    keys.changed("g", "expire", key);
+    keys.onKeyChange("g", "expire", key);
     call.rewrite(["PEXPIREAT", key, String(at)]);
   } else if (persist && keys.expireAt(key) !== null) {
     keys.setExpiry(key, null);
-    keys.changed("g", "persist", key);
+    keys.onKeyChange("g", "persist", key);
     call.rewrite(["PERSIST", key]);
   }
   return bulk(old);
@@ -217,7 +217,7 @@ function msetex(call: RedisCall): RedisReply {
   for (const [key, value] of rows) {
     keys.replace(key, { type: "string", text: value }, keep && keys.peek(key) !== null ? keys.expireAt(key) : at);
     if (at !== null) keys.notify("g", "expire", key);
-    keys.changed("$", "set", key);
+    keys.onKeyChange("$", "set", key);
   }
   if (at !== null) call.rewrite([...args.slice(0, end), "PXAT", String(at)]);
   return int(1);

@@ -1,5 +1,5 @@
 /** Argument checking for Lua library functions, with Lua's error messages. */
-import { joinable, type Machine, toNumber } from "./machine.ts";
+import { toConcatString, type Machine, toNumber } from "./machine.ts";
 import { type LuaFunction, LuaTable, type LuaValue, typeName } from "./value.ts";
 
 export type Native = (args: Arguments) => readonly LuaValue[];
@@ -19,34 +19,34 @@ export class Arguments {
     this.values = values;
   }
 
-  bad(i: number, why: string): never {
+  failArgument(i: number, why: string): never {
     const { machine, name } = this;
     // Lua cannot name a function that was called from another library function, so it prints '?'.
-    if (machine.isPlaceless) return machine.fail(`bad argument #${i + 1} to '?' (${why})`);
+    if (machine.omitsSourcePosition) return machine.fail(`bad argument #${i + 1} to '?' (${why})`);
     if (this.isMethod && i === 0) return machine.fail(`calling '${name}' on bad self (${why})`);
     return machine.fail(`bad argument #${this.isMethod ? i : i + 1} to '${name}' (${why})`);
   }
-  #wrong(i: number, wanted: string): never {
+  #failType(i: number, wanted: string): never {
     const got = i < this.values.length ? typeName(this.values[i]) : "no value";
-    return this.bad(i, `${wanted} expected, got ${got}`);
+    return this.failArgument(i, `${wanted} expected, got ${got}`);
   }
   any(i: number): LuaValue {
-    return i < this.values.length ? this.values[i] : this.bad(i, "value expected");
+    return i < this.values.length ? this.values[i] : this.failArgument(i, "value expected");
   }
   text(i: number, otherwise?: string): string {
     if (this.values[i] === undefined && otherwise !== undefined) return otherwise;
-    return joinable(this.values[i]) ?? this.#wrong(i, "string");
+    return toConcatString(this.values[i]) ?? this.#failType(i, "string");
   }
   number(i: number, otherwise?: number): number {
     if (this.values[i] === undefined && otherwise !== undefined) return otherwise;
-    return toNumber(this.values[i]) ?? this.#wrong(i, "number");
+    return toNumber(this.values[i]) ?? this.#failType(i, "number");
   }
-  whole(i: number, otherwise?: number): number {
+  integer(i: number, otherwise?: number): number {
     return Math.trunc(this.number(i, otherwise));
   }
   table(i: number): LuaTable {
     const value = this.values[i];
-    return value instanceof LuaTable ? value : this.#wrong(i, "table");
+    return value instanceof LuaTable ? value : this.#failType(i, "table");
   }
 }
 

@@ -10,7 +10,7 @@ function bits(args: Arguments, i: number): number {
   return Number(BigInt.asIntN(32, BigInt(Number.isFinite(value) ? (up ? down + 1 : down) : 0)));
 }
 
-function folded(by: (a: number, b: number) => number): (args: Arguments) => readonly number[] {
+function foldOperation(by: (a: number, b: number) => number): (args: Arguments) => readonly number[] {
   return (args) => {
     let result = bits(args, 0);
     for (let i = 1; i < args.values.length; i += 1) result = by(result, bits(args, i));
@@ -18,11 +18,11 @@ function folded(by: (a: number, b: number) => number): (args: Arguments) => read
   };
 }
 
-function shifted(by: (a: number, n: number) => number): (args: Arguments) => readonly number[] {
+function shiftOperation(by: (a: number, n: number) => number): (args: Arguments) => readonly number[] {
   return (args) => [by(bits(args, 0), bits(args, 1) & 31) | 0];
 }
 
-const rotated = (a: number, n: number): number => (a << n) | (n === 0 ? 0 : a >>> (32 - n));
+const rotateLeft = (a: number, n: number): number => (a << n) | (n === 0 ? 0 : a >>> (32 - n));
 
 export function installBit(machine: Machine): void {
   machine.globals.set(
@@ -30,14 +30,14 @@ export function installBit(machine: Machine): void {
     library(machine, {
       tobit: (args) => [bits(args, 0)],
       bnot: (args) => [~bits(args, 0)],
-      band: folded((a, b) => a & b),
-      bor: folded((a, b) => a | b),
-      bxor: folded((a, b) => a ^ b),
-      lshift: shifted((a, n) => a << n),
-      rshift: shifted((a, n) => a >>> n),
-      arshift: shifted((a, n) => a >> n),
-      rol: shifted(rotated),
-      ror: shifted((a, n) => rotated(a, (32 - n) & 31)),
+      band: foldOperation((a, b) => a & b),
+      bor: foldOperation((a, b) => a | b),
+      bxor: foldOperation((a, b) => a ^ b),
+      lshift: shiftOperation((a, n) => a << n),
+      rshift: shiftOperation((a, n) => a >>> n),
+      arshift: shiftOperation((a, n) => a >> n),
+      rol: shiftOperation(rotateLeft),
+      ror: shiftOperation((a, n) => rotateLeft(a, (32 - n) & 31)),
       bswap: (args) => {
         const a = bits(args, 0);
         return [(a >>> 24) | ((a >>> 8) & 0xff00) | ((a & 0xff00) << 8) | (a << 24)];

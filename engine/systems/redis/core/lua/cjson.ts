@@ -16,29 +16,31 @@ export function installCjson(machine: Machine, canMark: boolean): void {
 function cjsonTable(machine: Machine, canMark: boolean, settings: () => JsonSettings): LuaTable {
   const whole = (args: Arguments, i: number, least: number, most: number, now: number): number => {
     if (args.values[i] === undefined) return now;
-    const value = args.whole(i);
-    return value < least || value > most ? args.bad(i, `expected integer between ${least} and ${most}`) : value;
+    const value = args.integer(i);
+    return value < least || value > most
+      ? args.failArgument(i, `expected integer between ${least} and ${most}`)
+      : value;
   };
   const choice = <T extends string>(args: Arguments, i: number, options: readonly T[], now: T): T => {
     const value = args.values[i];
     if (value === undefined) return now;
     if (typeof value === "boolean") return (value ? "on" : "off") as T;
     const text = args.text(i);
-    return options.find((option) => option === text) ?? args.bad(i, `invalid option '${text}'`);
+    return options.find((option) => option === text) ?? args.failArgument(i, `invalid option '${text}'`);
   };
   const few = (args: Arguments, most: number): void => {
-    if (args.values.length > most) args.bad(most, "found too many arguments");
+    if (args.values.length > most) args.failArgument(most, "found too many arguments");
   };
   const shown = (option: string): LuaValue => (option === "on" ? true : option === "off" ? false : option);
   const DEPTH_LIMIT = 0x7fffffff;
   const ON_OFF = ["off", "on"] as const;
   const cjson = library(machine, {
     encode: (args) => {
-      if (args.values.length !== 1) args.bad(0, "expected 1 argument");
+      if (args.values.length !== 1) args.failArgument(0, "expected 1 argument");
       return [encode(args.values[0], machine, settings(), 0)];
     },
     decode: (args) => {
-      if (args.values.length !== 1) args.bad(0, "expected 1 argument");
+      if (args.values.length !== 1) args.failArgument(0, "expected 1 argument");
       return [decodeJson(args.text(0), machine, settings())];
     },
     encode_sparse_array: (args) => {
@@ -102,7 +104,7 @@ function encode(value: LuaValue, machine: Machine, settings: JsonSettings, depth
   if (typeof value === "boolean") return String(value);
   if (typeof value === "number") return numberJson(value, machine, settings);
   if (typeof value === "string") return quoted(value);
-  if (!(value instanceof LuaTable)) return refused(machine, value, "type not supported");
+  if (!(value instanceof LuaTable)) return failToEncode(machine, value, "type not supported");
   if (depth >= settings.encodeDepth) return machine.fail(`Cannot serialise, excessive nesting (${depth + 1})`);
   const keys = value.keys();
   const isMarked = truthy(value.meta?.get(ARRAY_MARK));
@@ -113,14 +115,14 @@ function encode(value: LuaValue, machine: Machine, settings: JsonSettings, depth
   }
   const fields = keys.map((key) => {
     const name = typeof key === "number" ? numberJson(key, machine, settings) : key;
-    if (typeof name !== "string") return refused(machine, key, "table key must be a number or string");
+    if (typeof name !== "string") return failToEncode(machine, key, "table key must be a number or string");
     const text = typeof key === "number" ? `"${name}"` : quoted(name);
     return `${text}:${encode(value.get(key), machine, settings, depth + 1)}`;
   });
   return `{${fields.join(",")}}`;
 }
 
-const refused = (machine: Machine, value: LuaValue, why: string): never =>
+const failToEncode = (machine: Machine, value: LuaValue, why: string): never =>
   machine.fail(`Cannot serialise ${typeName(value)}: ${why}`);
 
 /** Returns the largest key if all keys are positive integers, and otherwise -1. */
@@ -142,14 +144,14 @@ function isSparse(machine: Machine, length: number, count: number, settings: Jso
 
 function numberJson(value: number, machine: Machine, { encodeInvalid, precision }: JsonSettings): string {
   if (!Number.isFinite(value)) {
-    if (encodeInvalid === "off") return refused(machine, value, "must not be NaN or Inf");
+    if (encodeInvalid === "off") return failToEncode(machine, value, "must not be NaN or Inf");
     if (encodeInvalid === "null") return "null";
     return Number.isNaN(value) ? "nan" : value > 0 ? "inf" : "-inf";
   }
   return formatG(value, precision);
 }
 
-const SHORT: Readonly<Record<string, string>> = {
+const SHORT_ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',
   "\\": "\\\\",
   "/": "\\/",
@@ -164,7 +166,7 @@ function quoted(text: string): string {
   const escaped = text.replaceAll(/["\\/]|\p{Cc}/gu, (char) => {
     const code = char.charCodeAt(0);
     // Above ASCII, a control character is a byte of a multi-byte sequence, so it is not escaped.
-    return SHORT[char] ?? (code > 0x7f ? char : `\\u${code.toString(16).padStart(4, "0")}`);
+    return SHORT_ESCAPES[char] ?? (code > 0x7f ? char : `\\u${code.toString(16).padStart(4, "0")}`);
   });
   return `"${escaped}"`;
 }

@@ -1,5 +1,5 @@
 /** Compiles Lua expressions to closures. Each closure takes a frame: the variables of one function call. */
-import type { Machine, Naming } from "./machine.ts";
+import type { Machine, OperandName } from "./machine.ts";
 import { LuaTable, type LuaValue, truthy } from "./value.ts";
 
 /** A boxed variable, so that closures can share it. */
@@ -26,17 +26,17 @@ export interface LuaExpression {
   /** Null if the expression is not assignable. */
   readonly target: Target | null;
   readonly isCall: boolean;
-  readonly naming: Naming;
+  readonly naming: OperandName;
 }
 
-export function plain(one: Evaluate, naming: Naming = ""): LuaExpression {
+export function singleValued(one: Evaluate, naming: OperandName = ""): LuaExpression {
   return { one, many: null, target: null, isCall: false, naming };
 }
 
-export const VARARGS: LuaExpression = { ...plain((frame) => frame.varargs[0]), many: (frame) => frame.varargs };
+export const VARARGS: LuaExpression = { ...singleValued((frame) => frame.varargs[0]), many: (frame) => frame.varargs };
 
 /** Evaluates an expression list. Only the last expression may yield several values. */
-export function allOf(list: readonly LuaExpression[], frame: LuaFrame): readonly LuaValue[] {
+export function evaluateList(list: readonly LuaExpression[], frame: LuaFrame): readonly LuaValue[] {
   const last = list.at(-1);
   if (last === undefined) return [];
   if (list.length === 1 && last.many !== null) return last.many(frame);
@@ -50,15 +50,21 @@ export function allOf(list: readonly LuaExpression[], frame: LuaFrame): readonly
 
 export function local(name: string, slot: number): LuaExpression {
   const box = (frame: LuaFrame) => frame.slots[slot] as LuaCell;
-  return { ...plain((frame) => (frame.slots[slot] as LuaCell).value, `local '${name}'`), target: intoBox(box) };
+  return {
+    ...singleValued((frame) => (frame.slots[slot] as LuaCell).value, `local '${name}'`),
+    target: cellTarget(box),
+  };
 }
 
 export function upvalue(name: string, index: number): LuaExpression {
   const box = (frame: LuaFrame) => frame.upvalues[index] as LuaCell;
-  return { ...plain((frame) => (frame.upvalues[index] as LuaCell).value, `upvalue '${name}'`), target: intoBox(box) };
+  return {
+    ...singleValued((frame) => (frame.upvalues[index] as LuaCell).value, `upvalue '${name}'`),
+    target: cellTarget(box),
+  };
 }
 
-function intoBox(boxIn: (frame: LuaFrame) => LuaCell): Target {
+function cellTarget(boxIn: (frame: LuaFrame) => LuaCell): Target {
   return (frame) => {
     const box = boxIn(frame);
     return (value) => {
@@ -76,7 +82,7 @@ export function global(machine: Machine, name: string, line: number): LuaExpress
     machine.line = line;
     machine.setIndex(machine.globals, name, value);
   };
-  return { ...plain(one, `global '${name}'`), target };
+  return { ...singleValued(one, `global '${name}'`), target };
 }
 
 export function member(machine: Machine, object: LuaExpression, key: LuaExpression, line: number): LuaExpression {
@@ -95,7 +101,7 @@ export function member(machine: Machine, object: LuaExpression, key: LuaExpressi
       machine.setIndex(table, name, value, naming);
     };
   };
-  return { ...plain(one, `field '${key.naming === "" ? "?" : key.naming}'`), target };
+  return { ...singleValued(one, `field '${key.naming === "" ? "?" : key.naming}'`), target };
 }
 
 // ── operators ──
@@ -106,8 +112,8 @@ export function unary(
   { one, naming }: LuaExpression,
   line: number,
 ): LuaExpression {
-  if (op === "not") return plain((frame) => !truthy(one(frame)));
-  return plain((frame) => {
+  if (op === "not") return singleValued((frame) => !truthy(one(frame)));
+  return singleValued((frame) => {
     const value = one(frame);
     machine.step(line);
     return op === "-" ? machine.negate(value, naming) : machine.length(value, naming);
@@ -123,7 +129,7 @@ export function binary(
 ): LuaExpression {
   const [a, b] = [left.one, right.one];
   if (op === "and" || op === "or")
-    return plain((frame) => {
+    return singleValued((frame) => {
       const value = a(frame);
       return truthy(value) === (op === "and") ? b(frame) : value;
     });
@@ -148,7 +154,7 @@ export function binary(
         return machine.arithmetic(op, x, y, left.naming, right.naming);
     }
   };
-  return plain((frame) => {
+  return singleValued((frame) => {
     const x = a(frame);
     return apply(x, b(frame));
   });
@@ -164,7 +170,7 @@ export function call(
 ): LuaExpression {
   return callOf((frame) => {
     const target = callee.one(frame);
-    const given = allOf(args, frame);
+    const given = evaluateList(args, frame);
     machine.step(line);
     return machine.call(target, given, callee.naming);
   });
@@ -181,7 +187,7 @@ export function methodCall(
     const self = object.one(frame);
     machine.line = line;
     const target = machine.index(self, method, object.naming);
-    const given = [self, ...allOf(args, frame)];
+    const given = [self, ...evaluateList(args, frame)];
     machine.step(line);
     machine.isMethod = true;
     return machine.call(target, given, `method '${method}'`);
@@ -189,7 +195,7 @@ export function methodCall(
 }
 
 function callOf(many: EvaluateAll): LuaExpression {
-  return { ...plain((frame) => many(frame)[0]), many, isCall: true };
+  return { ...singleValued((frame) => many(frame)[0]), many, isCall: true };
 }
 
 export interface LuaField {
@@ -203,11 +209,11 @@ export function table(
   fields: readonly LuaField[],
   line: number,
 ): LuaExpression {
-  return plain((frame) => {
+  return singleValued((frame) => {
     const made = new LuaTable();
     machine.step(line);
     for (const { key, value } of fields) machine.rawSet(made, key(frame), value(frame));
-    const values = allOf(items, frame);
+    const values = evaluateList(items, frame);
     // A positional item overrides an explicit key with the same index.
     if (fields.length === 0) made.items = [...values];
     else for (const [i, value] of values.entries()) made.set(i + 1, value);

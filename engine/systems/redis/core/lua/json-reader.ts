@@ -44,7 +44,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 export function decodeJson(text: string, machine: Machine, settings: JsonSettings): LuaValue {
   if (text.length >= 2 && (text[0] === "\0" || text[1] === "\0"))
     machine.fail("JSON parser does not support UTF-16 or UTF-32");
-  return new Reader(text, machine, settings).whole();
+  return new Reader(text, machine, settings).readDocument();
 }
 
 class Reader {
@@ -60,7 +60,7 @@ class Reader {
     this.#settings = settings;
   }
 
-  whole(): LuaValue {
+  readDocument(): LuaValue {
     const value = this.#value(this.#next());
     const end = this.#next();
     return end.type === "T_END" ? value : this.#unexpected("the end", end);
@@ -82,15 +82,15 @@ class Reader {
       case "T_NULL":
         return NULL;
       case "T_OBJ_BEGIN":
-        return this.#deeper(() => this.#object());
+        return this.#withNesting(() => this.#object());
       case "T_ARR_BEGIN":
-        return this.#deeper(() => this.#array());
+        return this.#withNesting(() => this.#array());
       default:
         return this.#unexpected("value", token);
     }
   }
 
-  #deeper(read: () => LuaTable): LuaTable {
+  #withNesting(read: () => LuaTable): LuaTable {
     this.#depth += 1;
     if (this.#depth > this.#settings.decodeDepth)
       this.#machine.fail(`Found too many nested data structures (${this.#depth}) at character ${this.#at}`);

@@ -3,11 +3,11 @@
  * no io, os or print. Coroutines are not implemented.
  */
 import { type Arguments, library, type Native, nativeFunction } from "./arguments.ts";
-import { isFunction, joinable, type Machine, toNumber } from "./machine.ts";
+import { isFunction, toConcatString, type Machine, toNumber } from "./machine.ts";
 import { compile } from "./parser.ts";
 import { stringFunctions, toInt64 } from "./strings.ts";
-import { drawn, seeded } from "./random.ts";
-import { acos, asin, atan, atan2, cos, exp, log, log10, parts, scaled, sin } from "./transcendental.ts";
+import { nextRandom, stateFromSeed } from "./random.ts";
+import { acos, asin, atan, atan2, cos, exp, log, log10, frexp, ldexp, sin } from "./transcendental.ts";
 import { LuaError, type LuaFunction, LuaSyntaxError, LuaTable, type LuaValue, truthy, typeName } from "./value.ts";
 
 /** Installs the standard library in a machine's globals. */
@@ -31,29 +31,29 @@ export function installLibrary(machine: Machine): void {
 
 function tostring(machine: Machine, value: LuaValue): string {
   const handler = machine.metaOf(value, "__tostring");
-  if (handler !== undefined) return joinable(machine.call(handler, [value])[0]) ?? "";
+  if (handler !== undefined) return toConcatString(machine.call(handler, [value])[0]) ?? "";
   if (value === undefined) return "nil";
-  if (value instanceof LuaTable || isFunction(value)) return opaque(value);
+  if (value instanceof LuaTable || isFunction(value)) return formatReference(value);
   if (typeof value === "object") return "userdata: (nil)";
-  return joinable(value) ?? String(value);
+  return toConcatString(value) ?? String(value);
 }
 
 const GARBAGE_KB = 48;
 
 /** Formats a table or function for `tostring`. Redis prints an address; scripts cannot rely on it, so it is 0 here. */
-export function opaque(value: LuaTable | LuaFunction): string {
+export function formatReference(value: LuaTable | LuaFunction): string {
   return `${typeName(value)}: 0x0000000000000000`;
 }
 
 /** Converts an error to the value that `pcall` returns. Redis unwraps an error reply to its message. */
-function caught(value: LuaValue): LuaValue {
+function pcallErrorValue(value: LuaValue): LuaValue {
   const text = value instanceof LuaTable ? value.get("err") : undefined;
   return typeof text === "string" ? text : value;
 }
 
 /** Writes to a table from a library function. The error for a read-only table has no source position. */
 function write(machine: Machine, table: LuaTable, key: LuaValue, value: LuaValue): void {
-  if (table.readonly) machine.placeless(() => machine.rawSet(table, key, value));
+  if (table.readonly) machine.withoutSourcePosition(() => machine.rawSet(table, key, value));
   else machine.rawSet(table, key, value);
 }
 
@@ -110,14 +110,14 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
       return machine.fail(args.text(1, "assertion failed!"));
     },
     error: (args) => {
-      const { calls, line, isPlaceless } = machine;
+      const { calls, line, omitsSourcePosition } = machine;
       const [value] = args.values;
-      const level = args.whole(1, 1);
+      const level = args.integer(1, 1);
       // The outermost function has no Lua caller.
       const caller = calls.length - (level - 1);
       const at = level === 1 ? machine : level > 1 && caller >= 1 ? calls[caller] : undefined;
-      const place = at === undefined || isPlaceless ? "" : `${at.chunk}:${at.line}: `;
-      const text = joinable(value);
+      const place = at === undefined || omitsSourcePosition ? "" : `${at.chunk}:${at.line}: `;
+      const text = toConcatString(value);
       throw new LuaError(text !== undefined && level > 0 ? place + text : value, line);
     },
     getmetatable: (args) => {
@@ -140,12 +140,12 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
     },
     load: (args) => {
       const pieces = args.any(0);
-      if (!isFunction(pieces)) return args.bad(0, `function expected, got ${typeName(pieces)}`);
+      if (!isFunction(pieces)) return args.failArgument(0, `function expected, got ${typeName(pieces)}`);
       let source = "";
       for (;;) {
         const [piece] = machine.call(pieces, []);
         if (piece === undefined || piece === "") return load(machine, source, args.text(1, "=(load)"));
-        const text = joinable(piece);
+        const text = toConcatString(piece);
         if (text === undefined) return [undefined, "reader function must return a string"];
         source += text;
       }
@@ -156,14 +156,15 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
       if (what === "count") return [GARBAGE_KB];
       if (what === "step") return [false];
       const known = ["collect", "stop", "restart", "setpause", "setstepmul"];
-      return known.includes(what) ? [0] : args.bad(0, `invalid option '${what}'`);
+      return known.includes(what) ? [0] : args.failArgument(0, `invalid option '${what}'`);
     },
     gcinfo: () => [GARBAGE_KB, 0],
     next: (args) => {
       const table = args.table(0);
       const keys = table.keys();
       const at = args.values[1] === undefined ? 0 : keys.indexOf(args.values[1]) + 1;
-      if (args.values[1] !== undefined && at === 0) machine.placeless(() => machine.fail("invalid key to 'next'"));
+      if (args.values[1] !== undefined && at === 0)
+        machine.withoutSourcePosition(() => machine.fail("invalid key to 'next'"));
       const key = keys[at];
       return key === undefined ? [undefined] : [key, table.get(key)];
     },
@@ -173,7 +174,7 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
       const callee = args.values.length === 0 ? true : args.values[0];
       const call = (): readonly LuaValue[] => machine.call(callee, args.values.slice(1));
       const isScript = isFunction(callee) && callee.native !== true;
-      return protectedCall(isScript ? call : () => machine.placeless(call), caught);
+      return protectedCall(isScript ? call : () => machine.withoutSourcePosition(call), pcallErrorValue);
     },
     rawequal: (args) => [args.any(0) === args.any(1)],
     rawget: (args) => [args.table(0).get(args.any(1))],
@@ -183,32 +184,32 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
     },
     select: (args) => {
       if (args.values[0] === "#") return [args.values.length - 1];
-      const n = args.whole(0);
-      if (n < 0) return -n >= args.values.length ? args.bad(0, "index out of range") : args.values.slice(n);
-      return n === 0 ? args.bad(0, "index out of range") : args.values.slice(n);
+      const n = args.integer(0);
+      if (n < 0) return -n >= args.values.length ? args.failArgument(0, "index out of range") : args.values.slice(n);
+      return n === 0 ? args.failArgument(0, "index out of range") : args.values.slice(n);
     },
     setmetatable: (args) => {
       const table = args.table(0);
       const meta = args.values[1];
       if (args.values.length < 2 || (meta !== undefined && !(meta instanceof LuaTable)))
-        args.bad(1, "nil or table expected");
-      if (table.readonly) machine.placeless(() => machine.fail("Attempt to modify a readonly table"));
+        args.failArgument(1, "nil or table expected");
+      if (table.readonly) machine.withoutSourcePosition(() => machine.fail("Attempt to modify a readonly table"));
       if (table.meta?.get("__metatable") !== undefined) machine.fail("cannot change a protected metatable");
       table.meta = (meta as LuaTable | undefined) ?? null;
       return [table];
     },
     tonumber: (args) => {
       const value = args.any(0);
-      const base = args.whole(1, 10);
+      const base = args.integer(1, 10);
       if (base === 10) return [toNumber(value)];
-      if (base < 2 || base > 36) args.bad(1, "base out of range");
-      return [inBase(args.text(0).trim().toLowerCase(), base)];
+      if (base < 2 || base > 36) args.failArgument(1, "base out of range");
+      return [parseInBase(args.text(0).trim().toLowerCase(), base)];
     },
     tostring: (args) => [tostring(machine, args.any(0))],
     type: (args) => [typeName(args.any(0))],
     unpack: (args) => {
       const table = args.table(0);
-      const [from, to] = [args.whole(1, 1), args.whole(2, table.length)];
+      const [from, to] = [args.integer(1, 1), args.integer(2, table.length)];
       if (to - from > 8_000) machine.fail("too many results to unpack");
       return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => table.get(from + i));
     },
@@ -220,7 +221,7 @@ function baseFunctions(machine: Machine, stringMeta: LuaTable): Record<string, N
   };
 }
 
-function inBase(text: string, base: number): number | undefined {
+function parseInBase(text: string, base: number): number | undefined {
   let value = 0;
   const negative = text.startsWith("-");
   const digits = negative ? text.slice(1) : text;
@@ -238,11 +239,11 @@ function tableFunctions(machine: Machine): Record<string, Native> {
   return {
     concat: (args) => {
       const table = args.table(0);
-      const [by, from, to] = [args.text(1, ""), args.whole(2, 1), args.whole(3, table.length)];
+      const [by, from, to] = [args.text(1, ""), args.integer(2, 1), args.integer(3, table.length)];
       const parts: string[] = [];
       for (let i = from; i <= to; i += 1) {
         machine.step(machine.line);
-        const value = joinable(table.get(i));
+        const value = toConcatString(table.get(i));
         parts.push(
           value ?? machine.fail(`invalid value (${typeName(table.get(i))}) at index ${i} in table for 'concat'`),
         );
@@ -254,7 +255,7 @@ function tableFunctions(machine: Machine): Record<string, Native> {
       const table = args.table(0);
       const end = table.length + 1;
       if (args.values.length !== 2 && args.values.length !== 3) machine.fail("wrong number of arguments to 'insert'");
-      const at = args.values.length === 2 ? end : args.whole(1);
+      const at = args.values.length === 2 ? end : args.integer(1);
       for (let i = end; i > at; i -= 1) write(machine, table, i, table.get(i - 1));
       write(machine, table, at, args.values.at(-1));
       return [];
@@ -271,7 +272,7 @@ function tableFunctions(machine: Machine): Record<string, Native> {
     remove: (args) => {
       const table = args.table(0);
       const end = table.length;
-      const at = args.whole(1, end);
+      const at = args.integer(1, end);
       if (at < 1 || at > end) return [];
       const value = table.get(at);
       for (let i = at; i < end; i += 1) write(machine, table, i, table.get(i + 1));
@@ -284,7 +285,7 @@ function tableFunctions(machine: Machine): Record<string, Native> {
       const less = (a: LuaValue, b: LuaValue): boolean => {
         machine.step(machine.line);
         return by === undefined
-          ? machine.placeless(() => machine.less(a, b, false))
+          ? machine.withoutSourcePosition(() => machine.less(a, b, false))
           : truthy(machine.call(by, [a, b])[0]);
       };
       const sorted = Array.from({ length: table.length }, (_, i) => table.get(i + 1)).sort((a, b) =>
@@ -321,7 +322,7 @@ function mathFunctions(): Record<string, Native> {
     (args: Arguments): readonly LuaValue[] => [by(args.number(0))];
   const remainder = (args: Arguments): readonly LuaValue[] => [args.number(0) % args.number(1)];
   const draw = (machine: Machine): number => {
-    const { state, value } = drawn(machine.random);
+    const { state, value } = nextRandom(machine.random);
     machine.random = state;
     return value;
   };
@@ -339,10 +340,10 @@ function mathFunctions(): Record<string, Native> {
     deg: (args) => [args.number(0) / (Math.PI / 180)],
     fmod: remainder,
     frexp: (args) => {
-      const { part, exponent } = parts(args.number(0));
+      const { part, exponent } = frexp(args.number(0));
       return [part, exponent];
     },
-    ldexp: (args) => [scaled(args.number(0), args.whole(1))],
+    ldexp: (args) => [ldexp(args.number(0), args.integer(1))],
     log: of(log),
     log10: of(log10),
     mod: remainder,
@@ -358,12 +359,12 @@ function mathFunctions(): Record<string, Native> {
       if (args.values.length > 2) args.machine.fail("wrong number of arguments");
       const value = draw(args.machine);
       if (args.values.length === 0) return [value];
-      const [low, high] = args.values.length === 1 ? [1, args.whole(0)] : [args.whole(0), args.whole(1)];
-      if (low > high) args.bad(args.values.length === 1 ? 0 : 1, "interval is empty");
+      const [low, high] = args.values.length === 1 ? [1, args.integer(0)] : [args.integer(0), args.integer(1)];
+      if (low > high) args.failArgument(args.values.length === 1 ? 0 : 1, "interval is empty");
       return [Math.floor(value * (high - low + 1)) + low];
     },
     randomseed: (args) => {
-      args.machine.random = seeded(Number(BigInt.asIntN(32, toInt64(args.number(0)))));
+      args.machine.random = stateFromSeed(Number(BigInt.asIntN(32, toInt64(args.number(0)))));
       return [];
     },
     rad: (args) => [args.number(0) * (Math.PI / 180)],

@@ -17,10 +17,10 @@ const DEPTH_MAX = 180;
 export const STRING_MAX = 16_000_000;
 
 /** Describes an operand in errors, such as `local 'x'` or `field 'y'`. Empty if the operand has no name. */
-export type Naming = string;
+export type OperandName = string;
 
 /** The call site of a Lua function. */
-interface Place {
+interface CallSite {
   readonly chunk: string;
   readonly line: number;
 }
@@ -33,9 +33,9 @@ export class Machine {
   chunk: string;
   line = 1;
   /** The call sites of the active Lua functions, outermost first. */
-  readonly calls: Place[] = [];
-  /** A library function is running with no Lua function above it, so errors have no source position. */
-  isPlaceless = false;
+  readonly calls: CallSite[] = [];
+  /** True while a library function runs with no Lua function above it, so that errors have no source position. */
+  omitsSourcePosition = false;
   /** Whether the next call is a method call. Argument numbers in errors then skip the object. */
   isMethod = false;
   json: JsonSettings = jsonSettings();
@@ -53,7 +53,7 @@ export class Machine {
     this.chunk = chunk;
     this.line = 1;
     this.calls.length = 0;
-    this.isPlaceless = false;
+    this.omitsSourcePosition = false;
     this.isMethod = false;
   }
 
@@ -65,20 +65,20 @@ export class Machine {
 
   /** Throws a Lua error, prefixed with the source position as Lua's own errors are. */
   fail(message: string): never {
-    throw new LuaError(this.isPlaceless ? message : `${this.chunk}:${this.line}: ${message}`, this.line);
+    throw new LuaError(this.omitsSourcePosition ? message : `${this.chunk}:${this.line}: ${message}`, this.line);
   }
 
   /** Runs an operation inside the library, where errors have no source position. */
-  placeless<T>(body: () => T): T {
-    this.isPlaceless = true;
+  withoutSourcePosition<T>(body: () => T): T {
+    this.omitsSourcePosition = true;
     try {
       return body();
     } finally {
-      this.isPlaceless = false;
+      this.omitsSourcePosition = false;
     }
   }
 
-  failType(action: string, value: LuaValue, naming: Naming): never {
+  failType(action: string, value: LuaValue, naming: OperandName): never {
     return this.fail(
       naming === ""
         ? `attempt to ${action} a ${typeName(value)} value`
@@ -88,7 +88,7 @@ export class Machine {
 
   // ── calls ──
 
-  call(callee: LuaValue, args: readonly LuaValue[], naming: Naming = ""): readonly LuaValue[] {
+  call(callee: LuaValue, args: readonly LuaValue[], naming: OperandName = ""): readonly LuaValue[] {
     if (isFunction(callee)) return callee.call(args);
     const handler = this.metaOf(callee, "__call");
     if (handler === undefined) return this.failType("call", callee, naming);
@@ -98,16 +98,16 @@ export class Machine {
   /** Runs a Lua function's body in a new call stack entry. */
   enter<T>(chunk: string, body: () => T): T {
     if (this.calls.length >= DEPTH_MAX) this.fail("stack overflow");
-    const from: Place = { chunk: this.chunk, line: this.line };
+    const from: CallSite = { chunk: this.chunk, line: this.line };
     this.calls.push(from);
-    const { isPlaceless } = this;
-    this.isPlaceless = false;
+    const { omitsSourcePosition } = this;
+    this.omitsSourcePosition = false;
     this.isMethod = false;
     this.chunk = chunk;
     try {
       return body();
     } finally {
-      this.isPlaceless = isPlaceless;
+      this.omitsSourcePosition = omitsSourcePosition;
       this.calls.pop();
       this.chunk = from.chunk;
       this.line = from.line;
@@ -121,7 +121,7 @@ export class Machine {
     return typeof value === "string" && event === "__index" ? this.strings : undefined;
   }
 
-  index(object: LuaValue, key: LuaValue, naming: Naming = ""): LuaValue {
+  index(object: LuaValue, key: LuaValue, naming: OperandName = ""): LuaValue {
     if (object instanceof LuaTable) {
       const value = object.get(key);
       if (value !== undefined || object.meta === null) return value;
@@ -132,7 +132,7 @@ export class Machine {
     return isFunction(handler) ? this.call(handler, [object, key])[0] : this.index(handler, key);
   }
 
-  setIndex(object: LuaValue, key: LuaValue, value: LuaValue, naming: Naming = ""): void {
+  setIndex(object: LuaValue, key: LuaValue, value: LuaValue, naming: OperandName = ""): void {
     if (!(object instanceof LuaTable)) return this.failType("index", object, naming);
     const handler = object.meta === null || object.get(key) !== undefined ? undefined : object.meta.get("__newindex");
     if (handler === undefined) return this.rawSet(object, key, value);
@@ -150,7 +150,7 @@ export class Machine {
 
   // ── operators ──
 
-  arithmetic(op: string, a: LuaValue, b: LuaValue, nameA: Naming, nameB: Naming): LuaValue {
+  arithmetic(op: string, a: LuaValue, b: LuaValue, nameA: OperandName, nameB: OperandName): LuaValue {
     const [x, y] = [toNumber(a), toNumber(b)];
     if (x !== undefined && y !== undefined) return compute(op, x, y);
     const handler = this.metaOf(a, META[op] ?? "") ?? this.metaOf(b, META[op] ?? "");
@@ -160,15 +160,15 @@ export class Machine {
       : this.failType("perform arithmetic on", b, nameB);
   }
 
-  negate(a: LuaValue, naming: Naming): LuaValue {
+  negate(a: LuaValue, naming: OperandName): LuaValue {
     const x = toNumber(a);
     if (x !== undefined) return -x;
     const handler = this.metaOf(a, "__unm");
     return handler === undefined ? this.failType("perform arithmetic on", a, naming) : this.call(handler, [a])[0];
   }
 
-  concat(a: LuaValue, b: LuaValue, nameA: Naming, nameB: Naming): LuaValue {
-    const [x, y] = [joinable(a), joinable(b)];
+  concat(a: LuaValue, b: LuaValue, nameA: OperandName, nameB: OperandName): LuaValue {
+    const [x, y] = [toConcatString(a), toConcatString(b)];
     if (x !== undefined && y !== undefined) {
       if (x.length + y.length > STRING_MAX) this.fail("string length overflow");
       return x + y;
@@ -178,7 +178,7 @@ export class Machine {
     return x === undefined ? this.failType("concatenate", a, nameA) : this.failType("concatenate", b, nameB);
   }
 
-  length(a: LuaValue, naming: Naming): LuaValue {
+  length(a: LuaValue, naming: OperandName): LuaValue {
     if (typeof a === "string") return a.length;
     if (a instanceof LuaTable) return a.length;
     return this.failType("get length of", a, naming);
@@ -261,7 +261,7 @@ export function toNumber(value: LuaValue): number | undefined {
 }
 
 /** Coerces an operand of `..` to a string. Returns undefined unless it is a string or a number. */
-export function joinable(value: LuaValue): string | undefined {
+export function toConcatString(value: LuaValue): string | undefined {
   return typeof value === "string" ? value : typeof value === "number" ? numberText(value) : undefined;
 }
 

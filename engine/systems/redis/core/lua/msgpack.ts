@@ -11,12 +11,12 @@ const byte = (code: number): string => String.fromCharCode(code & 255);
 export function installMsgpack(machine: Machine): void {
   const table = library(machine, {
     pack: (args) => {
-      if (args.values.length === 0) args.bad(-1, "MessagePack pack needs input.");
+      if (args.values.length === 0) args.failArgument(-1, "MessagePack pack needs input.");
       return [args.values.map((value) => pack(value, machine, 0)).join("")];
     },
     unpack: (args) => unpack(args, 0, 0),
-    unpack_one: (args) => unpack(args, 1, args.whole(1, 0)),
-    unpack_limit: (args) => unpack(args, args.whole(1), args.whole(2, 0)),
+    unpack_one: (args) => unpack(args, 1, args.integer(1, 0)),
+    unpack_limit: (args) => unpack(args, args.integer(1), args.integer(2, 0)),
   });
   table.set("_NAME", "cmsgpack");
   table.set("_VERSION", "lua-cmsgpack 0.4.0");
@@ -30,17 +30,17 @@ export function installMsgpack(machine: Machine): void {
 function pack(value: LuaValue, machine: Machine, depth: number): string {
   machine.step(machine.line);
   if (typeof value === "boolean") return byte(value ? 0xc3 : 0xc2);
-  if (typeof value === "string") return sized(value.length, 0xa0, 32, [0xd9, 0xda, 0xdb]) + value;
+  if (typeof value === "string") return sizeHeader(value.length, 0xa0, 32, [0xd9, 0xda, 0xdb]) + value;
   if (typeof value === "number") return packNumber(value);
   if (!(value instanceof LuaTable) || depth === NESTING_MAX) return byte(0xc0);
   const keys = value.keys();
   const length = arrayLength(keys);
   if (length !== null) {
     const items = Array.from({ length }, (_, i) => pack(value.get(i + 1), machine, depth + 1));
-    return sized(length, 0x90, 16, [null, 0xdc, 0xdd]) + items.join("");
+    return sizeHeader(length, 0x90, 16, [null, 0xdc, 0xdd]) + items.join("");
   }
   const pairs = keys.map((key) => pack(key, machine, depth + 1) + pack(value.get(key), machine, depth + 1));
-  return sized(keys.length, 0x80, 16, [null, 0xde, 0xdf]) + pairs.join("");
+  return sizeHeader(keys.length, 0x80, 16, [null, 0xde, 0xdf]) + pairs.join("");
 }
 
 /** A table is an array when its keys are 1…n and no others. */
@@ -50,7 +50,7 @@ function arrayLength(keys: readonly LuaValue[]): number | null {
 }
 
 /** Encodes a string, array or map header. The length is in the type byte, or in the next 1, 2 or 4 bytes. */
-function sized(
+function sizeHeader(
   size: number,
   fixed: number,
   fixedMax: number,

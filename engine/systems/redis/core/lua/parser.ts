@@ -12,7 +12,7 @@ import {
   local,
   member,
   methodCall,
-  plain,
+  singleValued,
   table,
   unary,
   upvalue,
@@ -24,7 +24,7 @@ import {
   type Arm,
   assignment,
   branch,
-  calling,
+  callStatement,
   declaration,
   type LuaStatement,
   functionMaker,
@@ -33,7 +33,7 @@ import {
   localFunction,
   numericFor,
   repeatLoop,
-  returning,
+  returnStatement,
   sequence,
   whileLoop,
 } from "./statements.ts";
@@ -86,7 +86,7 @@ class Parser {
     return functionOf(this.#machine, this.#chunk, { parameters: 0, hasVarargs: true, hasArgTable: false, body }, []);
   }
 
-  #deeper<T>(body: () => T): T {
+  #withNesting<T>(body: () => T): T {
     this.#nesting += 1;
     if (this.#nesting > NESTING_MAX) this.#tokens.fail("chunk has too many syntax levels");
     const result = body();
@@ -105,7 +105,7 @@ class Parser {
   // ── statements ──
 
   #block(): LuaStatement {
-    return this.#deeper(() => {
+    return this.#withNesting(() => {
       this.#scope.openBlock();
       const body = this.#statements();
       this.#scope.closeBlock();
@@ -252,7 +252,7 @@ class Parser {
       isMethod = tokens.advance().text === ":";
       target = this.#member(target);
     }
-    return assignment(this.#machine, [target], [plain(this.#function(line, isMethod))], line);
+    return assignment(this.#machine, [target], [singleValued(this.#function(line, isMethod))], line);
   }
 
   #localFunction(line: number): LuaStatement {
@@ -275,14 +275,14 @@ class Parser {
   #return(): LuaStatement {
     this.#tokens.advance();
     const values = this.#endsBlock() || this.#tokens.is(";") ? [] : this.#expressions();
-    return returning(values);
+    return returnStatement(values);
   }
 
   /** Parses a call statement or an assignment. */
   #expressionStatement(line: number): LuaStatement {
     const tokens = this.#tokens;
     const first = this.#suffixed();
-    if (first.isCall) return calling(first);
+    if (first.isCall) return callStatement(first);
     const targets = [first];
     while (tokens.take(",")) targets.push(this.#suffixed());
     if (targets.some(({ target }) => target === null)) tokens.fail("syntax error");
@@ -299,7 +299,7 @@ class Parser {
   }
 
   #expression(power = 0): LuaExpression {
-    return this.#deeper(() => {
+    return this.#withNesting(() => {
       const tokens = this.#tokens;
       let left = this.#unary();
       for (;;) {
@@ -326,17 +326,17 @@ class Parser {
     const { type, text, number, line } = tokens.at;
     if (type === "number" || type === "string") {
       tokens.advance();
-      return plain(type === "number" ? () => number : () => text);
+      return singleValued(type === "number" ? () => number : () => text);
     }
     if (type === "symbol") {
       switch (text) {
         case "nil":
           tokens.advance();
-          return plain(() => undefined);
+          return singleValued(() => undefined);
         case "true":
         case "false":
           tokens.advance();
-          return plain(() => text === "true");
+          return singleValued(() => text === "true");
         case "...":
           if (!this.#scope.hasVarargs) tokens.fail("cannot use '...' outside a vararg function");
           tokens.advance();
@@ -346,7 +346,7 @@ class Parser {
           return this.#table();
         case "function":
           tokens.advance();
-          return plain(this.#function(line, false));
+          return singleValued(this.#function(line, false));
       }
     }
     return this.#suffixed();
@@ -363,7 +363,7 @@ class Parser {
     if (!tokens.take("(")) return tokens.fail("unexpected symbol");
     const { one, naming } = this.#expression();
     tokens.expectClosing(")", "(", line);
-    return plain(one, naming);
+    return singleValued(one, naming);
   }
 
   /** Parses a primary expression and the field accesses and calls that follow it. */
@@ -393,7 +393,7 @@ class Parser {
     return member(
       this.#machine,
       object,
-      plain(() => name, name),
+      singleValued(() => name, name),
       this.#tokens.lastLine,
     );
   }
@@ -402,7 +402,7 @@ class Parser {
   #keyExpression(): LuaExpression {
     const tokens = this.#tokens;
     const naming = tokens.at.type === "string" && tokens.peek().text === "]" ? tokens.at.text : "";
-    return plain(this.#expression().one, naming);
+    return singleValued(this.#expression().one, naming);
   }
 
   #arguments(line: number): readonly LuaExpression[] {
@@ -410,7 +410,7 @@ class Parser {
     const { type, text } = tokens.at;
     if (type === "string") {
       tokens.advance();
-      return [plain(() => text)];
+      return [singleValued(() => text)];
     }
     if (tokens.is("{")) return [this.#table()];
     if (!tokens.take("(")) tokens.fail("function arguments expected");

@@ -80,7 +80,7 @@ class Matcher {
       if (char === ")") return this.#close(s, p + 1);
       if (char === "$" && p + 1 === pattern.length) return s === text.length ? s : null;
       if (char === "%" && pattern[p + 1] === "b") {
-        const end = this.#balanced(s, p + 2);
+        const end = this.#matchBalanced(s, p + 2);
         if (end === null) return null;
         [s, p] = [end, p + 4];
         continue;
@@ -101,22 +101,22 @@ class Matcher {
       }
       const end = this.#classEnd(p);
       const suffix = pattern[end];
-      const fits = s < text.length && this.#single(text[s] as string, p, end);
+      const fits = s < text.length && this.#matchesChar(text[s] as string, p, end);
       if (suffix === "?") {
         const rest = fits ? this.#match(s + 1, end + 1) : null;
         if (rest !== null) return rest;
         p = end + 1;
-      } else if (suffix === "+") return fits ? this.#most(s + 1, p, end) : null;
-      else if (suffix === "*") return this.#most(s, p, end);
-      else if (suffix === "-") return this.#least(s, p, end);
+      } else if (suffix === "+") return fits ? this.#matchGreedy(s + 1, p, end) : null;
+      else if (suffix === "*") return this.#matchGreedy(s, p, end);
+      else if (suffix === "-") return this.#matchLazy(s, p, end);
       else if (fits) [s, p] = [s + 1, end];
       else return null;
     }
   }
 
-  #most(s: number, p: number, end: number): number | null {
+  #matchGreedy(s: number, p: number, end: number): number | null {
     let count = 0;
-    while (s + count < this.#text.length && this.#single(this.#text[s + count] as string, p, end)) count += 1;
+    while (s + count < this.#text.length && this.#matchesChar(this.#text[s + count] as string, p, end)) count += 1;
     for (; count >= 0; count -= 1) {
       const rest = this.#match(s + count, end + 1);
       if (rest !== null) return rest;
@@ -124,11 +124,11 @@ class Matcher {
     return null;
   }
 
-  #least(from: number, p: number, end: number): number | null {
+  #matchLazy(from: number, p: number, end: number): number | null {
     for (let s = from; ; s += 1) {
       const rest = this.#match(s, end + 1);
       if (rest !== null) return rest;
-      if (s >= this.#text.length || !this.#single(this.#text[s] as string, p, end)) return null;
+      if (s >= this.#text.length || !this.#matchesChar(this.#text[s] as string, p, end)) return null;
     }
   }
 
@@ -154,7 +154,7 @@ class Matcher {
     return this.#text.slice(capture.start, capture.start + capture.length);
   }
 
-  #balanced(s: number, p: number): number | null {
+  #matchBalanced(s: number, p: number): number | null {
     const [open, close] = [this.#pattern[p], this.#pattern[p + 1]];
     if (open === undefined || close === undefined) throw new PatternError("unbalanced pattern");
     if (this.#text[s] !== open) return null;
@@ -186,7 +186,7 @@ class Matcher {
     return at + 1;
   }
 
-  #single(char: string, p: number, end: number): boolean {
+  #matchesChar(char: string, p: number, end: number): boolean {
     const mark = this.#pattern[p];
     if (mark === ".") return true;
     if (mark === "%") return inClass(char, this.#pattern[p + 1] as string);

@@ -13,12 +13,12 @@ const MASK = (1n << 48n) - 1n;
 /** The exclusive upper bound of the generated integers. */
 const RANGE = 2 ** 31 - 1;
 
-export function seeded(seed: number): RandomState {
+export function stateFromSeed(seed: number): RandomState {
   return (seed >>> 0) * 0x10000 + 0x330e;
 }
 
 /** Returns a random number in [0, 1) and the next state. */
-export function drawn(state: RandomState): { readonly state: RandomState; readonly value: number } {
+export function nextRandom(state: RandomState): { readonly state: RandomState; readonly value: number } {
   const next = (BigInt(state) * MULTIPLIER + ADDEND) & MASK;
   return { state: Number(next), value: (Number(next >> 17n) % RANGE) / RANGE };
 }

@@ -1,5 +1,5 @@
 /** Compiles Lua statements and function bodies to closures over a frame. */
-import { allOf, type LuaCell, type Evaluate, type LuaExpression, type LuaFrame } from "./expressions.ts";
+import { evaluateList, type LuaCell, type Evaluate, type LuaExpression, type LuaFrame } from "./expressions.ts";
 import { type Machine, toNumber } from "./machine.ts";
 import type { Upvalue } from "./scope.ts";
 import { type LuaFunction, LuaTable, type LuaValue, truthy } from "./value.ts";
@@ -30,15 +30,15 @@ export function branch(arms: readonly Arm[], otherwise: LuaStatement | null): Lu
   };
 }
 
-export function calling({ many }: LuaExpression): LuaStatement {
+export function callStatement({ many }: LuaExpression): LuaStatement {
   return (frame) => {
     many?.(frame);
     return undefined;
   };
 }
 
-export function returning(values: readonly LuaExpression[]): LuaStatement {
-  return (frame) => allOf(values, frame);
+export function returnStatement(values: readonly LuaExpression[]): LuaStatement {
+  return (frame) => evaluateList(values, frame);
 }
 
 // ── loops ──
@@ -99,7 +99,7 @@ export function genericFor(
   line: number,
 ): LuaStatement {
   return (frame) => {
-    const [next, state, first] = allOf(sources, frame);
+    const [next, state, first] = evaluateList(sources, frame);
     let control = first;
     for (;;) {
       machine.step(line);
@@ -124,7 +124,7 @@ export function declaration(slots: readonly number[], values: readonly LuaExpres
       return undefined;
     };
   return (frame) => {
-    const given = allOf(values, frame);
+    const given = evaluateList(values, frame);
     for (const [i, one] of slots.entries()) frame.slots[one] = { value: given[i] };
     return undefined;
   };
@@ -149,7 +149,7 @@ export function assignment(
   return (frame) => {
     machine.step(line);
     const setters = targets.map(({ target }) => target?.(frame));
-    const given = allOf(values, frame);
+    const given = evaluateList(values, frame);
     for (const [i, set] of setters.entries()) set?.(given[i]);
     return undefined;
   };

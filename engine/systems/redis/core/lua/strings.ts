@@ -2,7 +2,7 @@
 import { lower } from "../bytes.ts";
 import { exponential, fixedPoint, formatG } from "../numbers.ts";
 import { type Arguments, type Native, nativeFunction } from "./arguments.ts";
-import { isFunction, joinable, type Machine, numberText, STRING_MAX } from "./machine.ts";
+import { isFunction, toConcatString, type Machine, numberText, STRING_MAX } from "./machine.ts";
 import { find, type Match, PatternError } from "./patterns.ts";
 import { LuaTable, type LuaValue, truthy, typeName } from "./value.ts";
 
@@ -26,7 +26,7 @@ export function stringFunctions(machine: Machine): Record<string, Native> {
     captures.length > 0 ? captures : [text.slice(start, end)];
   const search = (args: Arguments, isFind: boolean): readonly LuaValue[] => {
     const [text, pattern] = [args.text(0), args.text(1)];
-    const asked = args.whole(2, 1);
+    const asked = args.integer(2, 1);
     const init = asked < 0 ? Math.max(text.length + asked, 0) : Math.min(Math.max(asked - 1, 0), text.length);
     if (isFind && (truthy(args.values[3]) || !/[\^$*+?.([%-]/.test(pattern))) {
       const at = text.indexOf(pattern, init);
@@ -54,23 +54,23 @@ export function stringFunctions(machine: Machine): Record<string, Native> {
   };
   return {
     byte: (args) => {
-      const from = args.whole(1, 1);
-      return slice(args.text(0), from, args.whole(2, from))
+      const from = args.integer(1, 1);
+      return slice(args.text(0), from, args.integer(2, from))
         .split("")
         .map((char) => char.charCodeAt(0));
     },
     char: (args) => [
       args.values
         .map((_, i) => {
-          const code = args.whole(i);
-          return code < 0 || code > 255 ? args.bad(i, "invalid value") : String.fromCharCode(code);
+          const code = args.integer(i);
+          return code < 0 || code > 255 ? args.failArgument(i, "invalid value") : String.fromCharCode(code);
         })
         .join(""),
     ],
     dump: (args) => {
       const value = args.any(0);
       // Scripts cannot load bytecode, so a header alone is enough.
-      return [isFunction(value) ? "\x1bLuaQ" : args.bad(0, `function expected, got ${typeName(value)}`)];
+      return [isFunction(value) ? "\x1bLuaQ" : args.failArgument(0, `function expected, got ${typeName(value)}`)];
     },
     find: (args) => search(args, true),
     format: (args) => [format(args)],
@@ -81,12 +81,12 @@ export function stringFunctions(machine: Machine): Record<string, Native> {
     lower: (args) => [args.text(0).replaceAll(/[A-Z]/g, (char) => char.toLowerCase())],
     match: (args) => search(args, false),
     rep: (args) => {
-      const [text, n] = [args.text(0), Math.max(0, args.whole(1))];
+      const [text, n] = [args.text(0), Math.max(0, args.integer(1))];
       if (text.length * n > STRING_MAX) machine.fail("resulting string too large");
       return [text.repeat(n)];
     },
     reverse: (args) => [args.text(0).split("").reverse().join("")],
-    sub: (args) => [slice(args.text(0), args.whole(1), args.whole(2, -1))],
+    sub: (args) => [slice(args.text(0), args.integer(1), args.integer(2, -1))],
     upper: (args) => [args.text(0).replaceAll(/[a-z]/g, (char) => char.toUpperCase())],
   };
 }
@@ -99,9 +99,9 @@ function gsub(
   const { machine } = args;
   const [text, pattern] = [args.text(0), args.text(1)];
   const by = typeof args.values[2] === "number" ? numberText(args.values[2]) : args.values[2];
-  const most = args.whole(3, text.length + 1);
+  const most = args.integer(3, text.length + 1);
   if (typeof by !== "string" && !(by instanceof LuaTable) && !isFunction(by))
-    args.bad(2, "string/function/table expected");
+    args.failArgument(2, "string/function/table expected");
   const replacement = (match: Match): string => {
     const all = text.slice(match.start, match.end);
     const values = whole(match, text);
@@ -110,11 +110,11 @@ function gsub(
         if (mark === "0") return all;
         if (!/\d/.test(mark)) return mark;
         const value = values[Number(mark) - 1];
-        return value === undefined ? machine.fail(`invalid capture index`) : (joinable(value) ?? "");
+        return value === undefined ? machine.fail(`invalid capture index`) : (toConcatString(value) ?? "");
       });
     const value = by instanceof LuaTable ? machine.index(by, values[0]) : machine.call(by, values)[0];
     if (!truthy(value)) return all;
-    return joinable(value) ?? machine.fail(`invalid replacement value (a ${typeName(value)})`);
+    return toConcatString(value) ?? machine.fail(`invalid replacement value (a ${typeName(value)})`);
   };
   let [out, at, count] = ["", 0, 0];
   while (count < most && at <= text.length) {
@@ -145,7 +145,7 @@ function format(args: Arguments): string {
         next += 1;
         if (width.length > 2 || (digits ?? "").length > 2)
           return args.machine.fail("invalid format (width or precision too long)");
-        if (next >= args.values.length) return args.bad(next, "no value");
+        if (next >= args.values.length) return args.failArgument(next, "no value");
         const precision = digits === undefined ? null : Number(digits);
         const padded = (text: string, isNumber: boolean): string => {
           const size = Number(width === "" ? 0 : width);
@@ -167,7 +167,7 @@ function format(args: Arguments): string {
             return padded(String(toUint64(args.number(next))), true);
           case "c": {
             // A NUL terminates the C string, so nothing is output.
-            const code = args.whole(next) & 255;
+            const code = args.integer(next) & 255;
             return code === 0 ? "" : padded(String.fromCharCode(code), false);
           }
           case "x":
@@ -185,7 +185,7 @@ function format(args: Arguments): string {
           case "G": {
             const value = args.number(next);
             const isFinite = Number.isFinite(value);
-            const text = signed(isFinite ? floating(value, lower(kind), precision ?? 6) : numberText(value));
+            const text = signed(isFinite ? formatFloat(value, lower(kind), precision ?? 6) : numberText(value));
             return padded(kind === lower(kind) ? text : text.toUpperCase(), isFinite);
           }
           case "q":
@@ -205,7 +205,7 @@ function format(args: Arguments): string {
     );
 }
 
-function floating(value: number, kind: string, precision: number): string {
+function formatFloat(value: number, kind: string, precision: number): string {
   if (kind === "f") return fixed(value, precision);
   if (kind === "g") return formatG(value, Math.max(1, precision));
   return exponential(value, precision).replace(/e([+-])(\d)$/, "e$10$2");

@@ -76,7 +76,7 @@ class Format {
         return null;
       }
       default:
-        return this.#args.bad(0, `invalid format option '${option}'`);
+        return this.#args.failArgument(0, `invalid format option '${option}'`);
     }
   }
 
@@ -110,8 +110,8 @@ export function installStruct(machine: Machine): void {
         const format = new Format(args);
         let total = 0;
         for (let item = format.next(0); item !== null; item = format.next(total)) {
-          if (item.option === "s") args.bad(0, "option 's' has no fixed size");
-          if (item.option === "c" && item.size === 0) args.bad(0, "option 'c0' has no fixed size");
+          if (item.option === "s") args.failArgument(0, "option 's' has no fixed size");
+          if (item.option === "c" && item.size === 0) args.failArgument(0, "option 'c0' has no fixed size");
           total += item.padding + item.size;
         }
         return [total];
@@ -132,7 +132,7 @@ function pack(args: Arguments): string {
       const text = args.text(next);
       const length = size === 0 ? text.length : size;
       next += 1;
-      if (text.length < length) args.bad(next, "string too short");
+      if (text.length < length) args.failArgument(next, "string too short");
       out += text.slice(0, length) + (option === "s" ? "\0" : "");
     } else {
       const value = args.number(next);
@@ -157,13 +157,13 @@ function integerBytes(value: number, size: number): string {
 function unpack(args: Arguments): readonly LuaValue[] {
   const format = new Format(args);
   const data = args.text(1);
-  const start = args.whole(2, 1);
-  if (start === 0) args.bad(2, "offset must be 1 or greater");
-  if (start < 0) args.bad(1, "data string too short");
+  const start = args.integer(2, 1);
+  if (start === 0) args.failArgument(2, "offset must be 1 or greater");
+  if (start < 0) args.failArgument(1, "data string too short");
   const values: LuaValue[] = [];
   let at = start - 1;
   const need = (size: number): void => {
-    if (at + size > data.length) args.bad(1, "data string too short");
+    if (at + size > data.length) args.failArgument(1, "data string too short");
   };
   for (let item = format.next(at); item !== null; item = format.next(at)) {
     const { option, isLittle } = item;

@@ -10,14 +10,14 @@ const HALF_PI_LOW = 6.077_100_506_506_192e-11;
 const TERMS = 24;
 
 /** Returns value · 2^n for any integer n in a double's exponent range, like C's ldexp. */
-export function scaled(value: number, n: number): number {
+export function ldexp(value: number, n: number): number {
   let result = value;
   for (let i = Math.min(Math.abs(n), 2_200); i > 0; i -= 1) result = n < 0 ? result / 2 : result * 2;
   return result;
 }
 
 /** Splits a value into a fraction with magnitude in [0.5, 1) and a binary exponent, like C's frexp. */
-export function parts(value: number): { readonly part: number; readonly exponent: number } {
+export function frexp(value: number): { readonly part: number; readonly exponent: number } {
   let [part, exponent] = [value, 0];
   if (value === 0 || !Number.isFinite(value)) return { part, exponent };
   for (; Math.abs(part) >= 1; exponent += 1) part /= 2;
@@ -33,14 +33,14 @@ export function exp(x: number): number {
   const rest = x - n * LN2_HIGH - n * LN2_LOW;
   let sum = 0;
   for (let i = TERMS; i > 0; i -= 1) sum = ((1 + sum) * rest) / i;
-  return scaled(1 + sum, n);
+  return ldexp(1 + sum, n);
 }
 
 export function log(x: number): number {
   if (Number.isNaN(x) || x < 0) return Number.NaN;
   if (x === 0) return Number.NEGATIVE_INFINITY;
   if (x === Number.POSITIVE_INFINITY) return x;
-  let { part, exponent } = parts(x);
+  let { part, exponent } = frexp(x);
   if (part < Math.SQRT1_2) [part, exponent] = [part * 2, exponent - 1];
   const s = (part - 1) / (part + 1);
   let sum = 0;
@@ -55,11 +55,11 @@ export function log10(x: number): number {
   return Number.isFinite(value) && Math.abs(value - whole) < 1e-12 && Number(`1e${whole}`) === x ? whole : value;
 }
 
-export const sin = (x: number): number => turned(x, 0);
-export const cos = (x: number): number => turned(x, 1);
+export const sin = (x: number): number => sinPlusQuarters(x, 0);
+export const cos = (x: number): number => sinPlusQuarters(x, 1);
 
 /** Returns sin(x + quarters · π/2). */
-function turned(x: number, quarters: number): number {
+function sinPlusQuarters(x: number, quarters: number): number {
   if (!Number.isFinite(x)) return Number.NaN;
   const n = Math.round(x / (HALF_PI_HIGH + HALF_PI_LOW));
   const rest = x - n * HALF_PI_HIGH - n * HALF_PI_LOW;
