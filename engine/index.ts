@@ -3,7 +3,7 @@ export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export { type Both, both } from "./base/both.ts";
 export type { Brand } from "./base/brand.ts";
 export { byLengthThenUnits } from "./base/compare.ts";
-export { share } from "./base/share.ts";
+export { isEqual, share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type InvariantName, RULES } from "./check/violation.ts";
 export { invariantsOf } from "./scenario/invariants.ts";

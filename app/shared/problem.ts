@@ -25,7 +25,7 @@ export type Problem =
   | { readonly kind: "engine-failed"; readonly detail: string }
   /** Workers are blocked, so everything runs on the main thread and may be less smooth. */
   | { readonly kind: "no-workers"; readonly detail: string }
-  /** `kept`: the previous run continues. */
+  /** A link or run file could not be opened. `kept` is true if the previous run continues. */
   | { readonly kind: "link"; readonly link: LinkProblem; readonly kept: boolean; readonly file?: true }
   /** The replayed run differs from the shared one at or before this event. */
   | {
@@ -34,7 +34,7 @@ export type Problem =
       readonly expected: string;
       readonly actual: string;
     }
-  /** The link is from another engine version, so its commands were applied by time and meaning. */
+  /** A link from another engine version was rerun by command times, not replayed exactly. `leftOut` could not run. */
   | { readonly kind: "retold"; readonly by: "older" | "newer"; readonly leftOut: readonly SkippedCommand[] }
   /** The user's actions made these faults of the story impossible. */
   | { readonly kind: "left-out"; readonly faults: readonly SkippedFault[] }

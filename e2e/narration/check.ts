@@ -30,7 +30,7 @@ export function problemsOf({
 }: Pick<ReplayPlayer, "story" | "plot" | "state">): string[] {
   const { replay, chapter } = narration;
   const snapshots = snapshotsOf(plot, replay.userActions, replay.endsAt);
-  const arrivals = replay.messages.flatMap(({ kind, at, takes }) => (kind === "heartbeat" ? [] : at + takes));
+  const arrivals = replay.messages.flatMap(({ kind, at, duration }) => (kind === "heartbeat" ? [] : at + duration));
   const times = [...new Set([...snapshots.map(({ at }) => at), ...instantsOf(replay), ...arrivals])].sort(
     (a, b) => a - b,
   );

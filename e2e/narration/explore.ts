@@ -3,7 +3,7 @@ import { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../app/playback/replay/stops.ts";
 import { EN } from "../../app/views/story/en.ts";
-import { buttonsAt, isOpen, toggle } from "../../app/views/story/stage/actions.ts";
+import { buttonsAt, showsServers, toggleCommand } from "../../app/views/story/stage/actions.ts";
 import { isEqual } from "../../engine/base/share.ts";
 import type { Command, Coordinator, Micros } from "../../engine/index.ts";
 import { openTurn, playbackTimeAt, type ScriptedStory, serversAt } from "../../engine/replay.ts";
@@ -43,8 +43,8 @@ export class Explorer {
   get availableCommands(): Command[] {
     const { story, state } = this.player;
     const { replay, at, chapter, scene } = state;
-    const buttons = buttonsAt(EN, story.script, replay, at, isOpen(chapter.scenes[scene], replay));
-    const all = [...buttons.flatMap(([, command]) => command ?? []), ...serversAt(replay, at).map(toggle)];
+    const buttons = buttonsAt(EN, story.script, replay, at, showsServers(chapter.scenes[scene], replay));
+    const all = [...buttons.flatMap(([, command]) => command ?? []), ...serversAt(replay, at).map(toggleCommand)];
     return all.filter((command, i) => all.findIndex((other) => isEqual(other, command)) === i);
   }
 

@@ -50,7 +50,7 @@ export class DetailBuilder {
     this.first ||= id;
     this.#events.add({ at, cause, lane, type: this.#texts.numberOf(event.type) });
     this.#addMessage(traced, lane);
-    this.#addWait(traced, lane);
+    this.#addTimerOrSync(traced, lane);
     this.#addLog(traced, lane);
   }
 
@@ -70,16 +70,16 @@ export class DetailBuilder {
     const { ended, leftAt, endsAt, lost } = this.#messages.columns;
     switch (event.type) {
       case "sent":
-        return this.#sent(id, at, lane, event);
+        return this.#onSent(id, at, lane, event);
       case "held":
       case "stalled":
-        return this.#change(event.message, (row) => (leftAt[row] = endsAt[row] = OPEN));
+        return this.#updateMessage(event.message, (row) => (leftAt[row] = endsAt[row] = OPEN));
       case "released":
-        return this.#change(event.message, (row) => ([leftAt[row], endsAt[row]] = [at, event.arrivesAt]));
+        return this.#updateMessage(event.message, (row) => ([leftAt[row], endsAt[row]] = [at, event.arrivesAt]));
       case "buffered":
       case "delivered":
       case "lost":
-        return this.#change(event.message, (row) => {
+        return this.#updateMessage(event.message, (row) => {
           // A message buffered for a paused process keeps its first arrival time.
           if (ended[row] === 0) [leftAt[row], endsAt[row]] = [Math.min(cell(leftAt, row), at), at];
           if (event.type === "lost") lost[row] = this.#texts.numberOf(event.why);
@@ -89,13 +89,13 @@ export class DetailBuilder {
     }
   }
 
-  #change(message: number, change: (row: number) => unknown): void {
+  #updateMessage(message: number, change: (row: number) => unknown): void {
     const { size, columns } = this.#messages;
     const row = firstRow(size, (one) => cell(columns.id, one) >= message);
     if (columns.id[row] === message) change(row);
   }
 
-  #sent(sent: number, sentAt: Micros, from: number, event: Sent): void {
+  #onSent(sent: number, sentAt: Micros, from: number, event: Sent): void {
     const { kind, figures, entryTerms } = describeSent(event, this.#describe);
     const carried = entryTerms.map((term, i) => this.#labels.get(`${term}/${Number(figures["prevIndex"]) + 1 + i}`));
     const label = figures["error"] ?? figures["value"] ?? carried.filter(Boolean).join(", ");
@@ -115,16 +115,16 @@ export class DetailBuilder {
     });
   }
 
-  #addWait({ id, at, event }: TraceEvent, lane: number): void {
+  #addTimerOrSync({ id, at, event }: TraceEvent, lane: number): void {
     switch (event.type) {
       case "sync-began":
         return void this.#syncs.add({ lane, from: at, to: event.endsAt, began: id });
       case "timer-set":
-        if (event.timer === "heartbeat") return this.#lead(lane, at);
+        if (event.timer === "heartbeat") return this.#onLeaderTimer(lane, at);
         if (this.#leaders.has(lane)) return void this.#leaders.set(lane, at + event.firesIn);
         return this.#setTimer(lane, at, at + event.firesIn);
       case "role-changed":
-        if (event.role === "leader") return this.#lead(lane, at);
+        if (event.role === "leader") return this.#onLeaderTimer(lane, at);
         if (event.from === "leader") this.#setTimer(lane, at, this.#leaders.get(lane) ?? at);
         return void this.#leaders.delete(lane);
       case "crashed":
@@ -138,7 +138,7 @@ export class DetailBuilder {
     }
   }
 
-  #lead(lane: number, at: Micros): void {
+  #onLeaderTimer(lane: number, at: Micros): void {
     this.#leaders.set(lane, at);
     this.#stopTimer(lane, at);
   }
@@ -159,17 +159,17 @@ export class DetailBuilder {
       case "entries-shown":
         return this.#append(traced, lane, event.entries);
       case "entries-truncated":
-        return this.#cutLog(traced, lane, event.from);
+        return this.#truncateLog(traced, lane, event.from);
       case "wiped":
       case "retired":
       case "snapshot-restored":
-        return this.#cutLog(traced, lane, 0);
+        return this.#truncateLog(traced, lane, 0);
       case "recovered": {
         // Entries that replaced others are lost if they were not synced, and the disk brings the older ones back.
         const { index: indexes, term: terms } = this.#entries.columns;
         const shown = new Map(this.#logs[lane]?.map((row) => [cell(indexes, row), cell(terms, row)]));
         const differing = event.entries.find(({ index, term }) => (shown.get(index) ?? term) !== term);
-        this.#cutLog(traced, lane, differing?.index ?? (event.entries.at(-1) ?? event.snapshot).index + 1);
+        this.#truncateLog(traced, lane, differing?.index ?? (event.entries.at(-1) ?? event.snapshot).index + 1);
         const last = this.#entries.columns.index[this.#logs[lane]?.at(-1) ?? -1] ?? 0;
         return this.#append(
           traced,
@@ -190,7 +190,7 @@ export class DetailBuilder {
     }
   }
 
-  #cutLog({ id, at }: TraceEvent, lane: number, from: number): void {
+  #truncateLog({ id, at }: TraceEvent, lane: number, from: number): void {
     const [log = [], { index, to, ended }] = [this.#logs[lane], this.#entries.columns];
     const gone = log.splice(log.findLastIndex((row) => cell(index, row) < from) + 1);
     for (const row of gone) [to[row], ended[row]] = [at, id];

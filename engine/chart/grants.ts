@@ -5,7 +5,7 @@ import type { Hold, HoldLease, LabView, Overlap, ResourceWrite } from "../trace/
 import { type Grant, OPEN } from "./chart.ts";
 import { type LaneIndex, LEASES } from "./lanes.ts";
 
-type Growing = Grant & { readonly leases: HoldLease[] };
+type OpenGrant = Grant & { readonly leases: HoldLease[] };
 
 export class Grants {
   overlaps: readonly Overlap[] = [];
@@ -13,7 +13,7 @@ export class Grants {
   /** The ids of the events at which a client began to believe in a lock other than the lab's own. */
   readonly unjudged = new Set<number>();
   readonly #lanes: LaneIndex;
-  readonly #open = new Map<string, Growing>();
+  readonly #open = new Map<string, OpenGrant>();
   readonly #closed: Grant[] = [];
   readonly #seen = new WeakSet<Hold>();
 
@@ -38,7 +38,7 @@ export class Grants {
     const known = this.#open.get(name);
     if ("left" in change) {
       const lane = this.#lanes.of(LEASES);
-      const lease: Growing = known ?? { lane, name, from: at, to: OPEN, began: id, leases: [], expired: false };
+      const lease: OpenGrant = known ?? { lane, name, from: at, to: OPEN, began: id, leases: [], expired: false };
       lease.leases.push({ from: at, expiresAt: at + change.left, span: change.left });
       this.#open.set(name, lease);
       this.#lanes.use(lane);

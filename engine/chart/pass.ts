@@ -33,7 +33,7 @@ export class ChartPass {
   readonly #commands: number[] = [];
   /** Null in a lab, which supplies its own locks and client names. */
   readonly #system: ClusterSystem | null;
-  readonly #isJudged: boolean;
+  readonly #hasOracle: boolean;
   #unfolded = 0;
 
   /** @param maxEvents the maximum number of events kept in detail, starting at time `from` */
@@ -43,7 +43,7 @@ export class ChartPass {
     this.detailed = { from, to: OPEN };
     this.#maxEvents = maxEvents;
     this.#system = lab === undefined ? CLUSTER_SYSTEMS[system] : null;
-    this.#isJudged = lab !== undefined && isLock(lab.system);
+    this.#hasOracle = lab !== undefined && isLock(lab.system);
     this.#lanes = new LaneIndex(ALL_SYSTEMS.sim(spec).processes, lab === undefined ? null : clients);
     this.#detail = new DetailBuilder(this.#lanes, describe);
     this.#bands = new Bands(this.#lanes, lab && systemOf(lab).roleIn);
@@ -68,7 +68,7 @@ export class ChartPass {
   chart(): Chart {
     const { all, writes, overlaps, unjudged } = this.#grants;
     const isUnjudged = ({ kind, began }: ChartBand): boolean =>
-      kind === "believes" && (!this.#isJudged || unjudged.has(began));
+      kind === "believes" && (!this.#hasOracle || unjudged.has(began));
     return {
       ...this.#detail.tables(),
       endsAt: this.live.sim.now,

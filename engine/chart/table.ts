@@ -9,7 +9,7 @@ export class TableBuilder<Name extends string> {
 
   constructor(names: readonly Name[]) {
     this.#names = names;
-    this.columns = this.#each(() => new Float64Array(this.#capacity));
+    this.columns = this.#mapColumns(() => new Float64Array(this.#capacity));
   }
 
   /** @returns the row's index */
@@ -20,7 +20,7 @@ export class TableBuilder<Name extends string> {
   }
 
   table(): ColumnTable<Name> {
-    return { ...this.#each((name) => this.columns[name].slice(0, this.size)), size: this.size };
+    return { ...this.#mapColumns((name) => this.columns[name].slice(0, this.size)), size: this.size };
   }
 
   #grow(): void {
@@ -32,7 +32,7 @@ export class TableBuilder<Name extends string> {
     }
   }
 
-  #each(make: (name: Name) => Float64Array): Record<Name, Float64Array> {
+  #mapColumns(make: (name: Name) => Float64Array): Record<Name, Float64Array> {
     return Object.fromEntries(this.#names.map((name) => [name, make(name)])) as Record<Name, Float64Array>;
   }
 }

@@ -67,7 +67,7 @@ export function declarationOf(program: string): DeclaredProgram | undefined {
 }
 
 /** Sorts modules found in the lock folders, keyed by path, by the rank of their lock. */
-export function inOrder<Found>(found: Readonly<Record<string, Found>>): readonly Found[] {
+export function sortByLockRank<Found>(found: Readonly<Record<string, Found>>): readonly Found[] {
   return RANKED.flatMap(([folder]) =>
     Object.entries(found)
       .filter(([path]) => path.split("/")[0] === folder)

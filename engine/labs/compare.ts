@@ -2,7 +2,7 @@
  * Comparisons group the cases that run one scenario on different systems, or on a program's published and fixed
  * variants.
  */
-import { inOrder } from "./catalog.ts";
+import { sortByLockRank } from "./catalog.ts";
 import { FOUND } from "./generated/comparisons.ts";
 import type { Comparisons } from "./lock.ts";
 
@@ -14,7 +14,7 @@ export interface Comparison {
   readonly stories: readonly string[];
 }
 
-const PARTS = inOrder<Comparisons>(FOUND);
+const PARTS = sortByLockRank<Comparisons>(FOUND);
 
 export const COMPARISONS: readonly Comparison[] = [...new Set(PARTS.flatMap((part) => Object.keys(part)))].map((id) => {
   const rows = PARTS.flatMap((part) => part[id] ?? []);

@@ -167,17 +167,17 @@ function unknownIn(parent: string, given: object | undefined, known: readonly st
 /** Accepts the options of any variant of the lock, because a lab may keep one that its current clients ignore. */
 function checkOptions(lab: LabConfig): BadOption | null {
   const variants = DECLARED.filter(({ lock }) => lock.id === lab.system);
-  const known = { ...merged(variants), ...optionsOf(lab) };
+  const known = { ...mergeOptions(variants), ...optionsOf(lab) };
   const ofClients = [lab, ...lab.clients].map(({ params }) => badOption(known, params?.options));
   return ofClients.find((bad) => bad !== null) ?? badOption(serverOptionsOf(lab), lab.setup?.options);
 }
 
 /** The options that the programs of the lab's clients use. */
 export function optionsOf(lab: LabConfig): OptionSpecs {
-  return merged(lab.clients.flatMap((_, i) => declarationOf(programOf(lab, i)) ?? []));
+  return mergeOptions(lab.clients.flatMap((_, i) => declarationOf(programOf(lab, i)) ?? []));
 }
 
-function merged(programs: readonly { readonly options: OptionSpecs }[]): OptionSpecs {
+function mergeOptions(programs: readonly { readonly options: OptionSpecs }[]): OptionSpecs {
   return Object.fromEntries(programs.flatMap(({ options }) => Object.entries(options)));
 }
 

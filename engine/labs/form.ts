@@ -111,7 +111,7 @@ export function overridesOf(lab: LabConfig): readonly LabOverride[] {
   const { params, stepTime, warmUp, setup } = lab;
   const ofClients = new Map<string, LabOverride>();
   for (const [i, client] of lab.clients.entries())
-    for (const one of ownOf(lab, client, i)) {
+    for (const one of clientValues(lab, client, i)) {
       const key = JSON.stringify(one);
       ofClients.set(key, { ...one, clients: [...(ofClients.get(key)?.clients ?? []), i] });
     }
@@ -119,7 +119,11 @@ export function overridesOf(lab: LabConfig): readonly LabOverride[] {
   return [...differences(ofLab, DEFAULTS), ...ofClients.values()];
 }
 
-function ownOf(lab: LabConfig, { params = {}, startAt, server }: LabClientSpec, i: number): readonly LabOverride[] {
+function clientValues(
+  lab: LabConfig,
+  { params = {}, startAt, server }: LabClientSpec,
+  i: number,
+): readonly LabOverride[] {
   const program = programOf(lab, i);
   // A terminal only runs its `orders`, and ignores the other parameters.
   const used = declarationOf(program) === undefined ? {} : omit(params, ["servers", "orders"]);
@@ -144,13 +148,16 @@ function differences(own: Values, usual: Values): readonly LabOverride[] {
 
 export function without(lab: LabConfig, { name, clients }: LabOverride): LabConfig {
   if (clients.length > 0)
-    return { ...lab, clients: lab.clients.map((client, i) => (clients.includes(i) ? reset(client, i, name) : client)) };
+    return {
+      ...lab,
+      clients: lab.clients.map((client, i) => (clients.includes(i) ? resetOverride(client, i, name) : client)),
+    };
   if (name === "stepTime" || name === "warmUp") return { ...lab, [name]: DEFAULTS[name] };
   if (name === "writes") return { ...lab, params: { ...lab.params, writes: DEFAULTS.writes } };
   return { ...lab, setup: omit(lab.setup ?? {}, [name]) };
 }
 
-function reset(client: LabClientSpec, i: number, name: LabOverride["name"]): LabClientSpec {
+function resetOverride(client: LabClientSpec, i: number, name: LabOverride["name"]): LabClientSpec {
   if (name === "startAt") return { ...client, startAt: defaultStart(i) };
   if (name === "server") return omit(client, [name]);
   if (name !== "program") return withoutParams(client, [name]);

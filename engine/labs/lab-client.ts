@@ -44,7 +44,7 @@ type Activity =
   /** About to run its step. */
   | { readonly type: "ready"; readonly at: Micros }
   | { readonly type: "call"; readonly ticket: number }
-  /** `tickets` lists the calls that are still pending. */
+  /** `tickets` holds the driver's ids of the calls that are still pending. */
   | { readonly type: "call-all"; readonly tickets: readonly number[]; readonly bodies: readonly object[] }
   | { readonly type: "await"; readonly watch: number; readonly until: Micros | null }
   | { readonly type: "sleep"; readonly until: Micros }
@@ -81,7 +81,7 @@ interface State {
 
 const MAIN = "main";
 /** The states in which the client wants the lock and does not have it. */
-const WAITS: ReadonlySet<CommonLocals["state"]> = new Set(["not-started", "acquiring", "waiting"]);
+const WAITING_STATES: ReadonlySet<CommonLocals["state"]> = new Set(["not-started", "acquiring", "waiting"]);
 
 function copyOf(state: State): State {
   const mail = new Map(Array.from(state.mail, ([watch, events]) => [watch, [...events]]));
@@ -97,7 +97,7 @@ export class LabClient implements Process {
   readonly #emit: ((event: LabEvent) => void) | null;
   /** The clock readings for the current input. */
   readonly #stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
-  readonly #here: { -readonly [K in keyof StepContext]: StepContext[K] };
+  readonly #context: { -readonly [K in keyof StepContext]: StepContext[K] };
   #state: State;
 
   constructor(config: LabClientConfig, program: AnyProgram, driver: Driver, env: Env) {
@@ -106,8 +106,8 @@ export class LabClient implements Process {
     this.#driver = driver;
     this.#env = env;
     this.#emit = env.out.emit;
-    this.#here = { mono: 0, wall: 0, rng: env.rng, self: env.id, thread: MAIN, release: config.release };
-    if (env.engine !== undefined) this.#here.engine = env.engine;
+    this.#context = { mono: 0, wall: 0, rng: env.rng, self: env.id, thread: MAIN, release: config.release };
+    if (env.engine !== undefined) this.#context.engine = env.engine;
     this.#state = {
       incarnation: 0,
       locals: null,
@@ -128,7 +128,7 @@ export class LabClient implements Process {
   }
 
   step(input: ProcessInput, stamp: Stamp): void {
-    this.#now(stamp);
+    this.#setClocks(stamp);
     const state = this.#state;
     if (input.type === "boot") {
       state.incarnation = input.incarnation;
@@ -144,13 +144,13 @@ export class LabClient implements Process {
       } else if (input.ask.type === "step-client") state.passes += 1;
     }
     const outcomes = this.#driver.on(input, stamp);
-    this.#resourceInput(input);
+    this.#onResourceInput(input);
     for (const outcome of outcomes) this.#onOutcome(outcome);
     this.#runDueThreads();
   }
 
   flush(stamp: Stamp): void {
-    this.#now(stamp);
+    this.#setClocks(stamp);
     for (let outcomes = this.#driver.take(); outcomes.length > 0; outcomes = this.#driver.take()) {
       for (const outcome of outcomes) this.#onOutcome(outcome);
       this.#runDueThreads();
@@ -159,20 +159,20 @@ export class LabClient implements Process {
     this.#env.out.wake(nearest(timers), timers);
   }
 
-  #now(stamp: Stamp): void {
+  #setClocks(stamp: Stamp): void {
     keepStamp(this.#stamp, stamp);
-    this.#here.mono = stamp.mono;
-    this.#here.wall = stamp.wall;
+    this.#context.mono = stamp.mono;
+    this.#context.wall = stamp.wall;
   }
 
   checkpoint(): unknown {
-    return { state: copyOf(this.#state), rng: this.#here.rng.state(), driver: this.#driver.checkpoint() };
+    return { state: copyOf(this.#state), rng: this.#context.rng.state(), driver: this.#driver.checkpoint() };
   }
 
   restore(checkpoint: unknown): void {
     const saved = checkpoint as { readonly state: State; readonly rng: RngState; readonly driver: unknown };
     this.#state = copyOf(saved.state);
-    this.#here.rng = rngFromState(saved.rng);
+    this.#context.rng = rngFromState(saved.rng);
     this.#driver.restore(saved.driver);
   }
 
@@ -185,7 +185,7 @@ export class LabClient implements Process {
     if (state.failed) return;
     if (state.locals === null) {
       if (mono < state.startAt) return;
-      this.#attempt(() => this.#begin());
+      this.#runGuarded(() => this.#begin());
     }
     if (state.givesUpAt !== null && state.givesUpAt <= mono) this.#giveUp();
     // If steps take no time, one step may make another ready at the same instant.
@@ -196,14 +196,14 @@ export class LabClient implements Process {
         const thread = state.threads === threads ? before : state.threads.find(({ name }) => name === before.name);
         if (thread === undefined || !this.#isDue(thread)) continue;
         again = true;
-        this.#attempt(() => this.#advance(thread));
+        this.#runGuarded(() => this.#advance(thread));
         if (state.failed) return;
       }
     }
   }
 
   /** An exception in the program puts the client in the `failed` state. It never aborts the simulation. */
-  #attempt(work: () => void): void {
+  #runGuarded(work: () => void): void {
     try {
       work();
     } catch (error) {
@@ -211,14 +211,14 @@ export class LabClient implements Process {
       state.failed = true;
       state.threads = [];
       this.#emit?.({ type: "program-failed", error: describeError(error).message });
-      if (state.locals !== null) this.#change(state.locals, { state: "failed", believes: false });
+      if (state.locals !== null) this.#updateLocals(state.locals, { state: "failed", believes: false });
       else this.#emit?.({ type: "program-state", state: "failed" });
     }
   }
 
   #begin(): void {
     const state = this.#state;
-    const locals = { ...this.#program.begin(this.#config.params, this.#here) };
+    const locals = { ...this.#program.begin(this.#config.params, this.#context) };
     state.locals = locals;
     this.#startLimit();
     this.#emitChanges(null, locals);
@@ -235,30 +235,30 @@ export class LabClient implements Process {
     const state = this.#state;
     const { locals } = state;
     state.givesUpAt = null;
-    if (locals === null || this.#program.gaveUp === undefined || !WAITS.has(locals.state)) return;
-    this.#change(locals, { state: "gave-up" });
+    if (locals === null || this.#program.gaveUp === undefined || !WAITING_STATES.has(locals.state)) return;
+    this.#updateLocals(locals, { state: "gave-up" });
     this.#interrupt(MAIN, this.#program.gaveUp);
   }
 
   #start(name: string, step: Label): void {
     const at = this.#stamp.mono + this.#config.stepTime;
-    this.#put({ name, step, doing: { type: "ready", at } });
+    this.#setThread({ name, step, doing: { type: "ready", at } });
   }
 
-  #put(thread: Thread): void {
+  #setThread(thread: Thread): void {
     const state = this.#state;
     const at = state.threads.findIndex(({ name }) => name === thread.name);
     state.threads = at < 0 ? [...state.threads, thread] : state.threads.with(at, thread);
-    this.#emit?.({ type: "program-step", thread: thread.name, step: thread.step, waits: this.#waits(thread) });
+    this.#emit?.({ type: "program-step", thread: thread.name, step: thread.step, waits: this.#waitKindOf(thread) });
   }
 
   #emitMainStep(): void {
     const main = this.#state.threads.find(({ name }) => name === MAIN);
     if (main !== undefined)
-      this.#emit?.({ type: "program-step", thread: MAIN, step: main.step, waits: this.#waits(main) });
+      this.#emit?.({ type: "program-step", thread: MAIN, step: main.step, waits: this.#waitKindOf(main) });
   }
 
-  #waits({ name, doing }: Thread): Waits {
+  #waitKindOf({ name, doing }: Thread): Waits {
     switch (doing.type) {
       case "ready":
         return this.#state.held && name === MAIN ? "held" : null;
@@ -298,12 +298,12 @@ export class LabClient implements Process {
         if (thread.name === MAIN && state.held) state.passes -= 1;
         return this.#act(thread);
       case "sleep":
-        return this.#then(thread, { type: "time" });
+        return this.#completeStep(thread, { type: "time" });
       case "await": {
         const event = state.mail.get(doing.watch)?.shift();
-        if (event === undefined) return this.#then(thread, { type: "time" });
+        if (event === undefined) return this.#completeStep(thread, { type: "time" });
         this.#emit?.({ type: "notified", what: eventLabel(event), local: "local" in event });
-        return this.#then(thread, { type: "event", event });
+        return this.#completeStep(thread, { type: "event", event });
       }
       case "call":
       case "call-all":
@@ -315,47 +315,47 @@ export class LabClient implements Process {
   #act(thread: Thread): void {
     const state = this.#state;
     const step = this.#stepAt(thread.step);
-    this.#here.thread = thread.name;
-    const act = step.act(present(state.locals, "locals of a program that runs"), this.#here);
+    this.#context.thread = thread.name;
+    const act = step.act(present(state.locals, "locals of a program that runs"), this.#context);
     switch (act.do) {
       case "call": {
         const ticket = this.#driver.call(act.request, act.timeout ?? null);
-        if (act.detached !== true) return this.#put({ ...thread, doing: { type: "call", ticket } });
+        if (act.detached !== true) return this.#setThread({ ...thread, doing: { type: "call", ticket } });
         this.#driver.forget(ticket);
-        return this.#then(thread, { type: "done" });
+        return this.#completeStep(thread, { type: "done" });
       }
       case "call-all": {
-        if (act.requests.length === 0) return this.#then(thread, { type: "answers", bodies: [] });
+        if (act.requests.length === 0) return this.#completeStep(thread, { type: "answers", bodies: [] });
         const tickets = act.requests.map((request) => this.#driver.call(request, act.timeout));
-        return this.#put({ ...thread, doing: { type: "call-all", tickets, bodies: [] } });
+        return this.#setThread({ ...thread, doing: { type: "call-all", tickets, bodies: [] } });
       }
       case "watch":
-        return this.#then(thread, { type: "watching", watch: this.#driver.watch(act.request) });
+        return this.#completeStep(thread, { type: "watching", watch: this.#driver.watch(act.request) });
       case "unwatch": {
         this.#driver.unwatch(act.watch);
         state.mail.delete(act.watch);
-        return this.#then(thread, { type: "done" });
+        return this.#completeStep(thread, { type: "done" });
       }
       case "await":
-        return this.#put({ ...thread, doing: { type: "await", watch: act.watch, until: act.until } });
+        return this.#setThread({ ...thread, doing: { type: "await", watch: act.watch, until: act.until } });
       case "sleep":
-        return this.#put({ ...thread, doing: { type: "sleep", until: act.until } });
+        return this.#setThread({ ...thread, doing: { type: "sleep", until: act.until } });
       case "write": {
         state.writes += 1;
         this.#send({ type: "resource-write", n: state.writes, value: act.value, token: act.token });
-        return this.#put({ ...thread, doing: { type: "write", n: state.writes } });
+        return this.#setThread({ ...thread, doing: { type: "write", n: state.writes } });
       }
       case "decide":
-        return this.#then(thread, { type: "done" });
+        return this.#completeStep(thread, { type: "done" });
     }
   }
 
-  #then(thread: Thread, got: ActionResult): void {
+  #completeStep(thread: Thread, got: ActionResult): void {
     const step = this.#stepAt(thread.step);
-    this.#here.thread = thread.name;
+    this.#context.thread = thread.name;
     // A step of a program, not a promise.
     // oxlint-disable-next-line promise/valid-params
-    const transition = step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#here);
+    const transition = step.then(present(this.#state.locals, "locals of a program that runs"), got, this.#context);
     this.#applyTransition(thread, transition);
   }
 
@@ -367,7 +367,7 @@ export class LabClient implements Process {
 
   #applyTransition(thread: Thread, { to, set, start, stop, interrupt, asksAgain }: StepTransition<CommonLocals>): void {
     const state = this.#state;
-    if (set !== undefined) this.#change(present(state.locals, "locals of a program that runs"), set);
+    if (set !== undefined) this.#updateLocals(present(state.locals, "locals of a program that runs"), set);
     if (asksAgain === true) this.#startLimit();
     if (stop !== undefined) for (const name of stop) this.#end(name);
     if (to === null) this.#end(thread.name);
@@ -414,7 +414,7 @@ export class LabClient implements Process {
       outcome.type === "answer"
         ? { type: "answer", body: outcome.body }
         : { type: "error", error: outcome.error, unknown: outcome.unknown };
-    this.#attempt(() => this.#then(thread, got));
+    this.#runGuarded(() => this.#completeStep(thread, got));
   }
 
   #onCallAllOutcome(
@@ -426,12 +426,12 @@ export class LabClient implements Process {
     const bodies = outcome.type === "answer" ? [...calls.bodies, outcome.body] : calls.bodies;
     const waiting = { ...thread, doing: { ...calls, tickets, bodies } };
     this.#state.threads = this.#state.threads.map((one) => (one === thread ? waiting : one));
-    if (tickets.length === 0) this.#attempt(() => this.#then(waiting, { type: "answers", bodies }));
+    if (tickets.length === 0) this.#runGuarded(() => this.#completeStep(waiting, { type: "answers", bodies }));
   }
 
   // ── trace events ──
 
-  #change(locals: CommonLocals, set: Partial<CommonLocals>): void {
+  #updateLocals(locals: CommonLocals, set: Partial<CommonLocals>): void {
     const { identity, watches, believes, deadline, state } = locals;
     Object.assign(locals, set);
     this.#emitChanges({ identity, watches, believes, deadline, state }, locals);
@@ -469,7 +469,7 @@ export class LabClient implements Process {
     this.#env.out.open(state.connection, this.#config.resource);
   }
 
-  #resourceInput(input: ProcessInput): void {
+  #onResourceInput(input: ProcessInput): void {
     const state = this.#state;
     if (!("connection" in input) || input.connection !== state.connection) return;
     if (input.type === "connected") {
@@ -482,11 +482,13 @@ export class LabClient implements Process {
       state.unsent = [];
       for (const thread of state.threads)
         if (thread.doing.type === "write")
-          this.#attempt(() => this.#then(thread, { type: "error", error: "the resource is gone", unknown: true }));
+          this.#runGuarded(() =>
+            this.#completeStep(thread, { type: "error", error: "the resource is gone", unknown: true }),
+          );
     } else if (input.type === "received") {
       const { n, taken } = input.data as WriteAnswer;
       const thread = state.threads.find(({ doing }) => doing.type === "write" && doing.n === n);
-      if (thread !== undefined) this.#attempt(() => this.#then(thread, { type: "written", taken }));
+      if (thread !== undefined) this.#runGuarded(() => this.#completeStep(thread, { type: "written", taken }));
     }
   }
 

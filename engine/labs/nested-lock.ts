@@ -40,9 +40,7 @@ export function withNestedLock(program: AnyProgram): AnyProgram {
     threads: { ...base.threads, ...timersOfSecond(base) },
     begin: (params, here) => ({ ...mergedLocals(base.begin(params, here), null), hasAsked: false }),
     variables: ({ first, second }) => ({ ...base.variables(first), second: second?.identity ?? null }),
-    steps: Object.fromEntries(
-      Object.entries(base.steps).map(([label, step]) => [label, eitherStep(base, label, step)]),
-    ),
+    steps: Object.fromEntries(Object.entries(base.steps).map(([label, step]) => [label, wrapStep(base, label, step)])),
   });
 }
 
@@ -68,7 +66,7 @@ function localsOf(
   return { own: { ...second, ...session?.shared(first), state }, isSecond: true };
 }
 
-function eitherStep(
+function wrapStep(
   base: BaseProgram,
   label: Label,
   step: ProgramStep<WorkLocals, object>,

@@ -12,7 +12,7 @@ import { serverSpecs } from "./processes.ts";
 
 const TIMES = ["ttl", "work", "beatFirst", "beatEvery", "retry", "limit"] as const;
 /** One day, in seconds. */
-const LONGEST = 86_400;
+const STORY_SECONDS_MAX = 86_400;
 
 interface Mistakes {
   /** Mistakes that do not prevent the story from running. */
@@ -22,18 +22,18 @@ interface Mistakes {
 }
 
 export function checkStory({ lab, steps, endsAt, expect }: LabStory): Mistakes {
-  if (!(endsAt > 0 && endsAt <= LONGEST))
-    return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${LONGEST} s` };
+  if (!(endsAt > 0 && endsAt <= STORY_SECONDS_MAX))
+    return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${STORY_SECONDS_MAX} s` };
   const known = new Set<ProcessId>([...clientIds(lab), ...serverSpecs(lab).map(({ id }) => id), RESOURCE]);
   const wrong = [
     ...checkTimes(lab, endsAt),
     ...steps.flatMap((step) => checkStep(step, endsAt)),
     ...expect.flatMap((one) => checkExpectation(one, known, endsAt)),
   ];
-  return { wrong, never: steps.flatMap(({ when }) => neverComes(when, lab) ?? [])[0] };
+  return { wrong, never: steps.flatMap(({ when }) => unreachableTrigger(when, lab) ?? [])[0] };
 }
 
-function neverComes(when: When, lab: LabConfig): string | null {
+function unreachableTrigger(when: When, lab: LabConfig): string | null {
   if ("at" in when) return null;
   const client = clientIds(lab).indexOf(when.client);
   if (client < 0) return `there is no client ${when.client}`;

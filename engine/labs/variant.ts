@@ -23,7 +23,7 @@ export function variantOf<L extends CommonLocals, Request>(
 }
 
 /** A copy of a step that jumps to `to` wherever the original jumps to `from`. */
-export function rerouted<L, Request>(
+export function redirectStep<L, Request>(
   { act, then }: ProgramStep<L, Request>,
   from: Label,
   to: Label,

@@ -13,7 +13,7 @@ const CHECKPOINTS_NEAR = 4;
 export class Checkpoints {
   readonly #every: number;
   /** In order of position. */
-  #kept: Checkpoint[] = [];
+  #checkpoints: Checkpoint[] = [];
   /** Caches an event range in which no checkpoint is due, because `isDue` is called after every round. */
   #notDueFrom = 0;
   #notDueUntil = 0;
@@ -23,35 +23,36 @@ export class Checkpoints {
   }
 
   get all(): readonly Checkpoint[] {
-    return this.#kept;
+    return this.#checkpoints;
   }
 
   isDue(n: number): boolean {
     if (n >= this.#notDueFrom && n < this.#notDueUntil) return false;
-    const before = this.#kept.findLast((checkpoint) => checkpoint.position.n <= n);
+    const before = this.#checkpoints.findLast((checkpoint) => checkpoint.position.n <= n);
     this.#notDueFrom = before?.position.n ?? 0;
     this.#notDueUntil = this.#notDueFrom + this.#every;
     return n >= this.#notDueUntil;
   }
 
   add(checkpoint: Checkpoint): void {
-    const at = this.#kept.findLastIndex(({ position }) => comparePositions(position, checkpoint.position) <= 0);
-    this.#kept.splice(at + 1, 0, checkpoint);
+    const at = this.#checkpoints.findLastIndex(({ position }) => comparePositions(position, checkpoint.position) <= 0);
+    this.#checkpoints.splice(at + 1, 0, checkpoint);
     this.#notDueUntil = 0;
-    if (this.#kept.length <= CHECKPOINTS_MAX) return;
+    if (this.#checkpoints.length <= CHECKPOINTS_MAX) return;
     // Evict the checkpoint whose neighbours are closest together, so that the rest stay evenly spread.
-    const gaps = this.#kept.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
+    const gaps = this.#checkpoints.map((_, i, { [i - 1]: before, [i + 1]: after }) =>
       after === undefined || Math.abs(i - at) < CHECKPOINTS_NEAR
         ? NO_LIMIT
         : after.position.n - (before?.position.n ?? 0),
     );
-    this.#kept.splice(gaps.indexOf(Math.min(...gaps)), 1);
+    this.#checkpoints.splice(gaps.indexOf(Math.min(...gaps)), 1);
   }
 
   /** On a switch between command logs, drops the checkpoints after the first command in which they differ. */
   keepShared(one: readonly Recorded[], other: readonly Recorded[]): void {
     const divergence = divergenceOf(one, other);
-    if (divergence !== null) this.#kept = this.#kept.filter(({ position }) => isAtOrBefore(position, divergence));
+    if (divergence !== null)
+      this.#checkpoints = this.#checkpoints.filter(({ position }) => isAtOrBefore(position, divergence));
     this.#notDueUntil = 0;
   }
 }

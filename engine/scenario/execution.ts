@@ -129,7 +129,7 @@ export function makeCheckpoint(live: RunExecution, processes: Checkpoint["proces
 }
 
 /** Returns a predicate that becomes true once a step of this kind has happened. */
-export function happens(kind: StepKind, { fold, labSteps }: RunExecution): () => boolean {
+export function stepDetector(kind: StepKind, { fold, labSteps }: RunExecution): () => boolean {
   const { messages, roles } = fold.counts;
   switch (kind) {
     case "event":

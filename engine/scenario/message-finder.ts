@@ -27,13 +27,13 @@ export class MessageFinder {
 
   add(traced: TraceEvent): void {
     const { event } = traced;
-    if (event.type === "sent") this.#sent(traced, event);
+    if (event.type === "sent") this.#onSend(traced, event);
     else if (event.type === "released") this.#arrivals.set(event.message, event.arrivesAt);
     else if (event.type === "held" || event.type === "stalled" || event.type === "lost")
       this.#arrivals.delete(event.message);
   }
 
-  #sent(traced: TraceEvent, event: Sent): void {
+  #onSend(traced: TraceEvent, event: Sent): void {
     const signature = signatureKey(signatureOf(traced, event));
     const count = (this.#counts.get(signature) ?? 0) + 1;
     this.#counts.set(signature, count);

@@ -78,8 +78,8 @@ class Rerun {
   /** Commands waiting for their message, with its original id and whether they are due. */
   readonly #waiting = new Map<TimedCommand, { readonly message: MessageId; due: boolean }>();
   readonly #commands: Recorded[] = [];
-  readonly #leftOut: SkippedCommand[] = [];
-  #shown = 0;
+  readonly #skipped: SkippedCommand[] = [];
+  #eventsAtDisplayTime = 0;
 
   constructor(registry: SystemRegistry, request: RerunRequest) {
     this.#request = request;
@@ -98,7 +98,11 @@ class Rerun {
     }
     if (!this.#runTo(Math.max(at, this.#sim.now + (this.#waiting.size > 0 ? MESSAGE_WAIT : 0)))) return null;
     for (const timed of this.#waiting.keys()) this.#execute(timed);
-    return { commands: this.#commands, n: this.#shown, leftOut: this.#leftOut.toSorted((a, b) => a.at - b.at) };
+    return {
+      commands: this.#commands,
+      n: this.#eventsAtDisplayTime,
+      leftOut: this.#skipped.toSorted((a, b) => a.at - b.at),
+    };
   }
 
   /** Starts looking for the messages that were originally sent after `given` commands. */
@@ -119,7 +123,7 @@ class Rerun {
       if (sim.nextAt > at || (sim.nextAt === at && sim.n === n)) break;
       if (sim.n >= this.#request.eventsMax) return false;
       sim.runRoundHere(this.#host);
-      if (sim.now <= this.#request.at) this.#shown = sim.n;
+      if (sim.now <= this.#request.at) this.#eventsAtDisplayTime = sim.n;
     }
     sim.idleUntil(at);
     return true;
@@ -155,7 +159,7 @@ class Rerun {
     const { n, now } = this.#sim;
     const why = command === null ? null : this.#sim.command(command, this.#host);
     if (command !== null && why === null) this.#commands.push({ n, at: now, command });
-    else this.#leftOut.push({ ...timed, why });
+    else this.#skipped.push({ ...timed, why });
   }
 
   #withCurrentId(command: Command): Command | null {

@@ -21,7 +21,7 @@ import {
   type Checkpoint,
   checkpointHere,
   Diverged,
-  happens,
+  stepDetector,
   makeCheckpoint,
   RunExecution,
   type StepKind,
@@ -145,22 +145,22 @@ export class Run {
   /** Runs to time `to`, or until `expired` returns true, executing recorded commands on the way. */
   async advance(to: Micros, expired: () => boolean = never): Promise<void> {
     if (await this.#run(to, expired)) this.#live.idleUntil(to);
-    this.#reached();
+    this.#advanceHead();
   }
 
   /** Runs to the next `kind`. Returns false, without moving, if there is none within a virtual minute. */
   async step(kind: StepKind): Promise<boolean> {
     const limit = this.#live.sim.now + STEP_SPAN_MAX;
-    const happened = happens(kind, this.#live);
+    const happened = stepDetector(kind, this.#live);
     if (kind !== "event" && kind !== "message") {
       // It may never happen, so search in a copy first.
       const lookahead = await this.lookahead();
-      const found = happens(kind, lookahead);
+      const found = stepDetector(kind, lookahead);
       const end = { n: NO_LIMIT, at: limit, commands: NO_LIMIT };
       while (!found()) if (!lookahead.replayOne(this.#commands, end)) return false;
     }
     const ended = await this.#run(limit, happened);
-    this.#reached();
+    this.#advanceHead();
     return !ended;
   }
 
@@ -181,7 +181,7 @@ export class Run {
       this.#fork(before, recorded);
     else this.#commands.splice(before.commands, NO_LIMIT, ...recorded);
     this.#live.done = this.#commands.length;
-    this.#reached();
+    this.#advanceHead();
     return null;
   }
 
@@ -227,7 +227,7 @@ export class Run {
     }
   }
 
-  #reached(): void {
+  #advanceHead(): void {
     const { position } = this;
     if (comparePositions(position, this.#head) <= 0) return;
     this.#head = position;
@@ -246,10 +246,10 @@ export class Run {
   #fork(at: RunPosition, recorded: readonly Recorded[]): void {
     this.branches = [...this.branches, this.#currentBranch];
     this.name = undefined;
-    this.#follow([...this.#commands.slice(0, at.commands), ...recorded], at);
+    this.#setCommandLog([...this.#commands.slice(0, at.commands), ...recorded], at);
   }
 
-  #follow(commands: Recorded[], head: RunPosition): void {
+  #setCommandLog(commands: Recorded[], head: RunPosition): void {
     this.#checkpoints.keepShared(this.#commands, commands);
     this.#commands = commands;
     this.#head = head;
@@ -314,7 +314,7 @@ export class Run {
     const divergence = divergenceOf(this.#commands, chosen.commands) ?? head;
     this.branches = this.branches.with(branch, this.#currentBranch);
     this.name = chosen.name;
-    this.#follow([...chosen.commands], head);
+    this.#setCommandLog([...chosen.commands], head);
     this.#goTo(isAtOrBefore(divergence, head) ? divergence : head);
   }
 
@@ -358,7 +358,7 @@ export class Run {
     this.#live = live;
     this.#stoppedAt = live.checks.violation?.event ?? 0;
     this.#keyframeDue = true;
-    this.#reached();
+    this.#advanceHead();
   }
 
   /** The last position between `start` and `end`, and before `here`, that directly follows a `kind`. */
@@ -366,7 +366,7 @@ export class Run {
     const live = new RunExecution(this.spec, start, this.#registry);
     let found: RunPosition | null = null;
     for (;;) {
-      const happened = happens(kind, live);
+      const happened = stepDetector(kind, live);
       if (!live.replayOne(this.#commands, end)) return found;
       const { position } = live;
       if (comparePositions(position, here) >= 0) return found;

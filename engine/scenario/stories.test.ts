@@ -4,7 +4,7 @@ import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
 import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
-import { ofRule } from "../story/cases.ts";
+import { fromRuleStory } from "../story/cases.ts";
 import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";
 import { plotOf } from "../story/story-data.ts";
@@ -122,7 +122,7 @@ describe("disabling a rule", () => {
 });
 
 async function runStory(story: RuleStory, variant: StoryVariant): Promise<Run> {
-  const run = new Run(story.spec, runPlot(REGISTER_ONLY, plotOf(ofRule(story), variant), []).commands);
+  const run = new Run(story.spec, runPlot(REGISTER_ONLY, plotOf(fromRuleStory(story), variant), []).commands);
   // A violation of a rule that is kept stops a run once on the way.
   for (let i = 0; i < 2; i += 1) await run.advance(story.endsAt);
   return run;

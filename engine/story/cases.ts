@@ -10,12 +10,12 @@ import { STORIES as RULE_STORIES } from "../scenario/stories.ts";
 import { commandsOf, type RuleStory, type StoryCommand, type StoryVariant } from "../scenario/stories/story.ts";
 import type { Story } from "./story-data.ts";
 
-export function ofLab({ id, lab, seed, steps, endsAt }: LabStory): Story {
+export function fromLabStory({ id, lab, seed, steps, endsAt }: LabStory): Story {
   const branches = lab.fenced ? {} : { fence: [at(0, { type: "fence", process: RESOURCE, on: true }), ...steps] };
   return { id, spec: { seed, config: labRunConfig(lab) }, startsAt: lab.warmUp, steps, endsAt, branches };
 }
 
-export function ofRule(story: RuleStory): Story {
+export function fromRuleStory(story: RuleStory): Story {
   const steps = (variant: StoryVariant): StoryStep[] => stepsOf(commandsOf(story, variant));
   const { id, spec, endsAt } = story;
   return { id, spec, startsAt: 0, steps: steps("broken"), endsAt: endsAt / SECOND, branches: { kept: steps("kept") } };
@@ -25,7 +25,7 @@ export function stepsOf(commands: readonly StoryCommand[]): StoryStep[] {
   return commands.map((step) => at(step.at / SECOND, step.command));
 }
 
-export const CASES: readonly Story[] = [...RULE_STORIES.map(ofRule), ...LAB_STORIES.map(ofLab)];
+export const CASES: readonly Story[] = [...RULE_STORIES.map(fromRuleStory), ...LAB_STORIES.map(fromLabStory)];
 
 export function caseNamed(id: string): Story {
   return present(

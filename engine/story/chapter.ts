@@ -28,6 +28,7 @@ export interface ShownScene
   readonly turn?: JudgedTurn;
 }
 
+/** A turn (a scene that asks the user to act), with whether and how the user solved it in this replay. */
 export interface JudgedTurn extends UserTurn {
   /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
   readonly doneAt: Micros | null;
@@ -46,7 +47,10 @@ export interface Chapter extends TimeSpan, Headings {
   readonly waits: boolean;
 }
 
-interface Placed extends Aside, Pick<StoryScene, "caption" | "note" | "still">, Pick<ShownScene, "index" | "turn"> {
+interface PlacedScene
+  extends Aside,
+    Pick<StoryScene, "caption" | "note" | "still">,
+    Pick<ShownScene, "index" | "turn"> {
   /** When its `eventually` claims have all come true. */
   readonly trueAt?: Micros;
   /** When the script's next scene is due, whether or not that one can be shown. */
@@ -65,7 +69,7 @@ export function chapterOf({ scenes }: StoryScript, index: number): number[] {
 
 export function layOut(script: StoryScript, index: number, replay: Replay): Chapter {
   const sceneIndexes = chapterOf(script, index);
-  const own = place(script, sceneIndexes, replay);
+  const own = placeScenes(script, sceneIndexes, replay);
   const missed = sceneIndexes.slice(own.length);
   const turn = own.at(-1)?.turn;
   const waits = turn?.doneBy === null;
@@ -81,15 +85,15 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
   const to = Math.round(Math.min(replay.endsAt, Math.max(planned, (narrated.at(-1)?.at ?? 0) + tail, ...outcomes)));
   const all = [
     ...leadInScenes(script, sceneIndexes[0] ?? 0, replay, narrated[0]?.at ?? to),
-    ...narrated.flatMap((scene, i) => whileTrue(scene, narrated[i + 1]?.at ?? to + 1, replay)),
+    ...narrated.flatMap((scene, i) => withStatusAsides(scene, narrated[i + 1]?.at ?? to + 1, replay)),
   ];
   return {
     from: all[0]?.at ?? 0,
     to,
     first: sceneIndexes[0] ?? 0,
     ...headingsOf(script, sceneIndexes[0] ?? 0, replay, to),
-    scenes: all.map((scene, i) => shown(scene, all[i + 1]?.at ?? to, replay)),
-    slowed: all.flatMap((scene) => slowedIn(scene, replay)),
+    scenes: all.map((scene, i) => toShownScene(scene, all[i + 1]?.at ?? to, replay)),
+    slowed: all.flatMap((scene) => slowMotionSpans(scene, replay)),
     missed,
     waits,
   };
@@ -103,8 +107,8 @@ export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: Ju
 const tailOf = ({ speed }: StoryScript): Micros => TAIL_SECONDS * speed * SECOND;
 
 /** Assigns start times to the scripted scenes, stopping at the first whose claims fail or whose turn is unsolved. */
-function place(script: StoryScript, sceneIndexes: readonly number[], replay: Replay): Placed[] {
-  const placed: Placed[] = [];
+function placeScenes(script: StoryScript, sceneIndexes: readonly number[], replay: Replay): PlacedScene[] {
+  const placed: PlacedScene[] = [];
   let from = 0;
   for (const index of sceneIndexes) {
     const { turn, when, until, ...scene } = script.scenes[index] as StoryScene;
@@ -137,7 +141,7 @@ function place(script: StoryScript, sceneIndexes: readonly number[], replay: Rep
       from = at;
       continue;
     }
-    const judged = judge(turn, replay, at);
+    const judged = evaluateTurn(turn, replay, at);
     placed.push({ ...scene, at, index, turn: judged });
     if (judged.doneBy === null) break;
     from = Math.max(at, judged.doneBy.at);
@@ -146,7 +150,7 @@ function place(script: StoryScript, sceneIndexes: readonly number[], replay: Rep
 }
 
 /** Decides whether the user solved a turn. An action taken before the turn counts too, if it leads to the outcome. */
-function judge(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
+function evaluateTurn(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
   const since = Math.max(from, replay.userActions[0]?.at ?? replay.endsAt + 1);
   const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
   if (doneAt === null)
@@ -156,7 +160,7 @@ function judge(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
 }
 
 /** The asides for user actions. Actions that solve a turn are skipped where the script has scenes for the result. */
-function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Aside[] {
+function asides(replay: Replay, own: readonly PlacedScene[], isOffPath: boolean): Aside[] {
   const answered = own.slice(0, -1).flatMap(({ at, turn }) => (turn?.doneBy && turn.doneBy.at > at ? turn.doneBy : []));
   const scriptedUntil = isOffPath ? 0 : (own.at(-1)?.at ?? 0);
   return replay.userActions.flatMap((action, i) => {
@@ -170,12 +174,12 @@ function asides(replay: Replay, own: readonly Placed[], isOffPath: boolean): Asi
 function consequences(
   script: StoryScript,
   replay: Replay,
-  own: readonly Placed[],
+  own: readonly PlacedScene[],
   narrated: readonly Aside[],
 ): Aside[] {
   const last = own.at(-1);
   const isWrong = last?.turn?.isWrong === true;
-  // If only followers were disturbed, the lock's later history would pass for a consequence of that.
+  // If only followers were disturbed, the lock's later events would wrongly appear to be caused by that action.
   const withLock = !isWrong || !replay.userActions.every((action) => isAtFollower(action, replay));
   const events = replay.userActions.flatMap(({ at }, i) => {
     const from = Math.max(at, last?.trueAt ?? last?.at ?? 0);
@@ -193,23 +197,25 @@ function isAtFollower({ at, command }: RecordedAction, replay: Replay): boolean 
 }
 
 /** The chapter begins at its usual time even if its first scene cannot be shown. */
-function leadInScenes({ scenes }: StoryScript, first: number, replay: Replay, before: Micros): Placed[] {
+function leadInScenes({ scenes }: StoryScript, first: number, replay: Replay, before: Micros): PlacedScene[] {
   const { when, show } = scenes[first] as StoryScene;
   const at = instantOf(when, replay, 0);
-  return at === null || at >= before ? [] : whileTrue({ ...statusAt(replay, at, show), index: null }, before, replay);
+  return at === null || at >= before
+    ? []
+    : withStatusAsides({ ...statusAt(replay, at, show), index: null }, before, replay);
 }
 
 /** The scene, followed by a status aside whenever the text on screen stops being true before `to`. */
-function whileTrue(scene: Placed, to: Micros, replay: Replay): Placed[] {
+function withStatusAsides(scene: PlacedScene, to: Micros, replay: Replay): PlacedScene[] {
   const violation = violatedAt(scene.claims, replay, { from: scene.at + 1, to });
   const at = Math.min(violation ?? to, scene.endsAt ?? to);
-  // A solved turn stays until the script's next scene: the user was asked to end its premises.
+  // A solved turn stays until the script's next scene, because solving it is meant to make its claims false.
   if (at >= to || (scene.turn?.doneBy?.at ?? to) <= at) return [scene];
-  return [scene, ...whileTrue({ ...statusAt(replay, at, scene.show), index: null }, to, replay)];
+  return [scene, ...withStatusAsides({ ...statusAt(replay, at, scene.show), index: null }, to, replay)];
 }
 
-function shown(
-  { at, title, text, claims, show, index, turn, caption, note, still, trueAt = at }: Placed,
+function toShownScene(
+  { at, title, text, claims, show, index, turn, caption, note, still, trueAt = at }: PlacedScene,
   to: Micros,
   replay: Replay,
 ): ShownScene {
@@ -239,7 +245,7 @@ function shown(
   };
 }
 
-function slowedIn({ at, pace = [] }: Placed, replay: Replay): Chapter["slowed"] {
+function slowMotionSpans({ at, pace = [] }: PlacedScene, replay: Replay): Chapter["slowed"] {
   return pace.flatMap(({ seconds, ...moments }) => {
     const from = instantOf(moments.from ?? 0, replay, at);
     const to = from === null ? null : instantOf(moments.to, replay, from);

@@ -52,8 +52,8 @@ function changesOf(replay: Replay): readonly Micros[] {
         ...instantsOf(replay),
         ...replay.userActions.map(({ at }) => at),
         ...(replay.lab === undefined ? replay.servers.flatMap(({ timer }) => timer.map(([at]) => at)) : []),
-        ...replay.messages.flatMap(({ kind, at, takes }) =>
-          kind === "request" || kind === "append-ok" ? at + takes : [],
+        ...replay.messages.flatMap(({ kind, at, duration }) =>
+          kind === "request" || kind === "append-ok" ? at + duration : [],
         ),
       ]),
     ].sort((a, b) => a - b);

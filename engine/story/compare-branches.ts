@@ -89,14 +89,14 @@ function captureMessages(
     messages.push({
       at,
       from: process,
-      key: JSON.stringify([at, process, event.to, event.body, event.segment], plain),
+      key: JSON.stringify([at, process, event.to, event.body, event.segment], bigintReplacer),
     });
   };
   while (live.replayOne(commands, { n, at: to, commands: NO_LIMIT }));
   return { messages, to: live.sim.n < n ? to : live.sim.now - 1, broken: live.checks.violation };
 }
 
-const plain = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
+const bigintReplacer = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
 
 /** Multiset difference: the messages of `some` that are not in `others`. */
 function difference(some: readonly Message[], others: readonly Message[]): Message[] {

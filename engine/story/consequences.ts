@@ -18,7 +18,7 @@ const NO_ANSWER = /deadline exceeded|timed out|Unavailable/;
 
 /** @param span excludes both its ends */
 export function consequencesIn(replay: Replay, { from, to }: TimeSpan, withLock: boolean): Aside[] {
-  const ofLock = withLock && hasSingleLock(replay) ? [handovers, withdrawals, luckyResumes, lostUpdates] : [];
+  const ofLock = withLock && hasSingleLock(replay) ? [handovers, withdrawals, harmlessResumes, lostUpdates] : [];
   return [...ofLock, callResults, keyChanges, commandResults]
     .flatMap((events) => events(replay))
     .filter(({ at }) => from < at && at < to)
@@ -59,7 +59,7 @@ function withdrawals(replay: Replay): Aside[] {
   );
 }
 
-function luckyResumes(replay: Replay): Aside[] {
+function harmlessResumes(replay: Replay): Aside[] {
   if (replay.writes.some(({ lostUpdate }) => lostUpdate)) return [];
   return replay.programs.flatMap(({ id: who, samples }) =>
     spansOf(samples, replay.endsAt, ({ liveness }) => liveness === "paused")

@@ -57,8 +57,8 @@ export interface ProgramReplay {
 /** A message between a program and a server. */
 export interface ClientServerMessage {
   readonly at: Micros;
-  readonly takes: Micros;
+  readonly duration: Micros;
   /** The first word of a request, or null for a response. */
-  readonly asks: string | null;
+  readonly requestName: string | null;
   readonly lost?: true;
 }

@@ -20,7 +20,7 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
   const fold = new Fold(config, registry.parts(config, null, engine));
   const checks = new Checks(null, registry.machineCheck);
   const recorder = new ReplayRecorder(plot.startsAt);
-  const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shifted(actions, plot.startsAt), {
+  const { own, refused, leftOut, endsAt } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt), {
     listener(event, state) {
       fold.add(event);
       checks.add(event);
@@ -43,20 +43,20 @@ export function recordReplay(registry: SystemRegistry, plot: Plot, actions: read
     ...broken,
     ...(refused && { refused }),
     endsAt: endsAt + back,
-    userActions: shifted(own, back),
-    leftOut: shifted(leftOut, back),
+    userActions: shiftTimes(own, back),
+    leftOut: shiftTimes(leftOut, back),
   };
 }
 
 /** The data for a link to one moment of the replay. */
 export function recordingAt(registry: SystemRegistry, plot: Plot, actions: readonly RecordedAction[], shown: Micros) {
-  const { commands } = runPlot(registry, plot, shifted(actions, plot.startsAt));
+  const { commands } = runPlot(registry, plot, shiftTimes(actions, plot.startsAt));
   const at = plot.startsAt + shown;
   const live = new RunExecution(plot.spec, null, registry);
   while (live.replayOne(commands, { n: ALL, at, commands: ALL }));
   return { spec: plot.spec, commands, at, n: live.sim.n, hash: live.hash.digits() };
 }
 
-function shifted<Timed extends { readonly at: Micros }>(items: readonly Timed[], by: Micros): Timed[] {
+function shiftTimes<Timed extends { readonly at: Micros }>(items: readonly Timed[], by: Micros): Timed[] {
   return items.map((item) => ({ ...item, at: item.at + by }));
 }

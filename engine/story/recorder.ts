@@ -59,8 +59,8 @@ export class ReplayRecorder {
     const { members = [], flights = [], notes = [], cuts = [] } = frame;
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
-    for (const member of members) this.#server(member, isCrowded(lab) ? undefined : logs.get(member.id));
-    for (const flight of flights) if (this.#isShown(flight, lab)) this.#message(flight);
+    for (const member of members) this.#recordServer(member, isCrowded(lab) ? undefined : logs.get(member.id));
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight);
     for (const { what, at, process: by, figures } of notes)
       if (at === frame.at && what === "vote-refused" && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
@@ -83,7 +83,10 @@ export class ReplayRecorder {
     };
   }
 
-  #server({ id, liveness, role, term, ballots, commit, value, timer }: MemberView, log: TracedLog | undefined): void {
+  #recordServer(
+    { id, liveness, role, term, ballots, commit, value, timer }: MemberView,
+    log: TracedLog | undefined,
+  ): void {
     const tracks = this.#servers.get(id) ?? { id, samples: [], log: [], timer: [] };
     this.#servers.set(id, tracks);
     const votes = Object.values(ballots ?? {}).filter((ballot) => ballot === "granted").length;
@@ -113,7 +116,7 @@ export class ReplayRecorder {
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
   }
 
-  #message({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
+  #recordMessage({ id, kind, from, to, sentAt, arrivesAt, lost, entryCount, figures }: Flight): void {
     if (arrivesAt === null) return;
     const first = Number(figures["prevIndex"]);
     const log = kind === "append" ? this.#servers.get(from)?.log.at(-1)?.[1] : undefined;
@@ -131,7 +134,7 @@ export class ReplayRecorder {
     };
     this.#messages.set(id, {
       ...message,
-      takes: arrivesAt - this.#startsAt - message.at,
+      duration: arrivesAt - this.#startsAt - message.at,
       ...(lost !== null && { lost: true }),
     });
   }

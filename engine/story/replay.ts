@@ -42,7 +42,7 @@ export interface ReplayMessage {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly at: Micros;
-  readonly takes: Micros;
+  readonly duration: Micros;
   /** The message is dropped, and is drawn as ending half way. */
   readonly lost?: true;
   /** The labels of the log entries in the message. */

@@ -58,7 +58,7 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
   const [needs, total] = [majorityOf(replay), replay.servers.length];
   if (leader !== null) {
     const { id, term } = leader;
-    if (announceChange && holdsAt({ is: "asks", who: id }, replay, at - 1)) return elected(leader, replay, at);
+    if (announceChange && holdsAt({ is: "asks", who: id }, replay, at - 1)) return electionText(leader, replay, at);
     const count = reachableFrom(leader, replay, at).length;
     return {
       title: [`Term ${term} has a leader.`, `任期 ${term} 有领导者。`],
@@ -90,7 +90,7 @@ function raftStatus(replay: Replay, at: Micros, announceChange: boolean): Text {
 
 const LEADERLESS = { is: "leaderless" } as const;
 
-function elected({ id, term }: ServerSnapshot, replay: Replay, at: Micros): Text {
+function electionText({ id, term }: ServerSnapshot, replay: Replay, at: Micros): Text {
   const title: Localized = [`${id} takes over.`, `${id} 接任领导者。`];
   const claims = [always({ is: "leads", who: id, term } as const), never(LEADERLESS)];
   const holder = programsAt(replay, at).find(({ place, believes }) => place === 0 && believes);

@@ -109,20 +109,20 @@ export class Injector {
   add(traced: TraceEvent): void {
     this.#messages?.add(traced);
     if (this.#watching.size === 0) return;
-    if (isStateBoundary(traced)) this.#observe();
-    else if (traced.event.type === "program-step") for (const { trigger } of this.#watching) trigger.step(traced);
+    if (isStateBoundary(traced)) this.#updateTriggers();
+    else if (traced.event.type === "program-step") for (const { trigger } of this.#watching) trigger.onEvent(traced);
   }
 
   afterRound(): void {
     this.#layers.afterRound();
     if (this.#messages !== null) this.#intercept(this.#messages);
-    this.#settle();
+    this.#fireDueFaults();
   }
 
   /** Call at `nextAt`, after all rounds of that instant. */
   fireNext(): void {
     this.#timers.pop()?.run();
-    this.#settle();
+    this.#fireDueFaults();
   }
 
   /** Injects a fault now, ignoring its trigger. Returns null on success. */
@@ -206,15 +206,15 @@ export class Injector {
     this.#timers.push({ at, rank: armed.index, run: () => void (armed.trigger.dueAt === at && this.#fire(armed)) });
   }
 
-  #observe(): void {
-    for (const { trigger } of this.#watching) trigger.observe(this.#host.state, this.#host.now);
+  #updateTriggers(): void {
+    for (const { trigger } of this.#watching) trigger.onStateChange(this.#host.state, this.#host.now);
   }
 
   /** Fires the watched faults that are due. One fault can trigger or unblock another. */
-  #settle(): void {
+  #fireDueFaults(): void {
     for (let again = this.#watching.size > 0; again; ) {
       again = false;
-      this.#observe();
+      this.#updateTriggers();
       for (const armed of this.#watching) {
         if (armed.trigger.dueAt > this.#host.now) this.#queue(armed);
         else if (this.#fire(armed)) again = true;
@@ -226,11 +226,11 @@ export class Injector {
     const { index, fault, trigger } = armed;
     const why = this.inject(fault);
     if (why !== null && fault.waits) {
-      trigger.blocked();
+      trigger.onBlocked();
       this.#watching.add(armed);
       return false;
     }
-    trigger.fired(this.#host.now);
+    trigger.onFire(this.#host.now);
     if (trigger.isSpent || !trigger.isEventDriven) this.#watching.delete(armed);
     this.#queue(armed);
     if (why !== null) this.#skip(fault, why);

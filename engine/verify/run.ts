@@ -64,7 +64,7 @@ export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, sour
   const observing = checkers.filter((checker) => "observe" in checker);
   let isOver = false;
   function observe(): void {
-    for (const checker of observing) if (checker.observe?.(simulation.now) === true) isOver = true;
+    for (const checker of observing) if (checker.onStateChange?.(simulation.now) === true) isOver = true;
   }
 
   const { injector, sim, commands } = simulation;

@@ -29,15 +29,15 @@ function minimize(all: readonly Fault[], fails: (faults: readonly Fault[]) => bo
   for (let size = Math.max(1, all.length); ; size = Math.ceil(size / 2)) {
     const before = best;
     for (let end = best.length; end > 0; end -= size) {
-      const fewer = without(best, end - size, end);
+      const fewer = withoutRange(best, end - size, end);
       if (fewer.length < best.length && fails(fewer)) best = fewer;
     }
     if (size === 1 && best === before) return best;
   }
 }
 
-/** A fault that follows a removed one goes with it, or it would follow a different fault. */
-function without(faults: readonly Fault[], from: number, to: number): Fault[] {
+/** Also removes faults with a `previous` trigger on a removed fault, which would otherwise follow a different one. */
+function withoutRange(faults: readonly Fault[], from: number, to: number): Fault[] {
   let isRemoved = false;
   return faults.filter(({ trigger, pinned }, i) => {
     isRemoved = !pinned && ((from <= i && i < to) || (isRemoved && trigger.on === "previous"));

@@ -43,7 +43,7 @@ export function resolve(target: FaultTarget, state: State): readonly ProcessId[]
   }
 }
 
-/** The targets of a repair. A stopped member has no role, so it goes by the role that it had when it stopped. */
+/** The targets of a repair. A stopped member has no role, so its last role before stopping is used. */
 export function resolveStopped(target: FaultTarget, state: State, status: "paused" | "down"): readonly ProcessId[] {
   if (typeof target === "object" && "union" in target)
     return [...new Set(target.union.flatMap((one) => resolveStopped(one, state, status)))];

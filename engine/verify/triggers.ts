@@ -32,13 +32,13 @@ export class ArmedTrigger {
     return this.#trigger.on === "state" || this.#trigger.on === "step";
   }
 
-  step({ at, process, event }: TraceEvent): void {
+  onEvent({ at, process, event }: TraceEvent): void {
     const trigger = this.#trigger;
     if (trigger.on !== "step" || event.type !== "program-step") return;
     if (process === trigger.client && event.step === trigger.step && at > this.#origin + trigger.from) this.dueAt = at;
   }
 
-  observe(state: State, now: Micros): void {
+  onStateChange(state: State, now: Micros): void {
     const trigger = this.#trigger;
     if (trigger.on !== "state" || holds(trigger.predicate, state) === this.#isTrue) return;
     const { heldFor = 0 } = trigger;
@@ -49,11 +49,11 @@ export class ArmedTrigger {
   }
 
   /** The action was impossible. A state trigger stays due only while its predicate holds. */
-  blocked(): void {
+  onBlocked(): void {
     if (this.#trigger.on === "state" && !this.#isTrue) this.dueAt = NEVER;
   }
 
-  fired(now: Micros): void {
+  onFire(now: Micros): void {
     const trigger = this.#trigger;
     this.dueAt = NEVER;
     this.#notBefore = now + REPEAT_GAP;

@@ -5,7 +5,7 @@ import type { Note } from "../trace/view.ts";
 import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
 import { expiryAlong, requestBefore } from "./locks.ts";
-import { obstacle, outageStep, serversOf } from "./obstacles.ts";
+import { longestObstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
 
 /** A shorter timer is only a client program advancing to its next step. */
@@ -84,8 +84,10 @@ function delayAt(reader: ChartReader, link: number): ExplanationStep | undefined
 function failureOf(reader: ChartReader, event: number, root: number): ExplanationStep | undefined {
   const { at, lane } = reader.spot(event);
   const message = reader.messageOf(event);
-  if (message?.lost === "cut") return obstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });
-  if (message?.lost === "receiver-down") return obstacle(reader, message.to, [], { from: at, to: message.endsAt });
+  if (message?.lost === "cut")
+    return longestObstacle(reader, message.from, [message.to], { from: at, to: message.endsAt });
+  if (message?.lost === "receiver-down")
+    return longestObstacle(reader, message.to, [], { from: at, to: message.endsAt });
   const note = reader.note(event);
   if (note?.what === "append-refused") {
     const [missed] = reader
@@ -93,12 +95,12 @@ function failureOf(reader: ChartReader, event: number, root: number): Explanatio
       .filter((copy) => reader.id(copy.lane) === note.figures["from"])
       .slice(-1);
     return missed && missed.from <= at
-      ? obstacle(reader, lane, [missed.lane], { from: missed.from, to: missed.from })
+      ? longestObstacle(reader, lane, [missed.lane], { from: missed.from, to: missed.from })
       : undefined;
   }
   if (note?.what.endsWith("-unknown") !== true) return undefined;
   const member = reader.laneOf(note.figures["member"]);
-  return obstacle(reader, member, [lane, ...serversOf(reader, member)], {
+  return longestObstacle(reader, member, [lane, ...serversOf(reader, member)], {
     from: reader.at(reader.cause(root)) || at,
     to: at,
   });

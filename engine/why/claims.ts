@@ -34,7 +34,7 @@ export function claimOf(reader: ChartReader, title: AnswerPhrase, event: number,
     };
   const kind = STATES[title.kind];
   const band = reader.chart.bands.findLast((one) => one.began === event && one.kind === kind);
-  if (band !== undefined) return lasts(reader, band, covers(band, at) ? at : band.from);
+  if (band !== undefined) return sameStateTest(reader, band, covers(band, at) ? at : band.from);
   const when = reader.has(event) ? reader.at(event) : at;
   const count = countOf(reader, title, event);
   return count && { at: when, holdsIn: (other) => count(other, when + SLACK) >= count(reader, when) };
@@ -49,7 +49,7 @@ export function leaderAt(reader: ChartReader, at: Micros): ChartBand | undefined
 }
 
 /** Claims that the process is in this state over the same period. A belief must also be equally right or wrong. */
-function lasts(reader: ChartReader, { kind, lane, from }: ChartBand, at: Micros): OutcomeTest {
+function sameStateTest(reader: ChartReader, { kind, lane, from }: ChartBand, at: Micros): OutcomeTest {
   const isGranted = ({ chart }: ChartReader, when: Micros): boolean =>
     kind === "believes" && chart.grants.some((grant) => grant.lane === lane && covers(grant, when));
   const isTwin = (band: ChartBand): boolean =>

@@ -68,7 +68,7 @@ export function faultsOf({ spec, commands }: Run, at: Micros): { before: number[
 
 /**
  * Leaving out one fault at a time misses faults that cover for each other, such as three crashes where any two lose the
- * quorum. So the search also looks for smallest sets of faults that are enough, until one brings no new fault.
+ * quorum. So the search also looks for minimal sufficient sets of faults, until a set contains no new fault.
  */
 export async function dependenciesOf(faults: readonly number[], happensWithout: HappensWithout): Promise<Dependencies> {
   const known = new Map<string, boolean | null>([["", true]]);
@@ -86,7 +86,7 @@ export async function dependenciesOf(faults: readonly number[], happensWithout: 
   const redundant = new Set<number>();
   for (let size = -1; size < redundant.size && (await replay(others)) === false; ) {
     size = redundant.size;
-    // Faults that are already named go first, so that the set which remains has new ones if it can.
+    // Try to omit the faults already found first, so that the remaining set contains new ones if possible.
     const order = [...redundant, ...others.filter((fault) => !redundant.has(fault))];
     for (const fault of await smallestSet(order, replay)) redundant.add(fault);
   }

@@ -4,7 +4,7 @@ import type { ChartBand } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
 import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
-import { obstacle, outageStep, reconnection, serversOf } from "./obstacles.ts";
+import { longestObstacle, outageStep, reconnectionStep, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
 import type { ChartReader } from "./reader.ts";
 
@@ -36,18 +36,18 @@ export function timeoutBefore(reader: ChartReader, event: number): Timeout | und
     isFirst,
     since: reader.messageOf(reader.cause(woke))?.sentAt ?? from,
     step: stepAt(reader, woke, { kind, who: reader.id(lane), span: at - from }),
-    silencer: leadership && silencerOf(reader, leadership, lane, from, at),
+    silencer: leadership && silenceCause(reader, leadership, lane, from, at),
   };
 }
 
-function silencerOf(
+function silenceCause(
   reader: ChartReader,
   leadership: ChartBand,
   lane: number,
   from: Micros,
   to: Micros,
 ): ExplanationStep | undefined {
-  const found = obstacle(reader, leadership.lane, [lane], { from, to });
+  const found = longestObstacle(reader, leadership.lane, [lane], { from, to });
   return found ?? (leadership.to <= to ? endOf(reader, leadership) : undefined);
 }
 
@@ -119,7 +119,7 @@ function causesOf(reader: ChartReader, { at, process, figures }: Note): (Explana
   if (figures["rule"] !== "log-up-to-date" || last === undefined) return [];
   const origin = reader.copies("index", last.index).find(({ term }) => term === last.term) ?? last;
   return [
-    obstacle(reader, reader.laneOf(figures["for"]), [origin.lane], { from: origin.from, to: at }),
+    longestObstacle(reader, reader.laneOf(figures["for"]), [origin.lane], { from: origin.from, to: at }),
     stepAt(reader, last.began, { kind: "appends", who: process ?? "", term: last.term, entry: last.label }),
   ];
 }
@@ -130,12 +130,13 @@ export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
   const successor = reader.bandsAt(at, "leads").findLast((band) => band.lane !== lane);
   const others = serversOf(reader, lane);
   const fault =
-    obstacle(reader, lane, others, { from: at - 1, to: at }) ?? obstacle(reader, lane, others, { from, to: at });
+    longestObstacle(reader, lane, others, { from: at - 1, to: at }) ??
+    longestObstacle(reader, lane, others, { from, to: at });
   const message = reader.messageOf(reader.cause(note.event));
   const noted =
     message === undefined
       ? []
-      : [successor && stepAt(reader, successor.began), reconnection(reader, message.from, lane, { from, to: at })];
+      : [successor && stepAt(reader, successor.began), reconnectionStep(reader, message.from, lane, { from, to: at })];
   return {
     title: { kind: "whySteppedDown", who: reader.id(lane) },
     gist: { kind: "rule", note },
@@ -151,7 +152,7 @@ export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
   const { lost, faults } = quorumAt(reader, at);
   const disks = slowDisks(reader, at);
   const waiting = candidacy ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
-  const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : ballot(reader, candidacy, at);
+  const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : voteTally(reader, candidacy, at);
   const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
   return {
     title: { kind: "whyNoLeader" },
@@ -177,7 +178,7 @@ function slowDisks(reader: ChartReader, at: Micros): ExplanationStep[] {
 }
 
 /** The current tally of an election. A vote counts once it has reached the candidate. */
-function ballot(reader: ChartReader, candidacy: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
+function voteTally(reader: ChartReader, candidacy: Note, at: Micros): Pick<Reasons, "steps" | "ends"> {
   const [who, candidate] = [candidacy.process ?? "", reader.laneOf(candidacy.process)];
   const answers = reader
     .notesIn(candidacy.at, at)
@@ -220,7 +221,8 @@ function nextTimer(reader: ChartReader, at: Micros): Pick<Reasons, "steps" | "en
 export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand): Reasons {
   const who = reader.id(lane);
   const before = reader.chart.bands.findLast((band) => band.kind === "primary" && band.from < from);
-  const fault = before && obstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
+  const fault =
+    before && longestObstacle(reader, before.lane, serversOf(reader, before.lane), { from: from - 1, to: from });
   const order = reader.messageOf(reader.cause(began));
   const becomes = { kind: "becomesPrimary", who } as const;
   const steps = [fault, stepAt(reader, order?.sent ?? reader.cause(began)), stepAt(reader, began, becomes)];
@@ -233,10 +235,13 @@ export function whyPrimary(reader: ChartReader, { lane, began, from }: ChartBand
 }
 
 /** Explains how a leader became stale without noticing. Empty if it is not stale. */
-export function deposition(reader: ChartReader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
+export function staleLeaderSteps(reader: ChartReader, lane: number, at: Micros): (ExplanationStep | undefined)[] {
   const leaderships = reader.bandsAt(at, "leads");
   const successor = leaderships.at(-1);
   if (successor === undefined || successor.lane === lane || leaderships.every((leadership) => leadership.lane !== lane))
     return [];
-  return [obstacle(reader, lane, [successor.lane], { from: successor.from, to: at }), stepAt(reader, successor.began)];
+  return [
+    longestObstacle(reader, lane, [successor.lane], { from: successor.from, to: at }),
+    stepAt(reader, successor.began),
+  ];
 }

@@ -2,7 +2,7 @@
 import { type ChartBand, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
-import { idsOf, obstacle, reconnection, serversOf } from "./obstacles.ts";
+import { idsOf, longestObstacle, reconnectionStep, serversOf } from "./obstacles.ts";
 import type { ChartReader, EntryCopy } from "./reader.ts";
 
 /** The first entry with a client's value among those that this event truncated, or else the first of them. */
@@ -41,7 +41,7 @@ export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | un
   const all = reader.copies("index", index).filter(({ from }) => from <= to);
   const copies = all.filter((copy) => copy.term === term);
   const [origin = lost, last = lost] = [copies[0], copies.at(-1)];
-  const { spread, isCommitted, isOnMost } = spreadOf(reader, lost, copies);
+  const { spread, isCommitted, isOnMost } = replicationOf(reader, lost, copies);
   const rival = all.find((copy) => copy.lane === leadership.lane && copy.term > term && copy.from < leadership.from);
   // An entry stored on a majority can be overwritten only by one from a later term: Figure 8 of the Raft paper.
   const isOutranked = isOnMost && rival !== undefined;
@@ -50,10 +50,10 @@ export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | un
   const stores = ({ began, lane, term, label }: EntryCopy) =>
     stepAt(reader, began, { kind: "appends", who: reader.id(lane), term, entry: label });
   const hindered = (until: number) =>
-    obstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
+    longestObstacle(reader, origin.lane, [decisive.lane], { from: origin.from, to: Math.max(origin.from, until) });
   const kind = isOutranked ? "winsByNewer" : "winsWithout";
   const overwritten = [
-    reconnection(reader, leadership.lane, lane, { from: decisive.from, to }),
+    reconnectionStep(reader, leadership.lane, lane, { from: decisive.from, to }),
     stepAt(reader, ended, { kind: "overwrites", who: reader.id(lane), other: reader.id(leadership.lane), entry }),
   ];
   return {
@@ -81,7 +81,7 @@ export function whyEntryLost(reader: ChartReader, lost: EntryCopy): Reasons | un
 }
 
 /** How far the entry was replicated, and whether it was committed. */
-function spreadOf(reader: ChartReader, lost: EntryCopy, copies: readonly EntryCopy[]) {
+function replicationOf(reader: ChartReader, lost: EntryCopy, copies: readonly EntryCopy[]) {
   const { index, term, label: entry, to } = lost;
   const holders = [...new Set(copies.map(({ lane }) => lane))];
   const isOnMost = 2 * holders.length > serversOf(reader).length;

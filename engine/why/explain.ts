@@ -4,7 +4,7 @@ import { type ChartBand, covers } from "../chart/chart.ts";
 import { type Explanation, type ExplanationStep, type Question, type Reasons, stepAt } from "./answer.ts";
 import { whyAny } from "./any-event.ts";
 import { claimOf, leaderAt } from "./claims.ts";
-import { deposition, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
+import { staleLeaderSteps, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
 import { entryLostBy, entryLostInViolation, whyEntryLost } from "./entries.ts";
 import { grantAt, whyBelieves, whyExpired, whyStaleWrite, whyStillBelieves } from "./locks.ts";
 import type { ChartReader } from "./reader.ts";
@@ -38,7 +38,7 @@ function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reaso
   if (subject === undefined)
     return question.about === "leader" ? { ...whyNoLeader(reader, at), about: { event: 0, at } } : undefined;
   if (!reader.has(subject.event)) return undefined;
-  const known = whyKnown(reader, subject.event, at) ?? whyAny(reader, subject.event);
+  const known = specificReasons(reader, subject.event, at) ?? whyAny(reader, subject.event);
   const reasons = question.about === "breach" ? whyViolation(reader, known) : known;
   return reasons && { ...reasons, about: { event: subject.event, at } };
 }
@@ -56,7 +56,7 @@ function whyViolation(reader: ChartReader, reasons: Reasons): Reasons | undefine
   if (loss !== undefined) return { ...loss, steps: [off, ...loss.steps] };
   const [{ event, at }, gist] = [violation, { kind: "breach", violation } as const];
   const before = reasons.steps.filter((step) => step?.at !== at);
-  const steps = [off, ...deposition(reader, reader.lane(event), at), ...before, stepAt(reader, event, gist)];
+  const steps = [off, ...staleLeaderSteps(reader, reader.lane(event), at), ...before, stepAt(reader, event, gist)];
   return { title: { kind: "whyViolation" }, gist, steps, ends: reasons.ends };
 }
 
@@ -92,7 +92,7 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
       return (
         beginningOf(ofLock ?? bands.at(-1)) ??
         reader.notesIn(0, at).findLast(({ process }) => process === question.id) ??
-        lastOn(reader, question.id, at)
+        lastEventOnLane(reader, question.id, at)
       );
     }
     case "leader":
@@ -112,14 +112,14 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
   }
 }
 
-function lastOn(reader: ChartReader, id: string, at: Micros): Subject | undefined {
+function lastEventOnLane(reader: ChartReader, id: string, at: Micros): Subject | undefined {
   const { events, first } = reader.chart;
   const row = events.lane.subarray(0, reader.eventFrom(at + 1) - first).lastIndexOf(reader.laneOf(id));
   return row < 0 || reader.laneOf(id) < 0 ? undefined : { event: first + row, at: reader.at(first + row) };
 }
 
 /** The specific explanation for this event, if its kind has one. */
-function whyKnown(reader: ChartReader, event: number, at: Micros): Reasons | undefined {
+function specificReasons(reader: ChartReader, event: number, at: Micros): Reasons | undefined {
   const { bands, writes, grants } = reader.chart;
   const band = bands.findLast(({ began }) => began === event);
   if (band?.kind === "believes")

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { type ChartBand, covers, type Grant, intersects } from "../chart/chart.ts";
 import type { ResourceWrite } from "../trace/lab-view.ts";
 import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
-import { losses, obstacle, outageStep, serversOf } from "./obstacles.ts";
+import { lostMessageStep, longestObstacle, outageStep, serversOf } from "./obstacles.ts";
 import type { ChartReader } from "./reader.ts";
 import { obstacleStep } from "./waiting.ts";
 
@@ -58,11 +58,11 @@ function timerBefore(reader: ChartReader, at: Micros): number {
 /** The fault that kept a holder from renewing. Of the faults it had survived, only a cut that lost a message counts. */
 function renewalObstacle(reader: ChartReader, { lane, from, to, leases }: Grant): ExplanationStep | undefined {
   const during = { from: leases.at(-1)?.from ?? from, to };
-  const step = obstacle(reader, lane, serversOf(reader), during);
+  const step = longestObstacle(reader, lane, serversOf(reader), during);
   const isCut = step?.phrase.kind === "cutFrom";
   if (step === undefined || step.at >= (isCut ? from : during.from) || (step.lane === lane && !isCut) || step.lane < 0)
     return step;
-  return isCut && losses(reader, (sender) => sender === lane, during) ? step : undefined;
+  return isCut && lostMessageStep(reader, (sender) => sender === lane, during) ? step : undefined;
 }
 
 /** The fault that made the servers drop a grant early: a crash during the grant, or a clock change. */
@@ -75,7 +75,7 @@ function earlyLossCause(reader: ChartReader, { lane, from, to }: Grant): Explana
   const clock = reader.faults.findLast(
     ({ what, at, process }) => what === "clock" && at <= to && servers.includes(reader.laneOf(process)),
   );
-  return clock ? stepAt(reader, clock.event) : obstacle(reader, lane, servers, { from, to });
+  return clock ? stepAt(reader, clock.event) : longestObstacle(reader, lane, servers, { from, to });
 }
 
 function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undefined {
@@ -122,7 +122,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   const steps = [
     stepAt(reader, asked),
     noted === undefined ? renewal : stepAt(reader, noted.event),
-    obstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
+    longestObstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
     stepAt(reader, end, { kind: "leaseExpires" }),
   ];
   return { ...both, steps };
@@ -156,7 +156,7 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
     const fault =
       why === "not-first"
         ? neighbour && outageStep(reader, neighbour)
-        : obstacle(reader, lane, serversOf(reader), { from: asks?.at ?? from, to: from });
+        : longestObstacle(reader, lane, serversOf(reader), { from: asks?.at ?? from, to: from });
     const steps = [
       fault,
       woken ? stepAt(reader, woken.event) : asks,

@@ -8,7 +8,7 @@ import { type ExplanationStep, stepAt } from "./answer.ts";
 import type { ChartReader } from "./reader.ts";
 
 /** The crash, pause or cut that kept `lane` and `others` from communicating for the longest time. */
-export function obstacle(
+export function longestObstacle(
   reader: ChartReader,
   lane: number,
   others: readonly number[],
@@ -26,7 +26,7 @@ export function obstacle(
   const found = own.length > 0 ? own : outages.filter((band) => others.includes(band.lane));
   const [longest] = found.sort((a, b) => length(b) - length(a) || b.from - a.from);
   if (longest !== undefined) return "kind" in longest ? outageStep(reader, longest) : cutStep(reader, longest, lane);
-  return losses(reader, joins, during) ?? slowness(reader, [lane, ...others], during);
+  return lostMessageStep(reader, joins, during) ?? slownessStep(reader, [lane, ...others], during);
 }
 
 export function isOutage({ kind }: ChartBand): boolean {
@@ -66,7 +66,7 @@ export function serversOf({ chart }: ChartReader, but = -1): number[] {
 }
 
 /** The end of the cut, crash or pause that separated two processes, if it ended within this interval. */
-export function reconnection(
+export function reconnectionStep(
   reader: ChartReader,
   sender: number,
   receiver: number,
@@ -85,7 +85,7 @@ export function reconnection(
 }
 
 /** Messages that were lost, or were still held at the end of the interval. */
-export function losses(
+export function lostMessageStep(
   reader: ChartReader,
   joins: (a: number, b: number) => boolean,
   during: ChartInterval,
@@ -108,7 +108,7 @@ export function losses(
 }
 
 /** A slow disk, a clock change or a slow link. */
-function slowness(
+function slownessStep(
   reader: ChartReader,
   lanes: readonly number[],
   { from, to }: ChartInterval,

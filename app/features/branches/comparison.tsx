@@ -45,12 +45,12 @@ export function BranchComparison({ fork, names, strings, children }: Props) {
   );
 }
 
-type Shown = Pick<Props, "names" | "children"> & { readonly comparison: ComparisonData };
+type ComparisonViewProps = Pick<Props, "names" | "children"> & { readonly comparison: ComparisonData };
 
 /** Above this width the image is scaled up. */
 const WIDTH_MAX = 900;
 
-function ComparisonImage({ comparison, names, children }: Shown) {
+function ComparisonImage({ comparison, names, children }: ComparisonViewProps) {
   const { fork, difference, strings } = comparison;
   const theme = useResolvedTheme();
   const [ref, size] = useSize();
@@ -96,7 +96,7 @@ function ComparisonImage({ comparison, names, children }: Shown) {
 
 const ROWS = 100;
 
-function Table({ comparison: { lanes, strings }, names }: Shown) {
+function Table({ comparison: { lanes, strings }, names }: ComparisonViewProps) {
   const rows = useMemo(() => rowsOf(lanes), [lanes]);
   const [shown, setShown] = useState(ROWS);
   const { stage } = strings;

@@ -48,14 +48,14 @@ export function drawForkDiagram(style: DrawStyle, diagram: ForkDiagram, at: Micr
         isFenced && path(`M${x - 13} ${box.y}v${CARD_HEIGHT}`, stroke(style.keeping, 4, "12 5.6")),
         isFenced &&
           at >= write.at &&
-          rejectedWrite(
+          drawRejectedWrite(
             style,
             x - 20,
             y,
             side === 0 ? -1 : 1,
             isWide ? strings.hasSeen(write.token ?? "", seen ?? "") : "",
           ),
-        card(style, names[side], states[side], box, color),
+        drawCard(style, names[side], states[side], box, color),
       ];
     }),
     circle(ring.x, ring.y, 7, style.paper, stroke(style.ink, 2.5)),
@@ -71,7 +71,7 @@ function drawShared(style: DrawStyle, diagram: ForkDiagram, box: Rect, ringX: nu
   const middle = (right + ringX) / 2 - 3;
   return [
     path(`M${right} ${y}H${ringX}`, stroke(style["ink-2"], 2.2)),
-    card(
+    drawCard(
       style,
       strings.until(formatTime(strings, sameUntil)),
       writer.length > 0 ? writer : factsAt(fork, 0, sameUntil, difference.about, strings),
@@ -81,7 +81,7 @@ function drawShared(style: DrawStyle, diagram: ForkDiagram, box: Rect, ringX: nu
     write && [
       rect({ x: middle - 15, y: y - 10, width: 30, height: 20 }, 3, style.accent),
       path(`M${middle - 12} ${y - 7}l12 9 12-9`, stroke(style.paper, 2)),
-      text(strings.stage.ticket(write.token ?? ""), middle, y + 22, {
+      text(strings.stage.token(write.token ?? ""), middle, y + 22, {
         size: 12,
         bold: true,
         fill: style.accent,
@@ -93,7 +93,7 @@ function drawShared(style: DrawStyle, diagram: ForkDiagram, box: Rect, ringX: nu
 }
 
 /** @param away 1 for downwards */
-function rejectedWrite(style: DrawStyle, x: number, y: number, away: number, answer: string): Shapes {
+function drawRejectedWrite(style: DrawStyle, x: number, y: number, away: number, answer: string): Shapes {
   const at = { x: x - 34, y: y + 36 * away };
   return [
     path(`M${x} ${y}Q${x - 4} ${at.y} ${at.x + 14} ${at.y}`, stroke(style["ink-2"], 1.6, "4 3")),
@@ -104,7 +104,7 @@ function rejectedWrite(style: DrawStyle, x: number, y: number, away: number, ans
 }
 
 /** Draws the first fact in large type, and the others on one line each. */
-function card(
+function drawCard(
   style: DrawStyle,
   title: string,
   [first, ...others]: readonly BranchFact[],

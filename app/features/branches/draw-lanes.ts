@@ -10,11 +10,11 @@ import type { ForkedLane } from "./forked-lanes.ts";
 
 const TICKS_HEIGHT = 28;
 
-const rowOf = ({ length }: readonly ForkedLane[]): number => (length > 9 ? 12 : length > 4 ? 20 : 26);
+const rowHeightOf = ({ length }: readonly ForkedLane[]): number => (length > 9 ? 12 : length > 4 ? 20 : 26);
 const heightOf = ({ forksAt }: ForkedLane, row: number): number => (forksAt === null ? row : 2 * row) + row / 4;
 
 export function lanesHeight(lanes: readonly ForkedLane[]): number {
-  return Math.ceil(sum(lanes, (lane) => heightOf(lane, rowOf(lanes)))) + TICKS_HEIGHT;
+  return Math.ceil(sum(lanes, (lane) => heightOf(lane, rowHeightOf(lanes)))) + TICKS_HEIGHT;
 }
 
 /** @param room the width for the branch names, to the right of the axis */
@@ -25,7 +25,7 @@ export function drawForkedLanes(
   axis: TimeAxis,
   room: number,
 ): Shapes {
-  const row = rowOf(lanes);
+  const row = rowHeightOf(lanes);
   const [left, right] = [axis.xOf(axis.from), axis.xOf(axis.to)];
   let top = 4;
   const drawn = lanes.map((lane) => {

@@ -49,13 +49,13 @@ export function factsOf(
           isAnomaly: true,
         },
     ...(replay.programs.length > 0
-      ? [...ofFile(replay, at, strings), ...ofPrograms(replay, at, strings)]
-      : ofData(replay, at, strings)),
-    ...ofServers(replay, at, strings),
+      ? [...fileFacts(replay, at, strings), ...programFacts(replay, at, strings)]
+      : dataFacts(replay, at, strings)),
+    ...serverFacts(replay, at, strings),
   ];
 }
 
-function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {
+function fileFacts(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {
   if (!hasFile(replay)) return [];
   const { last, refused } = fileAt(replay, at);
   const loss = replay.writes.find((write) => write.lostUpdate && write.at <= at);
@@ -65,7 +65,7 @@ function ofFile(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings
   return [{ id: "file", kind: "file", name: stage.file, is, remark, isAnomaly: loss !== undefined }];
 }
 
-function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): BranchFact[] {
+function programFacts(replay: Replay, at: Micros, strings: BranchStrings): BranchFact[] {
   const stage = stringsFor(strings.stage, replay);
   const holders = holderNames(stage, replay, at);
   const isForOne = replay.lab?.goal === "lock" || replay.lab?.goal === "lead";
@@ -92,16 +92,16 @@ function ofPrograms(replay: Replay, at: Micros, strings: BranchStrings): BranchF
   ];
 }
 
-const overlaps = new WeakMap<Replay, Micros>();
+const overlapCache = new WeakMap<Replay, Micros>();
 
 /** Cached, because it scans the whole replay and is called on every move of the slider. */
 function overlapIn(replay: Replay): Micros {
-  const at = overlaps.get(replay) ?? firstAt({ is: "overlap" }, replay, 0) ?? Number.POSITIVE_INFINITY;
-  overlaps.set(replay, at);
+  const at = overlapCache.get(replay) ?? firstAt({ is: "overlap" }, replay, 0) ?? Number.POSITIVE_INFINITY;
+  overlapCache.set(replay, at);
   return at;
 }
 
-function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFact[] {
+function dataFacts(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFact[] {
   const { cluster } = stage;
   const counts = new Map<string, number>();
   const values = new Set(serversAt(replay, at).flatMap(({ value }) => value ?? []));
@@ -129,7 +129,7 @@ function ofData(replay: Replay, at: Micros, { stage }: BranchStrings): BranchFac
   ];
 }
 
-function ofServers(replay: Replay, at: Micros, { stage, nobody }: BranchStrings): BranchFact[] {
+function serverFacts(replay: Replay, at: Micros, { stage, nobody }: BranchStrings): BranchFact[] {
   const hosts = hostsAt(replay, at);
   if (hosts.length > 0)
     return [

@@ -14,7 +14,7 @@ export interface ForkedLane {
 }
 
 /** The number of times at which a lease's remaining time is compared. */
-const LEVELS = 200;
+const LEASE_SAMPLES = 200;
 
 export function forkedLanes({ replays, to }: ForkComparison, strings: BranchStrings): ForkedLane[] {
   const lanes = both(replays, (replay) => lanesOf(replay, strings.stage));
@@ -40,7 +40,7 @@ function divergesAt({ from, to, fill }: StoryBand, twin: StoryBand | undefined):
   const end = Math.min(to, twin.to);
   const drained =
     fill &&
-    range(from, end, Math.ceil((end - from) / LEVELS)).find(
+    range(from, end, Math.ceil((end - from) / LEASE_SAMPLES)).find(
       (at) => Math.abs(fill.levelAt(at) - (twin.fill?.levelAt(at) ?? 0)) > 0.05,
     );
   return drained ?? (to === twin.to ? Number.POSITIVE_INFINITY : end);

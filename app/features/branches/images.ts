@@ -2,7 +2,7 @@
 import type { Both, Micros } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
-import { joined, type Shapes, tag } from "../../shared/draw/svg.ts";
+import { toMarkup, type Shapes, tag } from "../../shared/draw/svg.ts";
 import { drawPlayhead } from "../export/draw/lanes.ts";
 import { type Appearance, drawStyleOf, svgDocument } from "../export/draw/style.ts";
 import { text } from "../export/draw/text.ts";
@@ -27,7 +27,7 @@ export function comparisonOf(fork: ForkComparison, strings: BranchStrings) {
   };
 }
 
-const moved = (x: number, y: number, shapes: Shapes): string => tag("g", { transform: `translate(${x} ${y})` }, shapes);
+const shift = (x: number, y: number, shapes: Shapes): string => tag("g", { transform: `translate(${x} ${y})` }, shapes);
 
 export function comparisonImages(
   comparison: ComparisonData,
@@ -40,7 +40,7 @@ export function comparisonImages(
   const margins = { left: lanes.some(({ name }) => name.length > 2) ? 64 : 42, right: width >= WIDE_MIN ? 140 : 6 };
   const axis = linearAxis(fork, margins.left, width - margins.left - margins.right);
   const height = lanesHeight(lanes);
-  const bands = joined(drawForkedLanes(style, lanes, names, axis, margins.right));
+  const bands = toMarkup(drawForkedLanes(style, lanes, names, axis, margins.right));
   const diagram = (at: Micros): Shapes => drawForkDiagram(style, { ...comparison, names }, at, width);
   const timed = (at: Micros): Shapes => [bands, drawPlayhead(style, axis.xOf(at), { y: 4, height: height - 26 })];
   return {
@@ -51,8 +51,8 @@ export function comparisonImages(
       svgDocument(style, width + 48, DIAGRAM_HEIGHT + height + 116, difference.headline, [
         text(difference.headline, 24, 34, { size: 26, bold: true, fill: style.ink, room: width }),
         text(difference.count, 24, 64, { size: 14, fill: style["ink-2"], room: width }),
-        moved(24, 84, diagram(at)),
-        moved(24, 100 + DIAGRAM_HEIGHT, timed(at)),
+        shift(24, 84, diagram(at)),
+        shift(24, 100 + DIAGRAM_HEIGHT, timed(at)),
       ]),
   };
 }

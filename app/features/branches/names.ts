@@ -4,7 +4,7 @@ import { localize } from "../../i18n/messages.ts";
 import { type BranchLabel, isSetting, kindOf } from "../../playback/branching.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 
-type Named = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
+type NamedBranch = Pick<Branch, "name" | "commands"> & { readonly spec?: RunSpec };
 
 export function textOf(label: BranchLabel, strings: BranchStrings): string {
   if (typeof label === "string") return strings[label];
@@ -12,15 +12,15 @@ export function textOf(label: BranchLabel, strings: BranchStrings): string {
   return "goBack" in label ? strings.goBack[label.goBack] : (strings.actions[label.without][1] ?? "");
 }
 
-export function namesOf([one, other]: Both<Named>, origin: Micros, strings: BranchStrings): Both<string> {
+export function namesOf([one, other]: Both<NamedBranch>, origin: Micros, strings: BranchStrings): Both<string> {
   return [nameOf(one, other, origin, strings), nameOf(other, one, origin, strings)];
 }
 
 export const processName = (id: string, isLab: boolean): string => (isLab && /^c\d+$/.test(id) ? clientName(id) : id);
 
-export function nameOf(branch: Named, other: Named, origin: Micros, strings: BranchStrings): string {
+export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, strings: BranchStrings): string {
   if (branch.name !== undefined) return branch.name;
-  const [own, lacks] = [firstOwn(branch, other), firstOwn(other, branch)];
+  const [own, lacks] = [firstUniqueCommand(branch, other), firstUniqueCommand(other, branch)];
   const isLab = (branch.spec ?? other.spec)?.config.lab !== undefined;
   const describe = ({ command }: Recorded, form: 0 | 1): string =>
     strings.actions[kindOf(command)][form]?.replace(
@@ -36,7 +36,7 @@ export function nameOf(branch: Named, other: Named, origin: Micros, strings: Bra
   return strings.actionAt(describe(own, 0), formatTime(strings, own.at - origin));
 }
 
-function firstOwn({ commands }: Named, other: Named): Recorded | undefined {
+function firstUniqueCommand({ commands }: NamedBranch, other: NamedBranch): Recorded | undefined {
   const theirs = new Set(other.commands.map(keyOf));
   return commands.find((recorded) => !theirs.has(keyOf(recorded)));
 }

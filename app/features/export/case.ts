@@ -2,20 +2,20 @@
 import type { CaseOutcome } from "../../../engine/outcomes.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import type { Rect, Shapes } from "../../shared/draw/svg.ts";
-import { framed, type FrameText, WIDE } from "./draw/frame.ts";
+import { drawFrame, type FrameText, WIDE } from "./draw/frame.ts";
 import { cachedLanes, drawLanes, drawTicks } from "./draw/lanes.ts";
 import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/style.ts";
 
-type Seen = Pick<CaseOutcome, "seen" | "endsAt">;
+type Run = Pick<CaseOutcome, "seen" | "endsAt">;
 
-export function caseImage({ seen, endsAt }: Seen, frameText: FrameText, appearance: Appearance, frame = WIDE): string {
+export function caseImage({ seen, endsAt }: Run, frameText: FrameText, appearance: Appearance, frame = WIDE): string {
   const style = drawStyleOf(appearance);
-  return framed(style, frame, frameText, drawRun(style, { seen, endsAt }, frame.inside));
+  return drawFrame(style, frame, frameText, drawRun(style, { seen, endsAt }, frame.inside));
 }
 
 /** Leaves out the title and caption, for an embed that shows them as text. */
 export function lanesOfCase(
-  run: Seen,
+  run: Run,
   appearance: Appearance,
   { width, height }: Pick<Rect, "width" | "height">,
 ): string {
@@ -23,13 +23,13 @@ export function lanesOfCase(
   return svgDocument(style, width, height, "", drawRun(style, run, { x: 0, y: 0, width: width - 12, height }));
 }
 
-function drawRun(style: DrawStyle, { seen, endsAt }: Seen, inside: Rect): Shapes {
+function drawRun(style: DrawStyle, { seen, endsAt }: Run, inside: Rect): Shapes {
   const box = { ...inside, height: inside.height - 26 };
   const axis = linearAxis({ from: 0, to: endsAt }, box.x + 32, box.width - 32);
   return [drawLanes(style, lanesIn(seen, style), box, axis), drawTicks(style, axis, box.y + box.height + 4)];
 }
 
-function lanesIn(seen: Seen["seen"], style: DrawStyle) {
+function lanesIn(seen: Run["seen"], style: DrawStyle) {
   const { strings } = style;
   if ("replay" in seen) return cachedLanes(seen.replay, style);
   return seen.lanes.map(({ name, bands }) => {

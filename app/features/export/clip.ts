@@ -21,9 +21,9 @@ import {
 } from "../../../engine/replay.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { playbackAxis } from "../../shared/draw/lanes.ts";
-import { cellOf, joined, type Rect, type Shapes } from "../../shared/draw/svg.ts";
+import { cellOf, toMarkup, type Rect, type Shapes } from "../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../views/story/stage/server-state.ts";
-import { framed, type ImageFrame, WIDE } from "./draw/frame.ts";
+import { drawFrame, type ImageFrame, WIDE } from "./draw/frame.ts";
 import { cachedLanes, drawLanes, drawPlayhead } from "./draw/lanes.ts";
 import { drawPrograms } from "./draw/programs.ts";
 import { drawLogs, drawStore } from "./draw/server-data.ts";
@@ -81,13 +81,13 @@ function painterOf({ title, replay, timeScale, scenes }: Clip, appearance: Appea
   const below = { ...inside, y: inside.y + inside.height - height, height };
   const gutter = lanes.some(({ name }) => name.length > 2) ? 56 : 32;
   const axis = playbackAxis(timeScale, inside.x + gutter, inside.width - gutter);
-  const bands = joined(drawLanes(style, lanes, below, axis));
+  const bands = toMarkup(drawLanes(style, lanes, below, axis));
   return (playbackTime: number, at: Micros): string => {
     const moment = { replay, timeScale, playbackTime, at };
     const scene = scenes[segmentAt(timeScale, playbackTime).scene];
     const time = style.strings.seconds((at / SECOND).toFixed(axis.to - axis.from < 10 * SECOND ? 3 : 1));
-    const caption = scene === undefined ? whoLeads(style, moment) : style.of(scene.title);
-    return framed(style, frame, { title: style.of(title), caption, time }, [
+    const caption = scene === undefined ? leaderLabel(style, moment) : style.of(scene.title);
+    return drawFrame(style, frame, { title: style.of(title), caption, time }, [
       stage(style, moment, scene?.show, { ...inside, height: inside.height - (isFull ? 0 : height + 12) }, isNarrow),
       !isFull && [bands, drawPlayhead(style, axis.xOf(at), below)],
     ]);
@@ -116,7 +116,7 @@ function stage(
 
 const MESSAGES = defineMessages({ en: { noLeader: "No leader" }, zh: { noLeader: "没有领导者" } });
 
-function whoLeads({ strings, lang }: DrawStyle, { replay, at }: ReplayFrame): string {
+function leaderLabel({ strings, lang }: DrawStyle, { replay, at }: ReplayFrame): string {
   if (replay.lab !== undefined) return replay.lab.system;
   const leader = activeLeader(replay, at);
   return leader === null ? MESSAGES[lang].noLeader : strings.leads(leader.id, leader.term);

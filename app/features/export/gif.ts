@@ -11,7 +11,7 @@ export interface Bitmap {
 /** GIF delays are in hundredths of a second. */
 export const GIF_FRAMES_A_SECOND = 10;
 /** How long the last frame is shown before the animation loops. */
-const LAST_MS = 2_000;
+const LAST_FRAME_MS = 2_000;
 const UNCHANGED = 0;
 const KEEP_FRAME = 1;
 
@@ -26,7 +26,7 @@ export async function gifOf(
     const { width, height, data } = await paint(svg);
     const pixels = new Uint32Array(new Uint8Array(data).buffer);
     const { indices, palette } = changesOf(pixels, before);
-    const delay = i === frames.length - 1 ? LAST_MS : 1_000 / GIF_FRAMES_A_SECOND;
+    const delay = i === frames.length - 1 ? LAST_FRAME_MS : 1_000 / GIF_FRAMES_A_SECOND;
     gif.writeFrame(indices, width, height, {
       palette,
       delay,
@@ -41,7 +41,7 @@ export async function gifOf(
 }
 
 /** The most common colours are kept exactly, because a slightly wrong background would leave visible trails. */
-const EXACT = 64;
+const EXACT_MAX = 64;
 const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
 
 function changesOf(pixels: Uint32Array, before: Uint32Array) {
@@ -54,8 +54,8 @@ function changesOf(pixels: Uint32Array, before: Uint32Array) {
     counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
   }
   const colors = [...counts].toSorted((a, b) => b[1] - a[1]).map(([pixel]) => pixel);
-  const rare = new Uint8Array(Uint32Array.from(colors.slice(EXACT)).buffer);
-  const used = [...colors.slice(0, EXACT).map(rgbOf), ...(rare.length > 0 ? quantize(rare, 255 - EXACT) : [])];
+  const rare = new Uint8Array(Uint32Array.from(colors.slice(EXACT_MAX)).buffer);
+  const used = [...colors.slice(0, EXACT_MAX).map(rgbOf), ...(rare.length > 0 ? quantize(rare, 255 - EXACT_MAX) : [])];
   const places = new Map(colors.map((pixel) => [pixel, 1 + nearestColorIndex(used, rgbOf(pixel))]));
   const indices = new Uint8Array(pixels.length);
   for (const i of changed) indices[i] = places.get(pixels[i] ?? 0) ?? UNCHANGED;

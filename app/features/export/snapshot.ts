@@ -2,14 +2,14 @@
  * Takes a screenshot of part of the page, as SVG around a copy of the HTML. Browsers render this, but slide programs do
  * not. The whole document is copied and then cropped, because an element's appearance depends on its surroundings.
  */
-import { type Rect, escaped, tag } from "../../shared/draw/svg.ts";
+import { type Rect, escapeXml, tag } from "../../shared/draw/svg.ts";
 import { dataUrlOf } from "./canvas.ts";
 
 export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark"): string {
   const size = { width: Math.ceil(width), height: Math.ceil(height) };
   // The copy is a nested image, so that media queries see the window's width.
   const page = { width: innerWidth, height: Math.max(innerHeight, Math.ceil(y + scrollY + height)) };
-  const rules = ownRules();
+  const rules = readableRules();
   const copy = new XMLSerializer().serializeToString(copyOf(document.body, rules));
   const root = Object.fromEntries([...document.documentElement.attributes].map(({ name, value }) => [name, value]));
   const whole = tag(
@@ -24,7 +24,7 @@ export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark
     tag(
       "style",
       {},
-      escaped(`${rules.map(({ cssText }) => cssText).join(" ")} *, ::before, ::after { animation: none !important }`),
+      escapeXml(`${rules.map(({ cssText }) => cssText).join(" ")} *, ::before, ::after { animation: none !important }`),
     ),
     tag("foreignObject", page, copy.replaceAll(/[^\P{Cc}\n\t]|[\p{Cs}\uFFFE\uFFFF]/gu, " ")),
   );
@@ -38,19 +38,19 @@ export function snapshotOf({ x, y, width, height }: Rect, theme: "light" | "dark
 const SVG = "http://www.w3.org/2000/svg";
 
 /** Style sheets added by browser extensions may not be readable. */
-function ownRules(): CSSRule[] {
+function readableRules(): CSSRule[] {
   const own = [...document.styleSheets].filter(({ href }) => href?.startsWith(location.origin) ?? true);
   return own.flatMap(({ cssRules }) => [...cssRules]);
 }
 
 function copyOf(body: HTMLElement, rules: readonly CSSRule[]): Element {
-  const unwritten = rules.flatMap(unwrittenIn);
+  const unwritten = rules.flatMap(unserializedProperties);
   const copy = body.cloneNode(true) as HTMLElement;
   const twins = [copy, ...copy.querySelectorAll<HTMLElement>("*")];
   for (const [i, shown] of [body, ...body.querySelectorAll("*")].entries()) {
     const twin = twins[i] as HTMLElement;
     if (shown.matches("script, noscript, dialog")) twin.remove();
-    else carryState(shown, twin);
+    else copyLiveState(shown, twin);
     for (const { selector, names } of unwritten)
       if (shown.matches(selector))
         for (const name of names) twin.style.setProperty(name, getComputedStyle(shown).getPropertyValue(name));
@@ -59,15 +59,15 @@ function copyOf(body: HTMLElement, rules: readonly CSSRule[]): Element {
 }
 
 /** Finds properties that `cssText` loses: a shorthand that uses a variable, once part of it is overridden. */
-function unwrittenIn(rule: CSSRule): { selector: string; names: string[] }[] {
+function unserializedProperties(rule: CSSRule): { selector: string; names: string[] }[] {
   if (!(rule instanceof CSSStyleRule))
-    return rule instanceof CSSGroupingRule ? [...rule.cssRules].flatMap(unwrittenIn) : [];
+    return rule instanceof CSSGroupingRule ? [...rule.cssRules].flatMap(unserializedProperties) : [];
   const names = rule.style.cssText.match(/[\w-]+(?=: ;)/g);
   return names === null ? [] : [{ selector: rule.selectorText, names }];
 }
 
 /** Copies the state that markup does not hold: canvas pixels, form values and scroll positions. */
-function carryState(shown: Element, twin: HTMLElement): void {
+function copyLiveState(shown: Element, twin: HTMLElement): void {
   if (shown instanceof HTMLCanvasElement) {
     const [width, height] = [`${shown.clientWidth}px`, `${shown.clientHeight}px`];
     const display = getComputedStyle(shown).display.replace(/^inline$/, "inline-block");

@@ -32,7 +32,7 @@ export function Save({ info, masked, onOpenFile }: Props) {
   const appearance = { lang: useLang(), theme: useResolvedTheme() };
   const strings = MESSAGES[appearance.lang];
   const { status, part, stop, save } = useJob(strings);
-  const button = (label: string, ending: string, make: Make) => (
+  const button = (label: string, ending: string, make: ExportJob) => (
     <Button key={label} onClick={() => void save(name + ending, make)}>
       {label}
     </Button>
@@ -153,7 +153,7 @@ function OpenButton({ label, onFile }: { readonly label: string; readonly onFile
   );
 }
 
-type Make = (onProgress: (part: number) => void) => Promise<Blob>;
+type ExportJob = (onProgress: (part: number) => void) => Promise<Blob>;
 
 /** Runs one export at a time. A new export, Stop, or closing the dialog cancels it. */
 function useJob(strings: typeof MESSAGES.en) {
@@ -164,7 +164,7 @@ function useJob(strings: typeof MESSAGES.en) {
     job.current?.abort();
     setState({ status });
   };
-  const save = async (name: string, make: Make): Promise<void> => {
+  const save = async (name: string, make: ExportJob): Promise<void> => {
     stop(strings.working);
     job.current = new AbortController();
     const { signal } = job.current;

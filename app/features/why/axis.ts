@@ -18,7 +18,7 @@ export interface Axis {
 export const LINEAR: Axis = { toAxis: (at) => at, toTime: (toAxis) => toAxis, knots: [], compressed: [] };
 
 /** A wait longer than this many message latencies is compressed. */
-const WAIT_FLIGHTS = 8;
+const WAIT_LATENCIES = 8;
 
 /** Chooses the axis and the visible interval for an answer. */
 export function axisFor(
@@ -31,7 +31,7 @@ export function axisFor(
   const links = chains.flatMap((chain) => chain.filter((link, i) => i === 0 || reader.type(link) !== "woke"));
   const instants = [...steps.map(({ at }) => at), ...links.map((link) => reader.at(link))].sort((a, b) => a - b);
   const shown = { from: (instants[0] ?? now) - flight, to: (instants.at(-1) ?? now) + 4 * flight };
-  const waits = pairs(instants).filter(([from, to]) => to - from > WAIT_FLIGHTS * flight);
+  const waits = pairs(instants).filter(([from, to]) => to - from > WAIT_LATENCIES * flight);
   const compressed = waits.map(([from, to]) => ({ from: from + flight, to: to - flight }));
   return { axis: compressed.length === 0 ? LINEAR : compressedAxis(shown, compressed), shown };
 }

@@ -13,18 +13,18 @@ export class Charts {
   #isClosed = false;
 
   async chart(wanted: ChartRequest, onProgress?: (part: number) => void): Promise<Chart> {
-    const made = await this.#ask((charting) => charting.chart(wanted, PROGRESS_MS));
+    const made = await this.#callWorker((charting) => charting.chart(wanted, PROGRESS_MS));
     if (typeof made !== "number") return made;
     onProgress?.(made / wanted.until);
     return await this.chart(wanted, onProgress);
   }
 
   async without(wanted: ChartRequest, left: readonly number[]): Promise<Chart | null> {
-    return await this.#ask((charting) => charting.without(wanted, left));
+    return await this.#callWorker((charting) => charting.without(wanted, left));
   }
 
   async trace({ spec, commands }: RunRecord, stretch: ChartInterval, format: TraceFormat): Promise<Blob> {
-    return await this.#ask((charting) => charting.trace({ spec, commands }, stretch, format));
+    return await this.#callWorker((charting) => charting.trace({ spec, commands }, stretch, format));
   }
 
   close(): void {
@@ -35,7 +35,7 @@ export class Charts {
     );
   }
 
-  async #ask<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {
+  async #callWorker<Answer>(ask: (charting: Charting) => Promise<Answer>): Promise<Answer> {
     const { coordinator, lastError } = await this.#engine;
     if (this.#isClosed) throw new Error("the diagram is closed");
     return await withTimeout(ask(coordinator as typeof coordinator & Charting), lastError);

@@ -14,7 +14,7 @@ export class DiagramCanvas {
   readonly #canvas: HTMLCanvasElement;
   readonly #model: DiagramModel;
   readonly #onDrawn: (ctx: DrawContext, scale: number) => void;
-  #sheet: DrawContext | null = null;
+  #ctx: DrawContext | null = null;
   /** Greater than 1 on a large screen. */
   #scale = 1;
   #frame = 0;
@@ -31,11 +31,11 @@ export class DiagramCanvas {
     const sizes = new ResizeObserver(redraw);
     const offs = [this.#model.store.subscribe(redraw), onPaletteChange(redraw)];
     const canvas = select(this.#canvas)
-      .call(this.#zoom())
+      .call(this.#createZoom())
       .on("dblclick.zoom", null)
-      .on("wheel.easel", (event: WheelEvent) => this.#slide(event), { passive: false })
-      .on("click.easel", (event: MouseEvent) => this.#click(event))
-      .on("pointermove.easel", (event: PointerEvent) => this.#hover(event));
+      .on("wheel.easel", (event: WheelEvent) => this.#onSidewaysWheel(event), { passive: false })
+      .on("click.easel", (event: MouseEvent) => this.#onClick(event))
+      .on("pointermove.easel", (event: PointerEvent) => this.#onHover(event));
     this.#draw();
     sizes.observe(this.#canvas);
     return () => {
@@ -64,12 +64,12 @@ export class DiagramCanvas {
     context.fillStyle = colors.paper;
     context.fillRect(0, 0, clientWidth + 1, clientHeight + 1);
     context.scale(this.#scale, this.#scale);
-    this.#sheet = drawDiagram({ ...charted, ...state }, canvasRenderer(context, colors.font), colors, frame);
-    this.#onDrawn(this.#sheet, this.#scale);
+    this.#ctx = drawDiagram({ ...charted, ...state }, canvasRenderer(context, colors.font), colors, frame);
+    this.#onDrawn(this.#ctx, this.#scale);
   }
 
   /** The model owns the window, since keys and questions also move it. Only changes of d3's transform are used. */
-  #zoom() {
+  #createZoom() {
     let last = zoomIdentity;
     return zoom<HTMLCanvasElement, unknown>()
       .clickDistance(4)
@@ -83,7 +83,7 @@ export class DiagramCanvas {
         // The zoom's fixed point. The view must not drift once the zoom limit is reached.
         const still =
           Math.abs(factor - 1) > 1e-3 ? Math.max(0, Math.min(shift / (1 - factor), this.#canvas.clientWidth)) : 0;
-        this.#model.move(factor, this.#partOf(still), this.#partOf(still * factor + shift));
+        this.#model.move(factor, this.#plotFractionAt(still), this.#plotFractionAt(still * factor + shift));
         // With many lanes the dialog is taller than the screen, so a drag also scrolls vertically.
         if (transform.k === 1) this.#canvas.closest("dialog")?.scrollBy(0, -transform.y);
         last = transform;
@@ -91,14 +91,14 @@ export class DiagramCanvas {
       .on("end", () => select(this.#canvas).property("__zoom", (last = zoomIdentity)));
   }
 
-  #slide(event: WheelEvent): void {
+  #onSidewaysWheel(event: WheelEvent): void {
     if (!isSideways(event)) return;
     event.preventDefault();
-    this.#model.move(1, this.#partOf(event.deltaX || event.deltaY), this.#partOf(0));
+    this.#model.move(1, this.#plotFractionAt(event.deltaX || event.deltaY), this.#plotFractionAt(0));
   }
 
-  #click(event: MouseEvent): void {
-    const [ctx, point] = [this.#sheet, this.#pointOf(event)];
+  #onClick(event: MouseEvent): void {
+    const [ctx, point] = [this.#ctx, this.#pointOf(event)];
     if (ctx === null) return;
     const [whole, picked] = [this.#overviewAt(point), eventAt(ctx, point)];
     if (whole !== null) this.#model.centre(whole);
@@ -106,18 +106,18 @@ export class DiagramCanvas {
     this.#model.go(whole ?? at, picked);
   }
 
-  #hover(event: PointerEvent): void {
+  #onHover(event: PointerEvent): void {
     const point = this.#pointOf(event);
     const whole = this.#overviewAt(point);
     if (event.buttons === 1 && whole !== null) this.#model.centre(whole);
-    if (event.buttons !== 0 || this.#sheet === null) return;
-    const [{ reader, narrator }, under] = [this.#sheet, eventAt(this.#sheet, point)];
+    if (event.buttons !== 0 || this.#ctx === null) return;
+    const [{ reader, narrator }, under] = [this.#ctx, eventAt(this.#ctx, point)];
     this.#canvas.title = reader.has(under) ? narrator.event(under) : "";
     this.#canvas.style.cursor = under !== 0 || whole !== null ? "pointer" : "";
   }
 
   #overviewAt([x, y]: XY): number | null {
-    return this.#sheet !== null && y >= this.#sheet.overview.y ? overviewScale(this.#sheet).invert(x) : null;
+    return this.#ctx !== null && y >= this.#ctx.overview.y ? overviewScale(this.#ctx).invert(x) : null;
   }
 
   #pointOf({ clientX, clientY }: Pick<Touch, "clientX" | "clientY">): XY {
@@ -125,8 +125,8 @@ export class DiagramCanvas {
     return [(clientX - left) / this.#scale, (clientY - top) / this.#scale];
   }
 
-  #partOf(pixel: number): number {
-    const { x = 0, width = 1 } = this.#sheet?.plot ?? {};
+  #plotFractionAt(pixel: number): number {
+    const { x = 0, width = 1 } = this.#ctx?.plot ?? {};
     return (pixel / this.#scale - x) / width;
   }
 }

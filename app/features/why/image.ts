@@ -1,7 +1,7 @@
 /** Exports the diagram's visible window and its question as an image of fixed width. */
 import { present } from "../../../engine/index.ts";
 import { type Palette, palette } from "../../shared/ui/palette.ts";
-import { wrapped } from "./draw/answer.ts";
+import { wrapText } from "./draw/answer.ts";
 import { canvasRenderer } from "./draw/canvas-renderer.ts";
 import { drawDiagram } from "./draw/diagram.ts";
 import type { Renderer } from "./draw/renderer.ts";
@@ -19,7 +19,7 @@ export async function diagramImage(scene: DiagramInput, format: "svg" | "png"): 
     const type = { fill: colors["ink-2"], size: 17 };
     gfx.box({ x: 0, y: 0, ...size }, { fill: colors.paper });
     gfx.text(title, [RIM, 38], { fill: colors.ink, size: 28, bold: true });
-    const gist = answer ? wrapped(gfx, narrator.phrase(answer.gist), frame.width, type) : [];
+    const gist = answer ? wrapText(gfx, narrator.phrase(answer.gist), frame.width, type) : [];
     for (const [row, line] of gist.entries()) gfx.text(line, [RIM, 72 + 21 * row], type);
     drawDiagram({ ...scene, picked: 0 }, gfx, colors, frame);
   };

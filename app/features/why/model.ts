@@ -51,11 +51,11 @@ export interface DiagramState {
   readonly playing: boolean;
 }
 
-const NARROWEST = MS / 10;
+const WINDOW_MIN = MS / 10;
 /** As a fraction of the window: how far it may extend past the run, and how close the playhead gets to its edge. */
 const MARGIN = 0.08;
 /** A running simulation is charted again after this long, or after three times as long as charting took. */
-const REST_MS = 100;
+const RECHART_DELAY_MS = 100;
 
 export class DiagramModel {
   readonly source: Playhead;
@@ -95,7 +95,7 @@ export class DiagramModel {
   }
 
   async start(question?: Question): Promise<void> {
-    await this.#chart(question?.at ?? this.source.position().at);
+    await this.#loadChart(question?.at ?? this.source.position().at);
     this.follow();
     this.showWhole();
     if (question !== undefined) await this.ask(question);
@@ -107,17 +107,17 @@ export class DiagramModel {
     this.#pause();
     const asked = question.at ?? now;
     const at = subjectOf(charted.reader, question, asked)?.at ?? asked;
-    if (!covers(charted.reader.chart.detail, at)) await this.#chart(at);
+    if (!covers(charted.reader.chart.detail, at)) await this.#loadChart(at);
     const { reader } = this.state.charted ?? charted;
     const answer = explain(reader, question, now);
     if (answer === null) return this.store.setState({ error: "unanswered" });
     this.store.setState({ answer, checked: answer.claim && "checking", picked: 0, error: null });
     this.#suggest(answer.steps.at(-1)?.at ?? now);
     this.setCompressed(true);
-    await this.#check(answer);
+    await this.#checkFaults(answer);
   }
 
-  async #check(answer: Explanation): Promise<void> {
+  async #checkFaults(answer: Explanation): Promise<void> {
     if (answer.claim === null) return;
     const isWanted = (): boolean => this.state.answer === answer;
     try {
@@ -140,7 +140,7 @@ export class DiagramModel {
     const { axis, shown } = axisFor(charted.reader, answer, now);
     this.store.setState({ canCompress: axis !== LINEAR });
     const rim = isCompressed ? 0 : (shown.to - shown.from) * MARGIN;
-    this.#show(isCompressed ? axis : LINEAR, { from: shown.from - rim, to: shown.to + rim });
+    this.#setWindow(isCompressed ? axis : LINEAR, { from: shown.from - rim, to: shown.to + rim });
   }
 
   showWhole(): void {
@@ -148,7 +148,7 @@ export class DiagramModel {
     const from = end > origin ? origin : 0;
     this.store.setState({ answer: null });
     this.#suggest(this.state.now);
-    this.#show(LINEAR, { from, to: Math.max(end + (end - from) / 100, from + 10 * MS) });
+    this.#setWindow(LINEAR, { from, to: Math.max(end + (end - from) / 100, from + 10 * MS) });
   }
 
   /** Zooms by `factor`, and moves the point at fraction `from` of the window to fraction `to`. */
@@ -156,7 +156,7 @@ export class DiagramModel {
     const { axis, window, charted } = this.state;
     const [start, end] = [axis.toAxis(0), axis.toAxis(charted?.reader.chart.endsAt ?? 0)];
     const before = window.to - window.from;
-    const width = Math.max(NARROWEST, Math.min(before / factor, Math.max(before, (end - start) * (1 + 2 * MARGIN))));
+    const width = Math.max(WINDOW_MIN, Math.min(before / factor, Math.max(before, (end - start) * (1 + 2 * MARGIN))));
     const wanted = window.from + from * before - to * width;
     const left = Math.max(start - width * MARGIN, Math.min(wanted, end - width / 2));
     this.store.setState({ window: { from: left, to: left + width } });
@@ -164,13 +164,13 @@ export class DiagramModel {
 
   /** Zooms around the selected event or the playhead, if it is visible. */
   zoom(factor: number): void {
-    const part = this.#partOf(this.#cursor);
+    const part = this.#windowFractionAt(this.#cursor);
     const about = part >= 0 && part <= 1 ? part : 0.5;
     this.move(factor, about, about);
   }
 
   centre(at: Micros): void {
-    this.move(1, this.#partOf(at), 0.5);
+    this.move(1, this.#windowFractionAt(at), 0.5);
   }
 
   /** Pauses the run and seeks to that time. */
@@ -183,7 +183,7 @@ export class DiagramModel {
     this.store.setState({ picked, now: at, error: null });
     this.#suggest(at);
     if (!covers(this.shown, at)) this.centre(at);
-    if (!covers(chart.detail, at)) void this.#chart(at);
+    if (!covers(chart.detail, at)) void this.#loadChart(at);
   }
 
   pick(event: number): void {
@@ -209,7 +209,7 @@ export class DiagramModel {
     const { at, end: head, playing } = this.source.position();
     const stopped = this.state.playing && !playing;
     this.store.setState({ now: at, playing, ...(playing && { picked: 0 }) });
-    const part = this.#partOf(at);
+    const part = this.#windowFractionAt(at);
     if (playing && (part < 0 || part > 1 - MARGIN)) this.move(1, part, part < 0 ? MARGIN : 1 - MARGIN);
     if (stopped) this.#suggest(at);
     const { charted, error } = this.state;
@@ -220,14 +220,14 @@ export class DiagramModel {
     if (this.#isCatchingUp) return;
     this.#isCatchingUp = true;
     const began = performance.now();
-    await this.#chart(reader.chart.detail.from);
+    await this.#loadChart(reader.chart.detail.from);
     this.#suggest(this.state.now);
-    await new Promise((resolve) => setTimeout(resolve, Math.max(REST_MS, 3 * (performance.now() - began))));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(RECHART_DELAY_MS, 3 * (performance.now() - began))));
     this.#isCatchingUp = false;
     this.follow();
   }
 
-  async #chart(around: Micros): Promise<void> {
+  async #loadChart(around: Micros): Promise<void> {
     const make = async (): Promise<void> => {
       const { spec, commands } = present(await this.source.recording(), "a run");
       const wanted = { spec, commands, around, until: this.source.position().end };
@@ -260,12 +260,12 @@ export class DiagramModel {
     if (this.source.position().playing) this.source.toggle();
   }
 
-  #partOf(at: Micros): number {
+  #windowFractionAt(at: Micros): number {
     const { axis, window } = this.state;
     return (axis.toAxis(at) - window.from) / (window.to - window.from);
   }
 
-  #show(axis: Axis, { from, to }: ChartInterval): void {
+  #setWindow(axis: Axis, { from, to }: ChartInterval): void {
     this.store.setState({ axis, window: { from: axis.toAxis(from), to: axis.toAxis(to) } });
   }
 }

@@ -71,7 +71,7 @@ function explainPicked(model: DiagramModel): void {
 }
 
 /** Up selects the cause. Down selects the effect on the highlighted chain, or else the latest effect. */
-function alongCauses(model: DiagramModel, way: "up" | "down"): void {
+function selectAlongChain(model: DiagramModel, way: "up" | "down"): void {
   const { charted, picked, answer } = model.state;
   if (charted === null) return;
   const [{ reader }, highlighted = []] = [charted, answer?.chains.flat()];
@@ -84,8 +84,8 @@ function alongCauses(model: DiagramModel, way: "up" | "down"): void {
 const KEYS: Readonly<Record<string, (model: DiagramModel, shifted: boolean) => void>> = {
   ArrowLeft: (model, shifted) => (shifted ? model.move(1, 0, 0.2) : model.step(-1)),
   ArrowRight: (model, shifted) => (shifted ? model.move(1, 0.2, 0) : model.step(1)),
-  ArrowUp: (model) => alongCauses(model, "up"),
-  ArrowDown: (model) => alongCauses(model, "down"),
+  ArrowUp: (model) => selectAlongChain(model, "up"),
+  ArrowDown: (model) => selectAlongChain(model, "down"),
   PageUp: (model) => model.step(-1, true),
   PageDown: (model) => model.step(1, true),
   Home: (model) => model.go(model.source.position().origin),

@@ -3,11 +3,11 @@ import { type Micros, SECOND } from "../../../engine/index.ts";
 import { ticksApart } from "../../shared/ui/ticks.ts";
 
 /** A run this many times longer than most would dwarf the others, so it is clipped at the edge. */
-const OUTLIER = 2;
+const OUTLIER_FACTOR = 2;
 
 export function axisFor(spans: readonly Micros[]): Micros {
   const most = spans.toSorted((a, b) => a - b)[Math.floor(spans.length * 0.75)] ?? SECOND;
-  return Math.max(most, ...spans.filter((span) => span <= OUTLIER * most));
+  return Math.max(most, ...spans.filter((span) => span <= OUTLIER_FACTOR * most));
 }
 
 export function ticksOf(axis: Micros): { readonly x: string; readonly label: string }[] {

@@ -39,7 +39,7 @@ export const subtitleOf = (outcome: RunOutcome, strings: CatalogStrings): string
   (isStory(outcome) ? titleOf : termOf)(outcome, strings);
 
 /** Extra text for the search index: the story's scenes, and its description in the sandbox. */
-export function moreOf(story: StoryOutcome, strings: CatalogStrings): string[] {
+export function extraSearchText(story: StoryOutcome, strings: CatalogStrings): string[] {
   const { sandbox, of } = strings;
   return [
     ...scenesOf(story).flatMap((scene) => [of(scene.title), of(scene.text)]),

@@ -1,7 +1,7 @@
 /** One row of the catalogue: a story's or case's description, thumbnail and verdict. */
 import type { Micros } from "../../../engine/index.ts";
 import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
-import { describeEnding, headingOf, isCase, minutesOf, moreOf, subtitleOf, textOf, toneOf } from "./entry.ts";
+import { describeEnding, headingOf, isCase, minutesOf, extraSearchText, subtitleOf, textOf, toneOf } from "./entry.ts";
 import { Bilingual, CHINESE, ENGLISH } from "./messages.tsx";
 import { RunThumbnail } from "./thumbnail.tsx";
 
@@ -10,7 +10,7 @@ export const pageOf = ({ id }: RunOutcome): string => `../story/${encodeURICompo
 
 export function Row({ outcome, axis }: { readonly outcome: RunOutcome; readonly axis: Micros }) {
   const { id, endsAt, program, subject } = outcome;
-  const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((strings) => moreOf(outcome, strings));
+  const more = isCase(outcome) ? [] : [ENGLISH, CHINESE].flatMap((strings) => extraSearchText(outcome, strings));
   return (
     <li
       className="row"

@@ -26,13 +26,13 @@ interface Lane {
 const KINDS = Object.keys(ENGLISH.legend) as Kind[];
 const NAMES_MAX = 5;
 /** A round trip of waiting precedes every grant. Waits shorter than this fraction of the run are not drawn. */
-export const TOO_SHORT = 0.008;
+export const WAIT_FRACTION_MIN = 0.008;
 
 function lanesIn({ seen, endsAt }: RunOutcome): Lane[] {
   const lanes: readonly Lane[] =
     "replay" in seen ? lanesOf(seen.replay, ENGLISH.view).filter(({ main }) => main) : seen.lanes;
   const isDrawn = ({ kind, from, to }: LaneBand): boolean =>
-    kind === "waits" || kind === "unaware" ? to - from > TOO_SHORT * endsAt : kind in ENGLISH.legend;
+    kind === "waits" || kind === "unaware" ? to - from > WAIT_FRACTION_MIN * endsAt : kind in ENGLISH.legend;
   const isServer = "replay" in seen && seen.replay.programs.length === 0;
   // The legend tells a stale leader from a stale lock holder.
   const named = (band: LaneBand): LaneBand => (isServer && band.kind === "wrong" ? { ...band, kind: "deposed" } : band);

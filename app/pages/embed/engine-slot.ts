@@ -12,7 +12,7 @@ const QUIET_MS = 400;
 const FRAMES_MAX = 200;
 
 let slotOwners: readonly unknown[] = [];
-let heardAt = Number.NEGATIVE_INFINITY;
+let lastClaimAt = Number.NEGATIVE_INFINITY;
 
 export const hasSlot = (): boolean => slotOwners.includes(window);
 
@@ -21,27 +21,27 @@ export function watchSlot(onLost: () => void): void {
     if (data !== SLOT_MESSAGE) return;
     const was = hasSlot();
     slotOwners = [...slotOwners.filter((other) => other !== source), source].slice(-SLOTS);
-    heardAt = performance.now();
+    lastClaimAt = performance.now();
     if (was && !hasSlot()) onLost();
   });
 }
 
-export function keepSlot(): void {
+export function claimSlot(): void {
   for (const frame of new Set([...framesOfPage(), window])) frame.postMessage(SLOT_MESSAGE, "*");
 }
 
 export async function takeSlot(): Promise<void> {
-  keepSlot();
-  await rest(RELEASE_MS);
+  claimSlot();
+  await sleep(RELEASE_MS);
   if (hasSlot()) return;
-  await quiet();
+  await waitForQuiet();
   await takeSlot();
 }
 
-export async function quiet(): Promise<void> {
+export async function waitForQuiet(): Promise<void> {
   const since = performance.now() - QUIET_MS;
-  await rest(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (heardAt > since ? QUIET_MS : 0));
-  if (heardAt > performance.now() - QUIET_MS) await quiet();
+  await sleep(RELEASE_MS * Math.max(0, framesOfPage().indexOf(window)) + (lastClaimAt > since ? QUIET_MS : 0));
+  if (lastClaimAt > performance.now() - QUIET_MS) await waitForQuiet();
 }
 
 /** Even a cross-origin window lets its child frames be listed. */
@@ -52,4 +52,4 @@ function framesOfPage(): Window[] {
   return found.slice(1);
 }
 
-const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

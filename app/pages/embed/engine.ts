@@ -1,6 +1,6 @@
 /** The embed's engine. Its code is not unpacked until the first call. */
 import { startEngine } from "../../playback/engine/loader.ts";
-import { keepSlot, takeSlot } from "./engine-slot.ts";
+import { claimSlot, takeSlot } from "./engine-slot.ts";
 import { IdleEngine } from "./idle-engine.ts";
 import { useFrame } from "./state.ts";
 
@@ -9,7 +9,7 @@ const ANNOUNCE_MS = 150;
 
 export const engine = new IdleEngine(async () => {
   await takeSlot();
-  const announceTimer = setInterval(keepSlot, ANNOUNCE_MS);
+  const announceTimer = setInterval(claimSlot, ANNOUNCE_MS);
   const started = await startEngine().finally(() => clearInterval(announceTimer));
   useFrame.setState({ workersBlocked: started.inPageBecause !== null });
   return started;

@@ -17,9 +17,9 @@ export class Reporter {
   readonly #send: (event: StageEvent & Position) => void;
   /** The last contents of each event, as JSON. */
   readonly #last = new Map<keyof StageEventMap, string>();
-  #show: EmbedContent | null = null;
-  #before: Position | null = null;
-  #tickedMs = 0;
+  #content: EmbedContent | null = null;
+  #lastPosition: Position | null = null;
+  #lastTickMs = 0;
 
   constructor(send: (event: StageEvent & Position) => void) {
     this.#send = send;
@@ -28,7 +28,7 @@ export class Reporter {
   update({ show, started, pausedBy, wantedHeight, ticks, options }: FrameState, nowMs: number): void {
     if (show === null) return;
     const [position, { step, stopped, verdict, violation, failed }] = [positionOf(show), show.status()];
-    if (show !== this.#show) this.#sendReady(show, position);
+    if (show !== this.#content) this.#sendReady(show, position);
     this.#sendIfChanged("title", { title: show.about().title }, position);
     this.#sendIfChanged(
       "height",
@@ -37,12 +37,12 @@ export class Reporter {
     );
     this.#sendIfChanged("failed", failed === null ? null : { why: failed }, position);
     if (!started) return;
-    const wasPlaying = this.#before?.playing ?? false;
+    const wasPlaying = this.#lastPosition?.playing ?? false;
     if (position.playing && !wasPlaying) this.#send({ type: "playing", ...position });
     // A state that began and ended between two frames is reported too, with its own time.
     const { playback } = show;
     const { at: to, origin } = playback.position();
-    const from = origin + Math.round((this.#before?.at ?? 0) * SECOND);
+    const from = origin + Math.round((this.#lastPosition?.at ?? 0) * SECOND);
     const passed = wasPlaying ? playback.changeTimes().filter((at) => at > from && at < to) : [];
     for (const at of [...passed, to])
       this.#sendView(playback.view(at), violation, { ...position, at: (at - origin) / SECOND });
@@ -50,16 +50,16 @@ export class Reporter {
     this.#sendIfChanged("verdict", verdict === null ? null : { says: verdict }, position);
     if (wasPlaying && !position.playing)
       this.#send({ type: "paused", why: pausedBy ?? stopped ?? "asked", ...position });
-    if (ticks && position.playing && nowMs - this.#tickedMs >= TICK_MS) {
-      this.#tickedMs = nowMs;
+    if (ticks && position.playing && nowMs - this.#lastTickMs >= TICK_MS) {
+      this.#lastTickMs = nowMs;
       this.#send({ type: "tick", ...position });
     }
-    this.#before = position;
+    this.#lastPosition = position;
   }
 
   #sendReady(show: EmbedContent, position: Position): void {
-    this.#show = show;
-    this.#before = null;
+    this.#content = show;
+    this.#lastPosition = null;
     this.#last.clear();
     this.#send({ type: "ready", version: VERSION, ...show.about(), ...position });
   }

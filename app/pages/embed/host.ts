@@ -15,7 +15,7 @@ const IMAGE_WIDTH = 1_200;
 /** These requests work on the poster. Any other starts the run first. */
 const KEEPS_POSTER: readonly Request["type"][] = ["open", "set", "pause", "link", "picture"];
 
-const shown = (): EmbedContent => present(useFrame.getState().show, "something shown");
+const currentContent = (): EmbedContent => present(useFrame.getState().show, "something shown");
 
 export function serve(port: MessagePort): void {
   const send = (message: object): void => port.postMessage(message);
@@ -23,19 +23,19 @@ export function serve(port: MessagePort): void {
   const update = (): void => reporter.update(useFrame.getState(), performance.now());
   // One move changes the state several times, and only the result should be reported.
   const updateSoon = (): void => queueMicrotask(update);
-  let unsubscribe = shown().playback.subscribe(updateSoon);
+  let unsubscribe = currentContent().playback.subscribe(updateSoon);
   onLangChange(updateSoon);
   useFrame.subscribe(({ show }, before) => {
     updateSoon();
     if (show === before.show) return;
     unsubscribe();
-    unsubscribe = shown().playback.subscribe(updateSoon);
+    unsubscribe = currentContent().playback.subscribe(updateSoon);
   });
-  useFrame.setState({ emit: (event) => send({ ...event, ...positionOf(shown()) }) });
+  useFrame.setState({ emit: (event) => send({ ...event, ...positionOf(currentContent()) }) });
   const receive = requestQueue(async (message) => {
-    const value = await execute(readRequest(message), shown());
+    const value = await execute(readRequest(message), currentContent());
     update();
-    return { ...positionOf(shown()), ...((typeof value === "string" || value instanceof Blob) && { value }) };
+    return { ...positionOf(currentContent()), ...((typeof value === "string" || value instanceof Blob) && { value }) };
   }, send);
   addEventListener("pagehide", ({ persisted }) => persisted || emit({ type: "unloaded" }));
   port.onmessage = ({ data }) => receive(data, performance.now());

@@ -1,7 +1,7 @@
 /** The keyboard inside an embed. */
 import { crashLeader } from "../../playback/playback.ts";
 import { directionOf, isBrowserShortcut } from "../talk/keys.ts";
-import { begin, emit, hold, play, useFrame } from "./state.ts";
+import { begin, emit, pauseFor, play, useFrame } from "./state.ts";
 
 /** A click gives the frame the keyboard focus, so keys are forwarded to keep a slide deck's clicker working. */
 export function listenForKeys(): void {
@@ -10,7 +10,7 @@ export function listenForKeys(): void {
   addEventListener("message", ({ source, data }) => {
     if (source !== window.parent || useFrame.getState().emit !== null) return;
     inPlainDeck ||= data === "slide:start";
-    if (data === "slide:stop") hold("hidden");
+    if (data === "slide:stop") pauseFor("hidden");
     if (data === "slide:start" && useFrame.getState().pausedBy === "hidden") void play();
   });
   addEventListener("keydown", (event) => {

@@ -1,9 +1,9 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
-import { keepSlot, quiet } from "./engine-slot.ts";
+import { claimSlot, waitForQuiet } from "./engine-slot.ts";
 import { engine } from "./engine.ts";
-import { inView } from "./in-view.ts";
+import { waitUntilVisible } from "./in-view.ts";
 import { type EmbedOptions, type InvalidOption, invalidOption, wantsLive } from "./options.ts";
 import { RequestError, type EmbedContent } from "./content.ts";
 import { begin, play, useFrame } from "./state.ts";
@@ -63,7 +63,7 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
     // A live run may deliver one more update after it was paused.
     const wasMoved = now.event === null && !before.playing && now.at !== before.at;
     if (starts || wasMoved) useFrame.setState({ pausedBy: null });
-    if (starts && now.event !== null) keepSlot();
+    if (starts && now.event !== null) claimSlot();
     before = now;
   });
 }
@@ -76,8 +76,8 @@ async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   const isUntouched = (): boolean => useFrame.getState().show === show && !useFrame.getState().started;
   if (when === "poster") return await show.showPoster().then(() => engine.sleep());
   const hasScenes = show instanceof StoryContent;
-  if (when === "visible" || (when === "still" && !hasScenes)) await inView();
-  if (!hasScenes) await quiet();
+  if (when === "visible" || (when === "still" && !hasScenes)) await waitUntilVisible();
+  if (!hasScenes) await waitForQuiet();
   if (!isUntouched()) return;
   if (when === "now" || (when === "visible" && !matchMedia("(prefers-reduced-motion: reduce)").matches))
     return await play();

@@ -7,7 +7,7 @@ import { RequestError } from "./content.ts";
 
 const WAITING_MAX = 50;
 /** Rate limits per second: the requests that are executed, and those that are answered at all. */
-const TAKEN_MAX = 200;
+const ACCEPTED_MAX = 200;
 const ANSWERED_MAX = 2_000;
 
 export type RequestResult = Omit<Extract<Answer, { type: "done" }>, "id" | "type">;
@@ -38,8 +38,8 @@ export function requestQueue(execute: (message: unknown) => Promise<RequestResul
     came += 1;
     if (came > ANSWERED_MAX) return;
     const id = idOf(message);
-    if (came > TAKEN_MAX || waiting >= WAITING_MAX)
-      return send({ type: "refused", id, rule: "too-many", figures: { waiting: WAITING_MAX, aSecond: TAKEN_MAX } });
+    if (came > ACCEPTED_MAX || waiting >= WAITING_MAX)
+      return send({ type: "refused", id, rule: "too-many", figures: { waiting: WAITING_MAX, aSecond: ACCEPTED_MAX } });
     waiting += 1;
     tail = tail.then(async () => {
       try {

@@ -9,10 +9,10 @@ import { MarkSchema } from "./options.ts";
 import { RequestError } from "./content.ts";
 
 const maybe = v.exactOptional;
-const LINK_LETTERS_MAX = 131_072;
+const LINK_LENGTH_MAX = 131_072;
 /** Limits the values in a command, because a structured clone may contain cycles and arrays of any length. */
 const VALUES_MAX = 1_000;
-const NAMING = new Set(["process", "from", "to", "member", "client", "id"]);
+const PROCESS_FIELDS = new Set(["process", "from", "to", "member", "client", "id"]);
 
 const isStepKind = (kind: unknown): boolean =>
   typeof kind === "string" && /^(?:event|message|role|lock|step:[\w*-]{1,40})$/.test(kind);
@@ -28,7 +28,7 @@ const FIELDS: Readonly<Record<Request["type"], v.ObjectEntries>> = {
     kind: maybe(v.custom<StepKind>(isStepKind, "event, message, role, lock or step:LABEL")),
     back: maybe(v.boolean()),
   },
-  open: { story: maybe(StorySchema), s: maybe(v.pipe(v.string(), v.maxLength(LINK_LETTERS_MAX))) },
+  open: { story: maybe(StorySchema), s: maybe(v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX))) },
   set: {
     speed: maybe(SpeedSchema),
     theme: maybe(v.picklist(["auto", "light", "dark"])),
@@ -48,7 +48,7 @@ export function readRequest(message: unknown): ValidRequest {
   if (typeof type !== "string" || !Object.hasOwn(FIELDS, type))
     throw new RequestError({ rule: "unknown-message", allowed: Object.keys(FIELDS) });
   const schema = v.strictObject({ type: v.string(), id: maybe(v.unknown()), ...FIELDS[type as Request["type"]] });
-  const { id: _, ...request } = checked(schema, message);
+  const { id: _, ...request } = validate(schema, message);
   return request as ValidRequest;
 }
 
@@ -63,15 +63,15 @@ export function readCommand(command: unknown, { leader, lock, clients }: RunView
   const named = (value: unknown, field: string): unknown => {
     values += Array.isArray(value) ? value.length : 1;
     if (values > VALUES_MAX) throw new RequestError({ rule: "invalid", field: "command", problem: "too large" });
-    if (typeof value === "string" && NAMING.has(field)) return idOf(value);
+    if (typeof value === "string" && PROCESS_FIELDS.has(field)) return idOf(value);
     if (Array.isArray(value)) return value.map((item) => named(item, field));
     if (Object.prototype.toString.call(value) !== "[object Object]") return value;
     return Object.fromEntries(Object.entries(value as object).map(([key, item]) => [key, named(item, key)]));
   };
-  return checked(CommandSchema, named(command, ""));
+  return validate(CommandSchema, named(command, ""));
 }
 
-function checked<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
+function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
   const read = v.safeParse(schema, value, { abortEarly: true });
   if (read.success) return read.output;
   const [issue] = read.issues;

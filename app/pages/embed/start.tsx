@@ -13,7 +13,7 @@ import { listenForKeys } from "./keys.ts";
 import { openEmbed } from "./open.ts";
 import { readOptions } from "./options.ts";
 import { waitForHandshake } from "./port.ts";
-import { hold, useFrame } from "./state.ts";
+import { pauseFor, useFrame } from "./state.ts";
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
   // Listen before the first await, because the host sends its handshake as soon as the frame has loaded.
@@ -38,6 +38,6 @@ async function openFromUrl(): Promise<boolean> {
 
 /** A replay needs no engine, so only a live run is paused. */
 function releaseEngine(): void {
-  if (useFrame.getState().show?.playback.position().event !== null) hold("crowded");
+  if (useFrame.getState().show?.playback.position().event !== null) pauseFor("crowded");
   void engine.sleep();
 }

@@ -46,7 +46,7 @@ export function reportAction(command: Command): void {
   emit({ type: "acted", command, by: hostCommands.has(command) ? "host" : "reader" });
 }
 
-export function hold(why: PauseReason): void {
+export function pauseFor(why: PauseReason): void {
   const { show } = useFrame.getState();
   if (show?.playback.position().playing !== true) return;
   useFrame.setState({ pausedBy: why });

@@ -16,7 +16,7 @@ function load(name: string): object {
   const module = loaded.get(name) ?? { exports: {} };
   if (loaded.has(name)) return module.exports;
   loaded.set(name, module);
-  const script: Chunk = Object.assign(document.createElement("script"), { text: unpacked(name) });
+  const script: Chunk = Object.assign(document.createElement("script"), { text: unpackChunk(name) });
   document.head.append(script);
   script.remove();
   if (script.run === undefined) throw new Error(`${name} did not run`);
@@ -24,7 +24,7 @@ function load(name: string): object {
   return module.exports;
 }
 
-function unpacked(name: string): string {
+function unpackChunk(name: string): string {
   const block = document.getElementById(name);
   if (block === null) throw new Error(`the file has no ${name}`);
   block.remove();

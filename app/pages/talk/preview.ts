@@ -9,7 +9,7 @@ import { TALK_MESSAGES } from "./messages.ts";
 export type Preview = Awaited<ReturnType<typeof previewOf>>;
 
 /** Cues closer than this fraction of the strip share a mark. */
-const APART = 0.22;
+const CUE_GAP_MIN = 0.22;
 
 type Band = ReturnType<typeof lanesOf>[number]["bands"][number];
 
@@ -37,7 +37,7 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
   const cues: { after: number; lines: { text: string; isAnomaly: boolean }[] }[] = [];
   for (const { after, ...line } of events) {
     const last = cues.at(-1);
-    if (last !== undefined && after - last.after < APART * (to - from)) last.lines.push(line);
+    if (last !== undefined && after - last.after < CUE_GAP_MIN * (to - from)) last.lines.push(line);
     else cues.push({ after, lines: [line] });
   }
   const scene = chapter.scenes[segmentAt(timeScale, stop.outcome ? from : to).scene];

@@ -45,7 +45,7 @@ export class Talk {
     const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);
     if (key === "b" || key === "." || (black && direction !== undefined)) this.#setBlank(!black);
     else if (direction !== undefined && event.shiftKey) stepToChange(presentation, direction);
-    else if (direction !== undefined) void this.#turn(direction);
+    else if (direction !== undefined) void this.#navigate(direction);
     else if (key === "l") crashLeader(presentation);
     else if (key === "n") void this.#openNotes();
     else if (key === "f") document.documentElement.requestFullscreen().catch(() => null);
@@ -62,7 +62,7 @@ export class Talk {
     this.store.setState({ black });
   }
 
-  async #turn(direction: "next" | "back"): Promise<void> {
+  async #navigate(direction: "next" | "back"): Promise<void> {
     const { presentation } = this.store.getState();
     const other = this.presentations[this.presentations.indexOf(presentation) + (direction === "next" ? 1 : -1)];
     if (!(await presentation[direction]()) && other !== undefined)

@@ -1,5 +1,5 @@
 /** Finds the story that a URL or link names. This module loads on demand, because it imports every story. */
-import { type Recorded, type RunSpec, SECOND, share } from "../../../engine/index.ts";
+import { isEqual, type Recorded, type RunSpec, SECOND } from "../../../engine/index.ts";
 import { ALL_STORIES, declarationOf } from "../../../engine/lab-stories.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
 import type { LoadedStory } from "../store/run-state.ts";
@@ -12,7 +12,7 @@ export function loadStory(story: Story, branch?: string): LoadedStory {
   return { plot: plotOf(story, branch), branchNames: Object.keys(story.branches), title: story.script?.title };
 }
 
-/** The story's current steps with the link's spec, whose seed may be the one that an earlier release used. */
+/** Loads a story for a link. It keeps the link's seed and config, because the story's may have changed since. */
 export function storyForLink(story: Story, spec: RunSpec, commands: readonly Recorded[]): LoadedStory {
   return loadStory({ ...story, spec, startsAt: spec.config.lab?.warmUp ?? 0 }, branchIn(story, commands));
 }
@@ -23,7 +23,7 @@ export function storyForLink(story: Story, spec: RunSpec, commands: readonly Rec
  */
 export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, commands: readonly Recorded[]): boolean {
   const { spec, startsAt, steps } = story;
-  if (seed !== spec.seed || share(spec.config, config) !== spec.config) return false;
+  if (seed !== spec.seed || !isEqual(spec.config, config)) return false;
   const revisedIn = declarationOf(`${config.lab?.system}-${config.lab?.variant}`)?.revisedIn ?? 0;
   if (engine !== undefined && engine < revisedIn) return false;
   const rest = [...commands];
@@ -35,8 +35,7 @@ export function isAsWritten(story: Story, { seed, config, engine }: RunSpec, com
     if (action.do === "drop") return take(({ command }) => command.type === "drop");
     if (action.do === "delay") return ["hold", "release"].every((type) => take(({ command }) => command.type === type));
     const isDue = (at: number): boolean => !("at" in when) || Math.abs(at - startsAt - when.at * SECOND) < 1;
-    if (action.do === "command")
-      return take(({ at, command }) => isDue(at) && share(action.command, command) === action.command);
+    if (action.do === "command") return take(({ at, command }) => isDue(at) && isEqual(action.command, command));
     return take(({ at, command }) => isDue(at) && command.type === (action.do === "to-leader" ? action.type : "clock"));
   });
   return isComplete && rest.length === 0;
@@ -50,6 +49,6 @@ function branchIn({ steps, branches, startsAt }: Story, commands: readonly Recor
   }));
   const known: readonly unknown[] = [...steps, ...done];
   return Object.keys(branches).find((name) =>
-    branches[name]?.every((step) => known.some((other) => share(other, step) === other)),
+    branches[name]?.every((step) => known.some((other) => isEqual(other, step))),
   );
 }

@@ -64,7 +64,7 @@ describe("a clicker", () => {
     await presentation.go(2);
     const { replay, at } = presentation.state;
     expect(serversAt(replay, at).map(({ role }) => role)).toEqual(Array.from({ length: 5 }, () => "candidate"));
-    const inFlight = replay.messages.filter((trip) => trip.at <= at && at < trip.at + trip.takes);
+    const inFlight = replay.messages.filter((trip) => trip.at <= at && at < trip.at + trip.duration);
     expect(inFlight.map(({ kind }) => kind)).toContain("vote-refused");
   });
 

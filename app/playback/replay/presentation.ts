@@ -15,9 +15,9 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
   readonly #record: RecordReplay;
   readonly #until: PresentationOptions["until"];
   /** Whether `go` is waiting for its replay. */
-  #isGoing = false;
+  #isLoadingStop = false;
   /** The stop at which the open turn was first answered, or null if it was answered during playback. */
-  #askedAt: number | null = null;
+  #answeredAtStop: number | null = null;
 
   constructor(bundle: StoryBundle, compute: Compute, options: PresentationOptions) {
     super(bundle, compute, options);
@@ -45,7 +45,7 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
     const index = Math.max(0, Math.min(wanted, this.stops.length - 1));
     const stop = present(this.stops[index], "a stop");
     const request = this.replayAt(index);
-    [this.latest, this.#isGoing] = [request, true];
+    [this.latest, this.#isLoadingStop] = [request, true];
     this.store.setState({ pending: "chapter", posterAge: null });
     this.progress.setState({ stop: index, isOffScript: false });
     const replay = await request.catch(() => null);
@@ -59,14 +59,14 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
       this.progress.setState({ limit: to });
       this.store.setState({ playing });
     }
-    this.#isGoing = false;
+    this.#isLoadingStop = false;
   }
 
   async next(): Promise<boolean> {
     const { stop, limit, isOffScript } = this.progress.getState();
-    const isAtStart = this.state.playbackTime === 0 && stop === 0 && limit === null && !this.#isGoing;
+    const isAtStart = this.state.playbackTime === 0 && stop === 0 && limit === null && !this.#isLoadingStop;
     if (this.state.posterAge !== null || isAtStart) await this.go(0, true);
-    else if (isOffScript || (!this.#isGoing && limit !== null && !this.isWaiting)) await this.go(stop);
+    else if (isOffScript || (!this.#isLoadingStop && limit !== null && !this.isWaiting)) await this.go(stop);
     else if (stop + 1 < this.stops.length) await this.go(stop + 1, true);
     else return false;
     return true;
@@ -111,21 +111,21 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
   /** An answer that was given at a turn's stop returns there, so that the next try can follow the script. */
   override async retry(): Promise<void> {
     if (!isAnsweredWrongly(this.state)) return;
-    if (this.#askedAt !== null) return await this.go(this.#askedAt);
+    if (this.#answeredAtStop !== null) return await this.go(this.#answeredAtStop);
     this.#leaveStop();
     await super.retry();
   }
 
   /** The action that a turn asks for leads to the next stop. Any other leaves the script. */
   override async dispatch(command: Command): Promise<CommandRefusal | null> {
-    if (this.#isGoing) return null;
-    const [before, askedAt] = [this.progress.getState(), this.#askedAt];
+    if (this.#isLoadingStop) return null;
+    const [before, askedAt] = [this.progress.getState(), this.#answeredAtStop];
     const isAsked = this.isWaiting && isAsking(this.state);
-    if (!isAnsweredWrongly(this.state)) this.#askedAt = isAsked ? before.stop : null;
+    if (!isAnsweredWrongly(this.state)) this.#answeredAtStop = isAsked ? before.stop : null;
     this.progress.setState({ limit: null, isOffScript: true });
     const refusal = await super.dispatch(command);
     if (refusal !== null) {
-      this.#askedAt = askedAt;
+      this.#answeredAtStop = askedAt;
       this.progress.setState(before);
     } else if (isAsked && (await this.replayAt(before.stop + 1).catch(() => null)) === this.state.replay)
       await this.go(before.stop + 1, true);
@@ -137,14 +137,14 @@ export class Presentation extends ReplayPlayer implements PresentationPlayback {
   }
 
   #leaveStop(): void {
-    [this.latest, this.#isGoing] = [null, false];
+    [this.latest, this.#isLoadingStop] = [null, false];
     this.progress.setState({ limit: null, isOffScript: false });
   }
 
   /** During free playback, the current stop is that of the scene on screen. */
   #followScene(): void {
     const { limit, isOffScript, stop: before } = this.progress.getState();
-    if (limit !== null || isOffScript || this.#isGoing) return;
+    if (limit !== null || isOffScript || this.#isLoadingStop) return;
     const index = sceneIndex(this.state);
     const stop = this.stops.findIndex((one) => one.index === index);
     if (stop !== before) this.progress.setState({ stop });

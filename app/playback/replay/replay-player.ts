@@ -62,13 +62,13 @@ export class ReplayPlayer implements ReplayPlayback {
   protected rate = 1;
   /** The last replay that was requested. The results of earlier requests are ignored. */
   protected latest: Promise<Replay> | null = null;
-  readonly #shipped: Replay;
+  readonly #bundled: Replay;
 
   constructor({ story, replay }: StoryBundle, compute: Compute, options: ReplayOptions) {
     this.story = story;
     this.compute = compute;
     this.options = options;
-    this.#shipped = replay;
+    this.#bundled = replay;
     const initial = this.#layOut(replay, 0);
     const playbackTime = this.#posterTime(initial.timeScale);
     this.store = createStore(() => ({
@@ -233,7 +233,7 @@ export class ReplayPlayer implements ReplayPlayback {
   async open(index: number): Promise<void> {
     const { script } = this.story;
     const { branch } = script.scenes[chapterOf(script, index)[0] ?? 0] ?? {};
-    const replay = branch === undefined ? this.#shipped : await this.#request(plotOf(this.story, branch), "chapter");
+    const replay = branch === undefined ? this.#bundled : await this.#request(plotOf(this.story, branch), "chapter");
     if (replay !== null) this.enterScene(replay, index);
   }
 
@@ -266,7 +266,7 @@ export class ReplayPlayer implements ReplayPlayback {
     if (scene?.turn.isWrong !== true) return;
     const answers = chapter.scenes.flatMap(({ turn }) => turn?.doneBy ?? []);
     const isShipped = answers.length === 0 && this.story.script.scenes[chapter.first]?.branch === undefined;
-    const next = isShipped ? this.#shipped : await this.#request(this.plot, answers);
+    const next = isShipped ? this.#bundled : await this.#request(this.plot, answers);
     if (next !== null) this.enterScene(next, scene.index ?? chapter.first);
   }
 

@@ -31,7 +31,7 @@ export function viewOf(replay: Replay, at: Micros): RunView {
 /** A replay has only the events that its stage shows. */
 export function stepTimes(replay: Replay, kind: StepKind): Micros[] {
   const { servers, programs, messages: trips, endsAt } = replay;
-  const messages = trips.flatMap(({ at, takes }) => [at, at + takes]);
+  const messages = trips.flatMap(({ at, duration }) => [at, at + duration]);
   if (kind === "message") return messages;
   if (kind === "event") return [...messages, ...instantsOf(replay)];
   const spans =

@@ -8,29 +8,29 @@ export interface Rect {
 }
 
 export type Attributes = Readonly<Record<string, string | number | false | undefined>>;
-/** Markup. Text must go through `escaped`. */
+/** Markup. Text must go through `escapeXml`. */
 export type Shapes = string | false | undefined | null | readonly Shapes[];
 
 /** Labels can contain user input, and XML cannot represent control characters or lone surrogates. */
-export function escaped(text: string): string {
+export function escapeXml(text: string): string {
   return text
     .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " ")
     .replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-export const rounded = (value: number): number => Math.round(value * 10) / 10;
+export const round1 = (value: number): number => Math.round(value * 10) / 10;
 
-export function joined(shapes: Shapes): string {
-  return typeof shapes === "string" ? shapes : shapes ? shapes.map(joined).join("") : "";
+export function toMarkup(shapes: Shapes): string {
+  return typeof shapes === "string" ? shapes : shapes ? shapes.map(toMarkup).join("") : "";
 }
 
 export function tag(name: string, attributes: Attributes, ...inside: readonly Shapes[]): string {
   const written = Object.entries(attributes).map(([key, value]) =>
     value === undefined || value === false
       ? ""
-      : ` ${key}="${typeof value === "number" ? rounded(value) : escaped(value)}"`,
+      : ` ${key}="${typeof value === "number" ? round1(value) : escapeXml(value)}"`,
   );
-  return `<${name}${written.join("")}${inside.length === 0 ? "/>" : `>${joined(inside)}</${name}>`}`;
+  return `<${name}${written.join("")}${inside.length === 0 ? "/>" : `>${toMarkup(inside)}</${name}>`}`;
 }
 
 export function stroke(color: string, width = 1.5, dashes?: string | false): Attributes {
@@ -47,7 +47,7 @@ export function circle(cx: number, cy: number, r: number, fill: string, more: At
 
 export function path(d: string, more: Attributes): string {
   return tag("path", {
-    d: d.replaceAll(/-?\d+\.\d+(?:e-\d+)?/g, (long) => String(rounded(Number(long)))),
+    d: d.replaceAll(/-?\d+\.\d+(?:e-\d+)?/g, (long) => String(round1(Number(long)))),
     fill: "none",
     ...more,
   });

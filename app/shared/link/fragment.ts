@@ -54,27 +54,27 @@ export function readFragment(text: string): Fragment | null {
   const [, v, r] = /^\{"v":(\d{1,7})(?:,"recipe":(\d{1,7}))?[,}]/.exec(found.body) ?? [];
   const engine = v === undefined ? null : Number(v);
   const recipe = engine === null ? null : Number(r ?? FIRST_RECIPE);
-  return { form: FORM, engine, recipe, run: found.is === "whole" && (engine !== 7 || isReadBy7(found.body)), link };
+  return { form: FORM, engine, recipe, run: found.is === "whole" && (engine !== 7 || fitsEngine7(found.body)), link };
 }
 
 /** Engine 7 rejects links with any other field, and cannot report that they come from a newer release. */
-const FIELDS_OF_7 = {
+const ENGINE_7_FIELDS = {
   body: "v seed config commands at n hash view",
   config: "members timing preVote checkQuorum network disk clients system lab etcd",
   etcd: "compat quotaBytes progressEvery leaseCheckpoints console",
   view: "speed selected tab story",
 } as const;
 
-function isReadBy7(text: string): boolean {
+function fitsEngine7(text: string): boolean {
   const knows = (fields: string, value: unknown): boolean =>
     Object.keys(Object(value)).every((key) => fields.split(" ").includes(key));
   const body = JSON.parse(text) as { readonly config?: { readonly etcd?: unknown }; readonly view?: unknown } | null;
   const { config, view } = body ?? {};
   return (
-    knows(FIELDS_OF_7.body, body) &&
-    knows(FIELDS_OF_7.config, config) &&
-    knows(FIELDS_OF_7.etcd, config?.etcd) &&
-    knows(FIELDS_OF_7.view, view)
+    knows(ENGINE_7_FIELDS.body, body) &&
+    knows(ENGINE_7_FIELDS.config, config) &&
+    knows(ENGINE_7_FIELDS.etcd, config?.etcd) &&
+    knows(ENGINE_7_FIELDS.view, view)
   );
 }
 
@@ -131,15 +131,15 @@ function unpackFrom(form: string, rest: string): Unpacked {
   const letters = /^[\w-]*/.exec(rest)?.[0] ?? "";
   if (/\D/.test(form)) return { is: "not-a-link" };
   if (form !== "" && form !== FORM) return { is: "newer", form, link: `s=${form}.${letters}` };
-  const found = unpackLetters(letters);
+  const found = unpackBase64(letters);
   if (found.is !== "cut") return found;
   // Mail clients and terminals wrap links and may prefix each line. Join the lines, and let deflate find the end.
   const [whole = ""] = rest.split(/[&#]/, 1);
-  const joined = unpackLetters(whole.replace(/[^\w-]+/g, ""));
+  const joined = unpackBase64(whole.replace(/[^\w-]+/g, ""));
   return joined.is === "whole" ? joined : found;
 }
 
-function unpackLetters(letters: string): Unpacked {
+function unpackBase64(letters: string): Unpacked {
   const packed = fromBase64Url(letters);
   const { end, bytes, read } = inflate(packed.subarray(0, PACKED_BYTES_MAX), UNPACKED_BYTES_MAX);
   if (end === "too-large") return { is: end, limit: UNPACKED_BYTES_MAX };

@@ -13,12 +13,12 @@ export interface Inflated {
 }
 
 /** zlib's `windowBits` for the largest window and no header. */
-const RAW = -15;
+const RAW_WINDOW_BITS = -15;
 
 export function inflate(input: Uint8Array, limit: number): Inflated {
   const output = new Uint8Array(limit);
   const stream = Object.assign(new ZStream(), { input, avail_in: input.length, output, avail_out: limit });
-  zlibInflateInit2(stream, RAW);
+  zlibInflateInit2(stream, RAW_WINDOW_BITS);
   const status = zlibInflate(stream, Z_FINISH);
   const lack = stream.avail_out === 0 ? "too-large" : "cut";
   const end = status === Z_STREAM_END ? "whole" : status === Z_BUF_ERROR ? lack : "damaged";

@@ -41,7 +41,7 @@ export interface SharedRun extends Branches {
 export async function encodeLink(run: RunRecording & { readonly view?: SharedView }): Promise<LinkResult<string>> {
   const body = bodyOf(run);
   // Never issue a link that could not be opened again.
-  const checked = runIn(body, LINK_LIMITS);
+  const checked = parseRun(body, LINK_LIMITS);
   if (!checked.ok) return checked;
   const json = new Blob([JSON.stringify(body)]);
   if (json.size > UNPACKED_BYTES_MAX) return tooLarge(UNPACKED_BYTES_MAX);
@@ -55,10 +55,10 @@ export function decodeLink(text: string): LinkResult<SharedRun> {
   const found = unpackFragment(text);
   if (found.is === "too-large") return tooLarge(found.limit);
   if (found.is !== "whole") return refuse({ why: found.is });
-  return runIn(JSON.parse(found.body), LINK_LIMITS);
+  return parseRun(JSON.parse(found.body), LINK_LIMITS);
 }
 
-export function runIn(body: unknown, limits: RunLimits): LinkResult<SharedRun> {
+export function parseRun(body: unknown, limits: RunLimits): LinkResult<SharedRun> {
   const checked = v.safeParse(bodySchema(limits), body, { abortEarly: true });
   if (!checked.success) return refuse(problemOf(body, checked.issues[0]));
   const { v: version, seed, config, view = {}, futures: others, ...rest } = checked.output;

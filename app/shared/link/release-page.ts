@@ -15,7 +15,7 @@ const engine = Number(document.currentScript?.dataset["engine"]);
 const currentPage = new URL(`../${/[^/]*$/.exec(window.location.pathname)?.[0] ?? ""}`, window.location.href);
 
 /** Whether the URL holds a run of this engine. If so, the fragment is cleaned up, as the old page requires. */
-function isOurs(): boolean {
+function isRunOfThisEngine(): boolean {
   const { hash } = window.location;
   const found = readFragment(hash);
   if (found === null || !found.run || found.engine !== engine) return false;
@@ -23,7 +23,7 @@ function isOurs(): boolean {
   return true;
 }
 
-function leave(): void {
+function redirectToCurrent(): void {
   window.location.replace(currentReleaseUrl(""));
 }
 
@@ -73,13 +73,13 @@ function followLinks(): void {
   let shown = window.location.hash;
   window.addEventListener("popstate", () => {
     const { hash } = window.location;
-    if (!isOurs() && isLink(hash)) leave();
+    if (!isRunOfThisEngine() && isLink(hash)) redirectToCurrent();
     else if (hash === shown) window.dispatchEvent(new HashChangeEvent("hashchange"));
     shown = window.location.hash;
   });
 }
 
-if (isOurs()) {
+if (isRunOfThisEngine()) {
   document.addEventListener("DOMContentLoaded", addBanner);
   followLinks();
-} else leave();
+} else redirectToCurrent();

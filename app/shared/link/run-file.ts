@@ -1,9 +1,9 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
 import { bodyOf, FILE_LIMITS, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
-import { type LinkResult, refuse, runIn, type SharedRun, tooLarge } from "./link.ts";
+import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
 
 export function encodeFile(run: RunToShare): LinkResult<Blob> {
-  const checked = runIn(bodyOf(run), FILE_LIMITS);
+  const checked = parseRun(bodyOf(run), FILE_LIMITS);
   if (!checked.ok) return checked;
   const file = new Blob([runFileOf(run)], { type: "application/json" });
   return file.size > FILE_LIMITS.bytes ? tooLarge(FILE_LIMITS.bytes) : { ok: true, value: file };
@@ -19,14 +19,14 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (!/^\s*\{/.test(text) || !/"lockstep"\s*:\s*\d/.test(text)) return refuse({ why: "not-a-link" });
   const { parts, open } = outlineOf(text);
   if (parts > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
-  const json = parsed(text);
+  const json = parseObject(text);
   if (json === null) return refuse({ why: open > 0 ? "cut" : "damaged" });
   const { lockstep: form, ...body } = json;
-  if (form === RUN_FILE_FORM) return runIn(body, FILE_LIMITS);
+  if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
   return refuse({ why: typeof form === "number" && form > RUN_FILE_FORM ? "newer" : "not-a-link" });
 }
 
-function parsed(text: string): Readonly<Record<string, unknown>> | null {
+function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
     return JSON.parse(text) as Record<string, unknown>;
   } catch {

@@ -64,7 +64,7 @@ export const EN = {
   getLock: "get the lock",
   writeFile: "write the file",
   frozenHere: (seconds: number) => `paused for ${seconds} s`,
-  ticket: (token: string) => `token ${token}`,
+  token: (token: string) => `token ${token}`,
   file: "the file",
   empty: "empty",
   update: (who: string) => `${who}’s update`,

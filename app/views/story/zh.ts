@@ -64,7 +64,7 @@ export const ZH: typeof EN = {
   getLock: "获取锁",
   writeFile: "写文件",
   frozenHere: (seconds) => `已在这里停顿 ${seconds} 秒`,
-  ticket: (token) => `token ${token}`,
+  token: (token) => `token ${token}`,
   file: "文件",
   empty: "空",
   update: (who) => `${who} 的更新`,

@@ -66,7 +66,7 @@ export const LOCK_MUTANTS: readonly LockMutant[] = [
     "safe-release",
     "redis-token",
     "published.ts",
-    "releaseCommand(params.lock, mine, release)",
+    "releaseCommand(params.lock, ownLockValue, release)",
     '["DEL", params.lock]',
   ),
   bug(
@@ -74,7 +74,7 @@ export const LOCK_MUTANTS: readonly LockMutant[] = [
     "safe-release",
     "etcd-txn",
     "retry.ts",
-    "act: ({ lease }) => revoking(lease),",
-    'act: ({ params }) => calling("KV/DeleteRange", { key: params.lock }),',
+    "act: ({ lease }) => revokeAction(lease),",
+    'act: ({ params }) => callAction("KV/DeleteRange", { key: params.lock }),',
   ),
 ];

@@ -70,7 +70,7 @@ export function clientFrom(view: LabClientView): TrackedClient {
   return { id: view.id, now: { ...view, threads: [...view.threads], variables: [...view.variables] }, shown: view };
 }
 
-export function shown(client: TrackedClient): LabClientView {
+export function clientViewOf(client: TrackedClient): LabClientView {
   const { now } = client;
   client.shown ??= { ...now, threads: [...now.threads], variables: [...now.variables] };
   return client.shown;

@@ -31,8 +31,8 @@ import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serv
 import { labNote } from "../notes.ts";
 import { oracleOf, systemOf } from "../systems.ts";
 import { changesOf } from "./changes.ts";
-import { applyClientEvent, clientFrom, isWanted, newClient, shown, type TrackedClient } from "./client.ts";
-import { ended, renewed } from "./leases.ts";
+import { applyClientEvent, clientFrom, isWanted, newClient, clientViewOf, type TrackedClient } from "./client.ts";
+import { withEnd, withRenewal } from "./leases.ts";
 import { newResource, resourceAfter } from "./resource.ts";
 import { labScenes } from "./scenes.ts";
 import { primariesAfter, withServer } from "./servers.ts";
@@ -84,7 +84,7 @@ export class LabFold implements PartFold<LabView> {
   readonly #system: LockSystem;
   readonly #oracle: Oracle;
   readonly #waitsForDelete: boolean;
-  readonly #kept: typeof SHOWN;
+  readonly #historyLimits: typeof SHOWN;
   #state: State;
   #changed = true;
   /** The last view that was emitted, as the base of the next delta. */
@@ -97,7 +97,7 @@ export class LabFold implements PartFold<LabView> {
   #onScene: ((scene: Note) => void) | null = null;
 
   constructor(config: LabConfig, saved: unknown = null, kept = SHOWN, engine?: number) {
-    this.#kept = kept;
+    this.#historyLimits = kept;
     this.#config = config;
     this.#system = systemOf(config);
     this.#oracle = oracleOf(config);
@@ -143,11 +143,11 @@ export class LabFold implements PartFold<LabView> {
     const { process, event } = traced;
     if (this.#oracle.add(traced)) this.#settleHolder(traced.id);
     const client = this.#clientAt(process);
-    if (client !== undefined) this.#client(client, event, traced);
-    else if (process === RESOURCE) this.#resource(traced);
+    if (client !== undefined) this.#onClientEvent(client, event, traced);
+    else if (process === RESOURCE) this.#onResourceEvent(traced);
     else if (process !== null && event.type === "terminal-printed")
       this.#set({ terminals: withPrinted(this.#state.terminals, process, traced.id, event) });
-    else if (process !== null) this.#server(process, event);
+    else if (process !== null) this.#onServerEvent(process, event);
     if (event.type !== "sent") return labNote(traced);
     if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#countMessage();
     return null;
@@ -177,7 +177,7 @@ export class LabFold implements PartFold<LabView> {
   state(): unknown {
     const { clients, watches, woken, acquireSignals } = this.#state;
     const copies = { watches: new Map(watches), woken: new Map(woken), acquireSignals: new Map(acquireSignals) };
-    const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), shown) };
+    const state = { ...this.#state, ...copies, clients: Array.from(clients.values(), clientViewOf) };
     return { state, oracle: this.#oracle.state() } satisfies Saved;
   }
 
@@ -191,7 +191,7 @@ export class LabFold implements PartFold<LabView> {
       servers: rest.servers,
       independent: lockNamed(this.#config.system).independent ?? false,
       primaries: rest.primaries,
-      clients: Array.from(clients.values(), shown),
+      clients: Array.from(clients.values(), clientViewOf),
       queue: this.#queue(),
       ...(this.#oracle.copies && { copies: share(this.#lastView?.copies, this.#oracle.copies()) }),
       ...(this.#oracle.sessions && { sessions: share(this.#lastView?.sessions, this.#oracle.sessions()) }),
@@ -216,13 +216,13 @@ export class LabFold implements PartFold<LabView> {
     if (to <= at) return;
     const end = this.#waitsForDelete ? null : this.#oracle.endsAt(at);
     if (end !== null && end <= to) {
-      this.#count(end);
+      this.#accumulateTime(end);
       this.#settleHolder(0);
     }
-    this.#count(to);
+    this.#accumulateTime(to);
   }
 
-  #count(to: Micros): void {
+  #accumulateTime(to: Micros): void {
     const { at, clients } = this.#state;
     if (to <= at) return;
     this.#state.at = to;
@@ -237,7 +237,7 @@ export class LabFold implements PartFold<LabView> {
 
   // ── the servers ──
 
-  #server(id: ProcessId, event: AnyEvent): void {
+  #onServerEvent(id: ProcessId, event: AnyEvent): void {
     if (this.#system.roleIn === undefined) return;
     const { servers, primaries, at } = this.#state;
     const role = this.#system.roleIn(event);
@@ -254,12 +254,12 @@ export class LabFold implements PartFold<LabView> {
     const last = held.at(-1);
     const open = last?.to === null ? last : null;
     if ((open?.identity ?? null) === (first?.identity ?? null)) {
-      const hold = open && first && renewed(open, first, at);
+      const hold = open && first && withRenewal(open, first, at);
       if (hold && hold !== open) this.#set({ held: held.with(held.length - 1, hold) });
       return this.#nameHolder();
     }
     const closed =
-      open === null ? held : [...held.slice(0, -1), ended(open, this.#oracle.whyGone(open.identity ?? ""), at)];
+      open === null ? held : [...held.slice(0, -1), withEnd(open, this.#oracle.whyGone(open.identity ?? ""), at)];
     if (first === undefined) return this.#set({ held: closed });
     const hold: Hold = {
       client: this.#clientOf(first),
@@ -269,7 +269,7 @@ export class LabFold implements PartFold<LabView> {
       to: null,
       event,
     };
-    this.#set({ held: [...closed, renewed(hold, first, at)].slice(-this.#kept.holds) });
+    this.#set({ held: [...closed, withRenewal(hold, first, at)].slice(-this.#historyLimits.holds) });
   }
 
   /** Fills in the holder's client late: in some systems a client reports its identity after the servers have it. */
@@ -309,9 +309,9 @@ export class LabFold implements PartFold<LabView> {
   // ── clients ──
 
   /** Applies a client's event to the lock state. */
-  #client(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
+  #onClientEvent(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;
-    if (applyClientEvent(client, traced)) this.#touch(client);
+    if (applyClientEvent(client, traced)) this.#markChanged(client);
     if (client.now.state !== state || client.now.liveness !== liveness) this.#isWanted = null;
     switch (event.type) {
       case "program-step":
@@ -323,7 +323,7 @@ export class LabFold implements PartFold<LabView> {
         this.#state.watches.set(client.id, event.identity);
         return this.#set({});
       case "lock-believes":
-        return event.holds ? this.#believes(client, event.token, traced) : this.#stopBelieving(client);
+        return event.holds ? this.#startBelieving(client, event.token, traced) : this.#stopBelieving(client);
       case "notified":
         this.#state.woken.set(client.id, event.local ? "connection" : (CAUSE_BY_EVENT[event.what] ?? "changed"));
         if (!event.local) this.#state.notifications += 1;
@@ -344,12 +344,12 @@ export class LabFold implements PartFold<LabView> {
     return this.#lastClient;
   }
 
-  #touch(client: TrackedClient): void {
+  #markChanged(client: TrackedClient): void {
     client.shown = null;
     this.#changed = true;
   }
 
-  #believes(client: TrackedClient, token: string | null, { at, id }: TraceEvent): void {
+  #startBelieving(client: TrackedClient, token: string | null, { at, id }: TraceEvent): void {
     const { clients, believed, overlaps, outOfTurn } = this.#state;
     const { now } = client;
     const lock = lockOf(this.#config, client.id);
@@ -358,7 +358,14 @@ export class LabFold implements PartFold<LabView> {
       (other) => other.now.believes && other !== client && lockOf(this.#config, other.id) === lock,
     );
     const found = others.map((other): Overlap => {
-      return { first: other.id, second: client.id, from: at, to: null, event: id, why: this.#why(other.now, now) };
+      return {
+        first: other.id,
+        second: client.id,
+        from: at,
+        to: null,
+        event: id,
+        why: this.#overlapCause(other.now, now),
+      };
     });
     const queue = this.#oracle.queue(at);
     const place = queue.findIndex(({ identity }) => identity === now.identity);
@@ -377,9 +384,9 @@ export class LabFold implements PartFold<LabView> {
     };
     now.believes = true;
     now.token = token;
-    this.#touch(client);
+    this.#markChanged(client);
     this.#set({
-      believed: [...believed, hold].slice(-this.#kept.holds),
+      believed: [...believed, hold].slice(-this.#historyLimits.holds),
       tenures: { ...this.#state.tenures, [client.id]: grant?.from ?? at },
       overlaps: [...overlaps, ...found],
       outOfTurn: outOfTurn + (isEarly ? 1 : 0),
@@ -399,7 +406,7 @@ export class LabFold implements PartFold<LabView> {
     if (!now.believes) return;
     now.believes = false;
     now.token = null;
-    this.#touch(client);
+    this.#markChanged(client);
     this.#set({
       believed: believed.map((hold) => (hold.client === id && hold.to === null ? { ...hold, to: at } : hold)),
       overlaps: overlaps.map((overlap) =>
@@ -409,7 +416,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** The cause of an overlap: finds the client whose belief is wrong, and why according to the servers. */
-  #why(first: TrackedClient["now"], second: TrackedClient["now"]): string {
+  #overlapCause(first: TrackedClient["now"], second: TrackedClient["now"]): string {
     const holder = this.holder?.identity ?? null;
     const wrong = holder !== null && holder === second.identity ? first : second;
     if (wrong.identity === null) return "no-place";
@@ -428,11 +435,16 @@ export class LabFold implements PartFold<LabView> {
     return main?.waits === "event" ? "timed-out" : "misread";
   }
 
-  #resource(traced: TraceEvent): void {
+  #onResourceEvent(traced: TraceEvent): void {
     const { tenures, writtenTenure: written } = this.#state;
     const writer = traced.event.type === "resource-wrote" ? (tenures[traced.event.client] ?? written) : written;
     const owner = this.holder?.client ?? null;
-    const resource = resourceAfter(this.#state.resource, traced, { owner, writer, written }, this.#kept.writes);
+    const resource = resourceAfter(
+      this.#state.resource,
+      traced,
+      { owner, writer, written },
+      this.#historyLimits.writes,
+    );
     this.#state.writtenTenure = Math.max(writer, written);
     if (resource !== this.#state.resource) this.#set({ resource });
   }

@@ -11,14 +11,14 @@ type NoteTuple = readonly [what: string, who: ProcessId | null, event: number, f
 export function labScenes(before: Facts, changes: Partial<Facts>, runs: (id: ProcessId) => boolean): Note[] {
   const { believed, held, overlaps, resource, primaries } = changes;
   const notes: NoteTuple[] = [];
-  if (held !== undefined) notes.push(...lost(before, held));
+  if (held !== undefined) notes.push(...lossNotes(before, held));
   if (believed !== undefined) {
-    notes.push(...taken(before, believed.at(-1), overlaps?.[before.overlaps.length]));
-    for (const { client, event } of ended(before.believed, believed))
+    notes.push(...acquisitionNotes(before, believed.at(-1), overlaps?.[before.overlaps.length]));
+    for (const { client, event } of newlyEndedHolds(before.believed, believed))
       if (client !== null && runs(client)) notes.push(["lock-let-go", client, event]);
   }
   const write = resource?.writes.at(-1);
-  if (write !== undefined) notes.push(...written(write, before.resource?.writes.at(-1)));
+  if (write !== undefined) notes.push(...writeNotes(write, before.resource?.writes.at(-1)));
   const primary = primaries?.at(-1);
   if (primary?.to === null && primary !== before.primaries.at(-1)) notes.push(["became-primary", primary.server, 0]);
   return notes.map(([what, process, event, figures = {}]) => ({
@@ -31,7 +31,7 @@ export function labScenes(before: Facts, changes: Partial<Facts>, runs: (id: Pro
   }));
 }
 
-function ended(before: readonly Hold[], after: readonly Hold[]): Hold[] {
+function newlyEndedHolds(before: readonly Hold[], after: readonly Hold[]): Hold[] {
   return before
     .filter(({ to }) => to === null)
     .flatMap((open) => after.findLast(({ from, event }) => from === open.from && event === open.event) ?? [])
@@ -39,8 +39,8 @@ function ended(before: readonly Hold[], after: readonly Hold[]): Hold[] {
 }
 
 /** Notes for holds that expired, or that ended without the holder noticing. */
-function lost({ held, believed }: Facts, after: readonly Hold[]): NoteTuple[] {
-  return ended(held, after).flatMap(({ client, expired, event, from }): NoteTuple[] => {
+function lossNotes({ held, believed }: Facts, after: readonly Hold[]): NoteTuple[] {
+  return newlyEndedHolds(held, after).flatMap(({ client, expired, event, from }): NoteTuple[] => {
     const believes = believed.some((belief) => belief.client === client && belief.to === null);
     if (client === null || !(expired === true || believes)) return [];
     // A lock can pass to a waiter that has crashed, and never learns of it.
@@ -50,7 +50,11 @@ function lost({ held, believed }: Facts, after: readonly Hold[]): NoteTuple[] {
   });
 }
 
-function taken(before: Facts, belief: Hold | undefined, overlap: Facts["overlaps"][number] | undefined): NoteTuple[] {
+function acquisitionNotes(
+  before: Facts,
+  belief: Hold | undefined,
+  overlap: Facts["overlaps"][number] | undefined,
+): NoteTuple[] {
   if (belief?.to !== null || belief === before.believed.at(-1)) return [];
   const { client, event, token } = belief;
   if (overlap !== undefined) return [["lock-overlap", client, event, { first: overlap.first, why: overlap.why }]];
@@ -59,7 +63,7 @@ function taken(before: Facts, belief: Hold | undefined, overlap: Facts["overlaps
 }
 
 /** Consecutive writes by one client with the same token and result produce one note. */
-function written(write: ResourceWrite, last: ResourceWrite | undefined): NoteTuple[] {
+function writeNotes(write: ResourceWrite, last: ResourceWrite | undefined): NoteTuple[] {
   const { client, event, taken: isTaken, lostUpdate, value, token, greatest } = write;
   if (last?.client === client && last.taken === isTaken && last.token === token) return [];
   const what = isTaken ? (lostUpdate ? "update-lost" : "resource-written") : "resource-refuses";

@@ -9,7 +9,7 @@ import type { StepAction, LockParams, ProgramStep } from "../program.ts";
 const CALL_TIMEOUT: Micros = 10 * SECOND;
 const BEAT_TIMEOUT: Micros = 1 * SECOND;
 
-export function calling<M extends UnaryMethod>(
+export function callAction<M extends UnaryMethod>(
   method: M,
   body: Partial<RequestOf<M>>,
   timeout: Micros | null = CALL_TIMEOUT,
@@ -17,15 +17,15 @@ export function calling<M extends UnaryMethod>(
   return { do: "call", request: { type: "call", method, body } as EtcdRequest, timeout };
 }
 
-export function granting({ ttl }: LockParams): StepAction<EtcdRequest> {
-  return calling("Lease/LeaseGrant", { ttl: Math.ceil(ttl / SECOND) });
+export function grantAction({ ttl }: LockParams): StepAction<EtcdRequest> {
+  return callAction("Lease/LeaseGrant", { ttl: Math.ceil(ttl / SECOND) });
 }
 
-export function revoking(lease: LeaseId): StepAction<EtcdRequest> {
-  return calling("Lease/LeaseRevoke", { id: lease });
+export function revokeAction(lease: LeaseId): StepAction<EtcdRequest> {
+  return callAction("Lease/LeaseRevoke", { id: lease });
 }
 
-export function renewing(lease: LeaseId): StepAction<EtcdRequest> {
+export function renewAction(lease: LeaseId): StepAction<EtcdRequest> {
   return { do: "call", request: { type: "keep-alive", lease }, timeout: BEAT_TIMEOUT };
 }
 

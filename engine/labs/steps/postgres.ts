@@ -48,7 +48,7 @@ export const SQL_PROGRAM = {
 } as const satisfies Partial<SqlProgram>;
 
 /** The first query of a session. It has no timeout, which is the default in client libraries. */
-export function connecting(name: string, sql: string, direct = false): StepAction<PostgresRequest> {
+export function connectAction(name: string, sql: string, direct = false): StepAction<PostgresRequest> {
   return { do: "call", request: { sql, login: { name, direct } } };
 }
 
@@ -66,7 +66,7 @@ export function firstRow(got: ActionResult): TextRow | undefined {
   return got.type === "answer" ? resultIn(got.body as PgResponse)?.rows?.[0] : undefined;
 }
 
-export function noted({ told }: SqlLocals, got: ActionResult, { mono }: StepContext): Partial<SqlLocals> {
+export function recordResponse({ told }: SqlLocals, got: ActionResult, { mono }: StepContext): Partial<SqlLocals> {
   const warning =
     got.type === "answer" ? (got.body as PgResponse).said.find((one) => "code" in one)?.message : undefined;
   return { sentAt: mono, told: got.type === "error" ? got.error : (warning ?? told) };
@@ -83,19 +83,19 @@ export function acquireStep(act: SqlStep["act"], next: Next): SqlStep {
         to: "again",
         set: { state: "waiting" },
       };
-      return { ...turn, set: { ...noted(l, got, here), ...turn.set } };
+      return { ...turn, set: { ...recordResponse(l, got, here), ...turn.set } };
     },
   };
 }
 
-export function holding({ params }: SqlLocals, here: StepContext): StepTransition<SqlLocals> {
+export function startWork({ params }: SqlLocals, here: StepContext): StepTransition<SqlLocals> {
   return { to: "work", set: believing(here, params, null) as Partial<SqlLocals> };
 }
 
 /**
  * Starts the work with a token, deadline and heartbeat. Null if the response came so late that the lock may be gone.
  */
-export function holdingFor(
+export function startTimedWork(
   { params, sentAt }: SqlLocals,
   token: string | null,
   here: StepContext,
@@ -109,22 +109,25 @@ export function holdingFor(
   };
 }
 
-export function sleeping(span: "retry" | "beatEvery", to: Label): SqlStep {
+export function sleepStep(span: "retry" | "beatEvery", to: Label): SqlStep {
   return {
     act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params[span] }),
     then: (_l, _got, { mono }) => ({ to, set: { sentAt: mono } }),
   };
 }
 
-export const closing = (): StepAction<PostgresRequest> => ({ do: "call", request: { close: true } });
+export const closeAction = (): StepAction<PostgresRequest> => ({ do: "call", request: { close: true } });
 
 /** The steps after the lock is acquired: work, release, and close the session. */
 export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, SqlStep>> {
   return {
     ...workSteps<SqlLocals, PostgresRequest>({ done: "release", lost: "close" }),
-    release: { act: release, then: (l, got, here) => ({ to: "close", set: noted(l, got, here), stop: ["heartbeat"] }) },
+    release: {
+      act: release,
+      then: (l, got, here) => ({ to: "close", set: recordResponse(l, got, here), stop: ["heartbeat"] }),
+    },
     close: {
-      act: closing,
+      act: closeAction,
       then: ({ state }) => ({
         to: null,
         stop: ["heartbeat"],
@@ -136,20 +139,20 @@ export function holdingSteps(release: SqlStep["act"]): Readonly<Record<Label, Sq
 
 /** Retries in a new session, which is the only sure way to hold no lock. */
 export function retrySteps(first: Label): Readonly<Record<Label, SqlStep>> {
-  return { again: { act: closing, then: () => ({ to: "pause" }) }, pause: sleeping("retry", first) };
+  return { again: { act: closeAction, then: () => ({ to: "pause" }) }, pause: sleepStep("retry", first) };
 }
 
 /** @param needsSession whether an error means that the lock is lost. An empty result always does. */
 export function heartbeatSteps(beat: SqlStep["act"], needsSession: boolean): Readonly<Record<Label, SqlStep>> {
   return {
-    "beat-sleep": sleeping("beatEvery", "beat"),
+    "beat-sleep": sleepStep("beatEvery", "beat"),
     beat: {
       act: (l, here) => (l.believes ? beat(l, here) : { do: "decide" }),
       then: (l, got, here) => {
         if (!l.believes) return { to: null };
         if (firstRow(got) !== undefined) return { to: "beat-sleep", set: { deadline: l.sentAt + l.params.ttl } };
         if (got.type === "error" && !needsSession) return { to: "beat-sleep" };
-        return { to: null, set: { ...noted(l, got, here), believes: false }, interrupt: { main: "close" } };
+        return { to: null, set: { ...recordResponse(l, got, here), believes: false }, interrupt: { main: "close" } };
       },
     },
   };

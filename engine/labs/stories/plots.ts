@@ -34,7 +34,7 @@ const NO_EFFECT: LabStory["expect"] = [
   { type: "no-overlap" },
 ];
 
-function harmless(
+function noEffectCase(
   { name, lab }: ProgramPreset,
   what: string,
   steps: readonly StoryStep[],
@@ -84,7 +84,7 @@ export function holderCutOff(
 }
 
 export const leaderDies = (one: ProgramPreset): LabStory =>
-  harmless(
+  noEffectCase(
     one,
     "leader-dies",
     [doing(9, { do: "to-leader", type: "crash" })],
@@ -92,10 +92,10 @@ export const leaderDies = (one: ProgramPreset): LabStory =>
   );
 
 export const renewalLost = (one: ProgramPreset): LabStory =>
-  harmless(one, "lost-heartbeat", [doing(8, { do: "drop", message: { from: A, request: one.renewal } })]);
+  noEffectCase(one, "lost-heartbeat", [doing(8, { do: "drop", message: { from: A, request: one.renewal } })]);
 
 export const clockJumps = (one: ProgramPreset): LabStory =>
-  harmless(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
+  noEffectCase(one, "clock-jumps", [doing(2, { do: "leader-clock", driftPpm: 0, jumpUs: 3_600 * SECOND })]);
 
 interface HolderEndsOptions {
   readonly name: string;

@@ -9,13 +9,13 @@ import type { LabStory, StoryStep } from "../story-data.ts";
 import type { LabStory as LabStoryInput } from "../story.ts";
 import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
 
-type More = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
+type SqlLabOptions = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
 
 /** A lab with the program's default parameters. Default: one server. */
 export function sqlLab(
   program: string,
   clients: readonly LabClientSpec[],
-  { servers = 1, fenced = false, ...options }: More = {},
+  { servers = 1, fenced = false, ...options }: SqlLabOptions = {},
 ): LabConfig {
   const { lock, variant, params } = present(declarationOf(program), `program ${program}`);
   return labOf(lock.id, variant, clients, params, { lock: params.lock ?? "", servers, fenced, setup: { options } });

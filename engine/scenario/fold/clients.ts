@@ -11,7 +11,7 @@ export type ClientDraft = { -readonly [K in keyof ClientView]: ClientView[K] } &
   unpublished: { writes: boolean; reads: boolean };
 };
 
-/** Which client's request a log entry stands for. */
+/** The client request that produced a log entry. */
 interface Owner {
   readonly client: ProcessId;
   readonly request: number;
@@ -72,7 +72,7 @@ export class Clients {
           why: null,
           entry: null,
         } as const;
-        add(client, "writes", asked);
+        addRequest(client, "writes", asked);
         return this.#notes.add(traced, "write-asked", { value, member });
       }
       case "read-asked": {
@@ -86,28 +86,28 @@ export class Clients {
           value: null,
           why: null,
         } as const;
-        add(client, "reads", asked);
+        addRequest(client, "reads", asked);
         return this.#notes.add(traced, "read-asked", { member, serializable: String(serializable) });
       }
       case "request-sent":
-        set(client, "reads", event.request, { member: event.member });
-        return set(client, "writes", event.request, { member: event.member });
+        updateRequest(client, "reads", event.request, { member: event.member });
+        return updateRequest(client, "writes", event.request, { member: event.member });
       case "write-done":
-        set(client, "writes", event.request, { outcome: "done" });
+        updateRequest(client, "writes", event.request, { outcome: "done" });
         return this.#notes.add(traced, "write-done", { value: event.value });
       case "read-done":
-        set(client, "reads", event.request, { outcome: "done", value: event.value });
+        updateRequest(client, "reads", event.request, { outcome: "done", value: event.value });
         return this.#notes.add(traced, "read-done", { value: event.value, member: event.member });
       case "write-refused":
       case "write-unknown": {
         const outcome = event.type === "write-refused" ? "refused" : "unknown";
-        set(client, "writes", event.request, { outcome, why: event.why.rule });
+        updateRequest(client, "writes", event.request, { outcome, why: event.why.rule });
         return this.#notes.add(traced, event.type, { value: event.value, ...reasonParams(event.why) });
       }
       case "read-refused":
       case "read-unknown": {
         const outcome = event.type === "read-refused" ? "refused" : "unknown";
-        set(client, "reads", event.request, { outcome, why: event.why.rule });
+        updateRequest(client, "reads", event.request, { outcome, why: event.why.rule });
         return this.#notes.add(traced, event.type, reasonParams(event.why));
       }
       default:
@@ -115,25 +115,25 @@ export class Clients {
   }
 
   /** Resets the view after the client crashed. */
-  wentDown(client: ClientDraft): void {
+  onCrash(client: ClientDraft): void {
     client.step = "idle";
     client.member = null;
   }
 
   /** Remembers which client request the entry with this key belongs to. */
-  owns({ client, request, key }: ReplicaEvent & { type: "request-received" }): void {
+  onRequestReceived({ client, request, key }: ReplicaEvent & { type: "request-received" }): void {
     this.#owners.set(key, { client: client as ProcessId, request });
     if (this.#owners.size > OWNERS_KEPT) deleteOldest(this.#owners);
   }
 
   /** Called when a request's entry is appended to a log. */
-  found(key: RequestKey, term: number, index: number): void {
+  onEntryAppended(key: RequestKey, term: number, index: number): void {
     const owner = this.#owners.get(key);
     const client = owner === undefined ? null : this.#find(owner.client);
     const write = client?.writes.find(({ request }) => request === owner?.request);
     if (owner !== undefined) this.#owners.delete(key); // the first append determines the position
     if (client === null || write === undefined || write.entry !== null) return;
-    set(client, "writes", write.request, { entry: { term, index } });
+    updateRequest(client, "writes", write.request, { entry: { term, index } });
     client.changed = true;
   }
 
@@ -163,7 +163,7 @@ function viewOf(client: ClientDraft): ClientView {
 type Requests = "writes" | "reads";
 type RequestOf<Kind extends Requests> = ClientView[Kind][number];
 
-function own<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<Kind>[] {
+function mutableRequests<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<Kind>[] {
   const list = client.unpublished[kind] ? client[kind] : [...client[kind]];
   client.unpublished[kind] = true;
   client[kind] = list as ClientDraft[Kind];
@@ -171,13 +171,13 @@ function own<Kind extends Requests>(client: ClientDraft, kind: Kind): RequestOf<
 }
 
 /** Appends a request and evicts the oldest beyond `REQUESTS_SHOWN`. */
-function add<Kind extends Requests>(client: ClientDraft, kind: Kind, request: RequestOf<Kind>): void {
-  const list = own(client, kind);
+function addRequest<Kind extends Requests>(client: ClientDraft, kind: Kind, request: RequestOf<Kind>): void {
+  const list = mutableRequests(client, kind);
   list.push(request);
   if (list.length > REQUESTS_SHOWN) list.shift();
 }
 
-function set<Kind extends Requests>(
+function updateRequest<Kind extends Requests>(
   client: ClientDraft,
   kind: Kind,
   request: number,
@@ -185,7 +185,7 @@ function set<Kind extends Requests>(
 ): void {
   const at = client[kind].findLastIndex((one) => one.request === request);
   if (at < 0) return;
-  const list = own(client, kind);
+  const list = mutableRequests(client, kind);
   list[at] = Object.assign({ ...(list[at] as RequestOf<Kind>) }, change);
 }
 

@@ -73,9 +73,9 @@ export class Conditions {
         this.#setSlow({ links: this.view.slow.links.filter((link) => !joinsMembers(link)) });
         return this.#notes.add(traced, "network-changed", {});
       case "link":
-        return this.#linkChanged(traced, event.link, event.quality.latencyMax);
+        return this.#onLinkChange(traced, event.link, event.quality.latencyMax);
       case "disk":
-        return this.#diskChanged(traced, event.quality.fsyncMax);
+        return this.#onDiskChange(traced, event.quality.fsyncMax);
       case "settings": {
         const { settings } = event;
         const { preVote, checkQuorum, readOnly, broken } = settings;
@@ -93,19 +93,19 @@ export class Conditions {
   }
 
   /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
-  syncBegan(traced: TraceEvent, endsAt: Micros): void {
+  onSyncStart(traced: TraceEvent, endsAt: Micros): void {
     const takes = endsAt - traced.at;
     if (takes > this.#heartbeat) this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
   }
 
-  #linkChanged(traced: TraceEvent, link: LinkEnds, takes: Micros): void {
+  #onLinkChange(traced: TraceEvent, link: LinkEnds, takes: Micros): void {
     const isSlow = takes > (joinsMembers(link) ? this.view : this.#config).network.latencyMax;
     const others = this.view.slow.links.filter((other) => linkKey(other) !== linkKey(link));
     this.#setSlow({ links: isSlow ? [...others, { ...link, takes }] : others });
     this.#notes.add(traced, isSlow ? "link-slow" : "link-changed", { ...link, ms: inMs(takes) });
   }
 
-  #diskChanged(traced: TraceEvent, takes: Micros): void {
+  #onDiskChange(traced: TraceEvent, takes: Micros): void {
     const id = traced.process as ProcessId;
     const isSlow = takes > this.#config.disk.fsyncMax;
     const others = this.view.slow.disks.filter((other) => other.id !== id);
@@ -121,7 +121,7 @@ export class Conditions {
   #noteLinks(traced: TraceEvent, what: "cut" | "mended", links: readonly LinkEnds[], ways: readonly string[]): void {
     const [first] = links;
     if (first === undefined) return;
-    const alone = [first.from, first.to].find((id) => this.#isAlone(id, links, ways));
+    const alone = [first.from, first.to].find((id) => this.#isIsolated(id, links, ways));
     if (alone !== undefined && links.length > 1)
       return this.#notes.add({ ...traced, process: alone }, `${what}-off`, {});
     if (what === "mended" && links.length > 2 && this.view.cuts.length === 0)
@@ -134,7 +134,7 @@ export class Conditions {
   }
 
   /** Whether all `links` touch `id`, and `ways` includes every link between `id` and the members. */
-  #isAlone(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
+  #isIsolated(id: ProcessId, links: readonly LinkEnds[], ways: readonly string[]): boolean {
     const isWay = (from: ProcessId, to: ProcessId): boolean => ways.includes(linkKey({ from, to }));
     return (
       links.every(({ from, to }) => from === id || to === id) &&

@@ -12,7 +12,7 @@ function flights(): Flights {
   const made = new Flights(() => {
     throw new Error("no data is described here");
   });
-  made.sent(TRACED, { ...SENT, body: BODY });
+  made.onSend(TRACED, { ...SENT, body: BODY });
   return made;
 }
 
@@ -25,8 +25,8 @@ it("a message sent and delivered between two deltas is in neither", () => {
 it("a published message that changed and then arrived is reported as landed", () => {
   const made = flights();
   expect(made.takeChanges(0).flights).toMatchObject([{ id: 1, kind: "heartbeat", arrivesAt: 100 }]);
-  made.stopped(50, 1);
-  made.released(60, 1, 110);
+  made.onHold(50, 1);
+  made.onRelease(60, 1, 110);
   made.land(1);
   expect(made.takeChanges(120)).toEqual({ flights: [], landed: [1] });
 });

@@ -11,7 +11,7 @@ import { describeMessage, describeSegment } from "./describe.ts";
 
 type Sent = SimulatorEvent & { readonly type: "sent" };
 
-export interface Travelling {
+export interface FlightState {
   readonly from: ProcessId;
   readonly sentAt: Micros;
   readonly heldAt: Micros | null;
@@ -20,7 +20,7 @@ export interface Travelling {
 }
 
 /** `known`: the page has received this message. `changed`: it has changed since the last delta. */
-type TrackedFlight = Travelling & { known: boolean; changed: boolean };
+type TrackedFlight = FlightState & { known: boolean; changed: boolean };
 
 /** How long a message dropped in flight stays visible. */
 const LOST_LINGERS: Micros = 10_000;
@@ -28,31 +28,31 @@ const LOST_LINGERS: Micros = 10_000;
 const PRUNED_ABOVE = 10_000;
 
 export class Flights {
-  readonly #travelling = new SequentialMap<TrackedFlight>();
+  readonly #inFlight = new SequentialMap<TrackedFlight>();
   #landed: MessageId[] = [];
 
   readonly #describeData: DescribeData;
 
-  constructor(describeData: DescribeData, travelling: readonly Travelling[] = []) {
+  constructor(describeData: DescribeData, travelling: readonly FlightState[] = []) {
     this.#describeData = describeData;
     for (const flight of travelling) {
-      this.#travelling.add(flight.event.message, { ...flight, known: true, changed: false });
+      this.#inFlight.add(flight.event.message, { ...flight, known: true, changed: false });
     }
   }
 
-  sent({ process, at }: TraceEvent, event: Sent): void {
+  onSend({ process, at }: TraceEvent, event: Sent): void {
     const from = process as ProcessId;
     const heldAt = event.arrivesAt === null ? at : null;
-    this.#travelling.add(event.message, { from, sentAt: at, heldAt, event, known: false, changed: true });
-    if (event.lost !== null && this.#travelling.size > PRUNED_ABOVE) this.#prune(at);
+    this.#inFlight.add(event.message, { from, sentAt: at, heldAt, event, known: false, changed: true });
+    if (event.lost !== null && this.#inFlight.size > PRUNED_ABOVE) this.#prune(at);
   }
 
   land(id: MessageId): void {
-    if (this.#travelling.take(id)?.known === true) this.#landed.push(id);
+    if (this.#inFlight.take(id)?.known === true) this.#landed.push(id);
   }
 
-  lost(at: Micros, id: MessageId, why: LossReason): void {
-    const flight = this.#travelling.get(id);
+  onLoss(at: Micros, id: MessageId, why: LossReason): void {
+    const flight = this.#inFlight.get(id);
     if (flight === undefined) return;
     const { sentAt, event } = flight;
     const { arrivesAt } = event;
@@ -63,14 +63,14 @@ export class Flights {
   }
 
   /** Freezes a message in place until it is released. */
-  stopped(at: Micros, id: MessageId): void {
-    const flight = this.#travelling.get(id);
+  onHold(at: Micros, id: MessageId): void {
+    const flight = this.#inFlight.get(id);
     if (flight !== undefined) this.#change(flight, { heldAt: at });
   }
 
   /** Backdates `sentAt` so that the message continues from where it stopped. */
-  released(at: Micros, id: MessageId, arrivesAt: Micros): void {
-    const flight = this.#travelling.get(id);
+  onRelease(at: Micros, id: MessageId, arrivesAt: Micros): void {
+    const flight = this.#inFlight.get(id);
     if (flight === undefined) return;
     const { sentAt, heldAt, event } = flight;
     const way = event.arrivesAt === null ? 0 : ((heldAt ?? at) - sentAt) / (event.arrivesAt - sentAt);
@@ -80,14 +80,14 @@ export class Flights {
 
   all(at: Micros): Flight[] {
     this.#prune(at);
-    return this.#travelling.values().map((flight) => this.#describe(flight));
+    return this.#inFlight.values().map((flight) => this.#describe(flight));
   }
 
   /** Returns the messages that changed or landed since the last call. */
   takeChanges(at: Micros): { readonly flights: Flight[]; readonly landed: MessageId[] } {
     this.#prune(at);
     const flights: Flight[] = [];
-    for (const flight of this.#travelling.values()) {
+    for (const flight of this.#inFlight.values()) {
       if (!flight.changed) continue;
       flight.known = true;
       flight.changed = false;
@@ -98,11 +98,11 @@ export class Flights {
     return { flights, landed };
   }
 
-  state(): readonly Travelling[] {
-    return this.#travelling.values().map(({ from, sentAt, heldAt, event }) => ({ from, sentAt, heldAt, event }));
+  state(): readonly FlightState[] {
+    return this.#inFlight.values().map(({ from, sentAt, heldAt, event }) => ({ from, sentAt, heldAt, event }));
   }
 
-  #describe({ from, sentAt, heldAt, event }: Travelling): Flight {
+  #describe({ from, sentAt, heldAt, event }: FlightState): Flight {
     const { message: id, to, arrivesAt, lost, copyOf, body, segment } = event;
     const described =
       segment === null
@@ -111,13 +111,13 @@ export class Flights {
     return { id, from, to, sentAt, arrivesAt, heldAt, lost, copyOf, ...described };
   }
 
-  #change(flight: TrackedFlight, change: Partial<Travelling>): void {
-    this.#travelling.replace(flight.event.message, { ...flight, ...change, changed: true });
+  #change(flight: TrackedFlight, change: Partial<FlightState>): void {
+    this.#inFlight.replace(flight.event.message, { ...flight, ...change, changed: true });
   }
 
   /** A lost message is drawn until half way. */
   #prune(at: Micros): void {
-    for (const { sentAt, event } of this.#travelling.values()) {
+    for (const { sentAt, event } of this.#inFlight.values()) {
       const { message, lost, arrivesAt } = event;
       if (lost !== null && arrivesAt !== null && at >= (sentAt + arrivesAt) / 2) this.land(message);
     }

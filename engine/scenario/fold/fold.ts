@@ -24,7 +24,7 @@ import {
 import type { RunConfig } from "../config.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
-import { Flights, type Travelling } from "./flights.ts";
+import { Flights, type FlightState } from "./flights.ts";
 import { Leaderships } from "./leaderships.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, MemberViews } from "./members.ts";
@@ -47,7 +47,7 @@ export interface FoldState {
   readonly members: readonly MemberView[];
   readonly logs: LogsState;
   readonly clients: ClientsState;
-  readonly travelling: readonly Travelling[];
+  readonly travelling: readonly FlightState[];
   readonly leaderships: readonly LeadershipInterval[];
   readonly notes: NotesState;
   readonly sceneDetector: SceneDetectorState;
@@ -127,7 +127,7 @@ export class Fold {
     this.#notes.addCommandNote(traced);
     this.#sceneDetector.onEvent(traced);
     client.liveness = LIVENESS[type] ?? client.liveness;
-    if (type === "crashed" || type === "panicked") return this.#clients.wentDown(client);
+    if (type === "crashed" || type === "panicked") return this.#clients.onCrash(client);
     this.#clients.add(traced, client, event);
   }
 
@@ -139,7 +139,7 @@ export class Fold {
 
   #addMember(traced: TraceEvent, process: MemberDraft["id"], member: MemberDraft): void {
     const { event } = traced;
-    if (event.type === "sync-began") this.#conditions.syncBegan(traced, event.endsAt);
+    if (event.type === "sync-began") this.#conditions.onSyncStart(traced, event.endsAt);
     this.#conditions.addRecovery(member, event);
     if (this.#members.addFrequent(traced, member, event)) return;
     this.#notes.addCommandNote(traced);
@@ -228,7 +228,7 @@ export class Fold {
     switch (event.type) {
       case "sent":
         this.#messages += 1;
-        this.#flights.sent(traced, event);
+        this.#flights.onSend(traced, event);
         return true;
       case "delivered":
         this.#messages += 1;
@@ -239,14 +239,14 @@ export class Fold {
         return true;
       case "lost":
         this.#messages += 1;
-        this.#flights.lost(traced.at, event.message, event.why);
+        this.#flights.onLoss(traced.at, event.message, event.why);
         return true;
       case "held":
       case "stalled":
-        this.#flights.stopped(traced.at, event.message);
+        this.#flights.onHold(traced.at, event.message);
         return true;
       case "released":
-        this.#flights.released(traced.at, event.message, event.arrivesAt);
+        this.#flights.onRelease(traced.at, event.message, event.arrivesAt);
         return true;
       default:
         return false;

@@ -36,7 +36,7 @@ export class Logs {
 
   append(id: ProcessId, entry: EntryShown): void {
     const { index } = entry;
-    const log = this.#of(id);
+    const log = this.#logOf(id);
     const { cells } = log;
     assert(index === cells.last + 1, "an entry follows the log");
     if (entry !== this.#recent) {
@@ -50,7 +50,7 @@ export class Logs {
 
   /** Truncates the log from `index` on. Returns false if there was nothing to remove. */
   cut(id: ProcessId, index: number): boolean {
-    const log = this.#of(id);
+    const log = this.#logOf(id);
     if (index > log.cells.last) return false;
     log.cells.cut(index);
     log.changedFrom = Math.min(log.changedFrom, index);
@@ -59,7 +59,7 @@ export class Logs {
 
   /** Drops the cells up to `index`. */
   compact(id: ProcessId, index: number): void {
-    const log = this.#of(id);
+    const log = this.#logOf(id);
     log.cells.forget(Math.min(index, log.cells.last));
     log.changedFrom = Math.min(log.changedFrom, log.cells.last + 1);
   }
@@ -82,7 +82,7 @@ export class Logs {
     return [...this.#logs].map(([id, { cells }]) => [id, cells.state()] as const);
   }
 
-  #of(id: ProcessId): Log {
+  #logOf(id: ProcessId): Log {
     return present(this.#logs.get(id), id);
   }
 }

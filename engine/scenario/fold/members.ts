@@ -14,7 +14,7 @@ export type MemberDraft = { -readonly [K in keyof Omit<MemberView, "progress">]:
   progress: Record<string, ProgressShown> | null;
 };
 type ProgressShown = NonNullable<MemberView["progress"]>[string];
-type Of<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
+type ReplicaEventOf<Type extends ReplicaEvent["type"]> = Extract<ReplicaEvent, { type: Type }>;
 
 interface TrackedMember {
   readonly draft: MemberDraft;
@@ -150,10 +150,10 @@ export class MemberViews {
         return;
       case "crashed":
       case "panicked":
-        return this.#wentDown(traced, member, event);
+        return this.#onDown(traced, member, event);
       case "wiped":
         member.diskBytes = 0;
-        return this.#cutLog(member, 1);
+        return this.#truncateLog(member, 1);
       case "truncated-file":
       case "removed-file":
         member.diskBytes -= event.bytes;
@@ -166,9 +166,9 @@ export class MemberViews {
   add(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
       case "recovered":
-        return this.#recovered(traced, member, event);
+        return this.#onRecovery(traced, member, event);
       case "role-changed":
-        return this.#roleChanged(traced, member, event);
+        return this.#onRoleChange(traced, member, event);
       case "leader-changed":
         member.leader = processOf(event.leader);
         if (event.leader === null || processOf(event.leader) === member.id) return;
@@ -177,7 +177,7 @@ export class MemberViews {
         member.conf = confView(event.conf);
         return this.#confNote(traced, member);
       case "entries-truncated":
-        return this.#truncated(traced, member, event.from);
+        return this.#onTruncate(traced, member, event.from);
       case "progress-changed":
         return setProgress(member, event.peer, event.after);
       case "log-compacted":
@@ -193,7 +193,7 @@ export class MemberViews {
         member.value = event.summary;
         return this.#notes.add(traced, "snapshot-installed", { index: event.last.index });
       case "request-received":
-        return this.#clients.owns(event);
+        return this.#clients.onRequestReceived(event);
       default:
         this.#addElection(traced, member, event);
     }
@@ -267,7 +267,7 @@ export class MemberViews {
     }
   }
 
-  #wentDown(traced: TraceEvent, member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
+  #onDown(traced: TraceEvent, member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
     this.#leaderships.end(member.id, traced.at);
     if (member.role !== "follower") this.roles += 1;
     member.role = "follower";
@@ -279,10 +279,10 @@ export class MemberViews {
     member.fsyncs = 0;
     member.diskBytes -= event.lostBytes;
     if (event.type === "panicked") member.panic = { message: event.message, stack: event.stack };
-    this.#cutLog(member, member.durable + 1);
+    this.#truncateLog(member, member.durable + 1);
   }
 
-  #recovered(traced: TraceEvent, member: MemberDraft, event: Of<"recovered">): void {
+  #onRecovery(traced: TraceEvent, member: MemberDraft, event: ReplicaEventOf<"recovered">): void {
     this.#logs.reset(member.id, event.snapshot.index);
     member.term = event.term;
     member.votedFor = processOf(event.vote);
@@ -297,7 +297,7 @@ export class MemberViews {
     this.#notes.add(traced, "restarted", { incarnation: traced.incarnation, entries: event.entries.length });
   }
 
-  #roleChanged(traced: TraceEvent, member: MemberDraft, event: Of<"role-changed">): void {
+  #onRoleChange(traced: TraceEvent, member: MemberDraft, event: ReplicaEventOf<"role-changed">): void {
     const { role, from, term } = event;
     if (term > member.term) member.votedFor = null;
     if (role !== from) this.roles += 1;
@@ -323,21 +323,21 @@ export class MemberViews {
     for (const entry of entries) {
       this.#logs.append(member.id, entry);
       member.lastIndex = entry.index;
-      if (entry.request !== null) this.#clients.found(entry.request, entry.term, entry.index);
+      if (entry.request !== null) this.#clients.onEntryAppended(entry.request, entry.term, entry.index);
     }
     if (entries.length === 0 || member.role !== "leader") return;
     this.#notes.add(traced, "appended", { index: member.lastIndex, count: entries.length });
   }
 
-  #truncated(traced: TraceEvent, member: MemberDraft, from: number): void {
+  #onTruncate(traced: TraceEvent, member: MemberDraft, from: number): void {
     const count = member.lastIndex - from + 1;
     member.durable = Math.min(member.durable, from - 1);
-    this.#cutLog(member, from);
+    this.#truncateLog(member, from);
     this.#notes.add(traced, "truncated", { index: from, count });
   }
 
   /** Truncates the log from `index` on. */
-  #cutLog(member: MemberDraft, index: number): void {
+  #truncateLog(member: MemberDraft, index: number): void {
     if (!this.#logs.cut(member.id, index)) return;
     member.lastIndex = index - 1;
     member.durable = Math.min(member.durable, member.lastIndex);

@@ -81,16 +81,16 @@ export class SceneDetector {
   }
 
   #classify(note: Note): void {
-    if (isFault(note)) return this.#fault(note);
-    if (CAMPAIGNS.has(note.what)) return this.#campaign(note);
+    if (isFault(note)) return this.#onFault(note);
+    if (CAMPAIGNS.has(note.what)) return this.#onCampaign(note);
     if (isBehind(note) && !this.#isFirstReport(`behind ${note.figures["for"]}`)) return;
-    if (note.what === "higher-term" && !this.#leads(note.process)) return;
+    if (note.what === "higher-term" && !this.#isLeader(note.process)) return;
     if (note.what === "became-leader")
       this.#reported = this.#reported.filter((reported) => reported.startsWith(NO_QUORUM));
     this.#add(note);
   }
 
-  #fault(note: Note): void {
+  #onFault(note: Note): void {
     const last = this.#scenes.at(-1);
     // A start is reported up to three times: by the machine, by the process and by log recovery.
     if (note.what === "restarted" && last?.process === note.process && /^(restarted|spawned)$/.test(last.what)) return;
@@ -101,7 +101,7 @@ export class SceneDetector {
   }
 
   /** A candidate without a quorum campaigns forever, so it is reported only once. */
-  #campaign(note: Note): void {
+  #onCampaign(note: Note): void {
     const quorum = quorumOf(this.#cluster(), note.process);
     if (quorum !== null && quorum.together < quorum.needs) {
       if (this.#isFirstReport(`${NO_QUORUM} ${note.process}`)) this.#add({ ...note, what: "asks-in-vain" }, quorum);
@@ -111,7 +111,7 @@ export class SceneDetector {
     } else if (this.#isFirstReport("again")) this.#add({ ...note, what: "asks-again" }, quorum);
   }
 
-  #leads(who: ProcessId | null): boolean {
+  #isLeader(who: ProcessId | null): boolean {
     return this.#cluster().members.some(({ id, role }) => id === who && role === "leader");
   }
 

@@ -94,18 +94,19 @@ export const PROGRAM_EVALUATORS: Evaluators<ProgramFact> = {
   "in-line": ({ count }, replay, at) => programsAt(replay, at).filter(({ place }) => place !== null).length === count,
   renewed: ({ who }, replay, at) => renewedAt(replay, who, at) !== null,
   writing: ({ who }, { messages }, at) =>
-    messages.some((message) => message.from === who && message.at <= at && at < message.at + message.takes),
+    messages.some((message) => message.from === who && message.at <= at && at < message.at + message.duration),
   state: ({ who, state }, replay, at) => programAt(replay, who, at)?.state === state,
   knows: ({ who, name, value }, replay, at) => variablesAt(replay, who, at)[name] === value,
   numbered: ({ who, order }, replay, at) => programAt(replay, who, at)?.order === order,
   watches: ({ who, whom }, replay, at) => programAt(replay, who, at)?.watches === whom,
   woken: ({ who, count }, replay, at) => wakeUpsAt(replay, at, who) === count,
   called: ({ who, word, count = 1, lost }, replay, at) =>
-    (programReplayOf(replay, who)?.wire ?? []).filter((one) => one.at <= at && one.asks === word && one.lost === lost)
-      .length >= count,
+    (programReplayOf(replay, who)?.wire ?? []).filter(
+      (one) => one.at <= at && one.requestName === word && one.lost === lost,
+    ).length >= count,
   repeats({ who, word, seconds }, replay, at) {
     const [one, next] = (programReplayOf(replay, who)?.wire ?? [])
-      .filter((sent) => sent.at <= at && sent.asks === word)
+      .filter((sent) => sent.at <= at && sent.requestName === word)
       .slice(-2);
     return one !== undefined && next !== undefined && Math.abs(next.at - one.at - seconds * SECOND) < 100 * MS;
   },

@@ -78,7 +78,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
         message.to === id &&
         !message.lost &&
         message.at > (askedAt ?? at) &&
-        message.at + message.takes <= at,
+        message.at + message.duration <= at,
     );
     return id !== undefined && granted.length + 1 === votes;
   },
@@ -113,7 +113,7 @@ export const SERVER_EVALUATORS: Evaluators<ServerFact> = {
   acknowledged({ who, entry, count }, { servers, messages }, at) {
     const acks = messages.filter(
       (message) =>
-        message.kind === "append-ok" && message.to === who && !message.lost && message.at + message.takes <= at,
+        message.kind === "append-ok" && message.to === who && !message.lost && message.at + message.duration <= at,
     );
     const known = servers.filter(({ id, log }) => {
       const reportedAt = id === who ? at : acks.findLast(({ from }) => from === id)?.at;

@@ -5,7 +5,7 @@ import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../labs/names.ts";
 import { isDown } from "../../sim/sim-process.ts";
 import type { LabClientView, LabView, ResourceWrite } from "../../trace/lab-view.ts";
-import { covers, type SelfWait, waits } from "./lanes.ts";
+import { covers, type SelfWait, isWaiting } from "./lanes.ts";
 import type { ProgramLane, StoryEnding } from "./outcome.ts";
 
 /** A shorter wait on a client's own lock is ignored, because the notification may take a while to arrive. */
@@ -19,11 +19,17 @@ export function endingOf(
   lanes: readonly ProgramLane[],
   selfWaits: readonly SelfWait[],
 ): StoryEnding {
-  if (!isLock(lab.system)) return ofRegistry(view) ?? ofCounter(lab, view) ?? ofWork(view);
-  return ofWrites(view) ?? ofBeliefs(view, lanes) ?? ofProgress(view) ?? ofWaste(view, selfWaits) ?? inTurn(view);
+  if (!isLock(lab.system)) return registryEnding(view) ?? counterEnding(lab, view) ?? workEnding(view);
+  return (
+    writeEnding(view) ??
+    beliefEnding(view, lanes) ??
+    progressEnding(view) ??
+    wasteEnding(view, selfWaits) ??
+    orderlyEnding(view)
+  );
 }
 
-function ofWrites({ resource, held }: LabView): StoryEnding | null {
+function writeEnding({ resource, held }: LabView): StoryEnding | null {
   const writes = resource?.writes ?? [];
   const isHolders = ({ client, at }: ResourceWrite): boolean =>
     held.some((hold) => hold.client === client && covers(hold, at));
@@ -34,7 +40,7 @@ function ofWrites({ resource, held }: LabView): StoryEnding | null {
   return { is: isHolders(write) ? "holder-refused" : "fenced", who: clientName(write.client) };
 }
 
-function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly ProgramLane[]): StoryEnding | null {
+function beliefEnding({ overlaps, believed, startsAt }: LabView, lanes: readonly ProgramLane[]): StoryEnding | null {
   const counts = overlaps.map(({ from }) => Math.max(2, believed.filter((hold) => covers(hold, from)).length));
   const count = Math.max(...counts);
   const worst = overlaps[counts.indexOf(count)];
@@ -51,20 +57,20 @@ function ofBeliefs({ overlaps, believed, startsAt }: LabView, lanes: readonly Pr
   return mistaken === undefined ? null : { is: "without-lock", who: mistaken.name, from: mistaken.from };
 }
 
-function ofProgress({ clients, believed }: LabView): StoryEnding | null {
+function progressEnding({ clients, believed }: LabView): StoryEnding | null {
   const failed = clients.find(({ state }) => state === "failed");
   if (failed !== undefined) return { is: "fails", who: clientName(failed.id) };
   const rivals = clients.filter(
     ({ liveness, program }) => liveness === "running" && declarationOf(program)?.observes === undefined,
   );
-  const waiter = rivals.find(({ state }) => waits(state));
+  const waiter = rivals.find(({ state }) => isWaiting(state));
   if (waiter !== undefined && rivals.every(({ state }) => state !== "working"))
     return { is: "stuck", who: clientName(waiter.id) };
   return believed.length === 0 ? { is: "nobody-holds" } : null;
 }
 
 /** Endings in which mutual exclusion held but time was wasted or nobody took over. */
-function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): StoryEnding | null {
+function wasteEnding({ clients, held }: LabView, selfWaits: readonly SelfWait[]): StoryEnding | null {
   const wait = selfWaits.find(({ span }) => span >= SELF_WAIT_MIN);
   if (wait !== undefined) return { is: "own-lock", ...wait };
   // A lock taken from a terminal has no client, so no belief records it.
@@ -73,7 +79,7 @@ function ofWaste({ clients, held }: LabView, selfWaits: readonly SelfWait[]): St
   return last?.liveness === "crashed" && clients.some(({ state }) => state === "gave-up") ? { is: "no-heir" } : null;
 }
 
-function inTurn({ clients, believed, withoutHolder, notifications }: LabView): StoryEnding {
+function orderlyEnding({ clients, believed, withoutHolder, notifications }: LabView): StoryEnding {
   const herd = believed.length > 3 && notifications >= HERD_MIN * believed.length ? notifications : null;
   const gaveUp = clients.filter(({ state }) => state === "gave-up").map(({ id }) => clientName(id));
   return { is: "in-turn", unused: withoutHolder, gaveUp, herd };
@@ -81,17 +87,17 @@ function inTurn({ clients, believed, withoutHolder, notifications }: LabView): S
 
 // In a lab without a lock, the ending is derived from the clients' variables.
 
-function known({ variables }: LabClientView, fact: string): string | undefined {
+function variableOf({ variables }: LabClientView, fact: string): string | undefined {
   return variables.find(({ name }) => name === fact)?.value;
 }
 
-function ofRegistry({ clients }: LabView): StoryEnding | null {
-  const lists = clients.flatMap((client) => known(client, "known") ?? []);
+function registryEnding({ clients }: LabView): StoryEnding | null {
+  const lists = clients.flatMap((client) => variableOf(client, "known") ?? []);
   const missing = clients
-    .filter((client) => client.state === "working" && known(client, "registered") !== undefined)
+    .filter((client) => client.state === "working" && variableOf(client, "registered") !== undefined)
     .find(({ id }) => lists.some((list) => !list.includes(`${id}=`)));
   if (missing !== undefined) return { is: "not-found", who: clientName(missing.id) };
-  const versions = clients.flatMap((client) => known(client, "version") ?? []);
+  const versions = clients.flatMap((client) => variableOf(client, "version") ?? []);
   const isCurrent = (list: string): boolean => versions.every((version) => list.endsWith(`=${version}`));
   return lists.length > 0 && lists.every(isCurrent) ? { is: "all-found" } : null;
 }
@@ -99,9 +105,9 @@ function ofRegistry({ clients }: LabView): StoryEnding | null {
 /**
  * A client that crashed may or may not have committed its last increment, so the count is known only within a range.
  */
-function ofCounter(lab: LabConfig, { clients }: LabView): StoryEnding | null {
+function counterEnding(lab: LabConfig, { clients }: LabView): StoryEnding | null {
   const value = Math.max(
-    ...clients.flatMap((client) => (client.state === "done" ? Number(known(client, "value")) : [])),
+    ...clients.flatMap((client) => (client.state === "done" ? Number(variableOf(client, "value")) : [])),
   );
   if (!Number.isFinite(value) || clients.some(({ state, liveness }) => state !== "done" && !isDown(liveness)))
     return null;
@@ -112,6 +118,6 @@ function ofCounter(lab: LabConfig, { clients }: LabView): StoryEnding | null {
   return { is: value === meant ? "counted" : "miscounted", value, meant };
 }
 
-function ofWork({ clients }: LabView): StoryEnding {
+function workEnding({ clients }: LabView): StoryEnding {
   return { is: "finished", count: clients.filter(({ state }) => state === "done").length, of: clients.length };
 }

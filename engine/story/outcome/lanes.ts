@@ -16,7 +16,7 @@ interface Change<Value> {
 }
 
 export const covers = ({ from, to }: Hold, at: Micros): boolean => from <= at && (to === null || at < to);
-export const waits = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
+export const isWaiting = (state?: LabClientView["state"]): boolean => state === "waiting" || state === "acquiring";
 
 /** How long a client waited for a lock that the servers had already granted to it. */
 export interface SelfWait {
@@ -55,20 +55,25 @@ export class ProgramLanes {
 
   outages(endsAt: Micros): LabSummary["outages"] {
     return serverIds(this.#lab).flatMap((server) =>
-      this.#while(this.#faults, server, "down", endsAt).map(({ from, to }) => ({ server, from, to })),
+      this.#spansWith(this.#faults, server, "down", endsAt).map(({ from, to }) => ({ server, from, to })),
     );
   }
 
   selfWaits({ held, startsAt }: LabView, endsAt: Micros): SelfWait[] {
     return held.flatMap(({ client, from, to }) =>
-      this.#while(this.#states, client, "waiting", endsAt).map((wait) => ({
+      this.#spansWith(this.#states, client, "waiting", endsAt).map((wait) => ({
         who: clientName(client ?? ""),
         span: Math.min(wait.to, to === null ? endsAt : to - startsAt) - Math.max(wait.from, from - startsAt),
       })),
     );
   }
 
-  #while<Value>(changes: readonly Change<Value>[], id: ProcessId | null, wanted: Value, endsAt: Micros): TimeSpan[] {
+  #spansWith<Value>(
+    changes: readonly Change<Value>[],
+    id: ProcessId | null,
+    wanted: Value,
+    endsAt: Micros,
+  ): TimeSpan[] {
     const track = changes
       .filter(({ process }) => process === id)
       .map(({ at, value }) => [at - this.#lab.warmUp, value] as const);
@@ -87,7 +92,7 @@ export class ProgramLanes {
       const state = states.findLast((change) => change.at <= at)?.value;
       if (holds) return "unaware";
       if (state === "acquiring" && goalOf(this.#lab.system) === "version") return "works";
-      return waits(state) ? "waits" : !isJudged && state === "working" && "works";
+      return isWaiting(state) ? "waits" : !isJudged && state === "working" && "works";
     };
     return [...states.map(({ at }) => at), ...[...believed, ...held].flatMap(({ from, to }) => [from, to ?? from])]
       .sort((a, b) => a - b)

@@ -28,7 +28,7 @@ export function outcomeOf(story: Story): RunOutcome {
     program: lab === undefined ? null : { lock: lab.system, variant: lab.variant, system: backingSystemOf(lab.system) },
     endsAt: inMicros(story.endsAt),
   } as const;
-  if (script === undefined) return { ...about, ...(lab === undefined ? ofRule(story) : ofLab(story, lab)) };
+  if (script === undefined) return { ...about, ...(lab === undefined ? runRuleStory(story) : runLab(story, lab)) };
   const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
     i === 0 || chapter !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
   );
@@ -36,14 +36,14 @@ export function outcomeOf(story: Story): RunOutcome {
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));
   return {
     ...about,
-    ...(isCompared && { asCase: { ...about, ...ofLab(story, lab) } }),
+    ...(isCompared && { asCase: { ...about, ...runLab(story, lab) } }),
     script,
     seen: { replay },
     chapters: solvedChapters.map(({ chapter }) => chapter),
   };
 }
 
-function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
+function runLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   const programs = new ProgramLanes(lab);
   const scenario = { spec, startsAt: lab.warmUp, endsAt: inMicros(endsAt), faults: faultsOf(steps), properties: [] };
   const view = present(run(scenario, { listener: (event) => programs.add(event) }).lab ?? undefined, "the lab");
@@ -55,7 +55,7 @@ function ofLab({ spec, steps, endsAt }: Story, lab: LabConfig): RunResult {
   };
 }
 
-function ofRule(story: Story): RunResult {
+function runRuleStory(story: Story): RunResult {
   const rule = present(
     STORIES.find(({ id }) => id === story.id),
     `the rule of ${story.id}`,

@@ -50,7 +50,7 @@ export class ProgramsRecorder {
     appendIfChanged(this.#row, this.#now, lab.row ?? null);
     // Most instants are heartbeats between servers.
     const seen = [lab.clients, lab.queue, lab.row];
-    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#program(client, lab, frame, logs);
+    if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#recordProgram(client, lab, frame, logs);
     this.#seen = seen;
     for (const write of lab.resource?.writes ?? [])
       this.#writes.set(write.event, { ...write, at: write.at - this.#startsAt });
@@ -77,7 +77,7 @@ export class ProgramsRecorder {
     };
   }
 
-  #program(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
+  #recordProgram(client: LabClientView, lab: LabView, frame: Delta, logs: State["logs"]): void {
     const { id, samples, variables, notifiedAt } = this.#programs.get(client.id) ?? this.#load(client);
     const before = samples.at(-1)?.[1];
     const sample = sampleOf(client, lab, this.#startsAt);
@@ -86,7 +86,7 @@ export class ProgramsRecorder {
     while (notifiedAt.length < client.notifications) notifiedAt.push(this.#now);
     if (before === undefined || lab.row !== undefined || (before.place === null) === (sample.place === null)) return;
     const isOver = before.lease !== null && before.lease.endsAt <= this.#now;
-    this.#queueChanged(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", frame, logs);
+    this.#onQueueChange(id, sample.place !== null ? "joins" : isOver ? "expires" : "leaves", frame, logs);
   }
 
   #load({ id, program }: LabClientView): ProgramTracks {
@@ -102,8 +102,8 @@ export class ProgramsRecorder {
     if (FRAMING.test(word)) return;
     (this.#programs.get(from) ?? this.#programs.get(to))?.wire.set(id, {
       at: sentAt - this.#startsAt,
-      takes: arrivesAt - sentAt,
-      asks: this.#programs.has(from) ? word : null,
+      duration: arrivesAt - sentAt,
+      requestName: this.#programs.has(from) ? word : null,
       ...(lost !== null && { lost: true }),
     });
   }
@@ -111,7 +111,7 @@ export class ProgramsRecorder {
   /**
    * The queue is read from the server with the highest applied index, so that server's last entry caused the change.
    */
-  #queueChanged(who: ProcessId, what: QueueChange["what"], { members = [] }: Delta, logs: State["logs"]): void {
+  #onQueueChange(who: ProcessId, what: QueueChange["what"], { members = [] }: Delta, logs: State["logs"]): void {
     const { id, applied: index } = members.reduce((most, member) => (member.applied > most.applied ? member : most));
     const term = logs.get(id)?.at(index)?.term ?? 0;
     this.#queueChanges.push({ at: this.#now, index, term, who, what });

@@ -3,14 +3,14 @@ import type { ProcessId } from "../../sim/command.ts";
 import { type Fact, not } from "../facts.ts";
 
 export const LEADERLESS: Fact = { is: "leaderless" };
-export const LED = not(LEADERLESS);
+export const HAS_LEADER = not(LEADERLESS);
 export const QUORUM: Fact = { is: "majority" };
 export const CONNECTED: Fact = { is: "connected" };
 export const LEADER_STOPPED: Fact = { is: "leader-stopped" };
 
 export const runs = (who: ProcessId): Fact => ({ is: "runs", who });
 export const down = (who: ProcessId): Fact => ({ is: "down", who });
-export const frozen = (who: ProcessId): Fact => ({ is: "frozen", who });
+export const paused = (who: ProcessId): Fact => ({ is: "frozen", who });
 export const leads = (who: ProcessId): Fact => ({ is: "leads", who });
 export const isolated = (who: ProcessId): Fact => ({ is: "reaches", who, count: 1 });
 export const copies = (entry: string, count: number): Fact => ({ is: "copies", entry, count });

@@ -64,10 +64,10 @@ export class AnomalyChecker implements Checker {
   }
 
   result(at: Micros): CheckResult {
-    return this.#occurred(this.#anomaly) ? { rule: this.#anomaly.type, at } : "holds";
+    return this.#hasOccurred(this.#anomaly) ? { rule: this.#anomaly.type, at } : "holds";
   }
 
-  #occurred(anomaly: Anomaly): boolean {
+  #hasOccurred(anomaly: Anomaly): boolean {
     const elected = this.#elected;
     const running = this.#state.members.filter(({ status }) => status === "running");
     switch (anomaly.type) {

@@ -8,8 +8,8 @@ export type CheckResult = PropertyViolation | "holds" | "undecided";
 /** Checks one property during one run. */
 export interface Checker {
   add?(traced: TraceEvent): void;
-  /** Called whenever the state may have changed. Returns true if there is no point in running on. */
-  observe?(now: Micros): boolean;
+  /** Called whenever the state may have changed. Returns true to end the run, because the result is decided. */
+  onStateChange?(now: Micros): boolean;
   result(end: Micros): CheckResult;
   /** How much was checked, for a report. Read after `result`. */
   readonly counts?: Readonly<Record<string, number>>;

@@ -33,7 +33,8 @@ export function createChecker(
       const applies = invariantsOf(spec.config).some((rule) => rule === (property.only ?? rule));
       return {
         add: (traced) => checks.add(traced),
-        observe: () => checks.violation !== null && property.expect === undefined,
+        // Stop at the first violation, unless the scenario expects or tolerates one.
+        onStateChange: () => checks.violation !== null && property.expect === undefined,
         result: () => checks.violation ?? (applies ? "holds" : "undecided"),
       };
     }
@@ -46,7 +47,9 @@ export function createChecker(
     case "no-exception":
       return exceptionChecker();
     default:
+      break;
   }
+  // The remaining properties are about locks, and need the history that a lab's observer collects.
   const lab = present(observer ?? undefined, `a lock lab for the property "${property.is}"`);
   switch (property.is) {
     case "progress":

@@ -27,7 +27,7 @@ export class ProgressChecker implements Checker {
     else if (!this.#waitingSince.has(process)) this.#waitingSince.set(process, at);
   }
 
-  observe(now: Micros): boolean {
+  onStateChange(now: Micros): boolean {
     if (this.#next !== null && this.#next.at < now) return false;
     const [first] = this.#waitingSince;
     const { healedAt } = this.#injector;

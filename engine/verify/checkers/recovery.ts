@@ -53,10 +53,10 @@ export class RecoveryChecker implements Checker {
     }
   }
 
-  observe(now: Micros): boolean {
+  onStateChange(now: Micros): boolean {
     const { writes, operations } = this.#answered;
     if (now > this.#deadline || (writes === 0 && operations < OPERATIONS_REQUIRED)) return false;
-    this.#hasRecovered ||= this.#leaders().length > 0 && this.#behind().length === 0;
+    this.#hasRecovered ||= this.#leaders().length > 0 && this.#laggingMembers().length === 0;
     return this.#hasRecovered;
   }
 
@@ -67,7 +67,7 @@ export class RecoveryChecker implements Checker {
       leading: this.#leaders(),
       ...this.#answered,
       commit: this.#commitToReach,
-      behind: this.#behind(),
+      behind: this.#laggingMembers(),
     };
     return { rule: "liveness", at: this.#deadline, figures };
   }
@@ -76,7 +76,7 @@ export class RecoveryChecker implements Checker {
     return this.#state.members.filter(({ role }) => role === "leader").map(({ id }) => id);
   }
 
-  #behind(): string[] {
+  #laggingMembers(): string[] {
     return this.#leaders()
       .flatMap((id) => this.#state.processes.get(id)?.conf ?? [])
       .flatMap(({ voters, votersOutgoing, learners }) => [...voters, ...votersOutgoing, ...learners])

@@ -22,7 +22,7 @@ export function temporalChecker(property: TemporalProperty, state: State, starts
     return false;
   };
   return {
-    observe,
+    onStateChange: observe,
     result(end) {
       observe(end);
       const isCovered = from <= Math.min(end, until) && (until <= end || until === NEVER);

@@ -53,23 +53,23 @@ export class Nemesis implements DynamicFaultSource {
     const at = this.nextAt;
     const [label, commands] =
       at === this.#nextRequest
-        ? this.#request(at)
+        ? this.#drawRequest(at)
         : at === this.#phaseEnds
           ? this.#nextPhase(at)
-          : this.#fault(at, sim);
+          : this.#drawFault(at, sim);
     const fault = commandsAt(at, ...commands.filter(({ type }) => !this.#excluded.includes(type)));
     // Without the last repairs and the requests after them, any cluster would fail to recover.
     return { label, ...fault, ...(this.#context.isOver && { pinned: true }) };
   }
 
-  #fault(at: Micros, sim: RandomFaultContext): Labelled {
+  #drawFault(at: Micros, sim: RandomFaultContext): Labelled {
     const { rng } = this.#context;
     this.#nextFault = at + 1 + rng.below(2 * this.#faultEvery);
     const generator = drawGenerator(rng, this.#generators);
     return [generator.name, generator.commands(this.#context, sim)];
   }
 
-  #request(at: Micros): Labelled {
+  #drawRequest(at: Micros): Labelled {
     const { rng, clients, members, isOver } = this.#context;
     this.#nextRequest = at + 1 + rng.below(2 * this.#requestEvery);
     this.#requests += 1;

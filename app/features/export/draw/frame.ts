@@ -30,7 +30,7 @@ export interface FrameText {
   readonly time?: string;
 }
 
-export function framed(
+export function drawFrame(
   style: DrawStyle,
   { width, height, inside, isNarrow }: ImageFrame,
   { title, caption, time }: FrameText,

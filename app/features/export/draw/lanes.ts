@@ -69,7 +69,7 @@ export function drawLane(
   return [
     path(`M${axis.xOf(axis.from)} ${y}H${axis.xOf(axis.to)}`, stroke(style.line, 1)),
     placed.map(({ band, fill, look, box }) =>
-      look.fill ? boxed(style, fill, look, box) : lined(style, look, box, band.from >= axis.from),
+      look.fill ? drawBoxBand(style, fill, look, box) : drawLineBand(style, look, box, band.from >= axis.from),
     ),
     placed.map(({ band, look, box }, i) => {
       // A label ends where the next band begins on top of it.
@@ -79,7 +79,7 @@ export function drawLane(
   ];
 }
 
-function boxed(
+function drawBoxBand(
   style: DrawStyle,
   polygon: PlacedBand<LaneBand>["fill"],
   { edge, fill = "paper", dashes }: BandStyle,
@@ -95,7 +95,7 @@ function boxed(
   ];
 }
 
-function lined(
+function drawLineBand(
   style: DrawStyle,
   { edge, dashes, sign, above }: BandStyle,
   { x, y: top, width, height }: Rect,
@@ -149,11 +149,11 @@ export function drawPlayhead(style: DrawStyle, x: number, { y, height }: Pick<Re
   return [path(`M${x} ${y}v${height}`, stroke(style.ink)), circle(x, y, 3.5, style.ink)];
 }
 
-const kept = { en: new WeakMap<Replay, StoryLane[]>(), "zh-CN": new WeakMap<Replay, StoryLane[]>() };
+const laneCache = { en: new WeakMap<Replay, StoryLane[]>(), "zh-CN": new WeakMap<Replay, StoryLane[]>() };
 
 /** Cached, because lanes take longer than the rest of an image and the build draws each replay ten times. */
 export function cachedLanes(replay: Replay, { lang, strings }: DrawStyle): readonly StoryLane[] {
-  const lanes = kept[lang].get(replay) ?? lanesOf(replay, strings);
-  kept[lang].set(replay, lanes);
+  const lanes = laneCache[lang].get(replay) ?? lanesOf(replay, strings);
+  laneCache[lang].set(replay, lanes);
   return lanes;
 }

@@ -12,7 +12,7 @@ import {
 } from "../../../../engine/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { cardText, holderNames, stringsFor } from "../../../views/story/stage/card-text.ts";
-import { fileAt, levelOf } from "../../../views/story/stage/file-state.ts";
+import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
@@ -42,7 +42,7 @@ export function drawPrograms(style: DrawStyle, moment: ReplayFrame, box: Rect): 
 
 function background(style: DrawStyle, program: ProgramSnapshot, { at }: ReplayFrame, box: Rect): Shapes {
   const isWrong = program.believes && program.place !== 0;
-  const height = box.height * levelOf(program, at);
+  const height = box.height * leaseFraction(program, at);
   const round = Math.min(12, box.height / 5);
   const edge = isWrong ? style.danger : program.believes ? style.keeping : style["line-strong"];
   const level = { ...box, y: box.y + box.height - height, height };

@@ -15,21 +15,21 @@ import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
 import { text } from "./text.ts";
 
-const PLACES = 6;
-const LINE = 19;
+const LOG_COLUMNS = 6;
+const LINE_PX = 19;
 
 export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shapes {
   const { replay, at } = moment;
   const { cluster, logs, applied } = style.strings;
   const servers = serversAt(replay, at);
-  const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - PLACES));
+  const skipped = Math.max(0, ...servers.map((server) => logOf(server, replay, at).length - LOG_COLUMNS));
   const call = callsAt(replay, at).at(-1);
-  const rows = { ...box, y: box.y + LINE, height: Math.min(box.height - 2.4 * LINE, 46 * servers.length) };
+  const rows = { ...box, y: box.y + LINE_PX, height: Math.min(box.height - 2.4 * LINE_PX, 46 * servers.length) };
   const small = { size: 12, fill: style["ink-2"] };
   return [
     text(logs, box.x, box.y + 6, small),
     text(applied, box.x + box.width, box.y + 6, { ...small, anchor: "end" }),
-    servers.map((server, i) => log(style, server, moment, skipped, cellOf(rows, i, 1, servers.length, 4))),
+    servers.map((server, i) => drawLog(style, server, moment, skipped, cellOf(rows, i, 1, servers.length, 4))),
     call &&
       text(
         `${call.does === "write" ? cluster.write(call.value ?? "") : cluster.read} → ${answerOf(call, replay, cluster)}`,
@@ -41,7 +41,7 @@ export function drawLogs(style: DrawStyle, moment: ReplayFrame, box: Rect): Shap
 }
 
 /** Uncommitted entries are dashed. */
-function log(
+function drawLog(
   style: DrawStyle,
   server: ServerSnapshot,
   { replay, at }: ReplayFrame,
@@ -53,7 +53,7 @@ function log(
   const entries = logOf(server, replay, at)
     .slice(skipped)
     .map(({ term, label }, i) => {
-      const cell = cellOf({ ...row, x: row.x + 30, width: row.width - 80 }, i, PLACES, 1, 3);
+      const cell = cellOf({ ...row, x: row.x + 30, width: row.width - 80 }, i, LOG_COLUMNS, 1, 3);
       if (term === 0) return rect(cell, 4, style.line);
       const counts = skipped + i < server.commit;
       const inner = {
@@ -96,8 +96,8 @@ export function drawStore(style: DrawStyle, { replay, at }: ReplayFrame, box: Re
   return [
     rect(screen, 8, style.sunk, stroke(style.line, 1)),
     lines
-      .slice(-Math.floor((screen.height - 8) / LINE))
-      .map((line, i) => text(line, box.x + 10, box.y + 14 + i * LINE, { ...mono, bold: line.startsWith("$") })),
+      .slice(-Math.floor((screen.height - 8) / LINE_PX))
+      .map((line, i) => text(line, box.x + 10, box.y + 14 + i * LINE_PX, { ...mono, bold: line.startsWith("$") })),
     facts.map(([what = "", value = ""], i) => {
       const y = box.y + screen.height + 18 + 24 * i;
       return [

@@ -35,11 +35,11 @@ export function drawServers(style: DrawStyle, moment: ReplayFrame, box: Rect): S
   return tag(
     "g",
     { transform: `translate(${box.x} ${box.y})` },
-    servers.map((a) => servers.slice(a.place + 1).map((b) => link(style, a, b, ring, moment))),
-    !isVisible(moment.replay.messages[0]?.takes ?? 0, moment) &&
-      servers.map((server) => heartbeats(style, server, ring, moment)),
-    servers.map((server) => disc(style, server, ring, moment)),
-    messages.map((sent) => message(style, sent, ring, moment, messages.length <= LABELLED_MAX)),
+    servers.map((a) => servers.slice(a.place + 1).map((b) => drawLink(style, a, b, ring, moment))),
+    !isVisible(moment.replay.messages[0]?.duration ?? 0, moment) &&
+      servers.map((server) => drawHeartbeats(style, server, ring, moment)),
+    servers.map((server) => drawServer(style, server, ring, moment)),
+    messages.map((sent) => drawMessage(style, sent, ring, moment, messages.length <= LABELLED_MAX)),
   );
 }
 
@@ -48,13 +48,13 @@ function linkPath(ring: Ring, a: ServerSnapshot, b: ServerSnapshot, from = 0, to
   return `M${start?.x} ${start?.y}L${end?.x} ${end?.y}`;
 }
 
-function link(style: DrawStyle, a: ServerSnapshot, b: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
+function drawLink(style: DrawStyle, a: ServerSnapshot, b: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
   const state = linkBetween(a, b, moment);
   if (state === "cut") return path(linkPath(ring, a, b, 0, 0.2) + linkPath(ring, a, b, 0.8, 1), stroke(style.danger));
   return path(linkPath(ring, a, b), stroke(style["line-strong"], 1.2, state === "down" && "2 6"));
 }
 
-function heartbeats(
+function drawHeartbeats(
   style: DrawStyle,
   leader: ServerSnapshot,
   ring: Ring,
@@ -81,7 +81,7 @@ const DISCS: Readonly<
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
 
-function disc(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
+function drawServer(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
   const { displayState, look, remark } = displayStateOf(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
@@ -99,22 +99,22 @@ function disc(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: Repl
     text(style.strings.roles[displayState], x, y + r * 0.05, { ...type, bold: true }),
     text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
     look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.danger),
-    remark !== null && pill(remark, x, y + r + 3, style[word], style.paper),
+    remark !== null && drawPill(remark, x, y + r + 3, style[word], style.paper),
   ];
 }
 
-function message(
+function drawMessage(
   style: DrawStyle,
   sent: ReplayMessage,
   ring: Ring,
   { replay, at }: ReplayFrame,
   isLabelled: boolean,
 ): Shapes {
-  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.takes));
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null) return null;
   const { x, y, angle } = point;
   const entry = entryIn(sent, replay);
-  if (entry !== undefined) return pill(entry.slice(0, 12), x, y, style.paper, style.accent);
+  if (entry !== undefined) return drawPill(entry.slice(0, 12), x, y, style.paper, style.accent);
   if (sent.kind === "heartbeat") return circle(x, y, 3.5, style.leading);
   const name = (style.strings.trips as Readonly<Record<string, string>>)[sent.kind];
   const isClear = replay.servers.every(
@@ -123,12 +123,12 @@ function message(
   const fill = style[sent.kind.endsWith("refused") ? "danger" : /granted|ok/.test(sent.kind) ? "keeping" : "asking"];
   const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round((angle * 180) / Math.PI)})`;
   return [
-    isLabelled && isClear && name !== undefined && pill(name, x, y - 14, style.ink, style.paper),
+    isLabelled && isClear && name !== undefined && drawPill(name, x, y - 14, style.ink, style.paper),
     path("M-7-6 7 0-7 6-3 0Z", { fill, transform }),
   ];
 }
 
-function pill(content: string, x: number, y: number, fill: string, background: string): Shapes {
+function drawPill(content: string, x: number, y: number, fill: string, background: string): Shapes {
   const type = { size: 10, fill, bold: true, anchor: "middle" } as const;
   const width = widthOf(content, type) + 7;
   return [rect({ x: x - width / 2, y: y - 7, width, height: 14 }, 3, background), text(content, x, y, type)];

@@ -8,7 +8,7 @@ import type { EN } from "../../../views/story/en.ts";
 import { STORY_MESSAGES } from "../../../views/story/messages.ts";
 import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
 import tokens from "../../../shared/styles/tokens.css?raw";
-import { escaped, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 
 export interface Appearance {
   readonly lang: Lang;
@@ -27,14 +27,14 @@ export interface DrawStyle extends Readonly<Record<ColorToken, string>> {
 export const HATCHING = "url(#hatching)";
 
 export function drawStyleOf({ lang, theme }: Appearance): DrawStyle {
-  const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(declared(name), theme)]));
-  const [step = 0, first = 0] = (declared("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
+  const colors = Object.fromEntries(COLOR_TOKENS.map((name) => [name, rgbOf(tokenValue(name), theme)]));
+  const [step = 0, first = 0] = (tokenValue("term-hue").match(/[\d.]+(?=deg)/g) ?? []).map(Number);
   return {
     ...(colors as Record<ColorToken, string>),
     lang,
     strings: STORY_MESSAGES[lang],
     of: (text) => oneLine(localize(text, lang)),
-    term: (term) => rgbOf(declared("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
+    term: (term) => rgbOf(tokenValue("term-color").replaceAll("var(--term-hue)", String(term * step + first)), theme),
   };
 }
 
@@ -43,10 +43,10 @@ const TOKENS = new Map(
 );
 
 /** Reads a token's first declaration. Later ones are for forced colours. */
-function declared(name: string): string {
+function tokenValue(name: string): string {
   const value = present(TOKENS.get(name), `the token --${name}`);
   const other = /^var\(--([\w-]+)\)$/.exec(value)?.[1];
-  return other === undefined ? value : declared(other);
+  return other === undefined ? value : tokenValue(other);
 }
 
 function rgbOf(lightDark: string, theme: Appearance["theme"]): string {
@@ -57,7 +57,7 @@ function rgbOf(lightDark: string, theme: Appearance["theme"]): string {
 }
 
 /** resvg does not know `system-ui`, misreads quoted names, and falls back to any font that has a missing glyph. */
-const FACES: Readonly<Record<Lang, string>> = {
+const FONT_FAMILIES: Readonly<Record<Lang, string>> = {
   en: "system-ui, Segoe UI, Helvetica Neue, Roboto, Noto Sans, DejaVu Sans, Liberation Sans, sans-serif",
   "zh-CN": "system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
 };
@@ -78,9 +78,9 @@ export function svgDocument(style: DrawStyle, width: number, height: number, tit
       ...size,
       role: "img",
       "xml:lang": style.lang,
-      "font-family": FACES[style.lang],
+      "font-family": FONT_FAMILIES[style.lang],
     },
-    tag("title", {}, escaped(title)),
+    tag("title", {}, escapeXml(title)),
     tag("defs", {}, hatching),
     rect({ ...tile, width, height }, 0, style.paper),
     shapes,

@@ -1,5 +1,5 @@
 /** Fits SVG text into a width. The viewer's font cannot be measured, so widths are estimated for a wide one. */
-import { escaped, tag } from "../../../shared/draw/svg.ts";
+import { escapeXml, tag } from "../../../shared/draw/svg.ts";
 
 export interface TextStyle {
   readonly size: number;
@@ -11,7 +11,7 @@ export interface TextStyle {
   readonly room?: number;
 }
 
-const SMALLEST = 0.7;
+const FONT_SCALE_MIN = 0.7;
 const WIDTHS: readonly (readonly [RegExp, number])[] = [
   [/[\u2E80-\u{10FFFF}…]/u, 1],
   [/[ ijlI.,:;'’!|·]/, 0.31],
@@ -33,7 +33,7 @@ export function widthOf(content: string, { size, bold, mono }: Omit<TextStyle, "
 export function text(content: string, x: number, y: number, type: TextStyle): string {
   if (content === "") return "";
   const { room = Number.POSITIVE_INFINITY, fill, bold, mono, anchor } = type;
-  const size = type.size * Math.max(SMALLEST, Math.min(1, room / widthOf(content, type)));
+  const size = type.size * Math.max(FONT_SCALE_MIN, Math.min(1, room / widthOf(content, type)));
   let shown = content.slice(0, 400);
   while (shown.length > 2 && widthOf(shown, { ...type, size }) > room + 1) shown = `${shown.slice(0, -2)}…`;
   const face = {
@@ -41,7 +41,7 @@ export function text(content: string, x: number, y: number, type: TextStyle): st
     "font-weight": bold === true && 700,
     "font-family": mono === true && "Menlo, Consolas, DejaVu Sans Mono, monospace",
   };
-  return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escaped(shown));
+  return tag("text", { x, y: y + size * 0.35, fill, ...face, "text-anchor": anchor }, escapeXml(shown));
 }
 
 /** Wraps the text into at most two lines of similar length, centred on `y`. */

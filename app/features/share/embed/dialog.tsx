@@ -6,7 +6,7 @@ import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import { CopyField } from "../copy-field.tsx";
 import css from "./dialog.module.css";
-import { type Embedded, KINDS, policyFor, snippetFor } from "./snippets.ts";
+import { type SnippetOptions, KINDS, policyFor, snippetFor } from "./snippets.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 
 export interface EmbedSubject {
@@ -89,7 +89,7 @@ export function EmbedDialog(props: Props) {
 function openingsOf(
   { story, scene, fragment }: Props,
   strings: typeof EMBED_MESSAGES.en,
-): { label: string; named: Embedded["named"] | null }[] {
+): { label: string; named: SnippetOptions["named"] | null }[] {
   const moment = [{ label: strings.moment, named: fragment === null ? null : { s: fragment.replace(/^s=/, "") } }];
   if (story === undefined) return moment;
   if (scene === undefined) return [...moment, { label: strings.whole, named: { story } }];

@@ -2,7 +2,7 @@
 export const KINDS = ["HTML", "Markdown/MDX", "VitePress", "Docusaurus", "reveal.js", "iframe"] as const;
 export type SnippetKind = (typeof KINDS)[number];
 
-export interface Embedded {
+export interface SnippetOptions {
   /** The site's URL, with a trailing slash. */
   readonly site: string;
   readonly title: string;
@@ -14,7 +14,7 @@ export interface Embedded {
 /** Also escapes the characters that Markdown, MDX and Vue interpret. */
 const escaped = (text: string): string => text.replaceAll(/[&<>"{}*`[\]]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-export function snippetFor(kind: SnippetKind, embedded: Embedded): string {
+export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string {
   const [site, named] = [escaped(embedded.site), Object.entries(embedded.named)];
   const attributes = named.map(([name, value]) => `${name}="${escaped(value)}"`).join(" ");
   const fragment = named.map(([name, value]) => `${name}=${escaped(value)}`).join("&amp;");
@@ -37,7 +37,7 @@ export function snippetFor(kind: SnippetKind, embedded: Embedded): string {
   }
 }
 
-function fallback({ site, title, lang, named: { story, s } }: Embedded, more = ""): string {
+function fallback({ site, title, lang, named: { story, s } }: SnippetOptions, more = ""): string {
   if (story === undefined) return `<a${more} href="${escaped(`${site}#s=${s}`)}">${escaped(title)}</a>`;
   const page = escaped(`${site}story/${story}/`);
   return `<a${more} href="${page}"><img src="${page}poster.${lang}.light.svg" alt="${escaped(title)}" width="100%" loading="lazy" /></a>`;

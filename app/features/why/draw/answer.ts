@@ -4,11 +4,11 @@ import { covers } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { LOST } from "../../../views/cluster/glyphs.ts";
 import { drawPayload, drawGlyph, endpointsOf } from "./messages.ts";
-import { around, disc, overlap, type Renderer, type XY, type CanvasTextStyle } from "./renderer.ts";
+import { boxAt, disc, overlap, type Renderer, type XY, type CanvasTextStyle } from "./renderer.ts";
 import { pointOf, type DrawContext } from "./context.ts";
 import { drawWedge } from "./wedges.ts";
 
-const [DISC, LEADING] = [11, 18];
+const [DISC_RADIUS, LINE_HEIGHT] = [11, 18];
 
 /** Oldest first. A message adds its departure and arrival points, because it may have waited at either end. */
 function lineOf(ctx: DrawContext, chain: readonly number[]): XY[] {
@@ -38,21 +38,21 @@ export function drawChain(ctx: DrawContext, chain: readonly number[]): Rect[] {
     const { from, to } = endpointsOf(ctx, message);
     if (message.lost !== "") drawGlyph(ctx, LOST, to, 1.1, 1);
     else disc(gfx, to, 3.5, { fill: colors.ink });
-    if (to[0] - from[0] >= 10) ctx.taken.push(around(drawPayload(ctx, message, 1.1, 1), 20));
+    if (to[0] - from[0] >= 10) ctx.taken.push(boxAt(drawPayload(ctx, message, 1.1, 1), 20));
     ctx.targets.push({ from, to, event: message.ended || message.sent, rank: 0 });
   }
   return pairs(line).flatMap(([[x1, y1], [x2, y2]]) => {
     const count = Math.ceil(Math.abs(y2 - y1) / 12) || 1;
     const [dx, dy] = [(x2 - x1) / count, (y2 - y1) / count];
     const boxes = Array.from({ length: count }, (_, i) =>
-      around([x1 + dx * (i + 0.5), y1 + dy * (i + 0.5)], Math.abs(dx) + 6, 12),
+      boxAt([x1 + dx * (i + 0.5), y1 + dy * (i + 0.5)], Math.abs(dx) + 6, 12),
     );
     return boxes.filter((box) => overlap(box, plot) > 0);
   });
 }
 
 /** Wraps at spaces, and between Chinese characters unless punctuation follows. */
-export function wrapped(gfx: Pick<Renderer, "measure">, text: string, room: number, type: CanvasTextStyle): string[] {
+export function wrapText(gfx: Pick<Renderer, "measure">, text: string, room: number, type: CanvasTextStyle): string[] {
   const lines = [""];
   for (const word of text.split(/(?<= )|(?<=[\p{sc=Han}，。：；、])(?![，。：；、？”])/u)) {
     const line = lines.pop() ?? "";
@@ -82,21 +82,21 @@ export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
             count: i + 1,
             hasMark: step.phrase.kind === "crashes",
             spot,
-            places: placesFor(ctx, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
+            places: captionCandidates(ctx, spot, hasCaptions ? narrator.phrase(step.phrase) : "", type),
           },
         ]
       : [];
   });
-  const spots = steps.map(({ spot }) => around(spot, 16));
+  const spots = steps.map(({ spot }) => boxAt(spot, 16));
   const placed: (Caption | undefined)[] = [];
   const covered = (box: Rect, others: readonly Rect[]): number => sum(others, (other) => overlap(box, other));
   // A second pass lets earlier captions move out of the way of later ones.
   for (const [i, { spot, places }] of [...steps.entries(), ...steps.entries()]) {
     const captions = placed.flatMap((other, j) => (other && j !== i ? [other.box] : []));
-    const [others, marks] = [[...spots, ...captions], ctx.taken.filter((box) => overlap(box, around(spot, 2)) === 0)];
+    const [others, marks] = [[...spots, ...captions], ctx.taken.filter((box) => overlap(box, boxAt(spot, 2)) === 0)];
     placed[i] = least(places, ({ box, number, lines }) => {
       const outside = box.width * box.height - overlap(box, plot);
-      const leader = around(
+      const leader = boxAt(
         [(number[0] + spot[0]) / 2, (number[1] + spot[1]) / 2],
         Math.abs(number[0] - spot[0]) / 3 + 2,
         Math.abs(number[1] - spot[1]),
@@ -122,25 +122,25 @@ export function drawSteps(ctx: DrawContext, avoided: readonly Rect[]): void {
   for (const [i, caption] of placed.entries()) if (caption) drawCaption(ctx, caption, steps[i]?.count ?? 0, type);
 }
 
-function placesFor({ gfx, band }: DrawContext, [x, y]: XY, text: string, type: CanvasTextStyle): Caption[] {
+function captionCandidates({ gfx, band }: DrawContext, [x, y]: XY, text: string, type: CanvasTextStyle): Caption[] {
   return (text === "" ? [0] : [400, 280, 170]).flatMap((room) => {
-    const lines = wrapped(gfx, text, room, type);
+    const lines = wrapText(gfx, text, room, type);
     const textWidth = Math.max(...lines.map((line) => gfx.measure(line, type)));
-    const [width, height] = [2 * DISC + (textWidth && textWidth + 12), lines.length * LEADING + 4];
+    const [width, height] = [2 * DISC_RADIUS + (textWidth && textWidth + 12), lines.length * LINE_HEIGHT + 4];
     const tops = [4, 22, 46, 72, 100, 135].flatMap((gap) => [y - band / 2 - gap - height, y + band / 2 + gap]);
     return tops.flatMap((top) =>
       [0, 30].flatMap((aside): Caption[] => [
         {
           lines,
-          box: { x: x + aside - DISC, y: top, width, height },
-          number: [x + aside, top + DISC],
-          left: x + aside + DISC + 6,
+          box: { x: x + aside - DISC_RADIUS, y: top, width, height },
+          number: [x + aside, top + DISC_RADIUS],
+          left: x + aside + DISC_RADIUS + 6,
         },
         {
           lines,
-          box: { x: x - aside + DISC - width, y: top, width, height },
-          number: [x - aside, top + DISC],
-          left: x - aside + DISC - width + 6,
+          box: { x: x - aside + DISC_RADIUS - width, y: top, width, height },
+          number: [x - aside, top + DISC_RADIUS],
+          left: x - aside + DISC_RADIUS - width + 6,
         },
       ]),
     );
@@ -153,8 +153,8 @@ function drawCaption(
   count: number,
   type: CanvasTextStyle,
 ): void {
-  gfx.box(box, { fill: colors.paper, alpha: 0.88 }, DISC);
-  disc(gfx, number, DISC, { fill: colors.ink });
+  gfx.box(box, { fill: colors.paper, alpha: 0.88 }, DISC_RADIUS);
+  disc(gfx, number, DISC_RADIUS, { fill: colors.ink });
   gfx.text(String(count), number, { fill: colors.paper, size: 13, bold: true, centred: true });
-  for (const [row, line] of lines.entries()) gfx.text(line, [left, number[1] + row * LEADING], type);
+  for (const [row, line] of lines.entries()) gfx.text(line, [left, number[1] + row * LINE_HEIGHT], type);
 }

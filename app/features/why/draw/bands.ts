@@ -14,7 +14,7 @@ export interface Placed {
   readonly right: number;
 }
 
-const NARROWEST = 2;
+const BAND_WIDTH_MIN = 2;
 const CROSS = "M-6-6 6 6M6-6-6 6";
 
 /** Places the visible bands. If several of one kind share the same pixels, only the first is kept. */
@@ -24,8 +24,8 @@ export function placeRibbons(ribbons: readonly Ribbon[], shown: ChartInterval, x
   for (const ribbon of ribbons) {
     if (!intersects(ribbon, shown)) continue;
     const [left, end, ends] = [x(ribbon.from), x(ribbon.to), (reached[ribbon.kind] ??= [])];
-    if (end - left < NARROWEST && left < (ends[ribbon.lane] ?? -Infinity)) continue;
-    const right = Math.max(end, left + NARROWEST);
+    if (end - left < BAND_WIDTH_MIN && left < (ends[ribbon.lane] ?? -Infinity)) continue;
+    const right = Math.max(end, left + BAND_WIDTH_MIN);
     ends[ribbon.lane] = right;
     placed.push({ ribbon, left, right });
   }
@@ -100,7 +100,7 @@ export function drawBar({ gfx, colors }: DrawContext, { kind, term = 1 }: Ribbon
 }
 
 /** Puts the label at the first free position in the band, or beside the band if the causal chain covers it. */
-export function nameBand(ctx: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
+export function labelBand(ctx: DrawContext, { ribbon, left, right }: Placed, highlighted: readonly Rect[]): void {
   const { gfx, colors, band, plot, pitch, taken } = ctx;
   const [token, side] = BAND_STYLES[ribbon.kind];
   const [start, end] = [Math.max(left, plot.x) + (side === 0 ? 2 : 7), Math.min(right, plot.x + plot.width)];

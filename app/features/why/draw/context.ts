@@ -5,7 +5,7 @@ import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import type { DiagramState, LoadedChart } from "../model.ts";
-import { around, type CanvasTextStyle, overlap, type Renderer, type XY } from "./renderer.ts";
+import { boxAt, type CanvasTextStyle, overlap, type Renderer, type XY } from "./renderer.ts";
 
 export type DiagramInput = LoadedChart & Pick<DiagramState, "answer" | "axis" | "window" | "picked" | "now">;
 
@@ -44,8 +44,8 @@ export interface DrawContext extends DiagramInput {
 
 export const LOG_WIDTH = 96;
 const PITCH_MIN = 8;
-/** With more than CROWD clients, those that an answer does not involve shrink to this fraction of a lane. */
-const [CROWD, FOLDED] = [8, 0.04];
+/** Above this many clients, those that an answer does not involve shrink to this fraction of a lane. */
+const [UNFOLDED_MAX, FOLDED_LANE_WEIGHT] = [8, 0.04];
 const [ABOVE, BELOW, RULER, OVERVIEW] = [56, 44, 46, 58];
 
 export function heightFor({ lanes }: Chart): number {
@@ -53,19 +53,19 @@ export function heightFor({ lanes }: Chart): number {
   return Math.max(Math.min(count, 8) * 32, count * PITCH_MIN) + ABOVE + BELOW + RULER + OVERVIEW;
 }
 
-function sharesOf({ reader, answer }: DiagramInput): number[] {
+function laneWeights({ reader, answer }: DiagramInput): number[] {
   const { lanes } = reader.chart;
-  const folds = answer !== null && lanes.filter(({ used, kind }) => used && kind === "client").length > CROWD;
+  const folds = answer !== null && lanes.filter(({ used, kind }) => used && kind === "client").length > UNFOLDED_MAX;
   const spots = folds ? [...answer.steps, ...answer.chains.flat().map((link) => reader.spot(link))] : [];
   const about = new Set(spots.map(({ lane }) => lane));
   return lanes.map(({ used, kind }, lane) =>
-    used && folds && kind === "client" && !about.has(lane) ? FOLDED : Number(used),
+    used && folds && kind === "client" && !about.has(lane) ? FOLDED_LANE_WEIGHT : Number(used),
   );
 }
 
 export function drawContextOf(scene: DiagramInput, gfx: Renderer, colors: Palette, frame: Rect): DrawContext {
   const [{ chart }, { axis, window, narrator }] = [scene.reader, scene];
-  const shares = sharesOf(scene);
+  const shares = laneWeights(scene);
   const lanes = shares.flatMap((share, lane) => (share === 1 ? [lane] : []));
   const isWide = frame.width >= 760;
   const showsEntries = chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
@@ -110,7 +110,7 @@ export function pointOf({ x, y }: DrawContext, { at, lane }: Spot): XY {
 }
 
 /** Clamps a time to the run's end and to just outside the plot, because very long dashed lines are slow to draw. */
-export function within({ x, plot, reader }: DrawContext, at: Micros): number {
+export function clampedX({ x, plot, reader }: DrawContext, at: Micros): number {
   return Math.max(plot.x - 8, Math.min(x(Math.min(at, reader.chart.endsAt)), plot.x + plot.width + 8));
 }
 
@@ -125,7 +125,7 @@ export function label(
   if (room < type.size) return;
   for (const text of texts) {
     const width = ctx.gfx.measure(text, type);
-    const box = around([type.centred ? x : x + width / 2, y], width + 6, type.size);
+    const box = boxAt([type.centred ? x : x + width / 2, y], width + 6, type.size);
     if (width > room || !isFree(box, ctx.taken)) continue;
     ctx.taken.push(box);
     return ctx.gfx.text(text, [x, y], type);
@@ -136,14 +136,14 @@ export function isFree(box: Rect, others: readonly Rect[]): boolean {
   return others.every((other) => overlap(box, other) === 0);
 }
 
-export function shortened({ gfx }: DrawContext, text: string, room: number, type: CanvasTextStyle): string {
+export function truncateText({ gfx }: DrawContext, text: string, room: number, type: CanvasTextStyle): string {
   if (gfx.measure(text, type) <= room) return text;
   const letters = Array.from(text).slice(0, Math.ceil(room / 5));
   while (letters.length > 1 && gfx.measure(`${letters.join("")}…`, type) > room) letters.pop();
   return `${letters.join("")}…`;
 }
 
-const REACH = 11;
+const HIT_RADIUS = 11;
 
 /** The event at a point; 0 if there is none. */
 export function eventAt({ targets }: DrawContext, [x, y]: XY): number {
@@ -152,7 +152,7 @@ export function eventAt({ targets }: DrawContext, [x, y]: XY): number {
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
     const part = Math.max(0, Math.min(1, ((x - from[0]) * dx + (y - from[1]) * dy) / (dx * dx + dy * dy) || 0));
     const distance = Math.hypot(from[0] + part * dx - x, from[1] + part * dy - y);
-    if (distance <= REACH && distance + rank <= best.score) best = { event, score: distance + rank };
+    if (distance <= HIT_RADIUS && distance + rank <= best.score) best = { event, score: distance + rank };
   }
   return best.event;
 }

@@ -3,12 +3,12 @@ import { covers } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import { drawChain, drawSteps } from "./answer.ts";
-import { clearBand, drawBand, nameBand, type Placed, placeRibbons } from "./bands.ts";
+import { clearBand, drawBand, labelBand, type Placed, placeRibbons } from "./bands.ts";
 import { drawEntries, drawLogs, drawNames } from "./margins.ts";
 import { drawMessages, endpointsOf } from "./messages.ts";
-import { around, disc, type Renderer } from "./renderer.ts";
+import { boxAt, disc, type Renderer } from "./renderer.ts";
 import { drawOverview, drawTimeAxis } from "./time-axis.ts";
-import { pointOf, type DiagramInput, type DrawContext, drawContextOf, within } from "./context.ts";
+import { pointOf, type DiagramInput, type DrawContext, drawContextOf, clampedX } from "./context.ts";
 import { drawGrants, drawSyncs, drawTimers } from "./wedges.ts";
 
 export function drawDiagram(scene: DiagramInput, gfx: Renderer, colors: Palette, frame: Rect): DrawContext {
@@ -23,14 +23,14 @@ export function drawDiagram(scene: DiagramInput, gfx: Renderer, colors: Palette,
 
 function drawLanes(ctx: DrawContext): void {
   const { gfx, colors, plot, lanes, answer, shown, band, y } = ctx;
-  const [start, end] = [within(ctx, 0), within(ctx, Infinity)];
+  const [start, end] = [clampedX(ctx, 0), clampedX(ctx, Infinity)];
   const lineOf = (lane: number): Rect => ({ x: start, y: y(lane) - 0.5, width: end - start, height: 1 });
   gfx.boxes(lanes.map(lineOf), { fill: colors["line-strong"] });
   const folded = ctx.reader.chart.lanes.flatMap(({ used }, lane) => (used && !lanes.includes(lane) ? [lane] : []));
   gfx.boxes(folded.map(lineOf), { fill: colors.line, alpha: 0.6 });
   drawTimers(ctx);
   drawMessages(ctx);
-  const ribbons = placeRibbons(ctx.ribbons, shown, (at) => within(ctx, at)).filter(({ ribbon }) =>
+  const ribbons = placeRibbons(ctx.ribbons, shown, (at) => clampedX(ctx, at)).filter(({ ribbon }) =>
     lanes.includes(ribbon.lane),
   );
   for (const placed of ribbons) clearBand(ctx, placed);
@@ -38,14 +38,14 @@ function drawLanes(ctx: DrawContext): void {
   for (const placed of ribbons) drawBand(ctx, placed);
   drawSyncs(ctx);
   drawNotes(ctx, ribbons);
-  gfx.boxes([{ ...plot, x: within(ctx, ctx.now) - 0.75, width: 1.5 }], { fill: colors.accent });
+  gfx.boxes([{ ...plot, x: clampedX(ctx, ctx.now) - 0.75, width: 1.5 }], { fill: colors.accent });
   const highlighted = answer?.chains.flatMap((chain) => drawChain(ctx, chain)) ?? [];
-  ctx.taken.push(...(answer?.steps.map((step) => around(pointOf(ctx, step), 8)) ?? []));
+  ctx.taken.push(...(answer?.steps.map((step) => boxAt(pointOf(ctx, step), 8)) ?? []));
   if (ctx.showsEntries) drawEntries(ctx);
-  for (const placed of ribbons) nameBand(ctx, placed, highlighted);
+  for (const placed of ribbons) labelBand(ctx, placed, highlighted);
   const bars = ribbons
     .filter(({ left, right }) => right - left > 12)
-    .map(({ ribbon, left, right }) => around([(left + right) / 2, y(ribbon.lane)], right - left, band));
+    .map(({ ribbon, left, right }) => boxAt([(left + right) / 2, y(ribbon.lane)], right - left, band));
   drawSteps(ctx, [...highlighted, ...bars]);
   drawPicked(ctx);
 }

@@ -1,7 +1,7 @@
 /** Draws the lanes' names, each server's log at both ends of the window, and the entries that changed between. */
 import { cell, covers } from "../../../../engine/explain.ts";
-import { around, segment } from "./renderer.ts";
-import { isFree, LOG_WIDTH, type DrawContext, shortened } from "./context.ts";
+import { boxAt, segment } from "./renderer.ts";
+import { isFree, LOG_WIDTH, type DrawContext, truncateText } from "./context.ts";
 
 export function drawNames(ctx: DrawContext): void {
   const { gfx, colors, lanes, reader, narrator, frame, plot, pitch, hasLogs } = ctx;
@@ -9,10 +9,10 @@ export function drawNames(ctx: DrawContext): void {
   const type = { fill: colors.ink, size: Math.min(13, Math.round(pitch) + 1), bold: true, centred: true };
   for (const lane of lanes) {
     const [at, kind] = [[frame.x + 1 + room / 2, ctx.y(lane)] as const, reader.chart.lanes[lane]?.kind];
-    const name = shortened(ctx, narrator.name(lane), room - 8, type);
+    const name = truncateText(ctx, narrator.name(lane), room - 8, type);
     if (pitch >= 34 && (kind === "server" || kind === "client"))
       gfx.box(
-        around(at, Math.max(30, gfx.measure(name, type) + 10), 30),
+        boxAt(at, Math.max(30, gfx.measure(name, type) + 10), 30),
         { fill: colors.raised, stroke: colors.following, width: 1.5 },
         kind === "server" ? 15 : 7,
       );
@@ -40,7 +40,7 @@ function drawLog(ctx: DrawContext, lane: number, left: number, at: number): bool
   const [y, room] = [ctx.y(lane), LOG_WIDTH - 6];
   const type = { fill: colors["on-term"], size: 12, bold: true, centred: true };
   const cells = reader.logAt(lane, at, 4).map((copy) => {
-    const text = shortened(ctx, copy.label || "·", room - 12, type);
+    const text = truncateText(ctx, copy.label || "·", room - 12, type);
     return { ...copy, text, width: Math.max(20, gfx.measure(text, type) + 8) };
   });
   while (cells.reduce((all, { width }) => all + width + 2, 0) > room) cells.shift();
@@ -49,7 +49,7 @@ function drawLog(ctx: DrawContext, lane: number, left: number, at: number): bool
   for (const { text, width, term, to, began, ended } of cells) {
     const [middle, goes] = [[x + width / 2, y] as const, to <= shown.to];
     gfx.box(
-      around(middle, width, band),
+      boxAt(middle, width, band),
       { fill: colors.series(term), ...(goes && { stroke: colors.danger, width: 2, dash: [3, 2] }) },
       4,
     );
@@ -73,7 +73,7 @@ export function drawEntries(ctx: DrawContext): void {
   if (rows.length * ENTRY_ROOM > plot.width || pitch < 44) return;
   const type = { fill: colors["on-term"], size: 12, bold: true, centred: true };
   for (const copy of rows.map((row) => reader.copy(row))) {
-    const text = shortened(ctx, copy.label, 60, type);
+    const text = truncateText(ctx, copy.label, 60, type);
     const width = Math.max(18, gfx.measure(text, type) + 8);
     for (const event of reader.type(copy.ended) === "entries-truncated" ? [copy.began, copy.ended] : [copy.began]) {
       const isEnd = event === copy.ended;
@@ -81,7 +81,7 @@ export function drawEntries(ctx: DrawContext): void {
         ctx.x(reader.at(event)) + (isEnd ? -1 : 1) * (width / 2 + 1),
         ctx.y(copy.lane) - band / 2 - 10,
       ] as const;
-      const box = around(at, width, 16);
+      const box = boxAt(at, width, 16);
       if (!isFree(box, taken)) continue;
       gfx.box(box, { fill: colors.series(copy.term), ...(isEnd && { stroke: colors.danger, width: 1.5 }) }, 4);
       gfx.text(text, at, type);

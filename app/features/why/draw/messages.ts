@@ -2,16 +2,16 @@
 import { cell, type ChartMessage, OPEN } from "../../../../engine/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { GLYPHS, type GlyphStroke, LOST } from "../../../views/cluster/glyphs.ts";
-import { type DrawContext, isFree, shortened, within } from "./context.ts";
-import { around, type XY } from "./renderer.ts";
+import { type DrawContext, isFree, truncateText, clampedX } from "./context.ts";
+import { boxAt, type XY } from "./renderer.ts";
 
 /** In pixels: the minimum width of a message in each style, and the share of the diagram's width that it needs. */
 const SLANT = { width: 3, room: 3.5 };
 const GLYPH = { width: 16, room: 9 };
 /** A lost message ends this many pixels before its destination lane. */
-const SHORT = 13;
+const LOST_GAP = 13;
 /** A static request icon needs a flap to be recognisable as an envelope. */
-const LETTER: readonly GlyphStroke[] = [...GLYPHS.request, { d: "M-7-4.5 0 1.5 7-4.5", paint: "line", ink: "paper" }];
+const ENVELOPE: readonly GlyphStroke[] = [...GLYPHS.request, { d: "M-7-4.5 0 1.5 7-4.5", paint: "line", ink: "paper" }];
 
 export function drawMessages(ctx: DrawContext): void {
   const { reader, plot, gfx, colors, answer, x, shown } = ctx;
@@ -51,11 +51,11 @@ export function endpointsOf(
   const rise = y(to) - y(from);
   if (leftAt === OPEN)
     return {
-      from: [within(ctx, sentAt), y(from)],
-      to: [within(ctx, sentAt) + 6, y(from) + Math.sign(rise) * 2 * SHORT],
+      from: [clampedX(ctx, sentAt), y(from)],
+      to: [clampedX(ctx, sentAt) + 6, y(from) + Math.sign(rise) * 2 * LOST_GAP],
     };
   const come = endsAt > reader.chart.endsAt ? (reader.chart.endsAt - leftAt) / (endsAt - leftAt) : 1;
-  const part = Math.min(come, lost === "" ? 1 : Math.max(0.5, 1 - (SHORT + ctx.band / 4) / Math.abs(rise)));
+  const part = Math.min(come, lost === "" ? 1 : Math.max(0.5, 1 - (LOST_GAP + ctx.band / 4) / Math.abs(rise)));
   return { from: [x(leftAt), y(from)], to: [x(leftAt) + (x(endsAt) - x(leftAt)) * part, y(from) + rise * part] };
 }
 
@@ -70,15 +70,15 @@ export function drawPayload(ctx: DrawContext, message: ChartMessage, scale: numb
     message.kind === "append" &&
     message.label !== "" &&
     showsEntries &&
-    (scale > 1 || isFree(around(at, 50, 16), ctx.taken))
+    (scale > 1 || isFree(boxAt(at, 50, 16), ctx.taken))
   ) {
     const type = { fill: alpha < 1 ? colors["ink-2"] : colors["on-term"], size: 12, bold: true, centred: true };
-    const text = shortened(ctx, message.label, 70, type);
-    const box = around(at, gfx.measure(text, type) + 10, 18);
+    const text = truncateText(ctx, message.label, 70, type);
+    const box = boxAt(at, gfx.measure(text, type) + 10, 18);
     ctx.taken.push(box);
     gfx.box(box, { fill: colors.series(message.term), alpha }, 4);
     gfx.text(text, at, type);
-  } else drawGlyph(ctx, message.kind === "request" ? LETTER : GLYPHS[message.kind], at, scale, alpha);
+  } else drawGlyph(ctx, message.kind === "request" ? ENVELOPE : GLYPHS[message.kind], at, scale, alpha);
   return at;
 }
 
@@ -100,7 +100,7 @@ export function drawGlyph(
   }
 }
 
-const COLUMN = 2;
+const COLUMN_WIDTH = 2;
 
 /** Summarises dense traffic. Each narrow column records which lanes exchanged messages, and where any were lost. */
 class DensityColumns {
@@ -112,7 +112,7 @@ class DensityColumns {
 
   constructor(ctx: DrawContext) {
     this.#ctx = ctx;
-    this.#tops = new Float64Array(Math.max(0, Math.ceil(ctx.plot.width / COLUMN))).fill(Infinity);
+    this.#tops = new Float64Array(Math.max(0, Math.ceil(ctx.plot.width / COLUMN_WIDTH))).fill(Infinity);
     this.#bottoms = new Float64Array(this.#tops.length);
   }
 
@@ -120,14 +120,14 @@ class DensityColumns {
     const { reader, y, plot, pitch } = this.#ctx;
     const { from, to, lost } = reader.chart.messages;
     // Keep a heartbeat and its replies in one column, or regular heartbeats would alias into waves.
-    if (Math.abs(left - this.#burst) > COLUMN / 2) this.#burst = left;
-    const column = Math.floor((this.#burst - plot.x) / COLUMN);
+    if (Math.abs(left - this.#burst) > COLUMN_WIDTH / 2) this.#burst = left;
+    const column = Math.floor((this.#burst - plot.x) / COLUMN_WIDTH);
     const start = y(cell(from, row));
     let end = y(cell(to, row));
     if (lost[row] !== 0) {
-      end -= Math.sign(end - start) * Math.min(SHORT, pitch / 2);
+      end -= Math.sign(end - start) * Math.min(LOST_GAP, pitch / 2);
       const key = (column >> 2) * 256 + cell(to, row);
-      if (!this.#lost.has(key)) this.#lost.set(key, around([left, end], 3));
+      if (!this.#lost.has(key)) this.#lost.set(key, boxAt([left, end], 3));
     }
     this.#tops[column] = Math.min(cell(this.#tops, column), start, end);
     this.#bottoms[column] = Math.max(cell(this.#bottoms, column), start, end);
@@ -141,9 +141,9 @@ class DensityColumns {
       const [top, bottom] = [cell(this.#tops, column), cell(this.#bottoms, column)];
       while (this.#tops[end] === top && this.#bottoms[end] === bottom) end += 1;
       const box = {
-        x: plot.x + column * COLUMN,
+        x: plot.x + column * COLUMN_WIDTH,
         y: Math.round(top),
-        width: (end - column) * COLUMN,
+        width: (end - column) * COLUMN_WIDTH,
         height: Math.round(bottom - top),
       };
       if (box.height <= 0) continue;
@@ -151,7 +151,7 @@ class DensityColumns {
       else strokes.push({ ...box, width: 1 });
     }
     gfx.boxes(strokes, { fill: colors.mark, alpha });
-    gfx.boxes(tones, { fill: colors.mark, alpha: alpha / COLUMN });
+    gfx.boxes(tones, { fill: colors.mark, alpha: alpha / COLUMN_WIDTH });
     gfx.boxes([...this.#lost.values()], { fill: colors.danger, alpha: 2.5 * alpha });
   }
 }

@@ -29,7 +29,7 @@ export interface Renderer {
   clipped(box: Rect, draw: () => void): void;
 }
 
-export function around([x, y]: XY, width: number, height = width): Rect {
+export function boxAt([x, y]: XY, width: number, height = width): Rect {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
@@ -38,7 +38,7 @@ export function segment(gfx: Renderer, from: XY, to: XY, paint: Paint): void {
 }
 
 export function disc(gfx: Renderer, at: XY, radius: number, paint: Paint): void {
-  gfx.box(around(at, 2 * radius), paint, radius);
+  gfx.box(boxAt(at, 2 * radius), paint, radius);
 }
 
 /** The area of the intersection. */

@@ -1,7 +1,7 @@
-import { type Attributes, type Rect, escaped, rounded, tag } from "../../../shared/draw/svg.ts";
+import { type Attributes, type Rect, escapeXml, round1, tag } from "../../../shared/draw/svg.ts";
 import { BASELINE, type Paint, type Renderer } from "./renderer.ts";
 
-function painted({ fill = "none", stroke, width, dash, alpha }: Paint): Attributes {
+function styleOf({ fill = "none", stroke, width, dash, alpha }: Paint): Attributes {
   return { fill, stroke, "stroke-width": width, "stroke-dasharray": dash?.join(" "), opacity: alpha };
 }
 
@@ -12,27 +12,27 @@ interface Document extends Pick<Rect, "width" | "height"> {
 }
 
 export function svgOf({ width, height, title, family, measure }: Document, draw: (gfx: Renderer) => void): string {
-  const parts = [tag("title", {}, escaped(title))];
+  const parts = [tag("title", {}, escapeXml(title))];
   const add = (...written: Parameters<typeof tag>): void => void parts.push(tag(...written));
   draw({
     measure,
-    line: (points, paint) => add("polyline", { points: points.flat().map(rounded).join(" "), ...painted(paint) }),
-    box: (box, paint, rx) => add("rect", { ...box, rx, ...painted(paint) }),
+    line: (points, paint) => add("polyline", { points: points.flat().map(round1).join(" "), ...styleOf(paint) }),
+    box: (box, paint, rx) => add("rect", { ...box, rx, ...styleOf(paint) }),
     boxes: (boxes, paint) =>
       add(
         "g",
-        painted(paint),
+        styleOf(paint),
         boxes.map((box) => tag("rect", { ...box })),
       ),
     shape: (d, at, scale, paint) =>
-      add("path", { d, transform: `translate(${at.map(rounded).join(" ")}) scale(${scale})`, ...painted(paint) }),
+      add("path", { d, transform: `translate(${at.map(round1).join(" ")}) scale(${scale})`, ...styleOf(paint) }),
     text(text, [x, y], { fill, size, bold, centred }) {
       const type = {
         "font-size": size,
         "font-weight": bold ? 600 : undefined,
         "text-anchor": centred ? "middle" : undefined,
       };
-      add("text", { x, y: y + BASELINE * size, fill, ...type }, escaped(text));
+      add("text", { x, y: y + BASELINE * size, fill, ...type }, escapeXml(text));
     },
     clipped(box, inside) {
       const id = `clip${parts.length}`;

@@ -2,7 +2,7 @@
 import { cell, type ChartInterval, type Grant, intersects } from "../../../../engine/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
-import { type DrawContext, label, within } from "./context.ts";
+import { type DrawContext, label, clampedX } from "./context.ts";
 import type { XY } from "./renderer.ts";
 
 /** The minimum widths that are drawn, in pixels. */
@@ -20,7 +20,7 @@ function edgeOf(
   return [from, ...axis.knots.filter((at) => from < at && at < to), to].map((at) => [x(at), floor - level(at)]);
 }
 
-function closed(edge: readonly XY[], floor: number): XY[] {
+function closePolygon(edge: readonly XY[], floor: number): XY[] {
   return [[edge[0]?.[0] ?? 0, floor], ...edge, [edge.at(-1)?.[0] ?? 0, floor]];
 }
 
@@ -34,7 +34,7 @@ export function drawWedge(
   const { gfx, colors, y, band } = ctx;
   const edge = edgeOf(ctx, stretch, y(lane), (at) => (0.7 * band * (firesAt - at)) / (firesAt - stretch.from));
   gfx.line(
-    closed(edge, y(lane)),
+    closePolygon(edge, y(lane)),
     isLoud ? { fill: colors.asking, alpha: 0.28 } : { fill: colors.following, alpha: 0.14 },
   );
 }
@@ -48,7 +48,7 @@ export function drawTimers(ctx: DrawContext): void {
     if (2 * (cell(to, row) - cell(from, row)) < cell(firesAt, row) - cell(from, row)) continue;
     const ranOut = to[row] === firesAt[row] && cell(to, row) <= reader.chart.endsAt;
     drawWedge(ctx, cell(lane, row), { from: cell(from, row), to: cell(to, row) }, cell(firesAt, row), ranOut);
-    const [left, right] = [within(ctx, cell(from, row)) + 10, within(ctx, cell(to, row))];
+    const [left, right] = [clampedX(ctx, cell(from, row)) + 10, clampedX(ctx, cell(to, row))];
     const above = ctx.y(cell(lane, row)) - ctx.band + 2;
     if (ranOut && ctx.pitch >= 44)
       label(ctx, [ctx.narrator.strings.timer], [left, above], right - left, { fill: ctx.colors.asking, size: 11 });
@@ -62,8 +62,8 @@ export function drawSyncs(ctx: DrawContext): void {
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
     if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < SYNC_MIN) continue;
     const [left, right, top] = [
-      within(ctx, cell(from, row)),
-      within(ctx, cell(to, row)),
+      clampedX(ctx, cell(from, row)),
+      clampedX(ctx, cell(to, row)),
       y(cell(lane, row)) + band / 4,
     ];
     bars.push({ x: left, y: top, width: right - left, height: 4 });
@@ -84,15 +84,15 @@ export function drawGrants(ctx: DrawContext): void {
   const reached: number[] = [];
   for (const grant of reader.chart.grants) {
     if (!intersects(grant, shown) || !ctx.lanes.includes(grant.lane)) continue;
-    const right = within(ctx, grant.to);
-    if (right - within(ctx, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
+    const right = clampedX(ctx, grant.to);
+    if (right - clampedX(ctx, grant.from) < TOOTH_MIN && right < (reached[grant.lane] ?? 0)) continue;
     reached[grant.lane] = right + TOOTH_MIN;
     const floor = y(grant.lane) + band / 2;
-    gfx.line(closed(sawOf(ctx, grant, floor), floor), { fill: colors.keeping, alpha: 0.3 });
+    gfx.line(closePolygon(sawtoothOf(ctx, grant, floor), floor), { fill: colors.keeping, alpha: 0.3 });
   }
 }
 
-function sawOf(ctx: DrawContext, grant: Grant, floor: number): XY[] {
+function sawtoothOf(ctx: DrawContext, grant: Grant, floor: number): XY[] {
   const { band, x } = ctx;
   if (grant.leases.length === 0) return edgeOf(ctx, grant, floor, () => band);
   let reached = -Infinity;

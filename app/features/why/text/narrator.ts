@@ -12,7 +12,7 @@ export type WhyStrings = typeof EN;
 export const MESSAGES = defineMessages({ en: EN, zh: ZH });
 
 const NAMES_MAX = 5;
-const OF_MESSAGES = new Set(["sent", "delivered", "buffered", "lost"]);
+const MESSAGE_EVENTS = new Set(["sent", "delivered", "buffered", "lost"]);
 
 export class Narrator {
   readonly strings: WhyStrings;
@@ -51,7 +51,7 @@ export class Narrator {
     const { find } = this.#language;
     if (phrase.kind === "event") return this.event(phrase.event);
     if (phrase.kind === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
-    if (phrase.kind === "rule") return this.#rule(phrase.note);
+    if (phrase.kind === "rule") return this.#describeRule(phrase.note);
     if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.strings.says[phrase.kind] as (figures: object) => string)({
@@ -72,15 +72,15 @@ export class Narrator {
   /** Whether the event has a description. At every time at which anything happens, at least one event does. */
   hasText(event: number): boolean {
     const type = this.#reader.type(event);
-    return OF_MESSAGES.has(type) || type in this.strings.events || this.#reader.note(event) !== undefined;
+    return MESSAGE_EVENTS.has(type) || type in this.strings.events || this.#reader.note(event) !== undefined;
   }
 
   event(event: number): string {
     const [note, type] = [this.#reader.note(event), this.#reader.type(event)];
-    if (note !== undefined) return this.#note(note);
+    if (note !== undefined) return this.#describeNote(note);
     const who = this.name(this.#reader.lane(event));
     if (type in this.strings.events) return this.strings.events[type as keyof WhyStrings["events"]](who);
-    return this.#message(event, type) ?? `${who}: ${type}`;
+    return this.#describeMessage(event, type) ?? `${who}: ${type}`;
   }
 
   /** A label of one or two words. */
@@ -93,7 +93,7 @@ export class Narrator {
     if (typeof checked === "string") return faults[checked];
     const { needed, redundant, isComplete, commands } = checked;
     const list = (indexes: readonly number[]): string =>
-      indexes.map((index) => this.#injected(index, present(commands[index], "a command"))).join(faults.separator);
+      indexes.map((index) => this.#faultText(index, present(commands[index], "a command"))).join(faults.separator);
     const sentences = [
       needed.length > 0 && faults.needed(list(needed), needed.length),
       redundant.length > 0 && faults.redundant(list(redundant), needed.length > 0),
@@ -102,7 +102,7 @@ export class Narrator {
     return sentences.filter(Boolean).join(" ") || faults.none;
   }
 
-  #injected(index: number, { at, command }: Recorded): string {
+  #faultText(index: number, { at, command }: Recorded): string {
     const [from = 0, to = Infinity] = this.#reader.chart.commands.slice(index, index + 2);
     const note = this.#reader.faults.find((one) => one.at === at && from <= one.event && one.event < to);
     const who = "client" in command ? command.client : "process" in command ? command.process : null;
@@ -111,20 +111,20 @@ export class Narrator {
     return this.strings.faults.at(isNamed ? this.fault(note) : title, this.instant(at, 1).replace(" ", "\u00a0"));
   }
 
-  #rule({ figures }: Note): string {
+  #describeRule({ figures }: Note): string {
     const [rule, { rules, because }] = [String(figures["rule"]), this.strings];
     return rule in rules
       ? rules[rule as keyof typeof rules]
       : because(this.#language.translateText("rule", rule, figures));
   }
 
-  #note({ what, figures, process }: Note): string {
+  #describeNote({ what, figures, process }: Note): string {
     const named = (id: Note["figures"][string] | undefined) => this.name(this.#reader.laneOf(id)) || id;
     const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
     return this.#language.translateText("note", what, { ...figures, ...names });
   }
 
-  #message(event: number, type: string): string | undefined {
+  #describeMessage(event: number, type: string): string | undefined {
     const message = this.#reader.messageOf(event);
     if (message === undefined) return undefined;
     const [{ strings }, { find }, { kind, label, lost }] = [this, this.#language, message];

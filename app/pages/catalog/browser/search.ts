@@ -8,17 +8,17 @@ export interface Searchable {
 
 /** Chinese has no spaces, so `Intl.Segmenter` splits it further. */
 const WORD_PATTERN = /\p{Script=Han}+|\d+(?:\.\d+)*|(?:(?!\p{Script=Han})\p{L})+\d*/gu;
-const FILLERS = new Set(["a", "an", "the", "of", "s", "的", "了"]);
+const STOP_WORDS = new Set(["a", "an", "the", "of", "s", "的", "了"]);
 
-const plain = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
+const normalizeText = (text: string): string => text.normalize("NFKC").toLowerCase().trim();
 
 /** Ranks an exact id first, then by the number of query words in the name. Ties keep their order. */
 export function search<Entry extends Searchable>(entries: readonly Entry[], query: string): Entry[] {
-  const words = (plain(query).match(WORD_PATTERN) ?? []).flatMap(segments);
-  const significant = words.filter((word) => !FILLERS.has(word));
+  const words = (normalizeText(query).match(WORD_PATTERN) ?? []).flatMap(segments);
+  const significant = words.filter((word) => !STOP_WORDS.has(word));
   const patterns = (significant.length > 0 ? significant : words).map(patternOf);
-  const hits = (text: string): number => patterns.filter((pattern) => pattern.test(plain(text))).length;
-  const rank = ({ id, name }: Entry): number => (id === plain(query) ? patterns.length + 1 : hits(name));
+  const hits = (text: string): number => patterns.filter((pattern) => pattern.test(normalizeText(text))).length;
+  const rank = ({ id, name }: Entry): number => (id === normalizeText(query) ? patterns.length + 1 : hits(name));
   if (patterns.length === 0) return [];
   return entries
     .filter(({ id, name, text }) => hits(`${id} ${name} ${text}`) === patterns.length)

@@ -5,7 +5,7 @@ import { termOf, textOf, titleOf } from "../entry.ts";
 import { Bilingual, type CatalogStrings, ENGLISH } from "../messages.tsx";
 import { Verdict } from "../rows.tsx";
 import { Axis, Legend } from "../thumbnail.tsx";
-import { type ComparisonResult, type ComparisonRow, type LabCase, loses } from "./compared.ts";
+import { type ComparisonResult, type ComparisonRow, type LabCase, losesUpdate } from "./compared.ts";
 import { Lanes, programsOf } from "./lanes.tsx";
 import { describeDurability, describeExpiry } from "./settings.ts";
 
@@ -33,7 +33,7 @@ export function Chart({ compared, root }: ChartProps) {
                 <Bilingual render={(strings) => nameOf(row, compared, strings)} />
               </a>
               <small>
-                <Bilingual render={(strings) => moreOf(row, compared, strings)} />
+                <Bilingual render={(strings) => detailsOf(row, compared, strings)} />
               </small>
             </p>
             <Lanes row={row} axis={axis} />
@@ -51,18 +51,18 @@ export function Chart({ compared, root }: ChartProps) {
   );
 }
 
-const isAlone = ({ run }: ComparisonRow, { rows }: ComparisonResult): boolean =>
+const isOnlyRowOfLock = ({ run }: ComparisonRow, { rows }: ComparisonResult): boolean =>
   rows.filter((other) => other.run.program?.lock === run.program?.lock).length === 1;
 
 /** A row is named after its lock, unless another row uses the same lock. */
 function nameOf(row: ComparisonRow, compared: ComparisonResult, strings: CatalogStrings): string {
-  return isAlone(row, compared) ? lockName(strings, row.run.program?.lock) : titleOf(row.run, strings);
+  return isOnlyRowOfLock(row, compared) ? lockName(strings, row.run.program?.lock) : titleOf(row.run, strings);
 }
 
-function moreOf(row: ComparisonRow, compared: ComparisonResult, strings: CatalogStrings): string {
+function detailsOf(row: ComparisonRow, compared: ComparisonResult, strings: CatalogStrings): string {
   const { run } = row;
   const settings = [describeExpiry(run, strings.compare), describeDurability(run, strings.compare)];
-  const parts = [!isAlone(row, compared) && termOf(run, strings), ...settings];
+  const parts = [!isOnlyRowOfLock(row, compared) && termOf(run, strings), ...settings];
   return parts.filter(Boolean).join(" · ");
 }
 
@@ -78,8 +78,8 @@ export function Verdicts({ row: { run, fenced }, root }: { readonly row: Compari
   return (
     <div className="verdicts">
       {[run, fenced].map((one) => (
-        <a key={one.id} className="ending" data-tone={loses(one) ? "wrong" : "well"} href={casePage(root, one)}>
-          <Bilingual render={({ compare }) => (loses(one) ? compare.lost : compare.kept)} />
+        <a key={one.id} className="ending" data-tone={losesUpdate(one) ? "wrong" : "well"} href={casePage(root, one)}>
+          <Bilingual render={({ compare }) => (losesUpdate(one) ? compare.lost : compare.kept)} />
           <small>
             <Bilingual render={({ compare }) => (one === run ? compare.open : compare.fenced)} />
           </small>

@@ -6,7 +6,7 @@ import type { RunOutcome } from "../../../../engine/outcomes.ts";
 import { describeEnding } from "../entry.ts";
 import { Bilingual, type CatalogStrings, ENGLISH, type Translate } from "../messages.tsx";
 import { Chart, lockName, Verdicts } from "./chart.tsx";
-import { comparedOf, type ComparisonResult, goesWrong, summaryOf, systemsOf } from "./compared.ts";
+import { comparisonResultOf, type ComparisonResult, hasBadEnding, summaryOf, systemsOf } from "./compared.ts";
 import { describeCell } from "./settings.ts";
 
 interface Page {
@@ -29,7 +29,7 @@ const nameOf =
     sandbox.find(`lab.compare.${id}`) ?? id;
 
 export function comparePages(outcomes: readonly RunOutcome[]): Page[] {
-  const all = COMPARISONS.map((comparison) => comparedOf(comparison, outcomes));
+  const all = COMPARISONS.map((comparison) => comparisonResultOf(comparison, outcomes));
   return [
     {
       path: "/compare/",
@@ -59,7 +59,7 @@ function describeSummary(compared: ComparisonResult, strings: CatalogStrings): s
 
 /** Names the systems that fail, unless all do, and their verdict, if they all share one. */
 function whereAndHow({ rows }: ComparisonResult, strings: CatalogStrings): [where: string, how: string] {
-  const wrong = rows.filter(goesWrong);
+  const wrong = rows.filter(hasBadEnding);
   const [how = "", ...others] = new Set(wrong.map(({ run }) => describeEnding(run.ending, strings).verdict));
   const where = systemsOf(wrong).length < systemsOf(rows).length ? systemsOf(wrong) : [];
   return [strings.view.lab.names(where), others.length === 0 ? how : ""];

@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
 import { ALL_STORIES, COMPARISONS, LAB_STORIES } from "../../../../engine/lab-stories.ts";
 import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
-import { comparedOf, goesWrong, summaryOf } from "./compared.ts";
+import { comparisonResultOf, hasBadEnding, summaryOf } from "./compared.ts";
 import { COMPARE_EN } from "./en.ts";
 import { describeCell } from "./settings.ts";
 
 function summarize(...rows: ([string] | [string, string])[]) {
   const stories = rows.flat();
   const outcomes = ALL_STORIES.filter(({ id }) => stories.includes(id)).map(outcomeOf);
-  return summaryOf(comparedOf({ id: "tried", rows, stories }, outcomes));
+  return summaryOf(comparisonResultOf({ id: "tried", rows, stories }, outcomes));
 }
 
 it.each(COMPARISONS)("$id compares at least two cases, all of which exist", ({ stories }) => {
@@ -46,7 +46,7 @@ it("when all cases are safe, the summary names what differs: idle time, wake-ups
 
 const caseOf = (story: string) =>
   present(
-    comparedOf(
+    comparisonResultOf(
       { id: "one", rows: [[story]], stories: [story] },
       ALL_STORIES.filter(({ id }) => id === story).map(outcomeOf),
     ).rows[0],
@@ -56,7 +56,7 @@ const caseOf = (story: string) =>
 it("a client that dies does not make a version column unsafe", () => {
   const row = caseOf("pg-version-holder-dies");
   expect(row.run.ending).toEqual({ is: "counted", value: 1, meant: 1 });
-  expect(goesWrong(row)).toBe(false);
+  expect(hasBadEnding(row)).toBe(false);
 });
 
 it.each([

@@ -26,7 +26,7 @@ export type ComparisonSummary =
 /** Smaller differences in idle time depend only on when a client happens to retry. */
 const IDLE_MIN: Micros = 2 * SECOND;
 
-export function comparedOf({ id, rows }: Comparison, outcomes: readonly RunOutcome[]): ComparisonResult {
+export function comparisonResultOf({ id, rows }: Comparison, outcomes: readonly RunOutcome[]): ComparisonResult {
   const caseOf = (story: string): LabCase => {
     const found = outcomes.find((outcome) => outcome.id === story);
     const run = present(found === undefined || isCase(found) ? found : found.asCase, `case ${story} of ${id}`);
@@ -39,18 +39,18 @@ export function comparedOf({ id, rows }: Comparison, outcomes: readonly RunOutco
 }
 
 /** A write that fencing refused is not a lost update. */
-export const loses = ({ ending }: LabCase): boolean => ending.is === "lost-update";
-export const goesWrong = ({ run }: ComparisonRow): boolean => toneOf(run.ending) === "wrong";
+export const losesUpdate = ({ ending }: LabCase): boolean => ending.is === "lost-update";
+export const hasBadEnding = ({ run }: ComparisonRow): boolean => toneOf(run.ending) === "wrong";
 export const systemsOf = (rows: readonly ComparisonRow[]): string[] => [
   ...new Set(rows.map(({ run }) => run.summary.system)),
 ];
 
 export function summaryOf({ rows }: ComparisonResult): ComparisonSummary {
   const of = rows.length;
-  const lost = rows.filter(({ run }) => loses(run));
-  const saved = lost.filter(({ fenced }) => fenced !== null && !loses(fenced)).length;
+  const lost = rows.filter(({ run }) => losesUpdate(run));
+  const saved = lost.filter(({ fenced }) => fenced !== null && !losesUpdate(fenced)).length;
   if (saved > 0) return { is: "fence", lost: lost.length, saved, of };
-  const count = rows.filter(goesWrong).length;
+  const count = rows.filter(hasBadEnding).length;
   if (count > 0) return { is: "wrong", count, of };
   const range = (metric: "unused" | "wakeUps") => {
     const values = rows.map(({ run }) => run.summary[metric]);

@@ -6,8 +6,8 @@ import { clampedRatio } from "../../../../engine/replay.ts";
 import { linearAxis } from "../../../shared/draw/lanes.ts";
 import { percent } from "../axis.ts";
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
-import { Marks, RunThumbnail, TOO_SHORT } from "../thumbnail.tsx";
-import { type ComparisonRow, type LabCase, loses } from "./compared.ts";
+import { Marks, RunThumbnail, WAIT_FRACTION_MIN } from "../thumbnail.tsx";
+import { type ComparisonRow, type LabCase, losesUpdate } from "./compared.ts";
 
 const LANES_MAX = 5;
 /** The narrowest band with a label, as a fraction of the axis. */
@@ -67,7 +67,7 @@ function Program({ lane: { name, bands }, leases, axis }: ProgramProps) {
   return bands.map((band) => {
     const { kind, from, to } = band;
     const width = (to - from) / axis;
-    if ((kind === "waits" || kind === "unaware") && width < TOO_SHORT) return null;
+    if ((kind === "waits" || kind === "unaware") && width < WAIT_FRACTION_MIN) return null;
     return (
       <g key={`${kind} ${from} ${to}`}>
         <Marks
@@ -96,7 +96,7 @@ function File({ row: { run, fenced }, axis }: { readonly row: ComparisonRow; rea
   const { writes } = run.summary;
   const x = (at: Micros): string => percent(at / axis);
   const lostAt = writes.find(({ came }) => came === "lost")?.at;
-  const forks = lostAt !== undefined && fenced !== null && !loses(fenced);
+  const forks = lostAt !== undefined && fenced !== null && !losesUpdate(fenced);
   return (
     <>
       <line className="follows" x2={x(writes[0]?.at ?? 0)} y1="50%" y2="50%" />

@@ -16,7 +16,7 @@ import { engine } from "../engine.ts";
 import { MESSAGES } from "../messages.ts";
 import type { EmbedOptions } from "../options.ts";
 import { RequestError, type EmbedContent, type ContentStatus } from "../content.ts";
-import { hold, reportAction, useFrame } from "../state.ts";
+import { pauseFor, reportAction, useFrame } from "../state.ts";
 import { type EmbedRun, embedRunOf, describeRun } from "./run.ts";
 import { LiveView } from "./view.tsx";
 
@@ -128,7 +128,7 @@ class LiveContent implements EmbedContent {
     const end = ends.find((time) => time !== undefined && before < time && time <= at);
     if (end === undefined) return;
     if (end === ends[1]) this.playback.pause();
-    else hold("until");
+    else pauseFor("until");
     void this.playback.seek(origin + end);
   }
 }

@@ -10,7 +10,7 @@ import type { Mark } from "../../../sdk/protocol.ts";
 import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.ts";
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
-import { hold, reportAction, useFrame } from "../state.ts";
+import { pauseFor, reportAction, useFrame } from "../state.ts";
 import { Marks } from "./marks.ts";
 import { StoryView, whyStopped } from "./view.tsx";
 
@@ -26,7 +26,7 @@ export class StoryContent implements EmbedContent {
     this.playback = createPresentation(bundle, (task) => task(engine.coordinator), {
       onDispatch: reportAction,
       ...(until !== undefined && {
-        until: { time: () => this.#marks.playbackTime(until), reached: () => hold("until") },
+        until: { time: () => this.#marks.playbackTime(until), reached: () => pauseFor("until") },
       }),
     });
     this.#marks = new Marks(this.playback);

@@ -21,12 +21,12 @@ import type { StoryText } from "../en.ts";
 type Fault = readonly [label: string, command: Command | null | undefined];
 
 /** Whether the stage shows the servers large, in place of the programs. */
-export function isOpen(scene: ShownScene | undefined, replay: Replay): boolean {
+export function showsServers(scene: ShownScene | undefined, replay: Replay): boolean {
   return scene?.show === "servers" && hostsAt(replay, 0).length === 0;
 }
 
 /** The command for a click on a server. */
-export function toggle({ id: process, liveness }: Pick<ServerSnapshot, "id" | "liveness">): Command {
+export function toggleCommand({ id: process, liveness }: Pick<ServerSnapshot, "id" | "liveness">): Command {
   return { type: isDown(liveness) ? "restart" : liveness === "paused" ? "resume" : "crash", process };
 }
 
@@ -38,37 +38,38 @@ export function buttonsAt(
   open: boolean,
 ): Fault[] {
   const victim = programsAt(replay, at).find(({ id }) => id === staging?.victim);
-  return open || victim === undefined ? ofServers(strings, replay, at, open) : ofProgram(strings, victim, replay, at);
+  if (open || victim === undefined) return serverFaults(strings, replay, at, open);
+  return clientFaults(strings, victim, replay, at);
 }
 
-function ofServers(strings: StoryText, replay: Replay, at: Micros, open: boolean): Fault[] {
+function serverFaults(strings: StoryText, replay: Replay, at: Micros, open: boolean): Fault[] {
   const leader = activeLeader(replay, at);
   const away = serversAt(replay, at).find(({ liveness }) => liveness !== "running");
-  const faults = [crash(strings, replay, at)];
+  const faults = [crashButton(strings, replay, at)];
   if (replay.programs.length === 0)
     faults.push(
       [strings.cutOff, leader && cutOff(leader.id, replay)],
       [strings.freeze, leader && { type: "pause", process: leader.id }],
     );
-  if (open && away !== undefined) faults.push([strings.bringBack(away.id), toggle(away)]);
+  if (open && away !== undefined) faults.push([strings.bringBack(away.id), toggleCommand(away)]);
   if (valueAt(replay.cuts, at).length > 0) faults.push([strings.reconnect, { type: "heal" }]);
   return faults;
 }
 
-function crash(strings: StoryText, replay: Replay, at: Micros): Fault {
+function crashButton(strings: StoryText, replay: Replay, at: Micros): Fault {
   const [leader, primary] = [activeLeader(replay, at), primaryAt(replay, at)];
-  if (leader !== null) return [strings.crashLeader, toggle(leader)];
+  if (leader !== null) return [strings.crashLeader, toggleCommand(leader)];
   if (primary !== null) return [strings.lab.crashPrimary, { type: "crash", process: primary }];
   const running = serversAt(replay, at).filter(({ liveness }) => liveness === "running");
-  const any = running[0] && toggle(running[0]);
+  const any = running[0] && toggleCommand(running[0]);
   if (any !== undefined && running.length < replay.servers.length) return [strings.crashMore, any];
   return hostsAt(replay, at).length > 0 ? [strings.lab.crashServer, any] : [strings.crashLeader, null];
 }
 
-function ofProgram(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Fault[] {
+function clientFaults(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Fault[] {
   const { id: process, liveness } = program;
   const name = clientName(process);
-  const back: Fault = [strings.bringBack(name), toggle(program)];
+  const back: Fault = [strings.bringBack(name), toggleCommand(program)];
   const isCut = holdsAt({ is: "unreachable", who: process }, replay, at);
   return [
     isDown(liveness) ? back : [strings.crash(name), { type: "crash", process }],

@@ -34,22 +34,22 @@ export function holderNames({ lab }: StoryText, replay: Replay, at: Micros): str
 export function cardText(defaults: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const strings = stringsFor(defaults, replay);
   const { id, believes, liveness, state } = program;
-  if (isDown(liveness)) return [strings.lab.crashed, leftBehind(strings, program, at)];
+  if (isDown(liveness)) return [strings.lab.crashed, stillHeldText(strings, program, at)];
   if (state === "not-started") return [strings.says.nothing, ""];
   if (replay.programs.some((one) => one.id === id && one.observedVariable !== null))
-    return ofObserver(strings, program, replay, at);
-  if (replay.lab?.goal === "version") return ofCounter(strings, program, replay, at);
+    return observerCard(strings, program, replay, at);
+  if (replay.lab?.goal === "version") return counterCard(strings, program, replay, at);
   return believes
     ? [strings.says.has, verdict(strings, program, replay, at)]
-    : ofContender(strings, program, replay, at);
+    : contenderCard(strings, program, replay, at);
 }
 
-function ofContender(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
+function contenderCard(strings: StoryText, program: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { id, state } = program;
   if (state === "acquiring") return [strings.says.wants, ""];
   if (state === "waiting") return [strings.says.waits, queueText(strings, program, replay)];
   if (state === "releasing") return [strings.says.done, ""];
-  const left = leftBehind(strings, program, at);
+  const left = stillHeldText(strings, program, at);
   if (state === "done") return [strings.says.done, left];
   if (state === "failed") return [strings.lab.failed, left];
   if (!hasBelieved(replay, id, at)) return [state === "working" ? strings.says.nothing : strings.lab.gaveUp, left];
@@ -65,7 +65,7 @@ function queueText(strings: StoryText, { place, watches = "all" }: ProgramSnapsh
   return place === 1 ? strings.nextInLine : "";
 }
 
-function leftBehind({ lab }: StoryText, { place, lease }: ProgramSnapshot, at: Micros): string {
+function stillHeldText({ lab }: StoryText, { place, lease }: ProgramSnapshot, at: Micros): string {
   if (place !== 0) return "";
   return lab.stillHas(lease === null || lease.endsAt <= at ? null : Math.max(1, secondsLeft(lease, at)));
 }
@@ -91,7 +91,7 @@ function verdict(
   return renewed === null ? strings.yesFor(left) : strings.yesRenewed(Math.floor((at - renewed) / SECOND));
 }
 
-function ofObserver(strings: StoryText, { id }: ProgramSnapshot, replay: Replay, at: Micros): Card {
+function observerCard(strings: StoryText, { id }: ProgramSnapshot, replay: Replay, at: Micros): Card {
   const { lab } = strings;
   const { whom } = observedBy(replay, id, at);
   const dead = programsAt(replay, at).find((one) => whom.includes(one.id) && isDown(one.liveness));
@@ -106,7 +106,7 @@ export function observedText({ lab }: StoryText, { whom, text }: ReturnType<type
   return whom.length === 0 ? text : lab.names(whom.map(clientName));
 }
 
-function ofCounter(
+function counterCard(
   { lab, yes }: StoryText,
   { id, believes, place, state }: ProgramSnapshot,
   replay: Replay,

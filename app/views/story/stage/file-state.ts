@@ -13,7 +13,7 @@ export function fileAt({ writes }: Replay, at: Micros) {
 }
 
 /** The remaining fraction of the holder's lease, from 1 to 0. It is 0 for a client that does not hold the lock. */
-export function levelOf({ place, lease }: ProgramSample, at: Micros): number {
+export function leaseFraction({ place, lease }: ProgramSample, at: Micros): number {
   if (place !== 0) return 0;
   return lease === null ? 1 : clampedRatio(lease.endsAt - at, lease.span);
 }

@@ -4,7 +4,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../messages.ts";
-import { toggle } from "./actions.ts";
+import { toggleCommand } from "./actions.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";
 
@@ -33,7 +33,7 @@ export function Hosts() {
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
             title={runs ? strings.crash(id) : strings.bringBack(id)}
-            onClick={() => void player.dispatch(toggle(host))}
+            onClick={() => void player.dispatch(toggleCommand(host))}
           >
             <b>{id}</b>
             <i

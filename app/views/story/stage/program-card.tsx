@@ -13,7 +13,7 @@ import {
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import { cardText } from "./card-text.ts";
-import { levelOf } from "./file-state.ts";
+import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
 
@@ -27,7 +27,7 @@ export function ProgramCard({ program, side }: Props) {
   const { replay, at } = useReplayFrame();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
-  const [says, verdict] = cardText(strings, { ...sample, id: program.id }, replay, at);
+  const [beliefText, verdict] = cardText(strings, { ...sample, id: program.id }, replay, at);
   const belief = sample.believes ? (sample.place === 0 ? "true" : "false") : undefined;
   const token = valueAt(replay.fenced, at)
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
@@ -44,13 +44,13 @@ export function ProgramCard({ program, side }: Props) {
         data-belief={belief}
         data-down={isDown(sample.liveness) ? "" : undefined}
       >
-        <div className={css["level"]} style={{ scale: `1 ${levelOf(sample, at)}` }} />
+        <div className={css["level"]} style={{ scale: `1 ${leaseFraction(sample, at)}` }} />
         <b className={css["name"]}>{name}</b>
         <ProgramLines program={program} />
-        <p className={css["says"]}>{says}</p>
+        <p className={css["says"]}>{beliefText}</p>
         <p className={css["verdict"]}>{verdict}</p>
-        {token === null ? null : <b className={css["ticket"]}>{strings.ticket(token)}</b>}
-        {version === undefined ? null : <b className={css["ticket"]}>{strings.lab.version(version)}</b>}
+        {token === null ? null : <b className={css["token"]}>{strings.token(token)}</b>}
+        {version === undefined ? null : <b className={css["token"]}>{strings.lab.version(version)}</b>}
       </div>
       {hasFile(replay) ? <WritePath program={program} token={token} /> : null}
     </div>
@@ -62,23 +62,23 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
   const strings = useStoryStrings();
   const { replay, at } = useReplayFrame();
   const sent = replay.messages.findLast((one) => (one.from === id || one.to === id) && one.at <= at);
-  const gone = sent === undefined ? 0 : clampedRatio(at - sent.at, sent.takes);
+  const progress = sent === undefined ? 0 : clampedRatio(at - sent.at, sent.duration);
   const refused = holdsAt({ is: "refused", who: id }, replay, at);
-  const shown = refused || (sent === undefined ? valueAt(samples, at).step === "write" : sent.from === id && gone < 1);
+  const shown = refused || (sent ? sent.from === id && progress < 1 : valueAt(samples, at).step === "write");
   return (
     <div className={css["toFile"]} data-used={sent !== undefined && !refused ? "" : undefined} aria-hidden>
       {shown ? (
         <span
           className={css["letter"]}
           data-refused={refused ? "" : undefined}
-          style={{ "--way": refused ? 1 - gone * 0.6 : gone }}
+          style={{ "--way": refused ? 1 - progress * 0.6 : progress }}
         >
           <svg viewBox="0 0 24 17">
             <rect width="24" height="17" rx="2.5" />
             <path d={refused ? "m8 4.5 8 8m0-8-8 8" : "m2 2.5 10 7.5 10-7.5"} />
           </svg>
           <b>
-            {token === null ? strings.update(clientName(id)) : strings.ticket(token)} {refused ? strings.refused : null}
+            {token === null ? strings.update(clientName(id)) : strings.token(token)} {refused ? strings.refused : null}
           </b>
         </span>
       ) : null}
@@ -86,24 +86,24 @@ function WritePath({ program: { id, samples }, token }: Pick<Props, "program"> &
   );
 }
 
-/** In playback seconds: faster messages would flicker, and a lost message's marker stays this long. */
-const SEEN_MIN = 0.15;
-const LOST_STAYS = 5;
+/** In playback time. A message with a shorter flight is not drawn, because it would flicker. */
+const VISIBLE_SECONDS_MIN = 0.15;
+const LOST_MARKER_SECONDS = 5;
 
 /** A client's connection to the servers, with the message that is on it. */
 function Wire({ program: { id, samples, wire } }: { readonly program: ProgramReplay }) {
   const strings = useStoryStrings();
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
   // Requests are labelled if the story shows the program's own lines.
-  const named = useReplayPlayback().story.script.staging?.lines !== undefined;
+  const showsLabels = useReplayPlayback().story.script.staging?.lines !== undefined;
   const isCut = holdsAt({ is: "unreachable", who: id }, replay, at);
   const isLost = wire.some(
-    (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_STAYS,
+    (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_MARKER_SECONDS,
   );
-  const signal = wire.find((one) => one.at <= at && at < one.at + one.takes);
-  const isVisible =
-    signal && playbackTimeAt(timeScale, signal.at + signal.takes) - playbackTimeAt(timeScale, signal.at) >= SEEN_MIN;
-  const gone = signal ? clampedRatio(at - signal.at, signal.takes) : 0;
+  const sent = wire.find((one) => one.at <= at && at < one.at + one.duration);
+  const seconds = sent ? playbackTimeAt(timeScale, sent.at + sent.duration) - playbackTimeAt(timeScale, sent.at) : 0;
+  const progress = sent ? clampedRatio(at - sent.at, sent.duration) : 0;
+  const way = sent?.requestName === null ? 1 - progress : progress;
   return (
     <div
       className={css["toLock"]}
@@ -112,9 +112,9 @@ function Wire({ program: { id, samples, wire } }: { readonly program: ProgramRep
     >
       {isCut || isLost ? (
         <b className={css["break"]}>✕ {isCut ? strings.split : strings.lost}</b>
-      ) : isVisible === true ? (
-        <span className={css["signal"]} style={{ "--way": signal?.asks === null ? 1 - gone : gone }} aria-hidden>
-          {named ? signal?.asks : null}
+      ) : seconds >= VISIBLE_SECONDS_MIN ? (
+        <span className={css["signal"]} style={{ "--way": way }} aria-hidden>
+          {showsLabels ? sent?.requestName : null}
         </span>
       ) : null}
     </div>

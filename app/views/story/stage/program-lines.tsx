@@ -28,13 +28,13 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
     program.observedVariable !== null
       ? [{ mark: "→", text: strings.lab.looksOn }]
       : own === undefined
-        ? usualLines(strings, program, replay, at)
-        : ownLines(strings, own, program, at);
+        ? defaultLines(strings, program, replay, at)
+        : scriptedLines(strings, own, program, at);
   const frozen = spansOf(program.samples, Number.POSITIVE_INFINITY, ({ liveness }) => liveness === "paused").find(
     ({ from, to }) => from <= at && at < to,
   );
   const shown =
-    frozen === undefined ? lines : around(lines, strings.frozenHere(Math.floor((at - frozen.from) / SECOND)));
+    frozen === undefined ? lines : withPauseLine(lines, strings.frozenHere(Math.floor((at - frozen.from) / SECOND)));
   return (
     <ol className={css["lines"]} data-own={own === undefined ? undefined : ""}>
       {shown.map(({ mark, text }) => (
@@ -46,7 +46,7 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
   );
 }
 
-function around(lines: readonly Line[], text: string): Line[] {
+function withPauseLine(lines: readonly Line[], text: string): Line[] {
   const here = lines.findLastIndex(({ mark }) => mark === "✓" || mark === "✕") + 1;
   return lines
     .toSpliced(here, 0, { mark: "‖", text })
@@ -54,7 +54,7 @@ function around(lines: readonly Line[], text: string): Line[] {
     .slice(-ROWS);
 }
 
-function usualLines(strings: StoryStrings, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
+function defaultLines(strings: StoryStrings, { id, samples }: ProgramReplay, replay: Replay, at: Micros): Line[] {
   const got = hasBelieved(replay, id, at);
   const write = replay.writes.findLast((one) => one.client === id && one.at <= at);
   const here = isDown(valueAt(samples, at).liveness) ? "·" : "→";
@@ -65,7 +65,7 @@ function usualLines(strings: StoryStrings, { id, samples }: ProgramReplay, repla
 }
 
 /** A step that no line lists counts as part of the previous line. */
-function ownLines(
+function scriptedLines(
   strings: StoryStrings,
   lines: NonNullable<Staging["lines"]>,
   { samples }: ProgramReplay,

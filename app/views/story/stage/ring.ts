@@ -17,17 +17,17 @@ export interface Ring {
 /** Half the minimum touch target. */
 const RADIUS_MIN = 22;
 /** The ring's maximum aspect ratio, unless the box is so flat that it needs the full width. */
-const WIDE_MAX = 1.7;
+const ASPECT_MAX = 1.7;
 const FLAT = 110;
 
 export function ringOf(ids: readonly string[], { width, height }: Size, large: boolean): Ring {
   const isRow = height < 4 * RADIUS_MIN;
   const radius = Math.max(RADIUS_MIN, Math.min(width, height) * (large ? (ids.length > 3 ? 0.135 : 0.175) : 0.21));
   const turns = ids.map((_, i) => (2 * Math.PI * i) / ids.length);
-  const xs = spread(isRow && !(large && ids.length === 3) ? turns : turns.map((turn) => -Math.sin(turn)));
-  const ys = spread(turns.map((turn) => (isRow ? 0 : -Math.cos(turn))));
+  const xs = normalize(isRow && !(large && ids.length === 3) ? turns : turns.map((turn) => -Math.sin(turn)));
+  const ys = normalize(turns.map((turn) => (isRow ? 0 : -Math.cos(turn))));
   const tall = height - 2 * radius;
-  const wide = Math.min(width - 2 * radius, isRow || (large && tall < FLAT) ? width : tall * WIDE_MAX);
+  const wide = Math.min(width - 2 * radius, isRow || (large && tall < FLAT) ? width : tall * ASPECT_MAX);
   const placeOf = (id: string): Point => {
     const i = ids.indexOf(id);
     if (i < 0) return { x: width + 1.5 * radius, y: 0 };
@@ -48,7 +48,7 @@ export function ringOf(ids: readonly string[], { width, height }: Size, large: b
 }
 
 /** Normalises the values to the range -0.5 to 0.5. */
-function spread(values: readonly number[]): number[] {
+function normalize(values: readonly number[]): number[] {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => (most === least ? 0 : (value - least) / (most - least) - 0.5));
 }

@@ -22,17 +22,17 @@ export interface ReplayFrame {
 }
 
 /** Anything briefer would flicker. Such messages become a dotted link, and such timers stay full. */
-const SEEN_SECONDS_MIN = 0.15;
+const VISIBLE_SECONDS_MIN = 0.15;
 
 export function isVisible(span: number, { timeScale, playbackTime }: ReplayFrame): boolean {
   const { from, to, lasts } = segmentAt(timeScale, playbackTime);
-  return span * lasts >= SEEN_SECONDS_MIN * (to - from);
+  return span * lasts >= VISIBLE_SECONDS_MIN * (to - from);
 }
 
 export function visibleMessages(moment: ReplayFrame): ReplayMessage[] {
   const { replay, at } = moment;
   return replay.messages.filter(
-    (sent) => sent.at <= at && at < sent.at + sent.takes / (sent.lost ? 2 : 1) && isVisible(sent.takes, moment),
+    (sent) => sent.at <= at && at < sent.at + sent.duration / (sent.lost ? 2 : 1) && isVisible(sent.duration, moment),
   );
 }
 

@@ -13,7 +13,7 @@ import {
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { useStoryStrings } from "../messages.ts";
-import { toggle } from "./actions.ts";
+import { toggleCommand } from "./actions.ts";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
 import { displayStateOf, entryIn, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
@@ -67,7 +67,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
   };
-  const beating = isVisible(replay.messages[0]?.takes ?? 0, moment)
+  const beating = isVisible(replay.messages[0]?.duration ?? 0, moment)
     ? []
     : servers.filter(({ role }) => role === "leader");
   return (
@@ -104,7 +104,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
 function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
   const says: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.takes));
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
   const entry = entryIn(sent, replay);
@@ -142,7 +142,7 @@ function ServerButton({ server, ring }: { readonly server: ServerSnapshot; reado
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
       style={{ left: x, top: y, width: 2 * ring.radius }}
-      onClick={() => void player.dispatch(toggle(server))}
+      onClick={() => void player.dispatch(toggleCommand(server))}
     >
       <svg viewBox="-50 -50 100 100" aria-hidden>
         <circle className={css["track"]} r="47" />
@@ -156,7 +156,7 @@ function ServerButton({ server, ring }: { readonly server: ServerSnapshot; reado
 }
 
 /** The width of a side's background, relative to a server. */
-const GROUND = 1.16;
+const BACKGROUND_SCALE = 1.16;
 
 /** During a partition, draws a background behind each side, labelled with whether it has a quorum. */
 function Sides({ ring }: { readonly ring: Ring }) {
@@ -175,7 +175,7 @@ function Sides({ ring }: { readonly ring: Ring }) {
   });
   return (
     <>
-      <svg className={sidesCss["grounds"]} strokeWidth={2 * GROUND * ring.radius} aria-hidden>
+      <svg className={sidesCss["grounds"]} strokeWidth={2 * BACKGROUND_SCALE * ring.radius} aria-hidden>
         {grounds.map(({ path, decides }) => (
           <path key={path} d={path} data-decides={decides} />
         ))}

@@ -4,7 +4,7 @@ import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../play
 import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
 import { SceneNumber } from "../scene-number.tsx";
-import { buttonsAt, isOpen } from "./actions.ts";
+import { buttonsAt, showsServers } from "./actions.ts";
 import { LockQueueTable } from "./lists.tsx";
 import { LockStatusBadge, Queue, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
@@ -25,7 +25,7 @@ export function Stage() {
   const { first, scenes } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
   const hasHosts = useReplayState(({ replay }) => hostsAt(replay, 0).length > 0);
-  const open = useReplayState(({ replay }) => isOpen(scenes[now], replay));
+  const open = useReplayState(({ replay }) => showsServers(scenes[now], replay));
   const isPair = useReplayState(({ replay }) => programs.length <= 2 && hasFile(replay));
   const layout = isPair ? "pair" : programs.length > CARDS_MAX ? "crowd" : "row";
   return (

@@ -15,7 +15,7 @@ import {
 } from "../../../../engine/replay.ts";
 import type { StoryText } from "../en.ts";
 import { observedText, stringsFor } from "../stage/card-text.ts";
-import { levelOf } from "../stage/file-state.ts";
+import { leaseFraction } from "../stage/file-state.ts";
 import type { StoryBand, StoryLane } from "./lane.ts";
 
 /** @param servers the lane with the servers' elections and crashes */
@@ -26,7 +26,7 @@ export function labLanes(replay: Replay, defaults: StoryText, servers: StoryLane
     name: clientName(program.id),
     bands: [
       ...(program.observedVariable !== null
-        ? sightBands(replay, program, strings)
+        ? observerBands(replay, program, strings)
         : beliefBands(replay, program, strings)),
       ...faultBands(replay, program, strings),
       ...(replay.programs.length > 2 && program.observedVariable === null
@@ -66,7 +66,7 @@ function beliefBands(
   const waits = lab?.goal === "version" ? strings.getLock : strings.waits;
   const labels = { holds: strings.hasIt(name), wrong: strings.thinksSo(name), unaware: strings.lab.inItsName, waits };
   const fill = {
-    levelAt: (at: Micros): number => levelOf(valueAt(samples, at), at),
+    levelAt: (at: Micros): number => leaseFraction(valueAt(samples, at), at),
     breaks: spansOf(samples, endsAt, ({ place, lease }) => place === 0 && String(lease?.endsAt)).flatMap(
       ({ from, to }) => [from, Math.min(to, valueAt(samples, from).lease?.endsAt ?? to), to],
     ),
@@ -92,7 +92,7 @@ function faultBands(replay: Replay, { id, samples, wire }: ProgramReplay, string
   ];
 }
 
-function sightBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryText): StoryBand[] {
+function observerBands(replay: Replay, { id, variables }: ProgramReplay, strings: StoryText): StoryBand[] {
   return spansOf(variables, replay.endsAt, (_, at) => observedText(strings, observedBy(replay, id, at)) || false).map(
     ({ key, ...span }) => ({ ...span, kind: "written", label: strings.lab.sees(key) }),
   );

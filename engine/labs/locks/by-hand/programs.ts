@@ -45,7 +45,7 @@ function terminalProgram({ id, system }: TerminalProgram): AnyProgram {
       ask: {
         act: (l) => {
           const order = nextOrder(l);
-          const request = terminal.order(filled(order?.request ?? {}, l.revision));
+          const request = terminal.order(withLastRevision(order?.request ?? {}, l.revision));
           return { do: "call", request, timeout: order?.timeout ?? null };
         },
         then: (l, got) => {
@@ -63,7 +63,7 @@ function terminalProgram({ id, system }: TerminalProgram): AnyProgram {
   });
 }
 
-function filled(request: object, revision: number): RawRequest {
+function withLastRevision(request: object, revision: number): RawRequest {
   const fill = (value: unknown): unknown => {
     if (value === LAST_REVISION) return revision;
     if (typeof value !== "object" || value === null || Array.isArray(value)) return value;

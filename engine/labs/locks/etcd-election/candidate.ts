@@ -8,14 +8,22 @@
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { campaignTxn, resignTxn } from "../../../systems/etcd/core/concurrency/election.ts";
 import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 import { workSteps } from "../../steps/work.ts";
-import { rerouted, variantOf } from "../../variant.ts";
-import { GIVE_UP, left, type Mutex, MUTEX, type MutexStep, OPEN_SESSION, SESSION } from "../etcd-mutex/mutex.ts";
+import { redirectStep, variantOf } from "../../variant.ts";
+import {
+  GIVE_UP,
+  afterLeaving,
+  type Mutex,
+  MUTEX,
+  type MutexStep,
+  OPEN_SESSION,
+  SESSION,
+} from "../etcd-mutex/mutex.ts";
 import { READS_OWN_KEY } from "../etcd-mutex/own-key.ts";
 
 const CAMPAIGN: MutexStep = {
-  act: (l, { self }) => calling("KV/Txn", campaignTxn(l.params.lock, l.lease, self)),
+  act: (l, { self }) => callAction("KV/Txn", campaignTxn(l.params.lock, l.lease, self)),
   then: (_l, got) => {
     if (isLeaseGone(got)) return { to: "expired", set: { error: "requested lease not found" } };
     if (got.type !== "answer") return { to: "campaign" };
@@ -26,8 +34,8 @@ const CAMPAIGN: MutexStep = {
 };
 
 const RESIGN: MutexStep = {
-  act: ({ key, revision, lease }) => calling("KV/Txn", resignTxn({ key, revision, lease })),
-  then: left,
+  act: ({ key, revision, lease }) => callAction("KV/Txn", resignTxn({ key, revision, lease })),
+  then: afterLeaving,
 };
 
 export const PUBLISHED = variantOf(MUTEX, {
@@ -35,9 +43,9 @@ export const PUBLISHED = variantOf(MUTEX, {
   session: { ...SESSION, opened: "campaign" },
   without: ["txn", "unlock"],
   steps: {
-    session: rerouted(OPEN_SESSION, "txn", "campaign"),
+    session: redirectStep(OPEN_SESSION, "txn", "campaign"),
     campaign: CAMPAIGN,
-    "give-up": rerouted(GIVE_UP, "unlock", "resign"),
+    "give-up": redirectStep(GIVE_UP, "unlock", "resign"),
     ...workSteps<Mutex, EtcdRequest>({ done: "resign", lost: "expired" }),
     resign: RESIGN,
   },

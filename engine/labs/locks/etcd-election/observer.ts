@@ -5,7 +5,7 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { leaderRequest } from "../../../systems/etcd/core/concurrency/election.ts";
 import type { EtcdRequest, WatchOver } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 
 interface Observer extends CommonLocals {
   readonly params: LockParams;
@@ -25,7 +25,7 @@ export const OBSERVER: Program<Observer, EtcdRequest> = {
   variables: (l) => ({ leader: l.leader, key: l.key, seen: String(l.seen) }),
   steps: {
     read: {
-      act: ({ params }) => calling("KV/Range", leaderRequest(params.lock)),
+      act: ({ params }) => callAction("KV/Range", leaderRequest(params.lock)),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "read" };
         const { kvs, header } = got.body as ResponseOf<"KV/Range">;

@@ -13,7 +13,7 @@ import {
   type ProgramStep,
   type StepTransition,
 } from "../../program.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 import { NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 export interface FairLocals extends WorkLocals {
@@ -71,7 +71,7 @@ export const COMMON: Program<FairLocals, EtcdRequest> = {
       act: () => ({ do: "decide" }),
       then: (l, _got, here) => ({
         to: "grant",
-        set: named(l, here),
+        set: withNewKey(l, here),
       }),
     },
     ...workSteps<FairLocals, EtcdRequest>({ done: "stop-heartbeat", lost: "lost" }),
@@ -105,33 +105,34 @@ export const COMMON: Program<FairLocals, EtcdRequest> = {
   },
 };
 
-function named({ params }: FairLocals, here: StepContext): Partial<FairLocals> {
+function withNewKey({ params }: FairLocals, here: StepContext): Partial<FairLocals> {
   const key = `${params.lock}/${hexId(here)}`;
   return { state: "acquiring", renewed: here.mono, key, identity: key };
 }
 
-export function granted({ params, renewed }: FairLocals, body: object): StepTransition<FairLocals> {
+export function afterGrant({ params, renewed }: FairLocals, body: object): StepTransition<FairLocals> {
   const { id } = body as ResponseOf<"Lease/LeaseGrant">;
   const deadline = params.ownDeadline ? renewed + params.ttl : null;
   return { to: "put", set: { lease: id, deadline }, start: params.beatFirst === null ? [] : ["heartbeat"] };
 }
 
-export const putting: FairStep["act"] = ({ key, lease }, { self }) => calling("KV/Put", { key, value: self, lease });
+export const putAction: FairStep["act"] = ({ key, lease }, { self }) =>
+  callAction("KV/Put", { key, value: self, lease });
 
-export function queued(body: object): StepTransition<FairLocals> {
+export function afterPut(body: object): StepTransition<FairLocals> {
   return { to: "read", set: { revision: revisionOf((body as ResponseOf<"KV/Put">).header) } };
 }
 
-export function listing(prefix: Bytes, sortTarget: "CREATE" | "MOD"): StepAction<EtcdRequest> {
-  return calling("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
+export function listAction(prefix: Bytes, sortTarget: "CREATE" | "MOD"): StepAction<EtcdRequest> {
+  return callAction("KV/Range", { key: prefix, rangeEnd: prefixEnd(prefix), sortTarget, sortOrder: "ASCEND" });
 }
 
-export function watching(watches: string | null, got: ActionResult): StepTransition<FairLocals> {
+export function afterWatch(watches: string | null, got: ActionResult): StepTransition<FairLocals> {
   return { to: "await", set: { watch: got.type === "watching" ? got.watch : null, watches, state: "waiting" } };
 }
 
-export const awaiting: FairStep["act"] = ({ watch }) => ({ do: "await", watch: watch ?? 0, until: null });
-export const unwatching: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
+export const awaitAction: FairStep["act"] = ({ watch }) => ({ do: "await", watch: watch ?? 0, until: null });
+export const unwatchAction: FairStep["act"] = ({ watch }) => ({ do: "unwatch", watch: watch ?? 0 });
 
 /** After the release, the program ends, or queues again if it only lost its position. */
 export function afterRelease({ state, wokenBy }: FairLocals, got: ActionResult): StepTransition<FairLocals> {

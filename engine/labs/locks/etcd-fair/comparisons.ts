@@ -5,6 +5,7 @@ export const COMPARISONS: Comparisons = {
   "three-clients": ["three-clients-published", "three-clients-mended"],
   "holder-dies": ["holder-dies-fair"],
   "holder-ends": ["holder-ends-fair"],
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pause-open-write", "pause-fenced-write"]],
   "pause-check": ["pause-open-write", "pause-open-check"],
   "lost-heartbeat": ["lost-heartbeat-published", "lost-heartbeat-heeded", "lost-heartbeat-mended", "third-forgives"],

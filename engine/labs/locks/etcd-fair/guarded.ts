@@ -2,7 +2,7 @@
 import { Compare, PutRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
-import { calling } from "../../steps/etcd.ts";
+import { callAction } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
 import type { FairStep } from "./common.ts";
 import { FIXED } from "./mended.ts";
@@ -10,7 +10,7 @@ import { FIXED } from "./mended.ts";
 /** Writes to etcd in a transaction that checks the create revision of the client's lock key. */
 const GUARDED_WRITE: FairStep = {
   act: ({ params, key, token, written }, { self }) =>
-    calling("KV/Txn", {
+    callAction("KV/Txn", {
       compare: [create(Compare, { target: "CREATE", result: "EQUAL", key, createRevision: Number(token) })],
       success: [
         create(RequestOp, {

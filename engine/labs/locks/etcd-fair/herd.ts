@@ -5,14 +5,14 @@ import { prefixEnd } from "../../../systems/etcd/core/api/bytes.ts";
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import { variantOf } from "../../variant.ts";
-import { awaiting, unwatching, watching } from "./common.ts";
-import { findPlace, FIXED, prefixOf, readingQueue, woken } from "./mended.ts";
+import { awaitAction, unwatchAction, afterWatch } from "./common.ts";
+import { findPlace, FIXED, prefixOf, readQueueAction, afterWatchEvent } from "./mended.ts";
 
 export const HERD = variantOf(FIXED, {
   id: "etcd-fair-herd",
   steps: {
     read: {
-      act: readingQueue,
+      act: readQueueAction,
       then: (l, got, here) => {
         const turn = findPlace(l, got, here);
         if (l.watch === null) return turn;
@@ -26,15 +26,15 @@ export const HERD = variantOf(FIXED, {
         const options = { rangeEnd: prefixEnd(key), startRevision: l.revision + 1 };
         return { do: "watch", request: { type: "watch", key, options } };
       },
-      then: (_l, got) => watching("*", got),
+      then: (_l, got) => afterWatch("*", got),
     },
     await: {
-      act: awaiting,
+      act: awaitAction,
       then: (l, got) => {
         const isDelete = got.type === "event" && (got.event as Event | WatchOver).type === "DELETE";
-        return isDelete ? { to: "read", set: { wokenBy: "DELETE" } } : woken(l, got);
+        return isDelete ? { to: "read", set: { wokenBy: "DELETE" } } : afterWatchEvent(l, got);
       },
     },
-    "unwatch-first": { act: unwatching, then: () => ({ to: "work", set: { watch: null } }) },
+    "unwatch-first": { act: unwatchAction, then: () => ({ to: "work", set: { watch: null } }) },
   },
 });

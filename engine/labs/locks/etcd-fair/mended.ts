@@ -8,26 +8,26 @@ import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
 import type { ActionResult, StepContext, StepTransition } from "../../program.ts";
-import { granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { grantAction, renewAction, revisionOf, revokeAction } from "../../steps/etcd.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
-  awaiting,
+  awaitAction,
   COMMON,
   type FairLocals,
   type FairStep,
   afterRelease,
-  granted,
-  listing,
-  putting,
-  queued,
-  unwatching,
-  watching,
+  afterGrant,
+  listAction,
+  putAction,
+  afterPut,
+  unwatchAction,
+  afterWatch,
 } from "./common.ts";
 
 export const prefixOf = ({ params }: FairLocals): Bytes => `${params.lock}/`;
 
-export const readingQueue: FairStep["act"] = (l) => listing(prefixOf(l), "CREATE");
+export const readQueueAction: FairStep["act"] = (l) => listAction(prefixOf(l), "CREATE");
 
 export function findPlace(l: FairLocals, got: ActionResult, here: StepContext): StepTransition<FairLocals> {
   if (got.type !== "answer") return { to: "read" };
@@ -40,7 +40,7 @@ export function findPlace(l: FairLocals, got: ActionResult, here: StepContext): 
   return { to: "work", set: { readAt, ...believing(here, l.params, String(mine.createRevision)) } };
 }
 
-export function woken(_l: FairLocals, got: ActionResult): StepTransition<FairLocals> {
+export function afterWatchEvent(_l: FairLocals, got: ActionResult): StepTransition<FairLocals> {
   if (got.type !== "event") return { to: "await" };
   const { type } = got.event as Event | WatchOver;
   return type === "PUT" ? { to: "await" } : { to: "unwatch", set: { watches: null, wokenBy: type } };
@@ -50,30 +50,30 @@ export const FIXED = variantOf(COMMON, {
   id: "etcd-fair-mended",
   steps: {
     grant: {
-      act: ({ params }) => granting(params),
-      then: (l, got) => (got.type === "answer" ? granted(l, got.body) : { to: "grant" }),
+      act: ({ params }) => grantAction(params),
+      then: (l, got) => (got.type === "answer" ? afterGrant(l, got.body) : { to: "grant" }),
     },
     put: {
-      act: putting,
+      act: putAction,
       then: (_l, got) =>
         got.type === "answer"
-          ? queued(got.body)
+          ? afterPut(got.body)
           : { to: "give-back", set: { state: "gave-up", wokenBy: "put failed" } },
     },
-    read: { act: readingQueue, then: findPlace },
+    read: { act: readQueueAction, then: findPlace },
     watch: {
       act: ({ before, readAt }) => ({
         do: "watch",
         request: { type: "watch", key: before ?? "", options: { startRevision: readAt + 1, filters: ["NOPUT"] } },
       }),
-      then: ({ before }, got) => watching(before, got),
+      then: ({ before }, got) => afterWatch(before, got),
     },
-    await: { act: awaiting, then: woken },
-    unwatch: { act: unwatching, then: () => ({ to: "read", set: { watch: null } }) },
-    "unwatch-lost": { act: unwatching, then: () => ({ to: "give-back", set: { watch: null, watches: null } }) },
-    "give-back": { act: ({ lease }) => revoking(lease), then: afterRelease },
+    await: { act: awaitAction, then: afterWatchEvent },
+    unwatch: { act: unwatchAction, then: () => ({ to: "read", set: { watch: null } }) },
+    "unwatch-lost": { act: unwatchAction, then: () => ({ to: "give-back", set: { watch: null, watches: null } }) },
+    "give-back": { act: ({ lease }) => revokeAction(lease), then: afterRelease },
     beat: {
-      act: ({ lease }) => renewing(lease),
+      act: ({ lease }) => renewAction(lease),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };
         const { ttl } = got.body as ResponseOf<"Lease/LeaseKeepAlive">;

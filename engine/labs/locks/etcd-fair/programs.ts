@@ -3,7 +3,9 @@ import { anyProgram } from "../../program.ts";
 import { GUARDED } from "./guarded.ts";
 import { HERD } from "./herd.ts";
 import { FIXED } from "./mended.ts";
-import { noting } from "./noting.ts";
+import { withProgressInKey } from "./noting.ts";
 import { PUBLISHED } from "./published.ts";
 
-export const PROGRAMS = [PUBLISHED, FIXED, GUARDED, HERD, noting(PUBLISHED), noting(FIXED)].map(anyProgram);
+export const PROGRAMS = [PUBLISHED, FIXED, GUARDED, HERD, withProgressInKey(PUBLISHED), withProgressInKey(FIXED)].map(
+  anyProgram,
+);

@@ -10,7 +10,7 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { mutexTxn } from "../../../systems/etcd/core/concurrency/mutex.ts";
 import { type EtcdRequest, isLeaseGone, type WatchOver } from "../../../systems/etcd/driver.ts";
 import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
-import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { beatSleep, callAction, grantAction, renewAction, revisionOf, revokeAction } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 export interface Mutex extends WorkLocals {
@@ -31,7 +31,7 @@ function prefixOf({ params }: Mutex): string {
 }
 
 export const OPEN_SESSION: MutexStep = {
-  act: ({ params }) => granting(params),
+  act: ({ params }) => grantAction(params),
   then: (l, got, { mono }) => {
     if (got.type !== "answer") return { to: "session" };
     const { id: lease } = got.body as ResponseOf<"Lease/LeaseGrant">;
@@ -45,7 +45,7 @@ export const OPEN_SESSION: MutexStep = {
 };
 
 const ENTER: MutexStep = {
-  act: (l) => calling("KV/Txn", mutexTxn(prefixOf(l), l.lease)),
+  act: (l) => callAction("KV/Txn", mutexTxn(prefixOf(l), l.lease)),
   then: (l, got, here) => {
     if (isLeaseGone(got)) return { to: "expired", set: { error: "requested lease not found" } };
     if (got.type !== "answer") return { to: "txn" };
@@ -75,7 +75,7 @@ export function readBefore(first: (l: Mutex, here: StepContext) => StepTransitio
         maxCreateRevision: l.revision - 1,
         limit: 1,
       } as const;
-      return calling("KV/Range", body);
+      return callAction("KV/Range", body);
     },
     then: (l, got, here) => {
       if (got.type !== "answer") return { to: "read-before" };
@@ -87,12 +87,12 @@ export function readBefore(first: (l: Mutex, here: StepContext) => StepTransitio
   };
 }
 
-export function owns({ params, revision }: Mutex, here: StepContext): StepTransition<Mutex> {
+export function startWork({ params, revision }: Mutex, here: StepContext): StepTransition<Mutex> {
   return { to: "work", set: believing(here, params, String(revision)) };
 }
 
 /** Leaves the queue voluntarily, because the work is done or `limit` has expired. */
-export function left({ state }: Mutex): StepTransition<Mutex> {
+export function afterLeaving({ state }: Mutex): StepTransition<Mutex> {
   return {
     to: "close",
     set: {
@@ -146,7 +146,7 @@ export const MUTEX: Program<Mutex, EtcdRequest> = {
   steps: {
     session: OPEN_SESSION,
     txn: ENTER,
-    "read-before": readBefore(owns),
+    "read-before": readBefore(startWork),
     watch: {
       act: ({ before, readAt }) => ({
         do: "watch",
@@ -173,13 +173,13 @@ export const MUTEX: Program<Mutex, EtcdRequest> = {
     },
     "give-up": GIVE_UP,
     ...workSteps<Mutex, EtcdRequest>({ done: "unlock", lost: "expired" }),
-    unlock: { act: ({ key }) => calling("KV/DeleteRange", { key }), then: left },
+    unlock: { act: ({ key }) => callAction("KV/DeleteRange", { key }), then: afterLeaving },
     close: {
-      act: ({ lease }) => revoking(lease),
+      act: ({ lease }) => revokeAction(lease),
       then: ({ state }) => ({ to: null, set: { state: state === "gave-up" ? state : "done" } }),
     },
     beat: {
-      act: ({ lease }) => renewing(lease),
+      act: ({ lease }) => renewAction(lease),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };
         const { ttl } = got.body as ResponseOf<"Lease/LeaseKeepAlive">;

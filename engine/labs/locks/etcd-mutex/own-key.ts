@@ -3,18 +3,18 @@
  */
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { Label } from "../../program.ts";
-import { calling } from "../../steps/etcd.ts";
-import { type MutexStep, owns, readBefore } from "./mutex.ts";
+import { callAction } from "../../steps/etcd.ts";
+import { type MutexStep, startWork, readBefore } from "./mutex.ts";
 
 export const READS_OWN_KEY: Readonly<Record<Label, MutexStep>> = {
   "read-before": readBefore(() => ({ to: "read-own" })),
   "read-own": {
-    act: ({ key }) => calling("KV/Range", { key }),
+    act: ({ key }) => callAction("KV/Range", { key }),
     then: (l, got, here) => {
       if (got.type !== "answer") return { to: "read-own" };
       const { kvs } = got.body as ResponseOf<"KV/Range">;
       if (kvs.length === 0) return { to: "expired", set: { error: "mutex: session is expired" } };
-      return owns(l, here);
+      return startWork(l, here);
     },
   },
 };

@@ -6,7 +6,7 @@ import { leaseHex, type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, NEW_LOCALS, type Program } from "../../program.ts";
-import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { beatSleep, callAction, grantAction, renewAction, revisionOf, revokeAction } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Service extends WorkLocals {
@@ -42,7 +42,7 @@ const program: Program<Service, EtcdRequest> = {
   }),
   steps: {
     grant: {
-      act: ({ params }) => granting(params),
+      act: ({ params }) => grantAction(params),
       then: (l, got, { mono }) => {
         if (got.type !== "answer") return { to: "grant" };
         const { id } = got.body as ResponseOf<"Lease/LeaseGrant">;
@@ -54,7 +54,7 @@ const program: Program<Service, EtcdRequest> = {
       },
     },
     lock: {
-      act: ({ params, lease }) => calling("Lock/Lock", { name: params.lock, lease }, null),
+      act: ({ params, lease }) => callAction("Lock/Lock", { name: params.lock, lease }, null),
       then: (l, got, here) => {
         if (got.type !== "answer")
           return {
@@ -69,7 +69,7 @@ const program: Program<Service, EtcdRequest> = {
     },
     /** The response has no fencing token, so the client reads the key's create revision, if the key still exists. */
     "read-token": {
-      act: ({ key }) => calling("KV/Range", { key }),
+      act: ({ key }) => callAction("KV/Range", { key }),
       then: (_l, got) => {
         const kvs = got.type === "answer" ? (got.body as ResponseOf<"KV/Range">).kvs : [];
         return { to: "work", set: { token: kvs[0] === undefined ? null : String(kvs[0].createRevision) } };
@@ -77,7 +77,7 @@ const program: Program<Service, EtcdRequest> = {
     },
     ...workSteps<Service, EtcdRequest>({ done: "unlock", lost: "unlock" }),
     unlock: {
-      act: ({ key }) => calling("Lock/Unlock", { key }),
+      act: ({ key }) => callAction("Lock/Unlock", { key }),
       then: () => ({
         to: "close",
         set: { state: "releasing", believes: false, identity: null, token: null, deadline: null },
@@ -85,7 +85,7 @@ const program: Program<Service, EtcdRequest> = {
       }),
     },
     close: {
-      act: ({ lease }) => revoking(lease),
+      act: ({ lease }) => revokeAction(lease),
       then: ({ state }) => ({
         to: null,
         set: { state: state === "gave-up" ? state : "done", identity: null },
@@ -93,7 +93,7 @@ const program: Program<Service, EtcdRequest> = {
       }),
     },
     beat: {
-      act: ({ lease }) => renewing(lease),
+      act: ({ lease }) => renewAction(lease),
       then: (_l, got) => {
         const isGone = got.type === "answer" && (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl <= 0;
         return { to: isGone ? null : "beat-sleep" };

@@ -8,7 +8,7 @@ import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/metho
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { type ActionResult, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
-import { beatSleep, calling, granting, renewing, revisionOf, revoking } from "../../steps/etcd.ts";
+import { beatSleep, callAction, grantAction, renewAction, revisionOf, revokeAction } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Txn extends WorkLocals {
@@ -33,7 +33,7 @@ function createOnce(key: string, value: string, lease: LeaseId): RequestOf<"KV/T
 }
 
 export const TRY: TxnStep = {
-  act: ({ params, lease }, { self }) => calling("KV/Txn", createOnce(params.lock, self, lease)),
+  act: ({ params, lease }, { self }) => callAction("KV/Txn", createOnce(params.lock, self, lease)),
   then: (l, got, here) => {
     // Start again with a new lease.
     if (isLeaseGone(got)) return { to: "begin", set: { believes: false }, stop: ["heartbeat"] };
@@ -53,7 +53,7 @@ export function ttlIn(got: ActionResult): number | null {
   return got.type === "answer" ? (got.body as ResponseOf<"Lease/LeaseKeepAlive">).ttl : null;
 }
 
-export function renewed(l: Txn, got: ActionResult): StepTransition<Txn> {
+export function afterRenewal(l: Txn, got: ActionResult): StepTransition<Txn> {
   const ttl = ttlIn(got);
   if (ttl === null) return { to: "beat-sleep" };
   // Without `ownDeadline`, the program only logs that the lease is gone, and the work continues.
@@ -85,7 +85,7 @@ export const RETRY: Program<Txn, EtcdRequest> = {
       then: (_l, _got, { mono }) => ({ to: "grant", set: { state: "acquiring", renewed: mono, beats: mono } }),
     },
     grant: {
-      act: ({ params }) => granting(params),
+      act: ({ params }) => grantAction(params),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "grant" };
         const { id } = got.body as ResponseOf<"Lease/LeaseGrant">;
@@ -116,7 +116,7 @@ export const RETRY: Program<Txn, EtcdRequest> = {
       then: () => ({ to: "revoke", set: { state: "releasing" }, stop: ["heartbeat"] }),
     },
     revoke: {
-      act: ({ lease }) => revoking(lease),
+      act: ({ lease }) => revokeAction(lease),
       then: ({ state }) => ({
         to: null,
         set: {
@@ -129,7 +129,7 @@ export const RETRY: Program<Txn, EtcdRequest> = {
         stop: ["heartbeat"],
       }),
     },
-    beat: { act: ({ lease }) => renewing(lease), then: renewed },
+    beat: { act: ({ lease }) => renewAction(lease), then: afterRenewal },
     "beat-sleep": beatSleep(),
   },
 };

@@ -1,14 +1,14 @@
 /** The transaction lock with a watch. Every waiter watches the key, so each release wakes all of them. */
 import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { WatchOver } from "../../../systems/etcd/driver.ts";
-import { rerouted, variantOf } from "../../variant.ts";
+import { redirectStep, variantOf } from "../../variant.ts";
 import { RETRY, TRY } from "./retry.ts";
 
 export const WATCH = variantOf(RETRY, {
   id: "etcd-txn-watch",
   without: ["pause"],
   steps: {
-    txn: rerouted(TRY, "pause", "watch"),
+    txn: redirectStep(TRY, "pause", "watch"),
     watch: {
       act: ({ params, readAt }) => ({
         do: "watch",

@@ -4,7 +4,7 @@ import type { Event } from "../../../systems/etcd/core/api/messages.ts";
 import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import type { EtcdRequest, WatchOver } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 
 interface Follower extends CommonLocals {
   readonly params: LockParams;
@@ -36,7 +36,7 @@ export const FOLLOWER: Program<Follower, EtcdRequest> = {
       act: ({ params }) => {
         const key = `${params.lock}/`;
         const body = { key, rangeEnd: prefixEnd(key) };
-        return calling("KV/Range", body);
+        return callAction("KV/Range", body);
       },
       then: (_l, got) => {
         if (got.type !== "answer") return { to: "read" };

@@ -5,7 +5,7 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 
 interface Publisher extends CommonLocals {
   readonly params: LockParams;
@@ -23,7 +23,7 @@ export const PUBLISHER: Program<Publisher, EtcdRequest> = {
   steps: {
     put: {
       act: ({ params, version }) =>
-        calling("KV/Put", create(PutRequest, { key: `${params.lock}/config`, value: `v${version}` })),
+        callAction("KV/Put", create(PutRequest, { key: `${params.lock}/config`, value: `v${version}` })),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "put" };
         const { header } = got.body as ResponseOf<"KV/Put">;

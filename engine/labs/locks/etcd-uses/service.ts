@@ -6,7 +6,7 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
-import { beatSleep, calling, granting, renewing, revoking } from "../../steps/etcd.ts";
+import { beatSleep, callAction, grantAction, renewAction, revokeAction } from "../../steps/etcd.ts";
 import { variantOf } from "../../variant.ts";
 
 interface Service extends CommonLocals {
@@ -36,7 +36,7 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
   }),
   steps: {
     grant: {
-      act: ({ params }) => granting(params),
+      act: ({ params }) => grantAction(params),
       then: (l, got, { mono, self }) => {
         if (got.type !== "answer") return { to: "grant" };
         const { id } = got.body as ResponseOf<"Lease/LeaseGrant">;
@@ -47,7 +47,10 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
     },
     put: {
       act: (l, { self }) =>
-        calling("KV/Put", create(PutRequest, { key: `${l.params.lock}/${self}`, value: `${self}:80`, lease: l.lease })),
+        callAction(
+          "KV/Put",
+          create(PutRequest, { key: `${l.params.lock}/${self}`, value: `${self}:80`, lease: l.lease }),
+        ),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "grant" };
         const start = l.params.beatFirst === null ? [] : ["heartbeat"];
@@ -59,11 +62,11 @@ export const PUBLISHED: Program<Service, EtcdRequest> = {
       then: () => ({ to: "leave", set: { state: "releasing" }, stop: ["heartbeat"] }),
     },
     leave: {
-      act: ({ lease }) => revoking(lease),
+      act: ({ lease }) => revokeAction(lease),
       then: () => ({ to: null, set: { state: "done", identity: null } }),
     },
     "beat-sleep": beatSleep(),
-    beat: { act: ({ lease }) => renewing(lease), then: () => ({ to: "beat-sleep" }) },
+    beat: { act: ({ lease }) => renewAction(lease), then: () => ({ to: "beat-sleep" }) },
   },
 };
 
@@ -72,7 +75,7 @@ export const FIXED = variantOf(PUBLISHED, {
   id: "etcd-uses-mended",
   steps: {
     beat: {
-      act: ({ lease }) => renewing(lease),
+      act: ({ lease }) => renewAction(lease),
       then: (_l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };
         const { ttl } = got.body as ResponseOf<"Lease/LeaseKeepAlive">;

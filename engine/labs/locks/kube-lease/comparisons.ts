@@ -3,6 +3,7 @@ import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {
   "holder-dies": ["holder-dies-kube"],
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pause-kube", "pause-kube-fenced"]],
   "leader-dies": ["leader-dies-kube"],
   "power-cut": ["power-cut-kube"],

@@ -103,7 +103,7 @@ export function newRecord({ identity, params }: Elector, { wall }: StepContext):
 }
 
 /** The attempt's record as the successor of another. Inherited fields stay in it even if this write fails. */
-export function following(l: Elector, { acquireTime, leaseTransitions = 0 }: LeaseSpec = {}): LeaseSpec {
+export function successorRecord(l: Elector, { acquireTime, leaseTransitions = 0 }: LeaseSpec = {}): LeaseSpec {
   return isLeader(l)
     ? { ...l.record, ...(acquireTime !== undefined && { acquireTime }), leaseTransitions }
     : { ...l.record, leaseTransitions: leaseTransitions + 1 };
@@ -114,15 +114,15 @@ export const requestTimeout = ({ params }: Elector): Micros =>
   Math.max(SECOND, Math.floor(settingsOf(params).renewDeadline / 2));
 
 /** Sends a request, unless RenewDeadline has passed. */
-export function requesting(l: Elector, { mono }: StepContext, request: ApiRequest): StepAction<ApiRequest> {
+export function requestAction(l: Elector, { mono }: StepContext, request: ApiRequest): StepAction<ApiRequest> {
   const timeout = Math.min(requestTimeout(l), roundEnd(l) - mono);
   return timeout > 0 ? { do: "call", request, timeout } : { do: "decide" };
 }
 
-export function updating(l: Elector, here: StepContext, spec: LeaseSpec): StepAction<ApiRequest> {
+export function updateAction(l: Elector, here: StepContext, spec: LeaseSpec): StepAction<ApiRequest> {
   // A create that failed leaves an empty object behind, which the client refuses to send.
   if (l.lease === null) return { do: "decide" };
-  return requesting(l, here, { method: "PUT", name: l.params.lock, lease: { metadata: l.lease.metadata, spec } });
+  return requestAction(l, here, { method: "PUT", name: l.params.lock, lease: { metadata: l.lease.metadata, spec } });
 }
 
 /** The code is 0 if there was no response. */

@@ -3,12 +3,14 @@ import { anyProgram } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import { requestTimeout, responseIn } from "./elector.ts";
-import { deciding, PUBLISHED } from "./published.ts";
+import { decisionStep, PUBLISHED } from "./published.ts";
 
 /** OnStoppedLeading only logs, and the work ignores its cancelled context. */
 const CARRIES_ON = variantOf(PUBLISHED, {
   id: "kube-lease-carries-on",
-  steps: { stopped: deciding(({ held }) => ({ to: null, set: held > 0 ? { state: "done" } : { run: "returned" } })) },
+  steps: {
+    stopped: decisionStep(({ held }) => ({ to: null, set: held > 0 ? { state: "done" } : { run: "returned" } })),
+  },
 });
 
 /** Uses leaseTransitions as a fencing token. client-go does not expose it, so a new leader reads its Lease again. */

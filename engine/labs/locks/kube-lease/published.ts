@@ -7,9 +7,9 @@ import type { ActionResult, StepContext, Label, Program, ProgramStep, StepTransi
 import { believing, workSteps } from "../../steps/work.ts";
 import {
   afterReading,
-  requesting,
+  requestAction,
   type Elector,
-  following,
+  successorRecord,
   isLeader,
   isValid,
   JITTER_FACTOR,
@@ -18,19 +18,19 @@ import {
   responseIn,
   roundEnd,
   settingsOf,
-  updating,
+  updateAction,
 } from "./elector.ts";
 
 type Steps = Readonly<Record<Label, ProgramStep<Elector, ApiRequest>>>;
 
-export const deciding = (
+export const decisionStep = (
   then: (l: Elector, here: StepContext) => StepTransition<Elector>,
 ): ProgramStep<Elector, ApiRequest> => ({
   act: () => ({ do: "decide" }),
   then: (l, _got, here) => then(l, here),
 });
 
-const getting = (l: Elector, here: StepContext) => requesting(l, here, { method: "GET", name: l.params.lock });
+const getAction = (l: Elector, here: StepContext) => requestAction(l, here, { method: "GET", name: l.params.lock });
 const afterFailure = ({ roundAt }: Elector): Label => (roundAt === null ? "pause" : "retry");
 
 /** @param failed the transition if the write did not succeed */
@@ -47,24 +47,24 @@ function afterWriting(
 }
 
 /** Run returns. It releases the Lease first, even if leadership was lost, and only then cancels the work. */
-function leaving({ params }: Elector, { mono }: StepContext): StepTransition<Elector> {
+function stopLeading({ params }: Elector, { mono }: StepContext): StepTransition<Elector> {
   return { to: settingsOf(params).releaseOnCancel ? "release-get" : "stopped", set: { roundAt: mono, run: "leaving" } };
 }
 
 /** tryAcquireOrRenew */
 const TRY: Steps = {
-  try: deciding((l, here) => {
+  try: decisionStep((l, here) => {
     const set = { triedAt: here.mono, record: newRecord(l, here) };
     const trying = { ...l, ...set };
     if (!isLeader(l) || !isValid(trying)) return { to: "get", set };
-    return { to: "renew", set: { ...set, record: following(trying, l.observed) } };
+    return { to: "renew", set: { ...set, record: successorRecord(trying, l.observed) } };
   }),
   renew: {
-    act: (l, here) => updating(l, here, l.record),
+    act: (l, here) => updateAction(l, here, l.record),
     then: (l, got, here) => afterWriting(l, got, here, { to: "get" }),
   },
   get: {
-    act: getting,
+    act: getAction,
     then: (l, got, here) => {
       const { code, lease, message = l.error } = responseIn(got);
       if (lease !== undefined) return { to: "judge", set: afterReading(l, lease, here) };
@@ -73,32 +73,32 @@ const TRY: Steps = {
   },
   create: {
     act: (l, here) =>
-      requesting(l, here, {
+      requestAction(l, here, {
         method: "POST",
         lease: { metadata: { name: l.params.lock, namespace: NAMESPACE }, spec: l.record },
       }),
     then: (l, got, here) => afterWriting(l, got, here, { to: afterFailure(l), set: { lease: null } }),
   },
-  judge: deciding((l) => {
+  judge: decisionStep((l) => {
     const isTaken = (l.lease?.spec.holderIdentity ?? "") !== "" && isValid(l) && !isLeader(l);
     if (!isTaken) return { to: "update" };
     return { to: afterFailure(l), set: l.roundAt === null ? { state: "waiting" } : {} };
   }),
   update: {
-    act: (l, here) => updating(l, here, following(l, l.lease?.spec)),
+    act: (l, here) => updateAction(l, here, successorRecord(l, l.lease?.spec)),
     then: (l, got, here) => afterWriting(l, got, here, { to: afterFailure(l) }),
   },
 };
 
 /** A leader that reads another holder's name keeps retrying, and keeps leading, until RenewDeadline. */
 const RENEW: Steps = {
-  round: deciding((_l, { mono }) => ({ to: "try", set: { roundAt: mono } })),
+  round: decisionStep((_l, { mono }) => ({ to: "try", set: { roundAt: mono } })),
   retry: {
     act: (l) => {
       const sinceTick = (l.triedAt - (l.roundAt ?? 0)) % l.params.retry;
       return { do: "sleep", until: Math.min(l.triedAt - sinceTick + l.params.retry, roundEnd(l)) };
     },
-    then: (l, _got, here) => (here.mono < roundEnd(l) ? { to: "try" } : leaving(l, here)),
+    then: (l, _got, here) => (here.mono < roundEnd(l) ? { to: "try" } : stopLeading(l, here)),
   },
   rest: {
     act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
@@ -109,7 +109,7 @@ const RENEW: Steps = {
 /** Leadership is decided from the record observed earlier, not from the one read here. */
 const RELEASE: Steps = {
   "release-get": {
-    act: getting,
+    act: getAction,
     then: (l, got) => {
       const { lease } = responseIn(got);
       return lease !== undefined && isLeader(l) ? { to: "release", set: { lease } } : { to: "stopped" };
@@ -118,7 +118,7 @@ const RELEASE: Steps = {
   release: {
     act: (l, here) => {
       const leaseTransitions = l.lease?.spec.leaseTransitions ?? 0;
-      return updating(l, here, {
+      return updateAction(l, here, {
         ...newRecord(l, here),
         holderIdentity: "",
         leaseDurationSeconds: 1,
@@ -149,15 +149,15 @@ export const PUBLISHED: Program<Elector, ApiRequest> = {
       }),
       then: () => ({ to: "try" }),
     },
-    lead: deciding(({ params }, here) => ({ to: "work", set: believing(here, params, null) })),
+    lead: decisionStep(({ params }, here) => ({ to: "work", set: believing(here, params, null) })),
     ...workSteps<Elector, ApiRequest>({ done: "cancel", lost: "cancel" }),
-    cancel: deciding((l, here) => {
-      if (l.run === "running") return { ...leaving(l, here), stop: ["renew"] };
+    cancel: decisionStep((l, here) => {
+      if (l.run === "running") return { ...stopLeading(l, here), stop: ["renew"] };
       return { to: l.run === "returned" ? "stopped" : null };
     }),
     ...RENEW,
     ...RELEASE,
-    stopped: deciding(({ held }) => ({
+    stopped: decisionStep(({ held }) => ({
       to: null,
       set: { believes: false, state: held > 0 ? "done" : "gave-up" },
       stop: ["main"],

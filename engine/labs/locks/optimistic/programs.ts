@@ -5,7 +5,7 @@ import type { ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
 import { create } from "../../../systems/etcd/core/api/proto.ts";
 import type { EtcdRequest } from "../../../systems/etcd/driver.ts";
 import { anyProgram, type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
-import { calling, revisionOf } from "../../steps/etcd.ts";
+import { callAction, revisionOf } from "../../steps/etcd.ts";
 
 interface Optimistic extends CommonLocals {
   readonly params: LockParams;
@@ -22,7 +22,7 @@ const program: Program<Optimistic, EtcdRequest> = {
   variables: (l) => ({ version: String(l.version), value: String(l.value), attempts: String(l.attempts) }),
   steps: {
     read: {
-      act: ({ params }) => calling("KV/Range", { key: params.lock }),
+      act: ({ params }) => callAction("KV/Range", { key: params.lock }),
       then: (_l, got) => {
         if (got.type !== "answer") return { to: "read" };
         const [found] = (got.body as ResponseOf<"KV/Range">).kvs;
@@ -35,7 +35,7 @@ const program: Program<Optimistic, EtcdRequest> = {
     },
     "compare-and-put": {
       act: ({ params, version, value }) =>
-        calling("KV/Txn", {
+        callAction("KV/Txn", {
           compare: [create(Compare, { target: "MOD", result: "EQUAL", key: params.lock, modRevision: version })],
           success: [
             create(RequestOp, {

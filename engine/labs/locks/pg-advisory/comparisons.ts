@@ -2,6 +2,7 @@
 import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pg-advisory-pause", "pg-advisory-pause-fenced"]],
   "holder-dies": ["pg-advisory-holder-dies"],
   "leader-dies": ["pg-advisory-failover"],

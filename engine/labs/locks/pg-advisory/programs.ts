@@ -4,10 +4,10 @@ import { resolveOptions } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
 import {
   acquireStep,
-  connecting,
+  connectAction,
   heartbeatSteps,
-  holding,
-  holdingFor,
+  startWork,
+  startTimedWork,
   holdingSteps,
   inSession,
   SQL_PROGRAM,
@@ -23,7 +23,7 @@ const keyOf = ({ params }: SqlLocals): string => `hashtext(${quoted(params.lock)
 /** The blocking function returns void, and the try function returns "t" or "f". */
 const isGranted = (row: TextRow | undefined): boolean => row?.[0] !== "f";
 
-function locking(l: SqlLocals, scope: "" | "_xact"): string {
+function lockSql(l: SqlLocals, scope: "" | "_xact"): string {
   return `SELECT pg${resolveOptions(LOCK.options, l.params.options).tryLock ? "_try" : ""}_advisory${scope}_lock(${keyOf(l)})`;
 }
 
@@ -34,8 +34,8 @@ const PUBLISHED: SqlProgram = {
   begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
   steps: {
     lock: acquireStep(
-      (l) => connecting(l.identity, locking(l, "")),
-      (l, row, here) => (isGranted(row) ? holding(l, here) : null),
+      (l) => connectAction(l.identity, lockSql(l, "")),
+      (l, row, here) => (isGranted(row) ? startWork(l, here) : null),
     ),
     ...retrySteps("lock"),
     ...holdingSteps((l) => inSession(`SELECT pg_advisory_unlock(${keyOf(l)})`)),
@@ -48,12 +48,12 @@ const XACT = variantOf(PUBLISHED, {
   threads: { main: "begin" },
   steps: {
     begin: acquireStep(
-      (l) => connecting(l.identity, "BEGIN"),
+      (l) => connectAction(l.identity, "BEGIN"),
       () => ({ to: "lock" }),
     ),
     lock: acquireStep(
-      (l) => inSession(locking(l, "_xact")),
-      (l, row, here) => (isGranted(row) ? holding(l, here) : null),
+      (l) => inSession(lockSql(l, "_xact")),
+      (l, row, here) => (isGranted(row) ? startWork(l, here) : null),
     ),
     ...retrySteps("begin"),
     ...holdingSteps(() => inSession("COMMIT")),
@@ -66,17 +66,17 @@ const FIXED = variantOf(PUBLISHED, {
   threads: { main: "begin", heartbeat: "beat-sleep" },
   steps: {
     begin: acquireStep(
-      (l) => connecting(l.identity, `SET idle_session_timeout = ${ttlMs(l.params)}`, true),
+      (l) => connectAction(l.identity, `SET idle_session_timeout = ${ttlMs(l.params)}`, true),
       () => ({ to: "lock" }),
     ),
     lock: acquireStep(
-      (l) => inSession(locking(l, "")),
+      (l) => inSession(lockSql(l, "")),
       (_l, row) => (isGranted(row) ? { to: "token" } : null),
     ),
     token: acquireStep(
       ({ params }) =>
         inSession(`UPDATE jobs SET token = token + 1 WHERE name = ${quoted(params.lock)} RETURNING token`),
-      (l, row, here) => (row === undefined ? null : holdingFor(l, row[0] ?? null, here)),
+      (l, row, here) => (row === undefined ? null : startTimedWork(l, row[0] ?? null, here)),
     ),
     ...retrySteps("begin"),
     ...heartbeatSteps(() => inSession("SELECT 1"), true),

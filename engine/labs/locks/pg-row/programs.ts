@@ -4,10 +4,10 @@ import { resolveOptions } from "../../../systems/contract/options.ts";
 import { anyProgram } from "../../program.ts";
 import {
   acquireStep,
-  connecting,
+  connectAction,
   heartbeatSteps,
-  holding,
-  holdingFor,
+  startWork,
+  startTimedWork,
   holdingSteps,
   inSession,
   SQL_PROGRAM,
@@ -19,11 +19,11 @@ import {
 import { variantOf } from "../../variant.ts";
 import { LOCK } from "./lock.ts";
 
-const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
+const whereName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
 
-function locking(l: SqlLocals): string {
+function lockSql(l: SqlLocals): string {
   const { ifLocked } = resolveOptions(LOCK.options, l.params.options);
-  return `SELECT name FROM jobs ${byName(l)} FOR UPDATE${ifLocked === "wait" ? "" : ` ${ifLocked}`}`;
+  return `SELECT name FROM jobs ${whereName(l)} FOR UPDATE${ifLocked === "wait" ? "" : ` ${ifLocked}`}`;
 }
 
 const PUBLISHED: SqlProgram = {
@@ -33,12 +33,12 @@ const PUBLISHED: SqlProgram = {
   begin: (params, here) => ({ ...SQL_PROGRAM.begin(params, here), state: "waiting" }),
   steps: {
     begin: acquireStep(
-      (l) => connecting(l.identity, "BEGIN"),
+      (l) => connectAction(l.identity, "BEGIN"),
       () => ({ to: "lock" }),
     ),
     lock: acquireStep(
-      (l) => inSession(locking(l)),
-      (l, row, here) => (row === undefined ? null : holding(l, here)),
+      (l) => inSession(lockSql(l)),
+      (l, row, here) => (row === undefined ? null : startWork(l, here)),
     ),
     ...retrySteps("begin"),
     ...holdingSteps(() => inSession("COMMIT")),
@@ -51,8 +51,8 @@ const AUTOCOMMIT = variantOf(PUBLISHED, {
   without: ["begin"],
   steps: {
     lock: acquireStep(
-      (l) => connecting(l.identity, locking(l)),
-      (l, row, here) => (row === undefined ? null : holding(l, here)),
+      (l) => connectAction(l.identity, lockSql(l)),
+      (l, row, here) => (row === undefined ? null : startWork(l, here)),
     ),
     ...retrySteps("lock"),
     ...holdingSteps(() => ({ do: "decide" })),
@@ -68,7 +68,7 @@ const FIXED = variantOf(PUBLISHED, {
   threads: { main: "token", heartbeat: "beat-sleep" },
   steps: {
     token: acquireStep(
-      (l) => connecting(l.identity, `UPDATE jobs SET token = token + 1 ${byName(l)} RETURNING token`),
+      (l) => connectAction(l.identity, `UPDATE jobs SET token = token + 1 ${whereName(l)} RETURNING token`),
       (_l, row) => (row === undefined ? null : { to: "begin", set: { token: row[0] ?? null } }),
     ),
     begin: acquireStep(
@@ -76,8 +76,8 @@ const FIXED = variantOf(PUBLISHED, {
       () => ({ to: "lock" }),
     ),
     lock: acquireStep(
-      (l) => inSession(`SELECT name FROM jobs ${byName(l)} AND token = ${l.token} FOR UPDATE`),
-      (l, row, here) => (row === undefined ? null : holdingFor(l, l.token, here)),
+      (l) => inSession(`SELECT name FROM jobs ${whereName(l)} AND token = ${l.token} FOR UPDATE`),
+      (l, row, here) => (row === undefined ? null : startTimedWork(l, l.token, here)),
     ),
     ...retrySteps("token"),
     ...heartbeatSteps(() => inSession("SELECT 1"), true),

@@ -6,10 +6,10 @@ import {
   anySession,
   acquireStep,
   heartbeatSteps,
-  holding,
-  holdingFor,
+  startWork,
+  startTimedWork,
   holdingSteps,
-  sleeping,
+  sleepStep,
   SQL_PROGRAM,
   type SqlLocals,
   type SqlProgram,
@@ -17,10 +17,10 @@ import {
 } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
 
-const instant = (wall: number): string => quoted(`${instantText(BigInt(wall))}+00`);
-const byName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
-const ifMine = (l: SqlLocals): string => `${byName(l)} AND owner = ${quoted(l.identity)}`;
-const later = ({ params }: SqlLocals): string => `now() + interval '${ttlMs(params)} ms'`;
+const timestampSql = (wall: number): string => quoted(`${instantText(BigInt(wall))}+00`);
+const whereName = ({ params }: SqlLocals): string => `WHERE name = ${quoted(params.lock)}`;
+const whereOwned = (l: SqlLocals): string => `${whereName(l)} AND owner = ${quoted(l.identity)}`;
+const expirySql = ({ params }: SqlLocals): string => `now() + interval '${ttlMs(params)} ms'`;
 
 function upsert({ params, identity }: SqlLocals, until: string): string {
   return `INSERT INTO locks VALUES (${quoted(params.lock)}, ${quoted(identity)}, ${until}) ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, until = excluded.until`;
@@ -35,12 +35,12 @@ const PUBLISHED: SqlProgram = {
       (l, { wall }) =>
         anySession(
           l.identity,
-          `${upsert(l, instant(wall + l.params.ttl))} WHERE locks.until < ${instant(wall)} RETURNING owner`,
+          `${upsert(l, timestampSql(wall + l.params.ttl))} WHERE locks.until < ${timestampSql(wall)} RETURNING owner`,
         ),
-      (l, row, here) => (row === undefined ? null : holding(l, here)),
+      (l, row, here) => (row === undefined ? null : startWork(l, here)),
     ),
-    again: sleeping("retry", "lock"),
-    ...holdingSteps((l) => anySession(l.identity, `DELETE FROM locks ${byName(l)}`)),
+    again: sleepStep("retry", "lock"),
+    ...holdingSteps((l) => anySession(l.identity, `DELETE FROM locks ${whereName(l)}`)),
   },
 };
 
@@ -53,13 +53,13 @@ const FIXED = variantOf(PUBLISHED, {
       (l) =>
         anySession(
           l.identity,
-          `${upsert(l, later(l))}, token = locks.token + 1 WHERE locks.until < now() RETURNING token`,
+          `${upsert(l, expirySql(l))}, token = locks.token + 1 WHERE locks.until < now() RETURNING token`,
         ),
-      (l, row, here) => (row === undefined ? null : holdingFor(l, row[0] ?? null, here)),
+      (l, row, here) => (row === undefined ? null : startTimedWork(l, row[0] ?? null, here)),
     ),
-    ...holdingSteps((l) => anySession(l.identity, `UPDATE locks SET owner = NULL, until = now() ${ifMine(l)}`)),
+    ...holdingSteps((l) => anySession(l.identity, `UPDATE locks SET owner = NULL, until = now() ${whereOwned(l)}`)),
     ...heartbeatSteps(
-      (l) => anySession(l.identity, `UPDATE locks SET until = ${later(l)} ${ifMine(l)} RETURNING token`),
+      (l) => anySession(l.identity, `UPDATE locks SET until = ${expirySql(l)} ${whereOwned(l)} RETURNING token`),
       false,
     ),
   },

@@ -12,7 +12,7 @@ import {
   type ProgramStep,
   type StepTransition,
 } from "../../program.ts";
-import { anySession, closing, firstRow, inSession } from "../../steps/postgres.ts";
+import { anySession, closeAction, firstRow, inSession } from "../../steps/postgres.ts";
 import { variantOf } from "../../variant.ts";
 
 interface Locals extends CommonLocals {
@@ -26,32 +26,32 @@ interface Locals extends CommonLocals {
 
 type CounterStep = ProgramStep<Locals, PostgresRequest>;
 
-const ENDS_WITHIN = 3 * SECOND;
-const byName = ({ params }: Locals): string => `WHERE name = ${quoted(params.lock)}`;
+const TXN_END_TIMEOUT = 3 * SECOND;
+const whereName = ({ params }: Locals): string => `WHERE name = ${quoted(params.lock)}`;
 /** An idempotency key: the same for every attempt at one increment. */
 const idOf = ({ name, added }: Locals): string => quoted(`${name}#${added + 1}`);
 const update = (l: Locals): string =>
-  `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${byName(l)}`;
-const ifUnchanged = (l: Locals): string => `${update(l)} AND version = ${l.version}`;
+  `UPDATE counters SET value = ${l.value + 1}, version = version + 1, writer = ${quoted(l.name)} ${whereName(l)}`;
+const checkedUpdate = (l: Locals): string => `${update(l)} AND version = ${l.version}`;
 
-function oneMore({ added, params }: Locals): StepTransition<Locals> {
+function afterIncrement({ added, params }: Locals): StepTransition<Locals> {
   return { to: added + 1 < params.rounds ? "read" : "close", set: { added: added + 1 } };
 }
 
 /** An optional third column reports that this increment has already been applied. */
-function reading(columns: (locals: Locals) => string): CounterStep {
+function readStep(columns: (locals: Locals) => string): CounterStep {
   return {
-    act: (l) => anySession(l.name, `SELECT ${columns(l)} FROM counters ${byName(l)}`),
+    act: (l) => anySession(l.name, `SELECT ${columns(l)} FROM counters ${whereName(l)}`),
     then: (l, got) => {
       const [value, version, isDone] = firstRow(got) ?? [];
       if (value === undefined) return { to: "again" };
-      const turn = isDone === "t" ? oneMore(l) : { to: "think" };
+      const turn = isDone === "t" ? afterIncrement(l) : { to: "think" };
       return { ...turn, set: { ...turn.set, value: Number(value), version: Number(version) } };
     },
   };
 }
 
-function updating(
+function updateStep(
   sql: (locals: Locals) => string,
   won: (locals: Locals) => StepTransition<Locals>,
   lost: string,
@@ -87,40 +87,40 @@ const PUBLISHED: Program<Locals, PostgresRequest> = {
     added: l.added === 0 ? null : String(l.added),
   }),
   steps: {
-    read: reading(() => "value, version"),
+    read: readStep(() => "value, version"),
     think: {
       act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.work }),
       then: () => ({ to: "update" }),
     },
-    update: updating(ifUnchanged, oneMore, "read"),
-    again: { act: closing, then: () => ({ to: "pause" }) },
+    update: updateStep(checkedUpdate, afterIncrement, "read"),
+    again: { act: closeAction, then: () => ({ to: "pause" }) },
     pause: {
       act: ({ params }, { mono }) => ({ do: "sleep", until: mono + params.retry }),
       then: () => ({ to: "read" }),
     },
-    close: { act: closing, then: () => ({ to: null, set: { state: "done" } }) },
+    close: { act: closeAction, then: () => ({ to: null, set: { state: "done" } }) },
   },
 };
 
 const UNCHECKED = variantOf(PUBLISHED, {
   id: "pg-version-unchecked",
-  steps: { update: updating(update, oneMore, "read") },
+  steps: { update: updateStep(update, afterIncrement, "read") },
 });
 
 /** Each increment stores its id in the same transaction, so it can be looked up if its response is lost. */
 const FIXED = variantOf(PUBLISHED, {
   id: "pg-version-mended",
   steps: {
-    read: reading((l) => `value, version, EXISTS (SELECT FROM done WHERE id = ${idOf(l)})`),
-    update: updating(
-      (l) => `BEGIN; ${ifUnchanged(l)}`,
+    read: readStep((l) => `value, version, EXISTS (SELECT FROM done WHERE id = ${idOf(l)})`),
+    update: updateStep(
+      (l) => `BEGIN; ${checkedUpdate(l)}`,
       () => ({ to: "commit" }),
       "rollback",
     ),
-    rollback: { act: () => inSession("ROLLBACK", ENDS_WITHIN), then: () => ({ to: "read" }) },
+    rollback: { act: () => inSession("ROLLBACK", TXN_END_TIMEOUT), then: () => ({ to: "read" }) },
     commit: {
-      act: (l) => inSession(`INSERT INTO done VALUES (${idOf(l)}); COMMIT`, ENDS_WITHIN),
-      then: (l, got) => (got.type === "answer" ? oneMore(l) : { to: "again" }),
+      act: (l) => inSession(`INSERT INTO done VALUES (${idOf(l)}); COMMIT`, TXN_END_TIMEOUT),
+      then: (l, got) => (got.type === "answer" ? afterIncrement(l) : { to: "again" }),
     },
   },
 });

@@ -11,9 +11,9 @@ export const FIXED = variantOf(PUBLISHED, {
   steps: {
     get: getStep({ to: "stamp" }),
     release: {
-      act: ({ params, mine }) => ({
+      act: ({ params, ownLockValue }) => ({
         do: "call",
-        request: { args: ["EVAL", RELEASE_SCRIPT, "1", params.lock, mine ?? ""] },
+        request: { args: ["EVAL", RELEASE_SCRIPT, "1", params.lock, ownLockValue ?? ""] },
       }),
       then: () => DONE,
     },

@@ -11,19 +11,19 @@ import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work
 export interface Timestamp extends WorkLocals {
   readonly startedAt: number;
   /** The value that the client wrote or is about to write. */
-  readonly mine: string | null;
+  readonly ownLockValue: string | null;
   readonly shown: string | null;
   readonly tried: number;
 }
 
 export const wallMs = ({ wall }: StepContext): number => Math.floor(wall / MS);
 
-function stamped({ params }: Timestamp, here: StepContext): Partial<Timestamp> {
-  const mine = String(wallMs(here) + params.ttl / MS);
-  return { mine, identity: mine, tried: here.mono };
+function withNewExpiry({ params }: Timestamp, here: StepContext): Partial<Timestamp> {
+  const ownLockValue = String(wallMs(here) + params.ttl / MS);
+  return { ownLockValue, identity: ownLockValue, tried: here.mono };
 }
 
-function owns({ params, tried }: Timestamp, here: StepContext): StepTransition<Timestamp> {
+function startWork({ params, tried }: Timestamp, here: StepContext): StepTransition<Timestamp> {
   const deadline = params.ownDeadline ? tried + params.ttl : null;
   return { to: "expire", set: { ...believing(here, params, null), deadline } };
 }
@@ -41,7 +41,7 @@ export function getStep(ifGone: StepTransition<Timestamp>): ProgramStep<Timestam
       if (shown === null) return ifGone;
       const text = String(shown);
       if (!isTimestampOver(text, wallMs(here))) return { to: "pause", set: { shown: text } };
-      return { to: "getset", set: { shown: text, ...stamped(l, here) } };
+      return { to: "getset", set: { shown: text, ...withNewExpiry(l, here) } };
     },
   };
 }
@@ -60,33 +60,39 @@ export const PUBLISHED: Program<Timestamp, RedisRequest> = {
     state: "acquiring",
     params,
     startedAt: mono,
-    mine: null,
+    ownLockValue: null,
     shown: null,
     tried: mono,
   }),
-  variables: (l) => ({ mine: l.mine, shown: l.shown }),
+  variables: (l) => ({ mine: l.ownLockValue, shown: l.shown }),
   steps: {
     stamp: {
       act: () => ({ do: "decide" }),
-      then: (l, _got, here) => ({ to: "setnx", set: stamped(l, here) }),
+      then: (l, _got, here) => ({ to: "setnx", set: withNewExpiry(l, here) }),
     },
     setnx: {
-      act: ({ params, mine }) => ({ do: "call", request: { args: ["SETNX", params.lock, mine ?? ""] } }),
+      act: ({ params, ownLockValue }) => ({
+        do: "call",
+        request: { args: ["SETNX", params.lock, ownLockValue ?? ""] },
+      }),
       then: (l, got, here) => {
         if (got.type !== "answer") return { to: "pause" };
-        return valueOf(got.body) === 1 ? owns(l, here) : { to: "get", set: { state: "waiting" } };
+        return valueOf(got.body) === 1 ? startWork(l, here) : { to: "get", set: { state: "waiting" } };
       },
     },
     // The published code expects a number, and fails to parse nil.
     get: getStep({ to: "get-nil", set: { shown: null } }),
     "get-nil": { act: () => ({ do: "decide" }), then: () => ({ to: "pause" }) },
     getset: {
-      act: ({ params, mine }) => ({ do: "call", request: { args: ["GETSET", params.lock, mine ?? ""] } }),
+      act: ({ params, ownLockValue }) => ({
+        do: "call",
+        request: { args: ["GETSET", params.lock, ownLockValue ?? ""] },
+      }),
       then: (l, got, here) => {
         if (got.type !== "answer") return { to: "pause" };
         const replyValue = valueOf(got.body);
         return wonTakeover(l.shown ?? "", replyValue === null ? null : String(replyValue))
-          ? owns(l, here)
+          ? startWork(l, here)
           : { to: "pause" };
       },
     },

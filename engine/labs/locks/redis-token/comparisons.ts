@@ -4,6 +4,7 @@ import type { Comparisons } from "../../lock.ts";
 export const COMPARISONS: Comparisons = {
   "holder-dies": ["holder-dies-redis-token"],
   "holder-ends": ["holder-ends-redis-token"],
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pause-redis-token", "pause-redis-counted"]],
   "pause-check": ["pause-redis-token-check"],
   timer: ["watchdog-stops", "watchdog-stops-mended", "watchdog-outlives"],

@@ -8,7 +8,7 @@ export const COUNTED = variantOf(PUBLISHED, {
   id: "redis-token-counted",
   steps: {
     acquire: acquireStep(
-      ({ params: { lock, ttl }, mine }) => acquireFencedCommand(lock, `${lock}:count`, mine, ttl / MS),
+      ({ params: { lock, ttl }, ownLockValue }) => acquireFencedCommand(lock, `${lock}:count`, ownLockValue, ttl / MS),
       String,
     ),
   },

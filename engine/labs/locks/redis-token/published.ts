@@ -16,7 +16,7 @@ import {
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Token extends WorkLocals {
-  readonly mine: string;
+  readonly ownLockValue: string;
   readonly sentAt: number;
   readonly beats: number;
   readonly number: string | null;
@@ -27,7 +27,7 @@ interface Token extends WorkLocals {
 /** The same WAIT timeout as Redisson's. The call times out after twice as long. */
 const WAIT_MS = 1_000;
 
-function owns({ params, sentAt }: Token, here: StepContext, number: string | null): StepTransition<Token> {
+function startWork({ params, sentAt }: Token, here: StepContext, number: string | null): StepTransition<Token> {
   return {
     to: "work",
     set: { ...believing(here, params, number), deadline: params.ownDeadline ? sentAt + params.ttl : null },
@@ -52,7 +52,7 @@ export function acquireStep(
       const number = numberIn(replyValue);
       const set = { beats: here.mono, number };
       if (l.params.replicas > 0) return { to: "wait", set };
-      const next = owns(l, here, number);
+      const next = startWork(l, here, number);
       return { ...next, set: { ...set, ...next.set } };
     },
   };
@@ -66,23 +66,23 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
     ...NEW_LOCALS,
     ...NO_WORK,
     params,
-    mine: "",
+    ownLockValue: "",
     sentAt: mono,
     beats: mono,
     number: null,
     released: null,
   }),
-  variables: (l) => ({ token: l.mine === "" ? null : l.mine, number: l.number, released: l.released }),
+  variables: (l) => ({ token: l.ownLockValue === "" ? null : l.ownLockValue, number: l.number, released: l.released }),
   steps: {
     begin: {
       act: () => ({ do: "decide" }),
       then: (_l, _got, here) => {
-        const mine = hexId(here);
-        return { to: "acquire", set: { mine, identity: mine, state: "acquiring", sentAt: here.mono } };
+        const ownLockValue = hexId(here);
+        return { to: "acquire", set: { ownLockValue, identity: ownLockValue, state: "acquiring", sentAt: here.mono } };
       },
     },
     acquire: acquireStep(
-      ({ params, mine }) => acquireCommand(params.lock, mine, params.ttl / MS),
+      ({ params, ownLockValue }) => acquireCommand(params.lock, ownLockValue, params.ttl / MS),
       () => null,
     ),
     wait: {
@@ -93,7 +93,7 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       }),
       then: (l, got, here) =>
         got.type === "answer" && Number(valueOf(got.body)) >= l.params.replicas
-          ? owns(l, here, l.number)
+          ? startWork(l, here, l.number)
           : { to: "release", set: { state: "gave-up" } },
     },
     pause: {
@@ -106,9 +106,9 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       then: () => ({ to: "release", set: { believes: false, state: "gave-up" } }),
     },
     release: {
-      act: ({ params, mine }, { release }) => ({
+      act: ({ params, ownLockValue }, { release }) => ({
         do: "call",
-        request: { args: releaseCommand(params.lock, mine, release) },
+        request: { args: releaseCommand(params.lock, ownLockValue, release) },
       }),
       then: ({ state }, got) => ({
         to: null,
@@ -124,9 +124,9 @@ export const PUBLISHED: Program<Token, RedisRequest> = {
       }),
     },
     beat: {
-      act: ({ params, mine }, { release }) => ({
+      act: ({ params, ownLockValue }, { release }) => ({
         do: "call",
-        request: { args: renewCommand(params.lock, mine, params.ttl / MS, release) },
+        request: { args: renewCommand(params.lock, ownLockValue, params.ttl / MS, release) },
       }),
       then: (l, got) => {
         if (got.type !== "answer") return { to: "beat-sleep" };

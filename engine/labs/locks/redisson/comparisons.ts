@@ -3,6 +3,7 @@ import type { Comparisons } from "../../lock.ts";
 
 export const COMPARISONS: Comparisons = {
   "holder-dies": ["holder-dies-redisson"],
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pause-redisson", "pause-redisson-fenced"]],
   "leader-dies": ["redisson-failover-single"],
   "power-cut": ["power-cut-redisson"],

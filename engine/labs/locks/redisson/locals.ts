@@ -72,7 +72,7 @@ export function scriptArgsOf(l: Locker, { wall }: StepContext): ScriptArgs {
 }
 
 /** Runs a script. With WAIT it is part of a batch, and Redisson resends any batch whose response times out. */
-export function running(script: (scriptArgs: ScriptArgs) => readonly string[], repeats = false) {
+export function scriptAction(script: (scriptArgs: ScriptArgs) => readonly string[], repeats = false) {
   return (l: Locker, here: StepContext): StepAction<RedissonRequest> => {
     const args = script(scriptArgsOf(l, here));
     const { redissonServers } = settingsOf(l);

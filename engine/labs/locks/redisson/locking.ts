@@ -6,7 +6,7 @@ import { type Micros, MS } from "../../../base/units.ts";
 import { type StepContext, hexId, type Label, type StepTransition } from "../../program.ts";
 import { believing } from "../../steps/work.ts";
 import { NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
-import { scriptArgsOf, type Locker, numbersIn, running, settingsOf, type Steps } from "./locals.ts";
+import { scriptArgsOf, type Locker, numbersIn, scriptAction, settingsOf, type Steps } from "./locals.ts";
 import type { LockScripts } from "./scripts.ts";
 
 /** The differences between Redisson's lock types. */
@@ -21,17 +21,21 @@ export interface RedissonLockKind {
 
 const timeLeft = ({ givesUpAt }: Locker, { wall }: StepContext): Micros =>
   (givesUpAt ?? Number.POSITIVE_INFINITY) - wall;
-const throwing = (exception: string): StepTransition<Locker> => ({ to: "unsubscribe", set: { exception, retries: 0 } });
+const throwTransition = (exception: string): StepTransition<Locker> => ({
+  to: "unsubscribe",
+  set: { exception, retries: 0 },
+});
 
 export function lockingSteps(kind: RedissonLockKind): Steps {
   const inTime = (l: Locker, here: StepContext, to: Label): Label => (timeLeft(l, here) > 0 ? to : kind.timedOut);
   return {
     acquire: {
-      act: running(kind.scripts.acquire),
+      act: scriptAction(kind.scripts.acquire),
       then: (l, got, here) => {
-        if (got.type === "error") return got.error === NOT_SYNCED && kind.undoes ? { to: "undo" } : throwing(got.error);
+        if (got.type === "error")
+          return got.error === NOT_SYNCED && kind.undoes ? { to: "undo" } : throwTransition(got.error);
         const [left, token] = got.type === "answer" ? numbersIn(got.body) : [];
-        if (left === undefined || (token !== undefined && left === -1)) return entered(l, kind, token);
+        if (left === undefined || (token !== undefined && left === -1)) return afterAcquire(l, kind, token);
         return {
           to: inTime(l, here, l.subscription === null ? "subscribe" : "wait"),
           set: { state: "waiting", left, retries: 0 },
@@ -43,7 +47,7 @@ export function lockingSteps(kind: RedissonLockKind): Steps {
       then: (l, got, here) => {
         if (got.type === "answer")
           return { to: inTime(l, here, "acquire"), set: { subscription: (got.body as { watch: number }).watch } };
-        return got.type === "error" && l.givesUpAt === null ? throwing(got.error) : { to: kind.timedOut };
+        return got.type === "error" && l.givesUpAt === null ? throwTransition(got.error) : { to: kind.timedOut };
       },
     },
     wait: {
@@ -59,7 +63,7 @@ export function lockingSteps(kind: RedissonLockKind): Steps {
     },
     unsubscribe: {
       act: ({ subscription }) => (subscription === null ? { do: "decide" } : { do: "unwatch", watch: subscription }),
-      then: (l, _got, here) => returned(l, here),
+      then: (l, _got, here) => afterLockReturns(l, here),
     },
     reenter: {
       act: () => ({ do: "decide" }),
@@ -69,7 +73,7 @@ export function lockingSteps(kind: RedissonLockKind): Steps {
   };
 }
 
-function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): StepTransition<Locker> {
+function afterAcquire(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | undefined): StepTransition<Locker> {
   const entries = l.entries + 1;
   const unlocks = settingsOf(l).reentry === "forgotten" ? 1 : entries;
   return {
@@ -80,7 +84,7 @@ function entered(l: Locker, { hasWatchdog }: RedissonLockKind, token: number | u
 }
 
 /** The transition after lock() returns to the application. */
-function returned(l: Locker, here: StepContext): StepTransition<Locker> {
+function afterLockReturns(l: Locker, here: StepContext): StepTransition<Locker> {
   if (l.entries === 0) return { to: null, set: { state: "gave-up" } };
   if (l.exception !== null) return { to: "release" };
   if (l.entries === 1 && settingsOf(l).reentry !== "none") return { to: "reenter" };
@@ -90,10 +94,10 @@ function returned(l: Locker, here: StepContext): StepTransition<Locker> {
 function undoSteps({ release }: LockScripts): Steps {
   return {
     undo: {
-      act: running(release),
+      act: scriptAction(release),
       then: ({ retries }, _got, here) => {
         const turn =
-          retries < RETRY_ATTEMPTS ? { to: "back-off", set: { retries: retries + 1 } } : throwing(NOT_SYNCED);
+          retries < RETRY_ATTEMPTS ? { to: "back-off", set: { retries: retries + 1 } } : throwTransition(NOT_SYNCED);
         return { ...turn, set: { ...turn.set, request: hexId(here) } };
       },
     },

@@ -2,7 +2,7 @@
 import { anyProgram, type AnyProgram } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { RedissonDriver, type RedissonRequest } from "./library/driver.ts";
-import { type Locker, newLocker, numbersIn, running, type Steps } from "./locals.ts";
+import { type Locker, newLocker, numbersIn, scriptAction, type Steps } from "./locals.ts";
 import { type RedissonLockKind, lockingSteps } from "./locking.ts";
 import { FAIR, FENCED, leaveQueue, PLAIN, renew } from "./scripts.ts";
 import { unlockingSteps } from "./unlocking.ts";
@@ -14,7 +14,7 @@ const WATCHDOG: Steps = {
     then: () => ({ to: "beat" }),
   },
   beat: {
-    act: running(renew, true),
+    act: scriptAction(renew, true),
     then: ({ watched }, got) =>
       got.type === "answer" && numbersIn(got.body)[0] === 0
         ? { to: watched > 1 ? "beat-sleep" : null, set: { watched: watched - 1 } }
@@ -57,7 +57,7 @@ export const PROGRAMS = [
   programOf(
     "fair",
     { scripts: FAIR, timedOut: "leave" },
-    { leave: { act: running(leaveQueue, true), then: () => ({ to: "unsubscribe" }) } },
+    { leave: { act: scriptAction(leaveQueue, true), then: () => ({ to: "unsubscribe" }) } },
   ),
   programOf("fenced", { scripts: FENCED, undoes: false }),
 ];

@@ -37,14 +37,18 @@ export const queueOf = (lock: string): string => relatedKey("lock_queue", lock);
 const channelOf = (lock: string): string => relatedKey("lock__channel", lock);
 const waitersOf = (lock: string): readonly string[] => [queueOf(lock), relatedKey("lock_timeout", lock)];
 
-function evaluating(script: string, keys: readonly string[], ...args: readonly (string | number)[]): readonly string[] {
+function evalCommand(
+  script: string,
+  keys: readonly string[],
+  ...args: readonly (string | number)[]
+): readonly string[] {
   return ["EVAL", script, String(keys.length), ...keys, ...args.map(String)];
 }
 
 const RENEW = `if redis.call('hexists', KEYS[1], ARGV[2]) == 0 then return {0} end
 return {redis.call('pexpire', KEYS[1], ARGV[1])}`;
 
-export const renew: Command = ({ lock, lease, owner }) => evaluating(RENEW, [lock], lease, owner);
+export const renew: Command = ({ lock, lease, owner }) => evalCommand(RENEW, [lock], lease, owner);
 
 const COUNT_DOWN = `local function countDown()
   if redis.call('hexists', KEYS[1], ARGV[3]) == 0 then return nil end
@@ -64,9 +68,9 @@ if free == 1 then redis.call(ARGV[4], KEYS[2], ARGV[1]) end
 ${LATCH}`;
 
 export const PLAIN: LockScripts = {
-  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_REENTRANT_SCRIPT, [lock], lease, owner),
+  acquire: ({ lock, lease, owner }) => evalCommand(ACQUIRE_REENTRANT_SCRIPT, [lock], lease, owner),
   release: ({ lock, latch, lease, owner }) =>
-    evaluating(RELEASE, [lock, channelOf(lock), latch], UNLOCKED, lease, owner, "PUBLISH", LATCH_MS),
+    evalCommand(RELEASE, [lock, channelOf(lock), latch], UNLOCKED, lease, owner, "PUBLISH", LATCH_MS),
   channel: ({ lock }) => channelOf(lock),
 };
 
@@ -77,7 +81,8 @@ return {-1, redis.call('incr', KEYS[2])}`;
 /** Here `acquire` returns the time to wait and the fencing token, one of which is -1. */
 export const FENCED: LockScripts = {
   ...PLAIN,
-  acquire: ({ lock, lease, owner }) => evaluating(ACQUIRE_FENCED, [lock, relatedKey("lock_token", lock)], lease, owner),
+  acquire: ({ lock, lease, owner }) =>
+    evalCommand(ACQUIRE_FENCED, [lock, relatedKey("lock_token", lock)], lease, owner),
 };
 
 /** A list holds the waiters' order, and a sorted set holds the time at which each is presumed dead. */
@@ -127,9 +132,9 @@ redis.call('zrem', KEYS[2], ARGV[1])`;
 /** Each waiter has a channel of its own, so only the first is woken. */
 export const FAIR: LockScripts = {
   acquire: ({ lock, lease, owner, patience, now }) =>
-    evaluating(ACQUIRE_FAIR, [lock, ...waitersOf(lock)], lease, owner, patience, now),
+    evalCommand(ACQUIRE_FAIR, [lock, ...waitersOf(lock)], lease, owner, patience, now),
   release: ({ lock, latch, lease, owner, now }) =>
-    evaluating(
+    evalCommand(
       RELEASE_FAIR,
       [lock, ...waitersOf(lock), channelOf(lock), latch],
       UNLOCKED,
@@ -143,4 +148,4 @@ export const FAIR: LockScripts = {
 };
 
 export const leaveQueue: Command = ({ lock, owner, patience }) =>
-  evaluating(LEAVE_QUEUE, waitersOf(lock), owner, patience);
+  evalCommand(LEAVE_QUEUE, waitersOf(lock), owner, patience);

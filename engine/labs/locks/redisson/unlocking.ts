@@ -1,16 +1,16 @@
 /** Redisson's unlock(). This is the only point at which a holder learns that it had lost the lock. */
 import { type ActionResult, type StepContext, hexId, type StepTransition } from "../../program.ts";
-import { NOT_MINE, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
-import { scriptArgsOf, type Locker, numbersIn, running, type Steps } from "./locals.ts";
+import { NOT_OWNER, NOT_SYNCED, RETRY_ATTEMPTS, RETRY_DELAY } from "./library/settings.ts";
+import { scriptArgsOf, type Locker, numbersIn, scriptAction, type Steps } from "./locals.ts";
 import type { LockScripts } from "./scripts.ts";
 
 export function unlockingSteps({ release }: LockScripts): Steps {
   return {
     release: {
-      act: running(release),
+      act: scriptAction(release),
       // The watchdog's count is decremented whatever the result.
       then: (l, got, here) => {
-        const { to, set } = released(l, got, here);
+        const { to, set } = afterRelease(l, got, here);
         return { to, set: { ...set, watched: Math.max(0, l.watched - 1) }, stop: l.watched > 1 ? [] : ["watchdog"] };
       },
     },
@@ -24,23 +24,23 @@ export function unlockingSteps({ release }: LockScripts): Steps {
         request: { args: ["DEL", scriptArgsOf(l, here).latch], repeats: true },
         detached: true,
       }),
-      then: (l, _got, here) => returned(l, here, l.exception),
+      then: (l, _got, here) => afterUnlockReturns(l, here, l.exception),
     },
   };
 }
 
-function released(l: Locker, got: ActionResult, here: StepContext): StepTransition<Locker> {
+function afterRelease(l: Locker, got: ActionResult, here: StepContext): StepTransition<Locker> {
   if (got.type !== "error")
     return {
       to: "tidy",
-      set: got.type === "answer" && numbersIn(got.body).length === 0 ? { exception: NOT_MINE } : {},
+      set: got.type === "answer" && numbersIn(got.body).length === 0 ? { exception: NOT_OWNER } : {},
     };
   if (got.error === NOT_SYNCED && l.retries < RETRY_ATTEMPTS)
     return { to: "release-again", set: { retries: l.retries + 1 } };
-  return returned(l, here, got.error);
+  return afterUnlockReturns(l, here, got.error);
 }
 
-function returned(
+function afterUnlockReturns(
   { entries, unlocks, held }: Locker,
   here: StepContext,
   exception: string | null,

@@ -14,7 +14,7 @@ import {
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
 
 interface Redlock extends WorkLocals {
-  readonly mine: string;
+  readonly ownLockValue: string;
   readonly startedAt: number;
   readonly granted: number;
 }
@@ -23,34 +23,38 @@ interface Redlock extends WorkLocals {
 const SERVER_TIMEOUT = 50 * MS;
 
 /** Sends a command to all servers in parallel. */
-function everywhere({ servers }: LockParams, args: readonly string[]): StepAction<RedisRequest> {
+function callAllServers({ servers }: LockParams, args: readonly string[]): StepAction<RedisRequest> {
   const requests = Array.from({ length: servers }, (_, server) => ({ args, server }));
   return { do: "call-all", requests, timeout: SERVER_TIMEOUT };
 }
 
-function releasing({ params, mine }: Redlock, { release }: StepContext): StepAction<RedisRequest> {
-  return everywhere(params, releaseCommand(params.lock, mine, release));
+function releaseAction({ params, ownLockValue }: Redlock, { release }: StepContext): StepAction<RedisRequest> {
+  return callAllServers(params, releaseCommand(params.lock, ownLockValue, release));
 }
 
 const program: Program<Redlock, RedisRequest> = {
   id: "redlock-published",
   threads: { main: "begin" },
   gaveUp: "give-back",
-  begin: (params, { mono }) => ({ ...NEW_LOCALS, ...NO_WORK, params, mine: "", startedAt: mono, granted: 0 }),
-  variables: (l) => ({ token: l.mine === "" ? null : l.mine, granted: `${l.granted}/${l.params.servers}` }),
+  begin: (params, { mono }) => ({ ...NEW_LOCALS, ...NO_WORK, params, ownLockValue: "", startedAt: mono, granted: 0 }),
+  variables: (l) => ({
+    token: l.ownLockValue === "" ? null : l.ownLockValue,
+    granted: `${l.granted}/${l.params.servers}`,
+  }),
   steps: {
     begin: {
       act: () => ({ do: "decide" }),
       then: (_l, _got, here) => {
-        const mine = hexId(here);
+        const ownLockValue = hexId(here);
         return {
           to: "ask",
-          set: { mine, identity: mine, state: "acquiring", startedAt: here.mono, granted: 0 },
+          set: { ownLockValue, identity: ownLockValue, state: "acquiring", startedAt: here.mono, granted: 0 },
         };
       },
     },
     ask: {
-      act: ({ params, mine }) => everywhere(params, acquireCommand(params.lock, mine, params.ttl / MS)),
+      act: ({ params, ownLockValue }) =>
+        callAllServers(params, acquireCommand(params.lock, ownLockValue, params.ttl / MS)),
       then: (_l, got) => {
         const bodies = got.type === "answers" ? got.bodies : [];
         return { to: "judge", set: { granted: bodies.filter((body) => valueOf(body) !== null).length } };
@@ -68,7 +72,7 @@ const program: Program<Redlock, RedisRequest> = {
         return { to: "work", set: { ...believing(here, params, null), deadline } };
       },
     },
-    undo: { act: releasing, then: () => ({ to: "pause" }) },
+    undo: { act: releaseAction, then: () => ({ to: "pause" }) },
     // For 200 ms that is node-redlock's 200 ± 100.
     pause: {
       act: ({ params }, { mono, rng }) => ({
@@ -86,7 +90,7 @@ const program: Program<Redlock, RedisRequest> = {
       }),
     },
     release: {
-      act: releasing,
+      act: releaseAction,
       then: ({ state }) => ({ to: null, set: { state: state === "gave-up" ? state : "done", identity: null } }),
     },
   },

@@ -42,12 +42,12 @@ export type ZkStep = ProgramStep<ZkLocals, ZkRequest>;
 /** A step that makes one call. It jumps to `expired` if the session has expired. */
 export function callStep(call: (l: ZkLocals, here: StepContext) => ZkCall, then: ZkStep["then"]): ZkStep {
   return {
-    act: (l, here) => sending(call(l, here)),
+    act: (l, here) => callAction(call(l, here)),
     then: (l, got, here) => (failedWith(got, "SessionExpired") ? { to: "expired" } : then(l, got, here)),
   };
 }
 
-function sending(call: ZkCall): StepAction<ZkRequest> {
+function callAction(call: ZkCall): StepAction<ZkRequest> {
   return { do: "call", request: { type: "call", call } };
 }
 
@@ -60,13 +60,16 @@ export function resultOf(body: object): ZkResult {
   return answer.err === "OK" ? answer.result : {};
 }
 
-export const listening = (path: string): StepAction<ZkRequest> => ({ do: "watch", request: { type: "listen", path } });
-export const unlistening: ZkStep["act"] = ({ watch }) => ({ do: "unwatch", watch });
+export const watchAction = (path: string): StepAction<ZkRequest> => ({
+  do: "watch",
+  request: { type: "listen", path },
+});
+export const unwatchAction: ZkStep["act"] = ({ watch }) => ({ do: "unwatch", watch });
 export const watchIn = (got: ActionResult): number => (got.type === "watching" ? got.watch : 0);
 export const eventIn = (got: ActionResult): string =>
   got.type === "event" ? (got.event as ZkWatchEvent).type : "timeout";
 
-export function begun(here: StepContext): StepTransition<ZkLocals> {
+export function startAcquiring(here: StepContext): StepTransition<ZkLocals> {
   return { to: "root", set: { state: "acquiring", guid: hexId(here), since: here.mono } };
 }
 
@@ -77,7 +80,7 @@ export function makeRoot(mode: CreateMode): ZkStep {
   );
 }
 
-export function creation(path: string, { self }: StepContext): ZkCall {
+export function createCall(path: string, { self }: StepContext): ZkCall {
   return { call: "create", path, data: self, mode: "EPHEMERAL_SEQUENTIAL" };
 }
 
@@ -87,7 +90,7 @@ export function queuedAs(node: string | null = null): StepTransition<ZkLocals> {
 }
 
 /** Starts the work, with the node's sequence number as the fencing token. */
-export function owns({ node, params }: ZkLocals, here: StepContext): StepTransition<ZkLocals> {
+export function startWork({ node, params }: ZkLocals, here: StepContext): StepTransition<ZkLocals> {
   return { to: "work", set: believing(here, params, node === null ? null : String(parseLockNode(node)?.number)) };
 }
 
@@ -144,14 +147,14 @@ export const COMMON: Program<ZkLocals, ZkRequest> = {
       }),
     },
     delete: {
-      act: ({ node }) => sending({ call: "delete", path: node ?? "", version: -1 }),
+      act: ({ node }) => callAction({ call: "delete", path: node ?? "", version: -1 }),
       then: ({ state }) => ({
         to: "close",
         set: { state: state === "gave-up" ? state : "done", believes: false, identity: null, token: null },
       }),
     },
     close: {
-      act: () => sending({ call: "closeSession" }),
+      act: () => callAction({ call: "closeSession" }),
       then: () => ({ to: null, set: { deadline: null }, stop: ["session", "deadline"] }),
     },
   },

@@ -5,6 +5,7 @@ export const COMPARISONS: Comparisons = {
   "three-clients": ["three-clients-zookeeper"],
   "holder-dies": ["holder-dies-zookeeper"],
   "holder-ends": ["holder-ends-zookeeper"],
+  // A nested pair is one row of the table: the same run without and with fencing.
   pause: [["pause-zookeeper-open", "pause-zookeeper"]],
   "pause-check": ["pause-zookeeper-check"],
   "lost-heartbeat-each": ["lost-heartbeat-zookeeper"],

@@ -1,17 +1,17 @@
 /** A thundering-herd variant of the fixed ZooKeeper lock. Each waiter watches the root, so every change wakes all. */
 import { ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
-import { rerouted, variantOf } from "../../variant.ts";
-import { findPlace, listening, queuedAs, watchIn } from "./common.ts";
+import { redirectStep, variantOf } from "../../variant.ts";
+import { findPlace, watchAction, queuedAs, watchIn } from "./common.ts";
 import { awaitEvent, CREATE, findNode, FIXED, QUEUE_STEP_OPTIONS } from "./mended.ts";
 
 export const HERD = variantOf(FIXED, {
   id: "zookeeper-herd",
   without: ["look", "unlisten"],
   steps: {
-    create: rerouted(CREATE, "children", "listen"),
-    find: rerouted(findNode(queuedAs), "children", "listen"),
+    create: redirectStep(CREATE, "children", "listen"),
+    find: redirectStep(findNode(queuedAs), "children", "listen"),
     listen: {
-      act: () => listening(ZK_ROOT),
+      act: () => watchAction(ZK_ROOT),
       then: (_l, got) => ({ to: "children", set: { watch: watchIn(got), watches: "*" } }),
     },
     children: findPlace({

@@ -6,18 +6,18 @@ import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
   callStep,
-  begun,
+  startAcquiring,
   COMMON,
-  creation,
+  createCall,
   eventIn,
   failedWith,
   findPlace,
-  listening,
-  owns,
+  watchAction,
+  startWork,
   type QueueStepOptions,
   queuedAs,
   resultOf,
-  unlistening,
+  unwatchAction,
   watchIn,
   type ZkLocals,
   type ZkStep,
@@ -25,7 +25,7 @@ import {
 import { SESSION_STEPS } from "./session.ts";
 
 export const CREATE: ZkStep = callStep(
-  ({ params, guid }, here) => creation(lockPath(ZK_ROOT, params.lock, guid), here),
+  ({ params, guid }, here) => createCall(lockPath(ZK_ROOT, params.lock, guid), here),
   (_l, got) => {
     if (got.type === "answer") return queuedAs(resultOf(got.body).path);
     // Unless the root is gone, the create may have succeeded despite the error.
@@ -48,7 +48,7 @@ export function findNode(found: (node: string) => StepTransition<ZkLocals>): ZkS
 export const QUEUE_STEP_OPTIONS: QueueStepOptions = {
   order: "serial",
   watch: false,
-  first: owns,
+  first: startWork,
   behind: (before) => ({ to: "listen", set: { before } }),
 };
 
@@ -72,7 +72,7 @@ export const FIXED = variantOf(COMMON, {
     begin: {
       act: () => ({ do: "decide" }),
       then: ({ params }, _got, here) => ({
-        ...begun(here),
+        ...startAcquiring(here),
         start: params.ownDeadline ? ["session", "deadline"] : ["session"],
       }),
     },
@@ -80,7 +80,7 @@ export const FIXED = variantOf(COMMON, {
     find: findNode(queuedAs),
     children: findPlace(QUEUE_STEP_OPTIONS),
     listen: {
-      act: ({ before }) => listening(before ?? ""),
+      act: ({ before }) => watchAction(before ?? ""),
       then: ({ before }, got) => ({ to: "look", set: { watch: watchIn(got), watches: before } }),
     },
     look: callStep(
@@ -91,7 +91,7 @@ export const FIXED = variantOf(COMMON, {
           : { to: "unlisten", set: { watches: null } },
     ),
     await: awaitEvent((wokenBy) => ({ to: "unlisten", set: { wokenBy, watches: null } })),
-    unlisten: { act: unlistening, then: () => ({ to: "children" }) },
+    unlisten: { act: unwatchAction, then: () => ({ to: "children" }) },
     ...workSteps<ZkLocals, ZkRequest>({ done: "delete", lost: "give-up" }),
     "give-up": {
       act: () => ({ do: "decide" }),

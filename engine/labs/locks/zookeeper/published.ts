@@ -5,17 +5,17 @@ import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
 import {
   callStep,
-  begun,
+  startAcquiring,
   COMMON,
-  creation,
+  createCall,
   eventIn,
   failedWith,
   findPlace,
-  listening,
-  owns,
+  watchAction,
+  startWork,
   queuedAs,
   resultOf,
-  unlistening,
+  unwatchAction,
   watchIn,
   type ZkLocals,
 } from "./common.ts";
@@ -23,16 +23,16 @@ import {
 export const PUBLISHED = variantOf(COMMON, {
   id: "zookeeper-published",
   steps: {
-    begin: { act: () => ({ do: "decide" }), then: (_l, _got, here) => begun(here) },
+    begin: { act: () => ({ do: "decide" }), then: (_l, _got, here) => startAcquiring(here) },
     create: callStep(
-      ({ params }, here) => creation(lockPath(ZK_ROOT, params.lock), here),
+      ({ params }, here) => createCall(lockPath(ZK_ROOT, params.lock), here),
       // Without a response it creates another node, although the first may exist.
       (_l, got) => (got.type === "answer" ? queuedAs(resultOf(got.body).path) : { to: "create" }),
     ),
     children: findPlace({
       order: "serial",
       watch: false,
-      first: owns,
+      first: startWork,
       behind: (before) => ({ to: "look", set: { before } }),
     }),
     look: callStep(
@@ -40,12 +40,12 @@ export const PUBLISHED = variantOf(COMMON, {
       (l, got, here) => {
         if (got.type === "answer") return { to: "listen", set: { state: "waiting", watches: l.before } };
         // A missing predecessor is treated as acquiring the lock.
-        return failedWith(got, "NoNode") ? owns(l, here) : { to: "look" };
+        return failedWith(got, "NoNode") ? startWork(l, here) : { to: "look" };
       },
     ),
     // The latch is created after the watch is set, and the timeout starts only here.
     listen: {
-      act: ({ before }) => listening(before ?? ""),
+      act: ({ before }) => watchAction(before ?? ""),
       then: ({ before }, got, { mono }) => ({
         to: "await",
         set: { watch: watchIn(got), watches: before, since: mono },
@@ -58,9 +58,9 @@ export const PUBLISHED = variantOf(COMMON, {
         until: limit === null ? null : since + limit,
       }),
       // Any event, and even a timeout, is treated as acquiring the lock.
-      then: (l, got, here) => ({ to: "unlisten", set: { wokenBy: eventIn(got), ...owns(l, here).set } }),
+      then: (l, got, here) => ({ to: "unlisten", set: { wokenBy: eventIn(got), ...startWork(l, here).set } }),
     },
-    unlisten: { act: unlistening, then: () => ({ to: "work" }) },
+    unlisten: { act: unwatchAction, then: () => ({ to: "work" }) },
     ...workSteps<ZkLocals, ZkRequest>({ done: "delete", lost: "delete" }),
   },
 });

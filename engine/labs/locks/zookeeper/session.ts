@@ -1,7 +1,7 @@
 /** The background threads of the ZooKeeper lock, which handle session renewals and session loss. */
 import { predates } from "../../../sim/process.ts";
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
-import { eventIn, listening, watchIn, type ZkStep } from "./common.ts";
+import { eventIn, watchAction, watchIn, type ZkStep } from "./common.ts";
 
 /**
  * The client reports Disconnected after two thirds of the session timeout at the latest, so before the session can
@@ -23,7 +23,7 @@ export function awaitSession(stopsOnDisconnect: boolean): ZkStep {
 
 export const SESSION_STEPS: Record<string, ZkStep> = {
   "session-listen": {
-    act: () => listening(""),
+    act: () => watchAction(""),
     then: (_l, got) => ({ to: "session-await", set: { session: watchIn(got) } }),
   },
   "session-await": awaitSession(true),

@@ -3,7 +3,7 @@ import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import type { Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
+import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 import { all } from "../../facts.ts";
 
@@ -55,7 +55,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "Nobody will renew again. Will the key expire early, on time, or late?",
           "不会再有人续约了。这个键会提前消失、准时消失，还是推迟消失？",
         ],
-        claims: [always(LED), always(KEY_EXISTS)],
+        claims: [always(HAS_LEADER), always(KEY_EXISTS)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 10,
@@ -77,7 +77,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
           "It cannot know what was left. So it gives the full 10 seconds, plus one election timeout: 11 in all.",
           "它不知道还剩多少，于是给足 10 秒，再加一个选举超时，一共 11 秒。",
         ],
-        claims: [always(LED), always(KEY_EXISTS)],
+        claims: [always(HAS_LEADER), always(KEY_EXISTS)],
         show: "servers",
       },
       {

@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { called, expired, holds, labPlot, onlyThinks, sees } from "./parts.ts";
+import { called, expired, holds, labPlot, wronglyBelieves, sees } from "./parts.ts";
 
 function monitored(beatEvery: number): Plot {
   const clients = [who(0), who(0.1), who(0.5, {}, { variant: "follower" })];
@@ -66,7 +66,7 @@ export const FAILURE_DETECTION: ScriptedStory = {
           "etcd deletes its key and tells C. All the while, A keeps working as if nothing had happened.",
           "etcd 删除它的键，并通知 C。而 A 一直在照常工作。",
         ],
-        claims: [sees(C, B), always(onlyThinks(A)), always(runs(A))],
+        claims: [sees(C, B), always(wronglyBelieves(A)), always(runs(A))],
         show: "lock",
         pace: [{ to: sees(C, B), seconds: 3 }],
       },

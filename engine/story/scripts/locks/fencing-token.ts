@@ -18,7 +18,7 @@ const STEPS = [
   doing(1, { do: "delay", message: { from: A, request: "resource-write" }, until: 9 }),
   at(2.5, { type: "crash", process: A }),
 ];
-const ON_ITS_WAY: Fact = { is: "writing", who: A };
+const WRITE_IN_FLIGHT: Fact = { is: "writing", who: A };
 
 export const FENCING_TOKEN: ScriptedStory = {
   id: "fencing-token",
@@ -43,13 +43,13 @@ export const FENCING_TOKEN: ScriptedStory = {
         show: "lock",
       },
       {
-        when: ON_ITS_WAY,
+        when: WRITE_IN_FLIGHT,
         title: ["Its write gets stuck on the way.", "写入堵在了路上。"],
         text: [
           "A sends it in good time, and then crashes. But a network can delay a message for seconds.",
           "A 及时发出了写入，随后宕机。可是消息可能在网络里耽搁好几秒。",
         ],
-        claims: [holds(A), down(A), always(ON_ITS_WAY)],
+        claims: [holds(A), down(A), always(WRITE_IN_FLIGHT)],
         show: "lock",
       },
       {
@@ -87,7 +87,7 @@ export const FENCING_TOKEN: ScriptedStory = {
           "It comes with the lock, and only ever goes up. A has 2, and puts it on its write. That is a fencing token.",
           "编号随锁一起发放，只增不减。A 是 2 号，写入时一并带上。这就是 fencing token。",
         ],
-        claims: [all({ is: "token", who: A, token: "2" }, ON_ITS_WAY)],
+        claims: [all({ is: "token", who: A, token: "2" }, WRITE_IN_FLIGHT)],
         show: "lock",
       },
       {

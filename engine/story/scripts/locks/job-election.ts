@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, cut, expired, holds, labPlot, NEVER_TWO, onlyThinks, OVERLAP, waits, wrote } from "./parts.ts";
+import { believes, cut, expired, holds, labPlot, NEVER_TWO, wronglyBelieves, OVERLAP, waits, wrote } from "./parts.ts";
 
 function candidates(ownDeadline: boolean) {
   const lockParams = { ...LONG, ttl: 5 * SECOND, beatFirst: 0, beatEvery: 1.5 * SECOND, ownDeadline };
@@ -83,7 +83,7 @@ export const JOB_ELECTION: ScriptedStory = {
           "etcd knows only one leader at any time. But it cannot stop the old one, so the job can run twice.",
           "任何时刻，etcd 都只认一个主。但它无法叫停原来的那个，任务就可能跑两份。",
         ],
-        claims: [always(holds(B)), always(onlyThinks(A))],
+        claims: [always(holds(B)), always(wronglyBelieves(A))],
         show: "lock",
       },
       {

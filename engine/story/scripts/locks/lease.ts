@@ -4,8 +4,8 @@ import { A, at, B, labOf, LONG, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { down, frozen, runs } from "../facts.ts";
-import { believes, called, expired, holds, labPlot, NEVER_TWO, onlyThinks, waits, wrote } from "./parts.ts";
+import { down, paused, runs } from "../facts.ts";
+import { believes, called, expired, holds, labPlot, NEVER_TWO, wronglyBelieves, waits, wrote } from "./parts.ts";
 
 const lab = (ttl: number, beatEvery: number) =>
   labOf("etcd-fair", "mended", [who(0), who(1)], { ...LONG, ttl, beatFirst: beatEvery, beatEvery });
@@ -101,7 +101,7 @@ export const LEASE: ScriptedStory = {
           "A crash would now cost little. But A does not crash. It only pauses for 3 seconds.",
           "这样宕机的代价就小了。可 A 并没有宕机，只是停顿了 3 秒。",
         ],
-        claims: [{ is: "lease", who: A, seconds: 2 }, all(frozen(A), expired(A)), never(DEAD)],
+        claims: [{ is: "lease", who: A, seconds: 2 }, all(paused(A), expired(A)), never(DEAD)],
         show: "lock",
       },
       {
@@ -111,7 +111,7 @@ export const LEASE: ScriptedStory = {
           "Now both think they have it. A long lease means long waits; a short one, more false alarms. No TTL replaces fencing.",
           "现在两个客户端都认为锁在自己手里。租约长，等得久；租约短，误判多。无论多长，都代替不了 fencing token。",
         ],
-        claims: [all({ is: "overlap" }, onlyThinks(A)), { is: "runs", who: A }, never(DEAD)],
+        claims: [all({ is: "overlap" }, wronglyBelieves(A)), { is: "runs", who: A }, never(DEAD)],
         show: "lock",
         pace: [{ to: 5, seconds: 9 }],
       },

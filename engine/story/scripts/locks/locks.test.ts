@@ -12,7 +12,7 @@ import type { ScriptedStory } from "../../story-data.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
 import { JOB_ELECTION } from "./job-election.ts";
-import { called, onlyThinks, sees } from "./parts.ts";
+import { called, wronglyBelieves, sees } from "./parts.ts";
 import { REDIS_LOCK } from "./redis-lock.ts";
 import { THUNDERING_HERD } from "./thundering-herd.ts";
 import { VERSION_COLUMN } from "./version-column.ts";
@@ -68,8 +68,8 @@ it.each<[string, ScriptedStory, Fact[]]>([
       { is: "unreachable", who: A },
     ],
   ],
-  ["a list", FAILURE_DETECTION, [sees(C, A), onlyThinks(B), { is: "renewed", who: A }]],
-  ["a count", VERSION_COLUMN, [{ is: "row", value: "2", version: 2 }, onlyThinks(B)]],
+  ["a list", FAILURE_DETECTION, [sees(C, A), wronglyBelieves(B), { is: "renewed", who: A }]],
+  ["a count", VERSION_COLUMN, [{ is: "row", value: "2", version: 2 }, wronglyBelieves(B)]],
 ])("facts that are false for %s are never found", (_, story, facts) => {
   const replay = recordReplay(ALL_SYSTEMS, story);
   expect(facts.flatMap((fact) => unrecordedIn(fact, replay))).toEqual([]);

@@ -32,7 +32,7 @@ export const done = (who: ProcessId): Fact => ({ is: "state", who, state: "done"
 export const atStep = (who: ProcessId, step: string): Fact => ({ is: "before", who, step });
 export const called = (who: ProcessId, word: string, count = 1): Fact => ({ is: "called", who, word, count });
 export const sees = (who: ProcessId, ...whom: ProcessId[]): Fact => ({ is: "sees", who, whom });
-export const onlyThinks = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
+export const wronglyBelieves = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
 export const OVERLAP: Fact = { is: "overlap" };
 export const NEVER_TWO = never<Fact>({ is: "overlapped" });
 export const NO_LOST_UPDATE = never<Fact>({ is: "lost-update" });

@@ -6,7 +6,7 @@ import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, called, cut, expired, holds, labPlot, onlyThinks, OVERLAP, waits } from "./parts.ts";
+import { believes, called, cut, expired, holds, labPlot, wronglyBelieves, OVERLAP, waits } from "./parts.ts";
 
 const [N4, N5] = ["n4" as ProcessId, "n5" as ProcessId];
 const LOCK_PARAMS = { ...LONG, ttl: 30 * SECOND, beatFirst: null, retry: 1 * SECOND };
@@ -28,7 +28,7 @@ export const REDIS_LOCK: ScriptedStory = {
   script: {
     category: "lock",
     title: ["The server\nthat forgot", "健忘的服务器"],
-    titleClaims: [all({ is: "primary", who: N2 }, onlyThinks(A))],
+    titleClaims: [all({ is: "primary", who: N2 }, wronglyBelieves(A))],
     topic: ["Redis locks: SET NX and Redlock", "Redis 锁：SET NX 与 Redlock"],
     poster: 2,
     speed: 1,
@@ -101,7 +101,7 @@ export const REDIS_LOCK: ScriptedStory = {
           label: ["Would five servers help?", "五台服务器行不行？"],
           topic: ["Redlock", "Redlock"],
           heading: ["Five servers.\nOne forgets.", "五台服务器，\n一台忘了"],
-          headingClaims: [all(runs(N3), { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A))],
+          headingClaims: [all(runs(N3), { is: "kept", who: A, on: [N1, N2] }, wronglyBelieves(A))],
         },
         branch: "redlock",
         when: called(A, "SET"),
@@ -129,7 +129,7 @@ export const REDIS_LOCK: ScriptedStory = {
           "这个键只在它的内存里。A 只剩两台，自己却不知道。",
         ],
         claims: [
-          all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, onlyThinks(A)),
+          all({ is: "runs", who: N3 }, { is: "kept", who: A, on: [N1, N2] }, wronglyBelieves(A)),
           always(believes(A)),
         ],
         show: "lock",

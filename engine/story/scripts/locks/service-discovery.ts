@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, called, cut, expired, holds, labPlot, onlyThinks, sees, waits } from "./parts.ts";
+import { believes, called, cut, expired, holds, labPlot, wronglyBelieves, sees, waits } from "./parts.ts";
 
 function services(variant: string): Plot {
   const clients = [who(0), who(2), who(1, {}, { variant: "follower" })];
@@ -26,7 +26,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
   script: {
     category: "etcd",
     title: ["Healthy, but\nnot registered", "服务正常，\n却没有注册"],
-    titleClaims: [all(runs(A), onlyThinks(A), sees(C, B))],
+    titleClaims: [all(runs(A), wronglyBelieves(A), sees(C, B))],
     topic: ["Service discovery", "服务发现"],
     poster: 12,
     speed: 1,
@@ -84,7 +84,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
         ],
         claims: [
           called(A, "keep-alive", 4),
-          always(onlyThinks(A)),
+          always(wronglyBelieves(A)),
           always(runs(A)),
           always(sees(C, B)),
           never(CUT_OFF),
@@ -106,7 +106,7 @@ export const SERVICE_DISCOVERY: ScriptedStory = {
           "A is off the list again. But this A reads what etcd answers to each renewal.",
           "A 又从列表中消失了。但这一次，它会查看每次续约的答复。",
         ],
-        claims: [all(CUT_OFF, onlyThinks(A), sees(C, B)), never(holds(A))],
+        claims: [all(CUT_OFF, wronglyBelieves(A), sees(C, B)), never(holds(A))],
         show: "lock",
       },
       {

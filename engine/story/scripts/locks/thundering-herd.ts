@@ -10,14 +10,14 @@ import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 const FIFTY = processIds("c", 50);
 
 /** The interval between client starts, in seconds. */
-const APART = 0.02;
+const START_INTERVAL = 0.02;
 
 /** Each client is held back after its create request until all nodes exist, so that arrivals wake nobody. */
 function fifty(variant: string): Plot {
-  const clients = FIFTY.map((_, i) => who(i * APART, { work: (i < 2 ? 500 : 20) * MS }));
+  const clients = FIFTY.map((_, i) => who(i * START_INTERVAL, { work: (i < 2 ? 500 : 20) * MS }));
   const lab = labOf("zookeeper", variant, clients, { ttl: 30 * SECOND, beatFirst: null, writes: [] });
   return labPlot(lab, 5.8, [
-    ...FIFTY.map((client, i) => at(i * APART + 0.043, { type: "hold-back", client, on: true })),
+    ...FIFTY.map((client, i) => at(i * START_INTERVAL + 0.043, { type: "hold-back", client, on: true })),
     ...FIFTY.map((client) => at(1.2, { type: "hold-back", client, on: false })),
   ]);
 }

@@ -4,7 +4,7 @@ import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { frozen, LEADER_STOPPED, LED } from "../facts.ts";
+import { paused, LEADER_STOPPED, HAS_LEADER } from "../facts.ts";
 import { believes, expired, holds, NO_LOST_UPDATE, OVERLAP, wrote } from "./parts.ts";
 
 const A_DOUBTS: Fact = { is: "not", fact: { is: "believes", who: A } };
@@ -44,7 +44,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "Ask the room: how could the servers tell a paused client from a dead one? They cannot.",
           "问问听众：服务器怎么区分停顿的客户端和已经死掉的客户端？分不清。",
         ],
-        claims: [always(frozen(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
+        claims: [always(paused(A)), always({ is: "before", who: A, step: "write" }), always(holds(A))],
         show: "lock",
       },
       {
@@ -55,7 +55,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "Read both cards aloud: they say the same. Nothing here has a bug.",
           "把两张卡片都念一遍：说的是同一句话。这里没有任何 bug。",
         ],
-        claims: [all(holds(B), wrote(B), OVERLAP), always(frozen(A)), always(believes(A))],
+        claims: [all(holds(B), wrote(B), OVERLAP), always(paused(A)), always(believes(A))],
         show: "lock",
         pace: [{ to: { is: "wrote", who: B }, seconds: 5 }],
       },
@@ -149,7 +149,7 @@ export const TWO_OWNERS: ScriptedStory = {
           "A has not renewed. The revocation is a log entry too. Once it commits, B is first.",
           "A 没有续约。这同样是一条记录；记录一旦提交，B 就排在第一位。",
         ],
-        claims: [{ is: "expired", who: A }, { is: "holds", who: B }, always(frozen(A))],
+        claims: [{ is: "expired", who: A }, { is: "holds", who: B }, always(paused(A))],
         show: "servers",
         pace: [{ to: { is: "holds", who: B }, seconds: 6 }],
       },
@@ -157,7 +157,7 @@ export const TWO_OWNERS: ScriptedStory = {
         when: 16.4,
         title: ["Crash the leader.", "让领导者宕机。"],
         text: ["Is the lock still B’s then?", "那时锁还在 B 手里吗？"],
-        claims: [always(holds(B)), always(LED)],
+        claims: [always(holds(B)), always(HAS_LEADER)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
         until: 17.5,

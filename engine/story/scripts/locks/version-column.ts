@@ -5,8 +5,8 @@ import type { ProcessId } from "../../../sim/command.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { frozen } from "../facts.ts";
-import { atStep, believes, called, done, holds, labPlot, onlyThinks } from "./parts.ts";
+import { paused } from "../facts.ts";
+import { atStep, believes, called, done, holds, labPlot, wronglyBelieves } from "./parts.ts";
 
 const LAB = labOf("optimistic", "published", [who(0), who(0.5)], { work: 1 * SECOND }, { lock: "counter" });
 const knows = (one: ProcessId, name: string, value: string): Fact => ({ is: "knows", who: one, name, value });
@@ -49,7 +49,7 @@ export const VERSION_COLUMN: ScriptedStory = {
           "With a lock, B would now have to wait for A’s lease to expire. Here B just carries on.",
           "如果用锁，B 现在就得等 A 的租约过期。这里 B 只管继续。",
         ],
-        claims: [all(atStep(A, "compare-and-put"), atStep(B, "think")), always(frozen(A))],
+        claims: [all(atStep(A, "compare-and-put"), atStep(B, "think")), always(paused(A))],
         show: "lock",
       },
       {
@@ -70,7 +70,7 @@ export const VERSION_COLUMN: ScriptedStory = {
           "It also sends “Make it 1, if the version is still 0.” Without that condition, one of the two increments would be lost.",
           "它也发出“如果版本还是 0，就改成 1”。要是没有这个条件，两次加一就会丢掉一次。",
         ],
-        claims: [all(onlyThinks(A), knows(A, "version", "0"), called(A, "txn"))],
+        claims: [all(wronglyBelieves(A), knows(A, "version", "0"), called(A, "txn"))],
         show: "lock",
         pace: [{ to: atStep(A, "read"), seconds: 9 }],
       },

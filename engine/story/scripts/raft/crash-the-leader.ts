@@ -2,7 +2,7 @@
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
 import { always } from "../../claims.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { LEADER_STOPPED, LEADERLESS, LED, QUORUM } from "../facts.ts";
+import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 
 export const CRASH_THE_LEADER: ScriptedStory = {
   id: "crash-the-leader",
@@ -26,14 +26,14 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "It sends regular heartbeats. Each one resets a follower’s election timer, the ring around it.",
           "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就会重置。",
         ],
-        claims: [always(LED), { is: "sent", kind: "heartbeat" }],
+        claims: [always(HAS_LEADER), { is: "sent", kind: "heartbeat" }],
         show: "servers",
       },
       {
         when: 0.5,
         title: ["Stop the leader.", "让领导者停下来。"],
         text: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
-        claims: [always(LED)],
+        claims: [always(HAS_LEADER)],
         show: "servers",
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
       },
@@ -56,16 +56,16 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         ],
         claims: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
         show: "servers",
-        pace: [{ to: LED, seconds: 10 }],
+        pace: [{ to: HAS_LEADER, seconds: 10 }],
       },
       {
-        when: LED,
+        when: HAS_LEADER,
         title: ["Three votes of five are a quorum.", "五票中的三票就是多数派。"],
         text: [
           "{leader} leads term {term}. Two servers cannot both get three, so no term has two leaders.",
           "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",
         ],
-        claims: [{ is: "elected", votes: 3 }, always(LED)],
+        claims: [{ is: "elected", votes: 3 }, always(HAS_LEADER)],
         show: "servers",
       },
     ],

@@ -4,7 +4,7 @@ import { caseNamed, stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
-import { LEADERLESS, LED } from "../facts.ts";
+import { LEADERLESS, HAS_LEADER } from "../facts.ts";
 
 export const SPLIT_VOTE: ScriptedStory = {
   ...caseNamed("all-at-once"),
@@ -82,7 +82,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           label: ["Replay with random timeouts", "换成随机计时器，再来一次"],
           topic: ["§5.2 of the Raft paper", "Raft 论文 §5.2"],
           heading: ["Randomness breaks the tie.", "随机性打破僵局。"],
-          headingClaims: [LED],
+          headingClaims: [HAS_LEADER],
         },
         branch: "kept",
         when: 0,

@@ -5,7 +5,7 @@ import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story-data.ts";
-import { frozen, runs } from "../facts.ts";
+import { paused, runs } from "../facts.ts";
 import {
   believes,
   called,
@@ -14,13 +14,13 @@ import {
   labPlot,
   NEVER_TWO,
   NO_LOST_UPDATE,
-  onlyThinks,
+  wronglyBelieves,
   OVERLAP,
   waits,
   wrote,
 } from "../locks/parts.ts";
 
-const FROZEN = all({ is: "frozen", who: A }, believes(A));
+const PAUSED = all({ is: "frozen", who: A }, believes(A));
 const CUT_OFF: Fact = { is: "unreachable", who: A };
 
 export const KUBERNETES_LEASE: ScriptedStory = {
@@ -68,7 +68,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         claims: [always(believes(A)), always(holds(A))],
         show: "lock",
         turn: {
-          until: FROZEN,
+          until: PAUSED,
           goal: OVERLAP,
           hint: ["If isolated, A would exit in time. Pause it.", "被隔离时，A 会及时退出。让它停顿吧。"],
           solve: { type: "pause", process: A },
@@ -76,13 +76,13 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         until: 8,
       },
       {
-        when: FROZEN,
+        when: PAUSED,
         title: ["The Lease stops changing.", "Lease 不再变化。"],
         text: [
           "B counts to 15, then writes its own name. It sends the resourceVersion that it read, so only one candidate can win.",
           "B 数满 15 秒，写上自己的名字。更新时带着读到的 resourceVersion，所以只有一个候选者能成功。",
         ],
-        claims: [always(FROZEN), all(called(B, "PUT"), holds(B))],
+        claims: [always(PAUSED), all(called(B, "PUT"), holds(B))],
         show: "lock",
         pace: [{ from: called(B, "PUT"), to: believes(B), seconds: 4 }],
       },
@@ -93,7 +93,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "When A resumes, it keeps working for up to 10 seconds while it tries to renew. client-go documents that it does not guarantee a single leader.",
           "A 恢复后会一边尝试续约，一边继续工作，最长 10 秒。client-go 自己也声明：不保证只有一个主。",
         ],
-        claims: [always(holds(B)), always(onlyThinks(A))],
+        claims: [always(holds(B)), always(wronglyBelieves(A))],
         show: "lock",
       },
       {
@@ -128,7 +128,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           "A is isolated again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Only its rate matters.",
           "A 又被隔离，而 B 的时钟走快了 50%。时间没对准并不要紧，要紧的是走得快慢。",
         ],
-        claims: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(frozen(A))],
+        claims: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(paused(A))],
         show: "lock",
         pace: [{ from: believes(B), to: not(believes(A)), seconds: 4 }],
         until: 15,

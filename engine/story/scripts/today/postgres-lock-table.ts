@@ -5,7 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, any, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { runs } from "../facts.ts";
-import { believes, called, cut, holds, labPlot, NEVER_TWO, onlyThinks, waits } from "../locks/parts.ts";
+import { believes, called, cut, holds, labPlot, NEVER_TWO, wronglyBelieves, waits } from "../locks/parts.ts";
 
 const SLOW = { ...LONG, ttl: seconds(30), beatEvery: seconds(10) };
 const lab = (synchronous: boolean) =>
@@ -22,7 +22,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
   script: {
     category: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],
-    titleClaims: [all({ is: "primary", who: N2 }, onlyThinks(A))],
+    titleClaims: [all({ is: "primary", who: N2 }, wronglyBelieves(A))],
     topic: ["PostgreSQL lock table and failover", "锁表、PostgreSQL 主从切换"],
     poster: 1.5,
     speed: 1,
@@ -56,7 +56,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         claims: [
           all(
             { is: "primary", who: N2 },
-            onlyThinks(A),
+            wronglyBelieves(A),
             { is: "token", who: A, token: "1" },
             { is: "token", who: B, token: "1" },
           ),

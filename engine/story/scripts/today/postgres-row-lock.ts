@@ -5,20 +5,20 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { CONNECTED, runs } from "../facts.ts";
-import { believes, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
+import { believes, holds, labPlot, NO_LOST_UPDATE, wronglyBelieves, waits, wrote } from "../locks/parts.ts";
 
 const CLIENTS = [who(0.3, { ...LONG, writes: [seconds(2.5)] }), who(1, LONG)];
-const FREEZES = before("write", A, 2, "pause");
-const WAKES = [FREEZES, at(14, { type: "resume", process: A })];
-const FROZEN: Fact = { is: "frozen", who: A };
+const PAUSE_STEP = before("write", A, 2, "pause");
+const PAUSE_AND_RESUME = [PAUSE_STEP, at(14, { type: "resume", process: A })];
+const PAUSED: Fact = { is: "frozen", who: A };
 
 export const POSTGRES_ROW_LOCK: ScriptedStory = {
   id: "postgres-row-lock",
-  ...labPlot(sqlLab("pg-row-published", CLIENTS), 20, [FREEZES]),
+  ...labPlot(sqlLab("pg-row-published", CLIENTS), 20, [PAUSE_STEP]),
   branches: {},
   reruns: {
-    timeout: labPlot(sqlLab("pg-row-published", CLIENTS, { idleTimeout: seconds(10) }), 16, WAKES),
-    fenced: labPlot(sqlLab("pg-row-mended", CLIENTS, { fenced: true }), 16, WAKES),
+    timeout: labPlot(sqlLab("pg-row-published", CLIENTS, { idleTimeout: seconds(10) }), 16, PAUSE_AND_RESUME),
+    fenced: labPlot(sqlLab("pg-row-mended", CLIENTS, { fenced: true }), 16, PAUSE_AND_RESUME),
   },
   script: {
     category: "today",
@@ -40,13 +40,13 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         show: "lock",
       },
       {
-        when: FROZEN,
+        when: PAUSED,
         title: ["A hangs.", "A 卡住了。"],
         text: [
           "This lock never expires. A’s connection is fine, so PostgreSQL waits, and so does B.",
           "这把锁永不过期。A 的连接完好，所以 PostgreSQL 一直等，B 也一直等。",
         ],
-        claims: [always(FROZEN), always(holds(A)), always(waits(B)), always(CONNECTED)],
+        claims: [always(PAUSED), always(holds(A)), always(waits(B)), always(CONNECTED)],
         show: "lock",
       },
       {
@@ -74,13 +74,13 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
           headingClaims: [],
         },
         branch: "timeout",
-        when: FROZEN,
+        when: PAUSED,
         title: ["Ten idle seconds are allowed.", "最多空闲十秒。"],
         text: [
           "Then the server ends A’s session, and B gets the row.",
           "时间一到，服务器就结束 A 的会话，B 得到这一行。",
         ],
-        claims: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), onlyThinks(A)), always(FROZEN)],
+        claims: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), wronglyBelieves(A)), always(PAUSED)],
         show: "lock",
       },
       {

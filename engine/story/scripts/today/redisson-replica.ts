@@ -14,7 +14,7 @@ import {
   holds,
   labPlot,
   NEVER_TWO,
-  onlyThinks,
+  wronglyBelieves,
   OVERLAP,
   waits,
 } from "../locks/parts.ts";
@@ -71,7 +71,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
         when: NO_PRIMARY,
         title: ["The lock is gone with n1.", "锁随 n1 一起没了。"],
         text: ["n2 takes over, and gives it to B. A keeps working.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
-        claims: [all({ is: "primary", who: N2 }, holds(B), onlyThinks(A)), always(believes(A))],
+        claims: [all({ is: "primary", who: N2 }, holds(B), wronglyBelieves(A)), always(believes(A))],
         show: "lock",
         until: 8.5,
       },

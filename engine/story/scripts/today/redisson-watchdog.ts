@@ -1,12 +1,22 @@
 /** Redisson's watchdog renews the lock, except while its process is paused or if `leaseTime` is set. */
 import { redissonLab } from "../../../labs/locks/redisson/labs.ts";
-import { NOT_MINE } from "../../../labs/locks/redisson/library/settings.ts";
+import { NOT_OWNER } from "../../../labs/locks/redisson/library/settings.ts";
 import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import { plotOf, type ScriptedStory } from "../../story-data.ts";
-import { believes, called, expired, holds, labPlot, NO_LOST_UPDATE, onlyThinks, waits, wrote } from "../locks/parts.ts";
+import {
+  believes,
+  called,
+  expired,
+  holds,
+  labPlot,
+  NO_LOST_UPDATE,
+  wronglyBelieves,
+  waits,
+  wrote,
+} from "../locks/parts.ts";
 
 const RENEWED: Fact = { is: "renewed", who: A };
 const SILENCED = all(believes(A), {
@@ -76,7 +86,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         show: "lock",
         turn: {
           until: SILENCED,
-          goal: onlyThinks(A),
+          goal: wronglyBelieves(A),
           hint: [
             "The watchdog lives in A’s process. Pause A, or isolate it.",
             "看门狗就在 A 的进程里。让 A 停顿，或者隔离它。",
@@ -123,7 +133,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         ],
         claims: [
           { is: "overlap" },
-          { is: "knows", who: A, name: "exception", value: NOT_MINE },
+          { is: "knows", who: A, name: "exception", value: NOT_OWNER },
           never({ is: "acted" }),
         ],
         show: "lock",

@@ -7,7 +7,7 @@ import type { LabStory } from "../../../story.ts";
 
 const THREE = [who(0), who(0.1), who(0.2)];
 
-function three(variant: "published" | "mended"): LabStory {
+function threeClients(variant: "published" | "mended"): LabStory {
   return {
     id: `three-clients-${variant}`,
     lab: fairLab(variant, THREE),
@@ -96,7 +96,7 @@ function pause(fenced: boolean, ownDeadline: boolean, pausedAt: "write" | "check
 
 const MIDDLE = [who(0, { work: 20 * SECOND, writes: [0, 18 * SECOND] }), who(0.1), who(0.2, { work: 10 * SECOND })];
 
-function middle(variant: "published" | "mended", fenced: boolean): LabStory {
+function waiterDies(variant: "published" | "mended", fenced: boolean): LabStory {
   return {
     id: `waiter-dies-${variant}${fenced ? "-fenced" : ""}`,
     lab: fairLab(variant, MIDDLE, { fenced }),
@@ -125,7 +125,7 @@ function middle(variant: "published" | "mended", fenced: boolean): LabStory {
 
 const MISSED = [who(0), who(5), who(5.5)];
 
-function missed(variant: "published" | "mended"): LabStory {
+function missedDelete(variant: "published" | "mended"): LabStory {
   return {
     id: `missed-delete-${variant}`,
     lab: fairLab(variant, MISSED),
@@ -172,8 +172,8 @@ function neighbour(variant: "published" | "mended"): LabStory {
 }
 
 export const STORIES: readonly LabStory[] = [
-  three("published"),
-  three("mended"),
+  threeClients("published"),
+  threeClients("mended"),
   {
     id: "no-heartbeat",
     lab: fairLab("published", THREE, { params: { ...DEFAULT_PARAMS, beatFirst: null } }),
@@ -241,11 +241,11 @@ export const STORIES: readonly LabStory[] = [
       { type: "without-holder", within: [13, 13.9] },
     ],
   },
-  middle("published", false),
-  middle("published", true),
-  middle("mended", false),
-  missed("published"),
-  missed("mended"),
+  waiterDies("published", false),
+  waiterDies("published", true),
+  waiterDies("mended", false),
+  missedDelete("published"),
+  missedDelete("mended"),
   neighbour("published"),
   neighbour("mended"),
 ];

@@ -59,7 +59,7 @@ function abandoned(variant: "published" | "mended"): LabStory {
 }
 
 /** A rewrites its own key at 3 s. C arrives at 4 s. */
-function noted(variant: "published" | "mended"): LabStory {
+function progressInKey(variant: "published" | "mended"): LabStory {
   return {
     id: `noted-in-key-${variant}`,
     lab: fairLab(
@@ -153,8 +153,8 @@ export const STORIES: readonly LabStory[] = [
   },
   abandoned("published"),
   abandoned("mended"),
-  noted("published"),
-  noted("mended"),
+  progressInKey("published"),
+  progressInKey("mended"),
   oldLeader("3.4"),
   oldLeader("3.5"),
 ];

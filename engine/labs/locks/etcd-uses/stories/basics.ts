@@ -11,13 +11,13 @@ function lab(variant: string, lock: string, clients: readonly LabClientSpec[], p
   return labOf("etcd-uses", variant, clients, params, { lock });
 }
 
-const following = (start: number): LabClientSpec => ({ ...who(start), variant: "follower" });
+const follower = (start: number): LabClientSpec => ({ ...who(start), variant: "follower" });
 
 function discovery(variant: "published" | "mended"): LabStory {
   const others = [...SERVERS, B, C];
   return {
     id: `discovery-${variant}`,
-    lab: lab(variant, "/services/web", [who(0), who(0.1), following(1)], SERVICE),
+    lab: lab(variant, "/services/web", [who(0), who(0.1), follower(1)], SERVICE),
     seed: 1,
     // A's last successful renewal is at 20 s, so its lease expires at 50 s. It is partitioned until 65 s.
     steps: [at(25, { type: "partition", groups: [[A], others] }), at(65, { type: "heal" })],
@@ -50,7 +50,7 @@ export const STORIES: readonly LabStory[] = [
     lab: lab(
       "follower",
       "/config/web",
-      [{ ...who(1, { work: 4 * SECOND, rounds: 5 }), variant: "publisher" }, following(0), following(0.1)],
+      [{ ...who(1, { work: 4 * SECOND, rounds: 5 }), variant: "publisher" }, follower(0), follower(0.1)],
       {},
     ),
     seed: 1,
@@ -67,7 +67,7 @@ export const STORIES: readonly LabStory[] = [
   },
   {
     id: "monitoring",
-    lab: lab("published", "/alive", [who(0), who(0.1), following(1)], {
+    lab: lab("published", "/alive", [who(0), who(0.1), follower(1)], {
       ...SERVICE,
       ttl: 15 * SECOND,
       beatFirst: 1 * SECOND,

@@ -68,8 +68,8 @@ export class CommandExecutor {
         if (stage.is === "unsent") {
           if (event.type === "connected") this.#send(call, now);
         } else if (event.type === "reply" && event.ticket === stage.ticket)
-          this.#replied(call, stage, event.reply, now);
-        else if (event.type === "lost" && event.ticket === stage.ticket) this.#lost(call, now);
+          this.#onReply(call, stage, event.reply, now);
+        else if (event.type === "lost" && event.ticket === stage.ticket) this.#onConnectionLost(call, now);
       }
     for (const call of this.#open.values())
       if (call.stage.is === "unsent" && call.stage.retryAt <= now) this.#send(call, now);
@@ -92,18 +92,19 @@ export class CommandExecutor {
     const conn = this.#conn;
     if (!conn.isOpen) return this.#retry(call, NOT_WRITTEN, now);
     const replicas = call.sync === undefined ? 0 : this.#replicas;
-    if (replicas === null) return this.#put(call, { is: "counting", ticket: conn.call(["INFO", "replication"], now) });
-    if (replicas === 0) return this.#put(call, { is: "sent", ticket: conn.call(call.args, now), wait: null });
+    if (replicas === null)
+      return this.#setStage(call, { is: "counting", ticket: conn.call(["INFO", "replication"], now) });
+    if (replicas === 0) return this.#setStage(call, { is: "sent", ticket: conn.call(call.args, now), wait: null });
     const ticket = conn.call(call.args, now, TIMEOUT + SLAVES_SYNC_TIMEOUT);
     const wait = conn.call(
       ["WAIT", String(replicas), String(SLAVES_SYNC_TIMEOUT / MS)],
       now,
       TIMEOUT + SLAVES_SYNC_TIMEOUT,
     );
-    this.#put(call, { is: "sent", ticket, wait });
+    this.#setStage(call, { is: "sent", ticket, wait });
   }
 
-  #replied(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: RedisReply, now: Micros): void {
+  #onReply(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: RedisReply, now: Micros): void {
     const text = inOneLine(reply);
     if (reply.type === "error") return this.#fail(call, `RedisException: ${text}`);
     switch (stage.is) {
@@ -113,24 +114,24 @@ export class CommandExecutor {
       case "sent":
         return stage.wait === null
           ? this.#answer(call, reply)
-          : this.#put(call, { is: "syncing", ticket: stage.wait, reply });
+          : this.#setStage(call, { is: "syncing", ticket: stage.wait, reply });
       case "syncing":
         if (Number(text) !== this.#replicas) this.#replicas = null;
         return text === "0" && call.sync === "checked" ? this.#fail(call, NOT_SYNCED) : this.#answer(call, stage.reply);
     }
   }
 
-  #lost(call: Call, now: Micros): void {
+  #onConnectionLost(call: Call, now: Micros): void {
     if (call.repeats) this.#retry(call, NO_RESPONSE, now);
     else this.#fail(call, NO_RESPONSE);
   }
 
   #retry(call: Call, error: string, now: Micros): void {
     if (call.attempts >= RETRY_ATTEMPTS) return this.#fail(call, error);
-    this.#put({ ...call, attempts: call.attempts + 1 }, { is: "unsent", retryAt: now + RETRY_DELAY });
+    this.#setStage({ ...call, attempts: call.attempts + 1 }, { is: "unsent", retryAt: now + RETRY_DELAY });
   }
 
-  #put(call: Call, stage: Stage): void {
+  #setStage(call: Call, stage: Stage): void {
     this.#open.set(call.number, { ...call, stage });
   }
 

@@ -51,7 +51,7 @@ export class RedissonDriver implements Driver {
         channel: request.channel,
         confirmBy: state.now + SUBSCRIPTION_TIMEOUT,
       };
-      this.#onChannel("SUBSCRIBE");
+      this.#sendOnChannel("SUBSCRIBE");
     }
     return state.calls;
   }
@@ -61,7 +61,7 @@ export class RedissonDriver implements Driver {
   }
 
   unwatch(): void {
-    this.#onChannel("UNSUBSCRIBE");
+    this.#sendOnChannel("UNSUBSCRIBE");
     this.#state.subscription = null;
   }
 
@@ -78,8 +78,8 @@ export class RedissonDriver implements Driver {
     if (input.type === "boot") this.#boot(input.incarnation);
     const { commands, main, pubSub, sentinel } = this.#parts;
     commands.on(main.on(input, now), now);
-    this.#listen(pubSub.on(input, now));
-    this.#scan(sentinel.on(input, now));
+    this.#onPubSubEvents(pubSub.on(input, now));
+    this.#onSentinelEvents(sentinel.on(input, now));
     return this.take();
   }
 
@@ -127,20 +127,20 @@ export class RedissonDriver implements Driver {
     this.#state.incarnation = incarnation;
     this.#parts = this.#newParts();
     if (this.#servers.length > 1) this.#state.scanAt = this.#state.now;
-    else this.#follow(this.#parts.main.server);
+    else this.#switchPrimary(this.#parts.main.server);
   }
 
-  #scan(events: readonly ConnEvent[]): void {
+  #onSentinelEvents(events: readonly ConnEvent[]): void {
     for (const event of events)
       if (event.type === "reply" && event.reply.type === "array")
-        this.#follow(inOneLine(present(event.reply.items[0], "a host")) as ProcessId);
+        this.#switchPrimary(inOneLine(present(event.reply.items[0], "a host")) as ProcessId);
     const { scanAt, now } = this.#state;
     if (scanAt === null || now < scanAt) return;
     this.#parts.sentinel.call(WHO_IS_PRIMARY, now);
     this.#state.scanAt = now + SCAN_INTERVAL;
   }
 
-  #follow(primary: ProcessId): void {
+  #switchPrimary(primary: ProcessId): void {
     const { main, pubSub, commands } = this.#parts;
     const { now } = this.#state;
     if (primary !== main.server) {
@@ -152,12 +152,12 @@ export class RedissonDriver implements Driver {
   }
 
   /** A new connection subscribes again. What was published in between is lost. */
-  #listen(events: readonly ConnEvent[]): void {
+  #onPubSubEvents(events: readonly ConnEvent[]): void {
     const { subscription, now } = this.#state;
     if (subscription === null) return;
     const { watch, confirmBy } = subscription;
     for (const { type } of events) {
-      if (type === "connected") this.#onChannel("SUBSCRIBE");
+      if (type === "connected") this.#sendOnChannel("SUBSCRIBE");
       if (type === "push") this.#outcomes.push({ type: "event", watch, event: { type: "message" } });
     }
     if (confirmBy === null) return;
@@ -170,7 +170,7 @@ export class RedissonDriver implements Driver {
     }
   }
 
-  #onChannel(command: string): void {
+  #sendOnChannel(command: string): void {
     const { subscription, now } = this.#state;
     if (subscription !== null && this.#parts.pubSub.isOpen)
       this.#parts.pubSub.call([command, subscription.channel], now);

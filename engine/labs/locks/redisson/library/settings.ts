@@ -11,7 +11,7 @@ export const RETRY_DELAY: Micros = 1_500 * MS;
 export const RECONNECTION_DELAY: Micros = 500 * MS;
 
 export const NOT_SYNCED = "RedisException: caused by NoSyncedSlavesException: None of slaves were synced";
-export const NOT_MINE = "IllegalMonitorStateException: attempt to unlock lock, not locked by current thread";
+export const NOT_OWNER = "IllegalMonitorStateException: attempt to unlock lock, not locked by current thread";
 export const NO_RESPONSE = "RedisResponseTimeoutException: Redis server response timeout";
 export const NOT_WRITTEN = "WriteRedisConnectionException: Unable to write command into connection";
 export const NOT_SUBSCRIBED = "RedisTimeoutException: Unable to acquire subscription lock";

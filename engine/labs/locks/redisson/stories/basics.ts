@@ -2,7 +2,7 @@
 import { A, at, B, C, D, redisLab, seconds, who } from "../../../stories/parts.ts";
 import type { LabStory } from "../../../story.ts";
 import { redissonLab } from "../labs.ts";
-import { NOT_MINE } from "../library/settings.ts";
+import { NOT_OWNER } from "../library/settings.ts";
 
 const FOUR = [who(0, { work: seconds(5) }), who(1), who(2), who(3)];
 const OVERRUNS = [who(0, { work: seconds(14) }), who(1, { work: seconds(8) })];
@@ -43,7 +43,7 @@ export const STORIES: readonly LabStory[] = [
     seed: 1,
     steps: [],
     endsAt: 20,
-    expect: [...OVERRUN, { type: "variable", client: A, name: "exception", value: NOT_MINE }],
+    expect: [...OVERRUN, { type: "variable", client: A, name: "exception", value: NOT_OWNER }],
   },
   withoutRedisson("late-unlock-delex", "8.8.0"),
   withoutRedisson("late-unlock-script", "7.0.15"),

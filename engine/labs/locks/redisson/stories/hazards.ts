@@ -4,7 +4,7 @@ import { A, at, B, before, N1, N2, seconds, who } from "../../../stories/parts.t
 import { powerCut } from "../../../stories/plots.ts";
 import type { LabStory } from "../../../story.ts";
 import { redissonLab } from "../labs.ts";
-import { NOT_MINE } from "../library/settings.ts";
+import { NOT_OWNER } from "../library/settings.ts";
 
 const PAIR = redissonLab("watchdog", [who(0), who(1)]);
 const REPLICA_LAGS = at(0, { type: "partition", groups: [[N1], [N2]] });
@@ -20,7 +20,7 @@ function paused(id: string, fenced: boolean): LabStory {
     expect: [
       { type: "overlap", clients: [A, B], from: [30, 30.1], to: [40, 40.1], why: "expired" },
       { type: "lost-updates", count: fenced ? 0 : 1 },
-      { type: "variable", client: A, name: "exception", value: NOT_MINE },
+      { type: "variable", client: A, name: "exception", value: NOT_OWNER },
     ],
   };
 }
