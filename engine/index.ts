@@ -2,7 +2,7 @@
 export { assert, AssertionError, present, unreachable } from "./base/assert.ts";
 export { type Both, both } from "./base/both.ts";
 export type { Brand } from "./base/brand.ts";
-export { byLengthThenUnits } from "./base/compare.ts";
+export { byLengthThenCodeUnits } from "./base/compare.ts";
 export { isEqual, share } from "./base/share.ts";
 export { HOUR, type Micros, MILLION, MS, SECOND } from "./base/units.ts";
 export { type InvariantName, RULES } from "./check/violation.ts";
@@ -27,7 +27,7 @@ export {
   type LabConfig,
   labProblem,
   consoleOf,
-  serversNamed,
+  serversLabel,
 } from "./labs/config.ts";
 export { lockNamed } from "./labs/catalog.ts";
 export { clientName } from "./labs/names.ts";

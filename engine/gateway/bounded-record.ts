@@ -22,11 +22,11 @@ export class BoundedRecord implements RecordGuard {
     return this.end === null;
   }
 
-  reached(head: HashedPosition): void {
+  onAdvance(head: HashedPosition): void {
     if (this.end === null && head.n >= this.limits.events) this.#endAt(head);
   }
 
-  rewound(): void {
+  onRewind(): void {
     this.end = null;
   }
 

@@ -123,7 +123,7 @@ export class HeadlessRun implements SessionRun {
   advance(to: Micros, expired?: () => boolean): void {
     this.#simulation.runUntil(to, expired);
     this.#notifyObservers(true);
-    this.guard.reached(this.#hashedPosition);
+    this.guard.onAdvance(this.#hashedPosition);
     if (this.guard.end !== null) this.#simulation.commands.length = this.guard.end.commands;
   }
 

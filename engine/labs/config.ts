@@ -222,7 +222,7 @@ export function chosenRelease({ system, setup }: LabConfig): string | undefined 
 }
 
 /** The servers' display name, such as "Redis 8.8.0". */
-export function serversNamed(lab: LabConfig): string {
+export function serversLabel(lab: LabConfig): string {
   return `${SYSTEM_INFO[backingSystemOf(lab.system)].name} ${releaseOf(lab)}`;
 }
 

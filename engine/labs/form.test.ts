@@ -5,7 +5,7 @@ import { SECOND } from "../base/units.ts";
 import { runLabStory } from "../verify/lab-story.ts";
 import { LAB_STORIES } from "./all-stories.ts";
 import { declarationOf, DECLARED, isLock } from "./catalog.ts";
-import { checkLab, type LabConfig, paramsOf, programOf, serversNamed } from "./config.ts";
+import { checkLab, type LabConfig, paramsOf, programOf, serversLabel } from "./config.ts";
 import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { labOf, who } from "./stories/parts.ts";
 
@@ -35,9 +35,9 @@ describe("choosing a program", () => {
   );
   it("keeps a chosen release only on the same system", () => {
     const old = { ...chosen("redis-token-published"), setup: { release: "7.0.15" } };
-    expect(serversNamed(chosen("redlock-published", old))).toBe("Redis 7.0.15");
-    expect(serversNamed(chosen("zookeeper-mended", old))).toBe("ZooKeeper 3.9.6");
-    expect(serversNamed(chosen("etcd-mutex-3.4", old))).toBe("etcd 3.4.23");
+    expect(serversLabel(chosen("redlock-published", old))).toBe("Redis 7.0.15");
+    expect(serversLabel(chosen("zookeeper-mended", old))).toBe("ZooKeeper 3.9.6");
+    expect(serversLabel(chosen("etcd-mutex-3.4", old))).toBe("etcd 3.4.23");
     expect(checkLab({ ...BEFORE, setup: old.setup })).toMatchObject({ field: "release", release: "7.0.15" });
   });
   it("shows the time between renewals only while it renews", () => {

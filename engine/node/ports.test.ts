@@ -14,7 +14,7 @@ import { startEtcd } from "./cluster.ts";
 import { ConnectionManager } from "./connection-manager.ts";
 import { Ports } from "./ports.ts";
 import { FLAG, frame, headerBlock, PREFACE, TYPE, uint32s } from "./wire/frames.ts";
-import { framed } from "./wire/grpc-messages.ts";
+import { frameMessage } from "./wire/grpc-messages.ts";
 import { pathOf } from "./wire/grpc.ts";
 
 const PUT = pathOf("KV/Put");
@@ -34,7 +34,7 @@ afterAll(async () => {
 });
 
 const put = (value: string): string => bytesOf("KV/Put", { key: "k", value });
-const packed = (bytes: Buffer): Buffer => framed(bytes.toString("latin1")).fill(1, 0, 1);
+const packed = (bytes: Buffer): Buffer => frameMessage(bytes.toString("latin1")).fill(1, 0, 1);
 const post = (path: string, body: string) => fetch(`http://${at}${path}`, { method: "POST", body });
 const closed = (socket: Socket) => new Promise((resolve) => socket.resume().on("close", resolve));
 
@@ -49,7 +49,7 @@ function call(authority: string): Buffer {
   return Buffer.concat([
     frame(TYPE.headers, 0, 1, block.subarray(0, 9)),
     frame(TYPE.continuation, FLAG.endHeaders, 1, block.subarray(9)),
-    frame(TYPE.data, FLAG.endStream, 1, framed(put("raw"))),
+    frame(TYPE.data, FLAG.endStream, 1, frameMessage(put("raw"))),
   ]);
 }
 
@@ -80,7 +80,7 @@ describe("gRPC", () => {
   });
 
   it("continues a watch far beyond its flow-control window, after the client's last request", async () => {
-    const watch = client.open(pathOf("Watch/Watch")).end(framed("\n\x03\n\x01w"));
+    const watch = client.open(pathOf("Watch/Watch")).end(frameMessage("\n\x03\n\x01w"));
     await once(watch, "response");
     for (const end of ["a", "b", "c", "last"])
       await client.call("KV/Put", { key: "w", value: "x".repeat(100_000) + end });
@@ -97,17 +97,17 @@ describe("gRPC", () => {
   it("lists the members with their real addresses, and reports SERVING", async () => {
     const { members } = await client.call("Cluster/MemberList", {});
     expect(members.flatMap(({ clientUrls }) => clientUrls).sort()).toEqual(etcd.env["ETCD_URLS"]?.split(",").sort());
-    expect([...(await client.send("/grpc.health.v1.Health/Check", framed(""))).body]).toEqual([8, 1]);
+    expect([...(await client.send("/grpc.health.v1.Health/Check", frameMessage(""))).body]).toEqual([8, 1]);
   });
 
   it.each([
-    ["unknown method Nope for service etcdserverpb.KV", 12, "/etcdserverpb.KV/Nope", framed("")],
-    ["unknown service x.Y", 12, "/x.Y/constructor", framed("")],
-    ["cannot parse invalid wire-format data", 13, PUT, framed("\xff")],
-    ["cannot parse invalid wire-format data", 13, pathOf("Watch/Watch"), framed("\n\x09")],
-    ["unexpected EOF", 2, PUT, framed("abc").subarray(0, 6)],
-    ["etcdserver: request is too large", 3, PUT, framed(put("x".repeat(1.6 * MB)))],
-    ["larger than max (2621448 vs. 2097152)", 8, PUT, framed(put("x".repeat(2.5 * MB)))],
+    ["unknown method Nope for service etcdserverpb.KV", 12, "/etcdserverpb.KV/Nope", frameMessage("")],
+    ["unknown service x.Y", 12, "/x.Y/constructor", frameMessage("")],
+    ["cannot parse invalid wire-format data", 13, PUT, frameMessage("\xff")],
+    ["cannot parse invalid wire-format data", 13, pathOf("Watch/Watch"), frameMessage("\n\x09")],
+    ["unexpected EOF", 2, PUT, frameMessage("abc").subarray(0, 6)],
+    ["etcdserver: request is too large", 3, PUT, frameMessage(put("x".repeat(1.6 * MB)))],
+    ["larger than max (2621448 vs. 2097152)", 8, PUT, frameMessage(put("x".repeat(2.5 * MB)))],
     ["after decompression larger than max", 8, PUT, packed(gzipSync(Buffer.alloc(8 * MB)))],
     ["failed to decompress", 13, PUT, packed(Buffer.from("no gzip"))],
   ])("answers as etcd does: %s", async (message, code, path, bytes) => {
@@ -233,7 +233,7 @@ describe("HTTP/1", () => {
     await root.call("Auth/UserGrantRole", { user: "root", role: "root" });
     await root.call("Auth/AuthEnable", {});
     for (const headers of [{ token: PROBE_TOKEN }, { authorization: `Bearer ${PROBE_TOKEN}` }])
-      expect((await root.send(PUT, framed(put("v")), headers)).message).toBe("etcdserver: invalid auth token");
+      expect((await root.send(PUT, frameMessage(put("v")), headers)).message).toBe("etcdserver: invalid auth token");
     root.session.destroy();
     await own.stop();
   });

@@ -7,7 +7,7 @@
  * In a joint configuration (thesis §4.3) the new voters are the incoming half and the old ones the outgoing half. An
  * outgoing voter cannot also be a learner, so it is staged in `learnersNext` until the joint configuration ends.
  */
-import { byLengthThenUnits } from "../base/compare.ts";
+import { byLengthThenCodeUnits } from "../base/compare.ts";
 import type { ConfStep } from "./conf-change.ts";
 import { newProgress, type Progress } from "./progress.ts";
 import type { ConfState, NodeId } from "./types.ts";
@@ -62,7 +62,7 @@ export type ProgressFactory = (id: NodeId) => Progress;
  *
  * @param most the number of voters that may change; more than one is unsafe
  */
-export function changeSimply(
+export function applySimpleChange(
   members: RaftMembership,
   steps: readonly ConfStep[],
   join: ProgressFactory,
@@ -114,7 +114,7 @@ function stepsFor(ids: readonly NodeId[], operation: ConfStep["operation"]): rea
 export function membersOf(conf: ConfState, join: ProgressFactory): RaftMembership {
   let members = NO_MEMBERS;
   const oneByOne = (steps: readonly ConfStep[]): void => {
-    for (const step of steps) members = changeSimply(members, [step], join);
+    for (const step of steps) members = applySimpleChange(members, [step], join);
   };
   if (!isJoint(conf)) {
     oneByOne(stepsFor(conf.voters, "add-voter"));
@@ -217,5 +217,5 @@ function finalize(draft: Draft): RaftMembership {
 }
 
 function sorted(ids: ReadonlySet<NodeId>): readonly NodeId[] {
-  return [...ids].sort(byLengthThenUnits);
+  return [...ids].sort(byLengthThenCodeUnits);
 }

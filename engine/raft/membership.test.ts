@@ -3,7 +3,7 @@ import type { ConfChange } from "./conf-change.ts";
 import { confChangeProposal, decodeConfChange } from "./conf-change.ts";
 import {
   allVoters,
-  changeSimply,
+  applySimpleChange,
   ConfChangeRefused,
   enterJoint,
   leaveJoint,
@@ -175,9 +175,9 @@ describe("a change of membership", () => {
 
 describe("the changer", () => {
   it("thesis §4.1: refuses to change more than one voter without a joint configuration", () => {
-    const members = changeSimply(NO_MEMBERS, [{ operation: "add-voter", id: N1 }], join);
+    const members = applySimpleChange(NO_MEMBERS, [{ operation: "add-voter", id: N1 }], join);
     const steps = [N2, N3].map((id) => ({ operation: "add-voter", id }) as const);
-    expect(() => changeSimply(members, steps, join)).toThrow(ConfChangeRefused);
+    expect(() => applySimpleChange(members, steps, join)).toThrow(ConfChangeRefused);
   });
 
   it("thesis §4.3: a voter that becomes a learner waits until the joint configuration is left", () => {

@@ -2,10 +2,10 @@
  * Activates a configuration, from an applied entry or a snapshot. As in etcd, a change takes effect when it is applied,
  * not when it is appended as in thesis §4.1.
  */
-import { byLengthThenUnits } from "../base/compare.ts";
+import { byLengthThenCodeUnits } from "../base/compare.ts";
 import { type ConfChange, entersJoint, leavesJoint } from "./conf-change.ts";
 import {
-  changeSimply,
+  applySimpleChange,
   ConfChangeRefused,
   enterJoint,
   isJoint,
@@ -35,9 +35,9 @@ function membershipAfter(peer: PeerState, change: ConfChange): RaftMembership {
     // configuration instead.
     if (leavesJoint(change) || (change.steps.length === 0 && isJoint(peer.conf))) return leaveJoint(members);
     if (peer.broken.has("change-majority-at-once"))
-      return changeSimply(members, change.steps, join, Number.POSITIVE_INFINITY);
+      return applySimpleChange(members, change.steps, join, Number.POSITIVE_INFINITY);
     if (entersJoint(change)) return enterJoint(members, change.steps, change.transition !== "explicit", join);
-    return changeSimply(members, change.steps, join);
+    return applySimpleChange(members, change.steps, join);
   } catch (error) {
     if (error instanceof ConfChangeRefused)
       throw new RaftPanic(`a committed change of membership can't be applied: ${error.rule}`, { cause: error });
@@ -61,7 +61,7 @@ export function setMembers(peer: PeerState, members: RaftMembership): void {
   peer.conf = members.conf;
   peer.progress = members.progress;
   peer.own = members.progress.get(peer.id) ?? null;
-  peer.peers = [...members.progress.values()].sort((a, b) => byLengthThenUnits(a.id, b.id));
+  peer.peers = [...members.progress.values()].sort((a, b) => byLengthThenCodeUnits(a.id, b.id));
   const learners = new Set(members.conf.learners);
   for (const progress of peer.peers) progress.learner = learners.has(progress.id);
   const half = (ids: readonly NodeId[]): Progress[] => peer.peers.filter((progress) => ids.includes(progress.id));

@@ -51,7 +51,7 @@ export class ProposalBatcher {
     this.#batch = [];
     const problem = peer.step({ type: "propose", proposals: batch.map(({ proposal }) => proposal) });
     if (problem === undefined) return;
-    for (const { ticket } of batch) service.refused(ticket, problem.why, stamp);
+    for (const { ticket } of batch) service.onDropped(ticket, problem.why, stamp);
   }
 
   appliedAs({ term, index }: LogEntry, envelope: Envelope | null): AppliedEntry {

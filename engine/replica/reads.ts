@@ -51,7 +51,7 @@ export class PendingReads {
     for (const [context, read] of this.waiting) {
       if (read.index === null || read.index > applied) continue;
       this.waiting.delete(context);
-      service.readable(read.ticket, stamp);
+      service.onReadable(read.ticket, stamp);
     }
     if (this.waiting.size === 0) this.retryAt = null;
   }

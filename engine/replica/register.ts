@@ -51,11 +51,11 @@ export class Register implements Service {
     this.#host = host;
   }
 
-  accepted(connection: ConnectionId, from: ProcessId): void {
+  onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#clients.set(connection, from);
   }
 
-  received(connection: ConnectionId, data: unknown): void {
+  onData(connection: ConnectionId, data: unknown): void {
     const { request, body } = data as RegisterMessage;
     const asked = body as RegisterRequest;
     if (asked.type === "write") return this.#write(connection, request, asked.value);
@@ -65,14 +65,14 @@ export class Register implements Service {
     this.#waiting.push({ ticket, connection, request });
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     this.#clients.delete(connection);
     for (const waiting of this.#waiting)
       if (waiting.connection === connection) this.#requireHost().forget(waiting.ticket);
     this.#waiting = this.#waiting.filter((waiting) => waiting.connection !== connection);
   }
 
-  message(): void {}
+  onMessage(): void {}
 
   apply(command: LogCommand, { entry, ticket }: AppliedEntry): void {
     this.#value = command.as(valueOf);
@@ -88,21 +88,21 @@ export class Register implements Service {
     this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
   }
 
-  confApplied(): void {}
+  onConfApplied(): void {}
 
-  readable(ticket: ServiceTicket): void {
+  onReadable(ticket: ServiceTicket): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#answerRead(waiting, "linearizable");
   }
 
-  refused(ticket: ServiceTicket, why: Reason): void {
+  onDropped(ticket: ServiceTicket, why: Reason): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#refuse(waiting, why);
   }
 
-  roleChanged(): void {}
+  onRoleChange(): void {}
 
-  woke(): void {}
+  onWake(): void {}
 
   label(command: LogCommand): string {
     return command.as(valueOf);

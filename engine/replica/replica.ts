@@ -144,15 +144,15 @@ export class Replica implements Process {
       case "synced":
         return this.#onSynced(input.token);
       case "accepted":
-        return this.#service.accepted(input.connection, input.from);
+        return this.#service.onAccept(input.connection, input.from);
       case "received":
-        return this.#service.received(input.connection, input.data, stamp);
+        return this.#service.onData(input.connection, input.data, stamp);
       case "closed":
-        return this.#service.closed(input.connection, stamp);
+        return this.#service.onClose(input.connection, stamp);
       case "asked":
         return this.#onCommand(input.ask);
       case "connected":
-        return this.#service.connected?.(input.connection, stamp);
+        return this.#service.onConnect?.(input.connection, stamp);
     }
   }
 
@@ -165,7 +165,7 @@ export class Replica implements Process {
     while (this.#awaitedSyncToken === 0) {
       const ready = peer.ready();
       if (ready === null) break;
-      if (ready.soft !== null) this.#service.roleChanged(peer.status(), stamp);
+      if (ready.soft !== null) this.#service.onRoleChange(peer.status(), stamp);
       if (ready.persist !== null) this.#persist(ready.persist);
       if (ready.send.length > 0) this.#sendOrHold(ready.send);
       if (ready.apply.length > 0) this.#apply(ready.apply, stamp);
@@ -363,7 +363,7 @@ export class Replica implements Process {
     this.#reads.retryIfDue(peer, this.#now);
     if (this.#serviceWakeAt !== null && this.#now >= this.#serviceWakeAt) {
       this.#serviceWakeAt = null;
-      this.#service.woke(stamp);
+      this.#service.onWake(stamp);
     }
   }
 
@@ -375,7 +375,7 @@ export class Replica implements Process {
   // ── the network ──
 
   #onMessage(from: ProcessId, message: Message | ServiceMessage, stamp: Stamp): void {
-    if (message.type === "service") return this.#service.message(from as string as NodeId, message.data, stamp);
+    if (message.type === "service") return this.#service.onMessage(from as string as NodeId, message.data, stamp);
     const hasJustWoken = stamp.mono - stamp.awake > this.#pausedFor;
     if (hasJustWoken && message.type === "ForwardProposal" && this.#service.proposesAside === true)
       this.#lateProposals.push(message);
@@ -538,7 +538,7 @@ export class Replica implements Process {
     const vetoed = this.#service.vetoes?.(own) ?? false;
     this.#emit?.({ type: "conf-change-applied", index: entry.index });
     const after = peer.applyConfChange(taken && !vetoed ? change : withoutSteps(change));
-    this.#service.confApplied(own, after, this.#proposals.appliedAs(entry, envelope), stamp);
+    this.#service.onConfApplied(own, after, this.#proposals.appliedAs(entry, envelope), stamp);
   }
 
   #applyCommand(entry: LogEntry, stamp: Stamp): void {

@@ -92,26 +92,26 @@ export interface Service {
   readonly proposesAside?: boolean;
   /** Called before any input, but after `restore` (if the disk held a snapshot) or `resume`. */
   start(host: ServiceHost): void;
-  accepted(connection: ConnectionId, from: ProcessId): void;
-  received(connection: ConnectionId, data: unknown, stamp: Stamp): void;
+  onAccept(connection: ConnectionId, from: ProcessId): void;
+  onData(connection: ConnectionId, data: unknown, stamp: Stamp): void;
   /** A connection that this service asked for is open. */
-  connected?(connection: ConnectionId, stamp: Stamp): void;
-  closed(connection: ConnectionId, stamp: Stamp): void;
+  onConnect?(connection: ConnectionId, stamp: Stamp): void;
+  onClose(connection: ConnectionId, stamp: Stamp): void;
   /** A datagram from another member's service. */
-  message(from: NodeId, data: unknown, stamp: Stamp): void;
+  onMessage(from: NodeId, data: unknown, stamp: Stamp): void;
 
   /** Applies one committed command. */
   apply(command: LogCommand, applied: AppliedEntry, stamp: Stamp): void;
   /** Whether the service rejects a committed membership change. Raft then applies it as a no-op. */
   vetoes?(change: ConfChange): boolean;
   /** A membership change took effect, resulting in `conf`. */
-  confApplied(change: ConfChange, conf: ConfState, applied: AppliedEntry, stamp: Stamp): void;
-  readable(ticket: ServiceTicket, stamp: Stamp): void;
+  onConfApplied(change: ConfChange, conf: ConfState, applied: AppliedEntry, stamp: Stamp): void;
+  onReadable(ticket: ServiceTicket, stamp: Stamp): void;
   /** The proposal was dropped and will not be applied. */
-  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void;
+  onDropped(ticket: ServiceTicket, why: Reason, stamp: Stamp): void;
   /** The member's role or known leader changed. */
-  roleChanged(status: PeerStatus, stamp: Stamp): void;
-  woke(stamp: Stamp): void;
+  onRoleChange(status: PeerStatus, stamp: Stamp): void;
+  onWake(stamp: Stamp): void;
 
   /** A short label for the command in the log view. */
   label(command: LogCommand): string;

@@ -97,7 +97,7 @@ export class RunExecution {
   replayOne(commands: readonly Recorded[], limit: RunPosition): boolean {
     const next = this.next(commands, limit);
     if (next === null) return false;
-    if (next === "round") this.sim.runRoundHere(this.inline);
+    if (next === "round") this.sim.runRoundInline(this.inline);
     else this.redo(next, this.inline);
     return true;
   }

@@ -65,7 +65,7 @@ export function markMessages(
     if (wanted.delete(event.message)) marks.set(event.message, { ...signature, after, count });
   });
   for (const { n, at, command } of commands) {
-    while (wanted.size > 0 && sim.n < n) sim.runRoundHere(host);
+    while (wanted.size > 0 && sim.n < n) sim.runRoundInline(host);
     if (wanted.size === 0) break;
     after += 1;
     counts.clear();

@@ -16,7 +16,7 @@ export interface RecordGuard {
   /** Returns whether the command is recorded. If it is the first that is not, the record ends at `before`. */
   admit(command: Command, before: HashedPosition): boolean;
   /** Reports the run's furthest position, because events also count against the limit. */
-  reached(head: HashedPosition): void;
+  onAdvance(head: HashedPosition): void;
   /** Reports that the run has dropped its unrecorded part. */
-  rewound(): void;
+  onRewind(): void;
 }

@@ -122,7 +122,7 @@ class Rerun {
       this.#catchMessages(at);
       if (sim.nextAt > at || (sim.nextAt === at && sim.n === n)) break;
       if (sim.n >= this.#request.eventsMax) return false;
-      sim.runRoundHere(this.#host);
+      sim.runRoundInline(this.#host);
       if (sim.now <= this.#request.at) this.#eventsAtDisplayTime = sim.n;
     }
     sim.idleUntil(at);

@@ -200,7 +200,7 @@ export class Run {
     if (live.labSteps !== null) live.labSteps.breakpoints = this.#breakpoints;
     for (let next = live.next(this.#commands, limit); next !== null; next = live.next(this.#commands, limit)) {
       if (next !== "round") live.redo(next, this.#remote ?? live.inline);
-      else if (this.#remote === null) live.sim.runRoundHere(live.inline);
+      else if (this.#remote === null) live.sim.runRoundInline(live.inline);
       // Rounds must run sequentially for the run to be deterministic.
       // oxlint-disable-next-line no-await-in-loop
       else await this.#remoteRound(this.#remote);
@@ -231,7 +231,7 @@ export class Run {
     const { position } = this;
     if (comparePositions(position, this.#head) <= 0) return;
     this.#head = position;
-    this.guard?.reached({ ...position, hash: this.hash });
+    this.guard?.onAdvance({ ...position, hash: this.hash });
   }
 
   /** Moves the head back to the end of the record. Returns false if the whole run is recorded. */
@@ -239,7 +239,7 @@ export class Run {
     if (!this.guard?.end) return false;
     const { n, at, commands } = this.guard.end;
     this.#head = { n, at, commands };
-    this.guard.rewound();
+    this.guard.onRewind();
     return true;
   }
 

@@ -14,7 +14,7 @@ type Traced = TraceEvent<{ readonly type: string }>;
 function traceOf(config: RunConfig, until: Micros): Traced[] {
   const trace: Traced[] = [];
   const sim = new Simulator(ALL_SYSTEMS.sim({ seed: 7, config }), (traced) => trace.push({ ...traced }));
-  sim.runHere(new InlineHost(ALL_SYSTEMS.build), until);
+  sim.runInline(new InlineHost(ALL_SYSTEMS.build), until);
   return trace;
 }
 

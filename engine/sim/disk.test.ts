@@ -11,9 +11,9 @@ describe("a crash", () => {
   it("loses unsynced writes", () => {
     const disk = new Disk();
     disk.append("a", bytes(1, 2));
-    disk.syncBegins();
+    disk.beginSync();
     disk.append("a", bytes(3));
-    disk.syncEnds();
+    disk.endSync();
     disk.append("b", bytes(4));
     disk.crash(false, rngFor(1, "disk"));
     expect(contents(disk)).toEqual({ a: [1, 2] });
@@ -22,7 +22,7 @@ describe("a crash", () => {
   it("loses writes whose sync is still in progress", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
-    disk.syncBegins();
+    disk.beginSync();
     disk.crash(false, rngFor(1, "disk"));
     expect(contents(disk)).toEqual({});
   });
@@ -31,8 +31,8 @@ describe("a crash", () => {
     const disk = new Disk();
     disk.append("a", bytes(1, 2, 3));
     disk.append("b", bytes(4));
-    disk.syncBegins();
-    disk.syncEnds();
+    disk.beginSync();
+    disk.endSync();
     disk.truncate("a", 1);
     disk.append("a", bytes(9));
     disk.remove("b");
@@ -45,8 +45,8 @@ describe("a crash", () => {
     for (let seed = 0; seed < 60; seed += 1) {
       const disk = new Disk();
       disk.append("a", bytes(1));
-      disk.syncBegins();
-      disk.syncEnds();
+      disk.beginSync();
+      disk.endSync();
       disk.append("a", bytes(2, 3, 4));
       disk.crash(true, rngFor(seed, "disk"));
       const held = contents(disk)["a"] ?? [];
@@ -59,8 +59,8 @@ describe("a crash", () => {
   it("leaves a file that can still be appended to", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
-    disk.syncBegins();
-    disk.syncEnds();
+    disk.beginSync();
+    disk.endSync();
     disk.append("a", bytes(2));
     disk.crash(false, rngFor(1, "disk"));
     disk.append("a", bytes(3));
@@ -72,8 +72,8 @@ describe("a disk checkpoint", () => {
   it("is unaffected by changes to the original after a crash", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
-    disk.syncBegins();
-    disk.syncEnds();
+    disk.beginSync();
+    disk.endSync();
     disk.append("a", bytes(2));
     const kept = disk.state();
     disk.crash(false, rngFor(1, "disk"));
@@ -88,12 +88,12 @@ describe("a disk checkpoint", () => {
   it("resumes identically, without affecting the original", () => {
     const disk = new Disk();
     disk.append("a", bytes(1));
-    disk.syncBegins();
+    disk.beginSync();
     disk.append("a", bytes(2));
     const copy = new Disk(disk.state());
     disk.append("a", bytes(3));
     copy.append("a", bytes(4));
-    copy.syncEnds();
+    copy.endSync();
     copy.crash(false, rngFor(1, "disk"));
     expect(contents(copy)).toEqual({ a: [1] });
     expect(contents(disk)).toEqual({ a: [1, 2, 3] });
@@ -131,7 +131,7 @@ describe("spliced chunks", () => {
       () => disk.append("a", bytes(9)),
       () => disk.size("a") > 0 && disk.truncate("a", rng.below(disk.size("a"))),
       () => disk.size("a") > 0 && disk.flip("a", rng.below(disk.size("a")), rng.below(8)),
-      () => [disk.syncBegins(), disk.syncEnds()],
+      () => [disk.beginSync(), disk.endSync()],
       () => disk.crash(true, rng),
       () => checkpoints.push(disk.state()),
       () => (disk = new Disk(structuredClone(checkpoints.at(-1)))),

@@ -110,12 +110,12 @@ export class Disk {
     this.#delete(name);
   }
 
-  syncBegins(): void {
+  beginSync(): void {
     this.#barriers.push(this.#undo.length);
   }
 
   /** Completes the oldest pending sync. */
-  syncEnds(): void {
+  endSync(): void {
     const durable = this.#barriers.shift();
     assert(durable !== undefined, "no sync is in progress");
     removeFirst(this.#undo, durable);

@@ -37,8 +37,8 @@ export class Launcher {
     if (image !== null) {
       if (proc.state !== "absent") machines.retire(proc);
       for (const { name, bytes } of image.files) proc.disk.append(name, bytes);
-      proc.disk.syncBegins();
-      proc.disk.syncEnds();
+      proc.disk.beginSync();
+      proc.disk.endSync();
       this.founding = { cluster: image.cluster, machines: [...(this.founding?.machines ?? []), machine] };
     }
     if (proc.state === "absent") machines.spawn(proc);

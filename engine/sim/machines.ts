@@ -123,7 +123,7 @@ export class Machines {
   // ── the disk ──
 
   sync(proc: SimProcess, token: number): void {
-    proc.disk.syncBegins();
+    proc.disk.beginSync();
     const { fsyncMin, fsyncMax } = proc.diskQuality;
     proc.syncEndsAt = Math.max(this.#core.now, proc.syncEndsAt) + proc.diskRng.between(fsyncMin, fsyncMax);
     const cause = this.#core.emit(proc, { type: "sync-began", token, endsAt: proc.syncEndsAt });

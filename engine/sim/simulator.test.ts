@@ -64,14 +64,14 @@ function start(network: Partial<LinkQuality> = {}, torn = false): void {
     settings: SETTINGS,
   };
   sim = new Simulator(config, (event) => events.push({ ...event }));
-  sim.runHere(host, 0);
+  sim.runInline(host, 0);
 }
 
 const probe = (id: ProcessId): Probe => probes.get(id) as Probe;
 const inputs = (id: ProcessId): ProcessInput[] => probe(id).seen.map(({ input }) => input);
 const messages = (id: ProcessId): unknown[] =>
   inputs(id).flatMap((input) => (input.type === "message" ? [input.message] : []));
-const run = (ms: number): void => sim.runHere(host, sim.now + ms * MS);
+const run = (ms: number): void => sim.runInline(host, sim.now + ms * MS);
 const order = (command: Command) => sim.command(command, host);
 const happened = (type: SimulatorEvent["type"]): TraceEvent<SimulatorEvent>[] =>
   (events as TraceEvent<SimulatorEvent>[]).filter(({ event }) => event.type === type);

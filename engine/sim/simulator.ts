@@ -230,7 +230,7 @@ export class Simulator {
   // ── rounds ──
 
   /** Runs one round with the processes in this thread. */
-  runRoundHere(host: SyncHost): void {
+  runRoundInline(host: SyncHost): void {
     this.#collectRound();
     for (const proc of this.#started) host.start(proc.spec, this.#rngOf(proc), proc.out);
     for (const proc of this.#round) {
@@ -252,8 +252,8 @@ export class Simulator {
   }
 
   /** Runs all rounds up to and including time `to`, then sets the clock to `to`. */
-  runHere(host: SyncHost, to: Micros): void {
-    while (this.nextAt <= to) this.runRoundHere(host);
+  runInline(host: SyncHost, to: Micros): void {
+    while (this.nextAt <= to) this.runRoundInline(host);
     if (this.#core.now < to) this.#core.now = to;
   }
 
@@ -326,7 +326,7 @@ export class Simulator {
       case "synced":
         if (event.incarnation !== proc.incarnation || !isUp(proc)) return;
         this.#n += 1;
-        proc.disk.syncEnds();
+        proc.disk.endSync();
         return this.#onArrival(proc, { type: "synced", token: event.id }, event);
       case "boot":
         if (event.incarnation !== proc.incarnation || proc.state !== "booting") return;

@@ -25,11 +25,11 @@ export interface ShownScene
    * True if the script chose the still frame. A player that would otherwise stop at the scene's end stops there too.
    */
   readonly hasStill: boolean;
-  readonly turn?: JudgedTurn;
+  readonly turn?: EvaluatedTurn;
 }
 
 /** A turn (a scene that asks the user to act), with whether and how the user solved it in this replay. */
-export interface JudgedTurn extends UserTurn {
+export interface EvaluatedTurn extends UserTurn {
   /** When the outcome is reached, and the action that led there. Both are null if it is not reached. */
   readonly doneAt: Micros | null;
   readonly doneBy: RecordedAction | null;
@@ -100,8 +100,8 @@ export function layOut(script: StoryScript, index: number, replay: Replay): Chap
 }
 
 /** The scene that is still waiting for the user to act, if any. */
-export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: JudgedTurn }) | undefined {
-  return scenes.find((scene): scene is ShownScene & { turn: JudgedTurn } => scene.turn?.doneBy === null);
+export function openTurn({ scenes }: Chapter): (ShownScene & { readonly turn: EvaluatedTurn }) | undefined {
+  return scenes.find((scene): scene is ShownScene & { turn: EvaluatedTurn } => scene.turn?.doneBy === null);
 }
 
 const tailOf = ({ speed }: StoryScript): Micros => TAIL_SECONDS * speed * SECOND;
@@ -150,7 +150,7 @@ function placeScenes(script: StoryScript, sceneIndexes: readonly number[], repla
 }
 
 /** Decides whether the user solved a turn. An action taken before the turn counts too, if it leads to the outcome. */
-function evaluateTurn(turn: UserTurn, replay: Replay, from: Micros): JudgedTurn {
+function evaluateTurn(turn: UserTurn, replay: Replay, from: Micros): EvaluatedTurn {
   const since = Math.max(from, replay.userActions[0]?.at ?? replay.endsAt + 1);
   const doneAt = since > replay.endsAt ? null : firstAt(turn.goal ?? turn.until, replay, since);
   if (doneAt === null)

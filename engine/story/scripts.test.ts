@@ -16,7 +16,7 @@ import type { RecordedAction, Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
-import { solved } from "./solved.ts";
+import { solveChapter } from "./solved.ts";
 import { plotOf, type ScriptedStory, type StoryScene } from "./story-data.ts";
 import { instantAt, lengthOf, playbackTimeAt, timeScaleOf } from "./time-scale.ts";
 
@@ -44,7 +44,7 @@ describe.each(CHAPTERS)("%s, from scene %i", (_, number, story) => {
   let replay: Replay;
   let chapter: Chapter;
   beforeAll(() => {
-    ({ replay, chapter } = solved(ALL_SYSTEMS, story, number - 1));
+    ({ replay, chapter } = solveChapter(ALL_SYSTEMS, story, number - 1));
   }, 60_000);
 
   it("reaches every scene, and every claim holds", () => {

@@ -7,7 +7,7 @@ import { plotOf, type ScriptedStory } from "./story-data.ts";
 import { solutionOf } from "./turn.ts";
 
 /** Lays out the chapter that begins with scene `first`, solving each turn as "Show me" does. */
-export function solved(
+export function solveChapter(
   registry: SystemRegistry,
   story: ScriptedStory,
   first: number,
@@ -18,5 +18,5 @@ export function solved(
   const { turn, from = 0 } = chapter.scenes.find((scene) => scene.turn?.doneBy === null) ?? {};
   const command = turn === undefined ? null : solutionOf(turn, replay, from);
   if (command === null || own.some(({ at }) => at > from)) return { replay, chapter };
-  return solved(registry, story, first, [...own, { at: from + 1, command }]);
+  return solveChapter(registry, story, first, [...own, { at: from + 1, command }]);
 }

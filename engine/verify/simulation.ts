@@ -89,7 +89,7 @@ export class Simulation implements FaultHost {
   /** Runs one round if there is one by `limit`. Otherwise moves the clock there and returns false. */
   protected advance(limit: Micros): boolean {
     const hasRound = this.sim.nextAt <= limit;
-    if (hasRound) this.sim.runRoundHere(this.#host);
+    if (hasRound) this.sim.runRoundInline(this.#host);
     else this.sim.idleUntil(limit);
     return hasRound;
   }

@@ -15,7 +15,7 @@ import { rerunCommands } from "../../engine/scenario/rerun.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { replayOf } from "../../engine/story/excerpt.ts";
 import { runPlot } from "../../engine/story/run-plot.ts";
-import { solved } from "../../engine/story/solved.ts";
+import { solveChapter } from "../../engine/story/solved.ts";
 
 export * from "../../app/features/export/gif.ts";
 export * from "../../app/features/export/clip.ts";
@@ -57,7 +57,7 @@ function ofScript(story: ScriptedStory, request: PictureRequest): Found {
   const { script } = story;
   const named = Number(/scene:(\d+)/.exec(`${request.from} ${request.to}`)?.[1] ?? 1) - 1;
   if (!(named in script.scenes)) throw new Error(`${story.id} has the scenes 1 to ${script.scenes.length}.`);
-  const { replay, chapter } = solved(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
+  const { replay, chapter } = solveChapter(ALL_SYSTEMS, story, chapterOf(script, named)[0] ?? 0);
   const marks = new Map<string, TimeSpan>();
   if (chapter.first === 0) marks.set("poster", instant(Math.min(chapter.to, script.poster * SECOND)));
   for (const { index, from, to, stillTime, hasStill } of chapter.scenes)

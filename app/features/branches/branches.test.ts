@@ -5,7 +5,7 @@ import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { compareBranches } from "../../../engine/story/compare-branches.ts";
 import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";
-import { solved } from "../../../engine/story/solved.ts";
+import { solveChapter } from "../../../engine/story/solved.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { alternativesOf } from "../../playback/replay/alternatives.ts";
 import { factsAt } from "./difference.ts";
@@ -24,7 +24,7 @@ const storyOf = (id: string) =>
 /** As the page has it after a click on this offer at the end of a story's first chapter. */
 function click(id: string, label: string, actions: readonly RecordedAction[] = []) {
   const story = storyOf(id);
-  const { replay, chapter } = solved(ALL_SYSTEMS, story, 0, actions);
+  const { replay, chapter } = solveChapter(ALL_SYSTEMS, story, 0, actions);
   const { plans } = present(
     alternativesOf(story, { replay, chapter, undone: null }, true).find(
       (one) => textOf(one.label, MESSAGES.en) === label,

@@ -10,7 +10,7 @@ import css from "./view.module.css";
 export function Steps({ model, charted: { narrator }, unseen }: DiagramProps & { readonly unseen?: boolean }) {
   const answer = useStore(model.store, (state) => state.answer);
   return answer === null ? null : (
-    <ol className={unseen ? "heard" : css["steps"]}>
+    <ol className={unseen ? "sr-only" : css["steps"]}>
       {answer.steps.map(({ phrase }, place) => (
         <li key={place}>{narrator.phrase(phrase)}</li>
       ))}

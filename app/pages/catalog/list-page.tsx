@@ -13,7 +13,7 @@ export function ListPage({ outcomes }: { readonly outcomes: readonly RunOutcome[
   const [first, ...others] = stories;
   return (
     <main className="list">
-      <h1 className="heard">
+      <h1 className="sr-only">
         <Bilingual render={({ view }) => view.stories} />
       </h1>
       {first !== undefined && <FirstStory story={first} />}
@@ -104,7 +104,7 @@ function ResultCount({ stories, cases }: { readonly stories: number; readonly ca
         </p>
       </div>
       <fieldset>
-        <legend className="heard">
+        <legend className="sr-only">
           <Bilingual render={({ byEnding }) => byEnding} />
         </legend>
         {(["all", "wrong", "well"] as const).map((tone) => (

@@ -149,7 +149,7 @@ export function Legend({ of }: { readonly of: readonly RunOutcome[] }) {
 /** SVG definitions shared by all images on a page. */
 export function Shapes() {
   return (
-    <svg className="heard" aria-hidden>
+    <svg className="sr-only" aria-hidden>
       <defs>
         <pattern id="hatching" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
           <rect width="6" height="6" />

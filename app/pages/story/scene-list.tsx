@@ -1,6 +1,6 @@
 /** The chapter's scenes, with the current one highlighted. */
 import { useEffect, useRef } from "react";
-import { describeAction, isSuggestedAction, type JudgedTurn } from "../../../engine/replay.ts";
+import { describeAction, isSuggestedAction, type EvaluatedTurn } from "../../../engine/replay.ts";
 import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
@@ -52,7 +52,7 @@ export function SceneList() {
           </li>
         ))}
       </ol>
-      <p className="heard" aria-live="polite" aria-atomic>
+      <p className="sr-only" aria-live="polite" aria-atomic>
         {begun && current !== undefined
           ? `${strings.scene(first + now + 1, strings.of(current.title))} ${strings.of(current.text)}`
           : ""}
@@ -62,7 +62,7 @@ export function SceneList() {
 }
 
 interface TurnProps {
-  readonly turn: JudgedTurn;
+  readonly turn: EvaluatedTurn;
 }
 
 /** A turn is done once the playhead has reached its outcome. */

@@ -6,7 +6,7 @@ import {
   applyById,
   applyPart,
   assert,
-  byLengthThenUnits,
+  byLengthThenCodeUnits,
   type ClientView,
   type Delta,
   FAULTS_KEPT,
@@ -103,7 +103,7 @@ function applyViolation({ violation }: Mirror, { whole, violation: changed }: De
 }
 
 function sortedIds(items: ReadonlyMap<ProcessId, unknown>): readonly ProcessId[] {
-  return [...items.keys()].toSorted(byLengthThenUnits);
+  return [...items.keys()].toSorted(byLengthThenCodeUnits);
 }
 
 function applyLogs(before: ReadonlyMap<ProcessId, LogView>, delta: Delta): ReadonlyMap<ProcessId, LogView> {

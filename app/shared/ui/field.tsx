@@ -16,7 +16,7 @@ export function TextField({ label, onChange, problem = null, what, bare = false,
   const description = problem ?? what;
   return (
     <div className={css["field"]}>
-      <label htmlFor={id} className={bare ? "heard" : css["label"]}>
+      <label htmlFor={id} className={bare ? "sr-only" : css["label"]}>
         {label}
       </label>
       <input

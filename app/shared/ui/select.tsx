@@ -17,7 +17,7 @@ export function Select({ label, value, options, onChange, bare = false, what }: 
   const id = useId();
   return (
     <div className={css["field"]}>
-      <label htmlFor={id} className={bare ? "heard" : css["label"]}>
+      <label htmlFor={id} className={bare ? "sr-only" : css["label"]}>
         {label}
       </label>
       <select id={id} className={css["select"]} value={value} onChange={(event) => onChange(event.target.value)}>

@@ -62,7 +62,7 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
   }, [runId, language, text, list, ids]);
 
   return (
-    <div className="heard">
+    <div className="sr-only">
       {summary.split("\n").map((line) => (
         <p key={line}>{line}</p>
       ))}

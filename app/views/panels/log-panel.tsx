@@ -146,7 +146,7 @@ function LogTable({ members }: { readonly members: readonly ProcessId[] }) {
   const compacted = useView(anyCompacted);
   return (
     <table className={css["table"]}>
-      <caption className="heard">{text("log.table")}</caption>
+      <caption className="sr-only">{text("log.table")}</caption>
       <thead>
         <tr>
           <th scope="col">{text("log.column.member")}</th>

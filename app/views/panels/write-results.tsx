@@ -65,7 +65,7 @@ function Writes({ clients, members }: WritesProps) {
   const { text } = useLanguage();
   return (
     <table className={css["writes"]}>
-      <caption className="heard">{text("write.list")}</caption>
+      <caption className="sr-only">{text("write.list")}</caption>
       <thead>
         <tr>
           <th scope="col">{text("write.value")}</th>
@@ -129,7 +129,7 @@ function Mark({ member, entry }: { readonly member: ProcessId; readonly entry: W
   const words = text("write.at", { member, stage: text(`write.stage.${stage}`) });
   return (
     <span className={css["mark"]} data-term="" data-stage={stage} style={{ "--term": entry?.term ?? 0 }} title={words}>
-      <span className="heard">{words}</span>
+      <span className="sr-only">{words}</span>
     </span>
   );
 }

@@ -83,7 +83,7 @@ class Member {
       truncate: (file, length) => this.disk.truncate(file, length),
       remove: (file) => this.disk.remove(file),
       sync: (token) => {
-        this.disk.syncBegins();
+        this.disk.beginSync();
         this.inbox.push({ type: "synced", token });
       },
       open: () => undefined,
@@ -107,7 +107,7 @@ class Member {
     const inputs = this.inbox.splice(0);
     if (inputs.length === 0) return false;
     for (const input of inputs) {
-      if (input.type === "synced") this.disk.syncEnds();
+      if (input.type === "synced") this.disk.endSync();
       this.replica.step(input, this.stamp);
     }
     this.replica.flush(this.stamp);

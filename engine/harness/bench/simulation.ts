@@ -74,7 +74,7 @@ function bareSimulator(timing: TimingProfile): CountedSimulation {
   const host = new InlineHost(build);
   const client = present(clientIds(config)[0], "a client");
   return {
-    runTo: (at) => sim.runHere(host, at),
+    runTo: (at) => sim.runInline(host, at),
     now: () => sim.now,
     events: () => sim.n,
     write: (value) => {

@@ -1,6 +1,6 @@
 /** A minimal gRPC client on Node's HTTP/2, for tests and benchmarks of the gateway and of a real etcd. */
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http2";
-import { framed } from "../../node/wire/grpc-messages.ts";
+import { frameMessage } from "../../node/wire/grpc-messages.ts";
 import { pathOf } from "../../node/wire/grpc.ts";
 import { fromArray } from "../../systems/etcd/core/api/bytes.ts";
 import { type AnyMethod, METHODS, type RequestOf, type ResponseOf } from "../../systems/etcd/core/api/methods.ts";
@@ -49,7 +49,7 @@ export class TestGrpcClient {
     method: Method,
     fields: Partial<RequestOf<Method>>,
   ): Promise<ResponseOf<Method>> {
-    const { code, message, body } = await this.send(pathOf(method), framed(bytesOf(method, fields)));
+    const { code, message, body } = await this.send(pathOf(method), frameMessage(bytesOf(method, fields)));
     if (code !== 0) throw new Error(`${code}: ${message}`);
     return decode(METHODS[method].response, body) as ResponseOf<Method>;
   }

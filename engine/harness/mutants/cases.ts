@@ -49,7 +49,7 @@ class RaftScenario {
 
   run(span: Micros): this {
     const end = this.#sim.now + span;
-    while (!this.hasViolation && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
+    while (!this.hasViolation && this.#sim.nextAt <= end) this.#sim.runRoundInline(this.#host);
     if (!this.hasViolation) this.#sim.idleUntil(end);
     return this;
   }

@@ -475,7 +475,7 @@ const CASES = {
     for (const fixture of [ahead, behind]) fixture.put("a");
     for (let i = 0; i < 3; i += 1) ahead.put("a");
     behind.state.restore(ahead.state.snapshot());
-    behind.watchable.restored();
+    behind.watchable.onRestore();
     behind.sync();
     behind.put("a");
     return firstMismatch([

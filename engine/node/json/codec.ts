@@ -160,10 +160,10 @@ function jsonOf(field: ProtoField, value: unknown): Json {
  * Expands `{"$fill":[text, n]}` to the base64 of `text` repeated n times. Recorded requests use this form to abbreviate
  * long values.
  */
-export function fill(json: Json): Json {
-  if (Array.isArray(json)) return json.map((item: Json) => fill(item));
+export function expandFill(json: Json): Json {
+  if (Array.isArray(json)) return json.map((item: Json) => expandFill(item));
   if (json === null || typeof json !== "object") return json;
   const [text, count] = ((json as { readonly [key: string]: Json })["$fill"] ?? []) as readonly [string?, number?];
   if (text !== undefined) return Buffer.from(text.repeat(count ?? 0), "utf8").toString("base64");
-  return Object.fromEntries(Object.entries(json).map(([key, value]) => [key, fill(value as Json)]));
+  return Object.fromEntries(Object.entries(json).map(([key, value]) => [key, expandFill(value as Json)]));
 }

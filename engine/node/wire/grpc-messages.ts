@@ -7,7 +7,7 @@ import { MESSAGE_BYTES_MAX } from "../../sim/commands/outside.ts";
 const HEAD_BYTES = 5;
 export const ENCODINGS = ["identity", "gzip", "deflate"];
 
-export function framed(message: Bytes): Buffer {
+export function frameMessage(message: Bytes): Buffer {
   const bytes = Buffer.allocUnsafe(HEAD_BYTES + message.length);
   bytes[0] = 0;
   bytes.writeUInt32BE(message.length, 1);

@@ -4,7 +4,7 @@ import { type Bytes, fromText } from "../../systems/etcd/core/api/bytes.ts";
 import { CODES, type EtcdError } from "../../systems/etcd/core/api/errors.ts";
 import { type AnyMethod, isStream, METHODS } from "../../systems/etcd/core/api/methods.ts";
 import type { RpcCall, ResponseSink, ClientConnection } from "../client-connection.ts";
-import { ENCODINGS, framed, MessageReader } from "./grpc-messages.ts";
+import { ENCODINGS, frameMessage, MessageReader } from "./grpc-messages.ts";
 import type { Http2Headers, StreamHandler } from "./http2.ts";
 import type { ResponseWriter } from "./replies.ts";
 import { tokenIn } from "./token.ts";
@@ -41,7 +41,7 @@ export class GrpcCall implements StreamHandler {
       if (this.#state === "finished") return;
       if (this.#state === "new") this.#reply.head(HEAD);
       this.#state = "answering";
-      this.#reply.data(framed(bytes), taken);
+      this.#reply.data(frameMessage(bytes), taken);
     },
     end: (error) => this.#finish(error),
   };

@@ -1,5 +1,5 @@
 /** Reduces trace events to the cluster's environment: cut links, slow links and disks, and member settings. */
-import { byLengthThenUnits } from "../../base/compare.ts";
+import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
@@ -157,7 +157,7 @@ export class Conditions {
           left.delete(other);
         }
       }
-      groups.push(group.sort(byLengthThenUnits).join(" "));
+      groups.push(group.sort(byLengthThenCodeUnits).join(" "));
     }
     return groups;
   }

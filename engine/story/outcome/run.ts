@@ -10,7 +10,7 @@ import { ruleScenario } from "../../verify/rule-story.ts";
 import { run } from "../../verify/run.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { recordReplay } from "../record-replay.ts";
-import { solved } from "../solved.ts";
+import { solveChapter } from "../solved.ts";
 import type { Story } from "../story-data.ts";
 import { endingOf } from "./ending.ts";
 import { ProgramLanes } from "./lanes.ts";
@@ -30,7 +30,7 @@ export function outcomeOf(story: Story): RunOutcome {
   } as const;
   if (script === undefined) return { ...about, ...(lab === undefined ? runRuleStory(story) : runLab(story, lab)) };
   const solvedChapters = script.scenes.flatMap(({ chapter }, i) =>
-    i === 0 || chapter !== undefined ? solved(ALL_SYSTEMS, { ...story, script }, i) : [],
+    i === 0 || chapter !== undefined ? solveChapter(ALL_SYSTEMS, { ...story, script }, i) : [],
   );
   const { replay } = present(solvedChapters[0], `a scene of ${id}`);
   const isCompared = lab !== undefined && COMPARISONS.some(({ stories }) => stories.includes(id));

@@ -39,19 +39,19 @@ it("a client restored from a checkpoint behaves like one that never stopped", ()
     if (event.event.type === "operation-answered") answers += 1;
   });
   const host = hostOf();
-  sim.runHere(host, END / 2);
+  sim.runInline(host, END / 2);
   const middle = {
     sim: sim.state(),
     hash: hash.state(),
     processes: sim.living().map(({ id }) => structuredClone(host.get(id).checkpoint())),
   };
-  sim.runHere(host, END);
+  sim.runInline(host, END);
 
   const laterHash = new TraceHash(middle.hash);
   const later = new Simulator(config, (event) => laterHash.add(event), middle.sim);
   const laterHost = hostOf();
   later.living().forEach((spec, i) => laterHost.restore(spec, middle.processes[i], later.outOf(spec.id)));
-  later.runHere(laterHost, END);
+  later.runInline(laterHost, END);
 
   expect(answers).toBeGreaterThan(100);
   expect(later.n).toBe(sim.n);

@@ -38,7 +38,7 @@ export abstract class PostgresOracle implements Oracle {
     this.lock = lock;
   }
 
-  protected abstract placesOn(server: PgServerState, now: Micros): readonly QueueEntry[];
+  protected abstract queueOn(server: PgServerState, now: Micros): readonly QueueEntry[];
   /** Why the holder lost the lock when the primary's state changed from `before`. */
   protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LockLossReason;
 
@@ -59,7 +59,7 @@ export abstract class PostgresOracle implements Oracle {
       // A server that boots emits all its rows again at this instant.
       if (event.type === "booted") return false;
     }
-    const [places, [first]] = [this.placesOn(this.primary, at), this.facts.places];
+    const [places, [first]] = [this.queueOn(this.primary, at), this.facts.places];
     let { gone } = this.facts;
     if (first !== undefined && first.identity !== places[0]?.identity) {
       const isOwnDoing = event.type === "pg-sessions" || event.type === "pg-rows";
@@ -82,7 +82,7 @@ export abstract class PostgresOracle implements Oracle {
   }
 
   copies(): Readonly<Record<ProcessId, ProcessId>> {
-    const owners = [...this.facts.servers].map(([id, server]) => [id, this.placesOn(server, 0)[0]?.owner] as const);
+    const owners = [...this.facts.servers].map(([id, server]) => [id, this.queueOn(server, 0)[0]?.owner] as const);
     return Object.fromEntries(owners.flatMap(([id, owner]) => (owner ? [[id, owner]] : [])));
   }
 

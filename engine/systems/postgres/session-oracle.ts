@@ -28,7 +28,7 @@ export class SessionOracle extends PostgresOracle {
     }));
   }
 
-  protected placesOn({ sessions, clock }: PgServerState): readonly QueueEntry[] {
+  protected queueOn({ sessions, clock }: PgServerState): readonly QueueEntry[] {
     const holder = sessions.find((session) => this.#acquirers(session).length > 0);
     if (holder === undefined) return [];
     const waiters = sessions

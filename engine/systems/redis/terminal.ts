@@ -1,11 +1,11 @@
 /** Validates manual Redis commands from stories and links, and formats their replies. */
 import { type RawRequest, refuse, type TerminalAdapter } from "../contract/terminal.ts";
-import { inOneLine } from "./core/messages.ts";
+import { summarizeReply } from "./core/messages.ts";
 import type { RedisAnswer } from "./driver.ts";
 
 export const TERMINAL: TerminalAdapter = {
   order: parseTerminalRequest,
-  inOneLine: (body) => inOneLine((body as RedisAnswer).reply) || '""',
+  inOneLine: (body) => summarizeReply((body as RedisAnswer).reply) || '""',
 };
 
 function parseTerminalRequest({ args, server }: RawRequest): object {

@@ -99,7 +99,7 @@ const Line = memo(function Line({ number, line, tokens, here, stops, onBreakpoin
             <Badge id={id} small />
           </span>
         ))}
-        {names === "" ? null : <span className="heard">{text("code.here", { names })}</span>}
+        {names === "" ? null : <span className="sr-only">{text("code.here", { names })}</span>}
       </span>
       {step === undefined ? (
         <span className={css["number"]}>{number}</span>

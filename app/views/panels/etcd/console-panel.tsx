@@ -181,7 +181,7 @@ function Prompt({ console, field }: PromptProps) {
   return (
     <>
       <form className={css["prompt"]} onSubmit={onSubmit}>
-        <label htmlFor="console-line" className="heard">
+        <label htmlFor="console-line" className="sr-only">
           {text(busy ? "console.input" : "console.line")}
         </label>
         <span aria-hidden="true">{busy ? "›" : isOpen ? ">" : "$"}</span>

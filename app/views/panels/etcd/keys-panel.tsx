@@ -129,7 +129,7 @@ function KeysAt({ keys, revision }: { readonly keys: ReturnType<typeof keysInOrd
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className={css["scroll"]} tabIndex={0} role="group" aria-label={text("keys.table", { revision })}>
       <table className={css["table"]}>
-        <caption className="heard">{text("keys.table", { revision })}</caption>
+        <caption className="sr-only">{text("keys.table", { revision })}</caption>
         <thead>
           <tr>
             <th scope="col">{text("keys.key")}</th>

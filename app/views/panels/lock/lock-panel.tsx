@@ -1,6 +1,6 @@
 /** The Lock panel: the queue, each client's believed and actual holds, and the protected resource. */
 import { memo } from "react";
-import { type LabView, serversNamed } from "../../../../engine/index.ts";
+import { type LabView, serversLabel } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
@@ -67,7 +67,7 @@ const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
 const Waiting = memo(function Waiting({ lock, system }: { readonly lock: string; readonly system: string }) {
   const { text, find } = useLanguage();
   const { lab } = useRunState((state) => state.spec).config;
-  const facts = [lab === undefined ? null : serversNamed(lab), find(`lock.ordered.${system}`)];
+  const facts = [lab === undefined ? null : serversLabel(lab), find(`lock.ordered.${system}`)];
   return (
     <section role="group" aria-label={text("lock.queue")}>
       <h3>

@@ -9,7 +9,7 @@ export default function Announcer() {
   const describeScene = useSceneText();
   const scene = useThrottled(useScenes().shown.at(-1), SPOKEN_MS);
   return (
-    <div className="heard" aria-live="polite" aria-atomic>
+    <div className="sr-only" aria-live="polite" aria-atomic>
       {scene === undefined ? null : `${scene.n}. ${describeScene(scene).title}`}
     </div>
   );

@@ -63,6 +63,6 @@ interface TileProps {
 
 const Tile = memo(({ name, count, displayState, description }: TileProps) => (
   <li data-stand={displayState} title={description}>
-    <b>{name}</b> <small aria-hidden>{count}</small> <span className="heard">{description}</span>
+    <b>{name}</b> <small aria-hidden>{count}</small> <span className="sr-only">{description}</span>
   </li>
 ));

@@ -47,7 +47,7 @@ export function LockQueueTable() {
                   {copies[place] === true ? (
                     <i className={css["copy"]} data-counts={counts <= at ? "" : undefined} />
                   ) : null}
-                  <span className="heard">{copies[place] === true ? strings.hasCopy : strings.lacksCopy}</span>
+                  <span className="sr-only">{copies[place] === true ? strings.hasCopy : strings.lacksCopy}</span>
                 </td>
               ))}
             </tr>

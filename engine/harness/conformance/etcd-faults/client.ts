@@ -11,7 +11,7 @@ import { type AnyMethod, METHODS, type RequestOf, type ResponseOf } from "../../
 import { decode } from "../../../systems/etcd/core/api/proto.ts";
 import { bytesOf } from "../../gateway/client.ts";
 import { pathOf } from "../../../node/wire/grpc.ts";
-import { framed, MessageReader } from "../../../node/wire/grpc-messages.ts";
+import { frameMessage, MessageReader } from "../../../node/wire/grpc-messages.ts";
 import type { MatrixCluster } from "./cluster.ts";
 
 export type Headers = Readonly<Record<string, string>>;
@@ -64,7 +64,7 @@ export class MemberClient {
       for (const message of reader.read(chunk)) received.emit("message", message);
     });
     return {
-      send: (fields) => void stream.write(framed(bytesOf(method, fields))),
+      send: (fields) => void stream.write(frameMessage(bytesOf(method, fields))),
       halfClose: () => void stream.end(),
       next: async () => {
         const [message] = (await messages.next()).value as [unknown];

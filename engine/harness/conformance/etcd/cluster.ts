@@ -123,13 +123,13 @@ export class EtcdCluster {
     const end = this.sim.now + limit;
     while (!condition()) {
       if (this.sim.nextAt > end) return false;
-      this.sim.runRoundHere(this.#host);
+      this.sim.runRoundInline(this.#host);
     }
     return true;
   }
 
   pass(span: Micros): void {
-    this.sim.runHere(this.#host, this.sim.now + span);
+    this.sim.runInline(this.#host, this.sim.now + span);
   }
 
   // ── calls ──

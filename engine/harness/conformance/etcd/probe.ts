@@ -171,12 +171,12 @@ export class ProbedCluster {
     const end = this.sim.now + limit;
     while (!condition()) {
       if (this.sim.nextAt > end) throw new Error("timed out waiting for the condition");
-      this.sim.runRoundHere(this.#host);
+      this.sim.runRoundInline(this.#host);
     }
   }
 
   pass(span: number): void {
-    this.sim.runHere(this.#host, this.sim.now + span);
+    this.sim.runInline(this.#host, this.sim.now + span);
   }
 
   /** The member that most recently became leader. */

@@ -5,7 +5,7 @@
  * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
  * server's background loops.
  */
-import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
+import { expandFill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
 import { httpStatus } from "../../../node/json/routes.ts";
 import { gatewayOf } from "../../../node/release.ts";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
@@ -115,7 +115,8 @@ class RealRecorder implements EtcdRecorder {
 
   async #post(path: string, request: object | string, signal: AbortSignal | null = null): Promise<Answer> {
     if (typeof request !== "string") this.#names.noteChosen(path, request as Json);
-    const body = typeof request === "string" ? request : JSON.stringify(fill(this.#names.expand(request as Json)));
+    const body =
+      typeof request === "string" ? request : JSON.stringify(expandFill(this.#names.expand(request as Json)));
     const headers = this.#token === null ? {} : { authorization: this.#token };
     const { status, text } = await fetch(this.#etcd.url + path, { method: "POST", body, signal, headers }).then(
       async (response) => ({ status: response.status, text: await response.text() }),
@@ -184,7 +185,7 @@ class RealRecorder implements EtcdRecorder {
     const got = stream.got as readonly WatchResponse[];
     const before = got.length;
     const fresh = (is: (response: WatchResponse) => boolean) => () => stream.ended || got.slice(before).some(is);
-    const request = readMessage(WatchRequest, JSON.stringify(fill(this.#names.expand(message as Json))));
+    const request = readMessage(WatchRequest, JSON.stringify(expandFill(this.#names.expand(message as Json))));
     const { createRequest: create, cancelRequest: cancel } = request;
     stream.send(request);
     if (create !== null) {
@@ -230,7 +231,7 @@ class RealRecorder implements EtcdRecorder {
 
   async streamOpen(id: string, path: string, request: object): Promise<void> {
     this.#names.noteChosen(path, request as Json);
-    const body = JSON.stringify(fill(this.#names.expand(request as Json)));
+    const body = JSON.stringify(expandFill(this.#names.expand(request as Json)));
     this.#streams.set(id, new GatewayStream(this.#etcd.url + path, path, body));
     await pause(SETTLED_MS);
     this.lines.push({ t: "stream_open", stream: id, path, req: request });

@@ -3,7 +3,7 @@
  * Recordings about the cluster itself run only on one member.
  */
 import { MS } from "../../../base/units.ts";
-import { fill, type Json, writeMessage } from "../../../node/json/codec.ts";
+import { expandFill, type Json, writeMessage } from "../../../node/json/codec.ts";
 import * as jsonpb from "../../../node/json/codec.ts";
 import * as protojson from "../../../node/json/protojson.ts";
 import { httpStatus, notFound, STREAM_PATHS, unaryAt } from "../../../node/json/routes.ts";
@@ -215,7 +215,7 @@ class ConformanceRunner {
 
   /** The request as JSON text, with placeholders and abbreviations expanded. */
   #requestText(request: Json = {}): string {
-    return JSON.stringify(fill(this.#normaliser.expand(request)));
+    return JSON.stringify(expandFill(this.#normaliser.expand(request)));
   }
 
   #call(path: string, raw: string | undefined, request: Json = {}): object {

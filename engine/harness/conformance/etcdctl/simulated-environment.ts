@@ -123,7 +123,7 @@ export class SimulatedEnvironment implements SessionEnvironment {
     const end = this.#sim.now + limit;
     while (!condition()) {
       if (this.#sim.now >= end) return Promise.resolve(false);
-      this.#sim.runHere(this.#host, Math.min(end, this.#sim.now + STEP));
+      this.#sim.runInline(this.#host, Math.min(end, this.#sim.now + STEP));
       if (this.#panic !== null) throw new Error(this.#panic);
     }
     return Promise.resolve(true);

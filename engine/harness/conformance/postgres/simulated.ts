@@ -144,6 +144,6 @@ export class SimulatedPostgres {
   }
 
   #settle(): void {
-    this.#sim.runHere(this.#host, this.#sim.now + STEP_DURATION);
+    this.#sim.runInline(this.#host, this.#sim.now + STEP_DURATION);
   }
 }

@@ -1,7 +1,7 @@
 /** Runs the transcripts that test configuration changes without a cluster (go.etcd.io/raft's `confchange` package). */
-import { byLengthThenUnits } from "../../../base/compare.ts";
+import { byLengthThenCodeUnits } from "../../../base/compare.ts";
 import {
-  changeSimply,
+  applySimpleChange,
   ConfChangeRefused,
   type ConfChangeRule,
   enterJoint,
@@ -48,7 +48,7 @@ export class ConfChanger {
     const steps = parseSteps(input);
     const next = Math.max(this.#lastIndex, 1);
     const join = (id: NodeId): Progress => newProgress(id, next, INFLIGHT);
-    if (name === "simple") this.#members = changeSimply(this.#members, steps, join);
+    if (name === "simple") this.#members = applySimpleChange(this.#members, steps, join);
     else if (name === "enter-joint") {
       const arg = args[0];
       if (arg !== undefined && arg.key !== "autoleave") throw new TranscriptError(`unknown option ${arg.raw}`);
@@ -63,7 +63,7 @@ export class ConfChanger {
 
   #describe(): string {
     const { conf, progress } = this.#members;
-    const members = [...progress.values()].sort((a, b) => byLengthThenUnits(a.id, b.id));
+    const members = [...progress.values()].sort((a, b) => byLengthThenCodeUnits(a.id, b.id));
     const lines = members.map((one) => {
       const view = { ...viewOf(one), learner: conf.learners.includes(one.id) };
       return `${decimal(one.id)}: ${describeProgress(view)}\n`;

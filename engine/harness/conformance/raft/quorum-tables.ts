@@ -1,5 +1,5 @@
 /** Runs the transcripts that test majority and joint quorums (go.etcd.io/raft's `quorum` package). */
-import { byLengthThenUnits } from "../../../base/compare.ts";
+import { byLengthThenCodeUnits } from "../../../base/compare.ts";
 import { jointCommittedIndex, jointVoteResult } from "../../../raft/quorum.ts";
 import { type LogIndex, type NodeId, nodeId } from "../../../raft/types.ts";
 import { type Argument, integer, memberId, type TranscriptCommand, TranscriptError } from "./transcript.ts";
@@ -28,7 +28,7 @@ export class QuorumTables {
     const matches = (half: MajorityConfig): { readonly match: LogIndex }[] =>
       half.map((id) => ({ match: acks.get(id) ?? 0 }));
     const index = jointCommittedIndex(matches(incoming), matches(outgoing));
-    const voters = [...new Set([...incoming, ...outgoing])].sort(byLengthThenUnits);
+    const voters = [...new Set([...incoming, ...outgoing])].sort(byLengthThenCodeUnits);
     return `${table(voters, acks)}${index === Number.POSITIVE_INFINITY ? "∞" : index}\n`;
   }
 }
@@ -38,7 +38,7 @@ function table(voters: MajorityConfig, acks: ReadonlyMap<NodeId, LogIndex>): str
   const n = voters.length;
   if (n === 0) return "<empty majority quorum>";
   const indexOfVoter = (id: NodeId): LogIndex => acks.get(id) ?? 0;
-  const ranked = [...voters].sort((a, b) => indexOfVoter(a) - indexOfVoter(b) || byLengthThenUnits(a, b));
+  const ranked = [...voters].sort((a, b) => indexOfVoter(a) - indexOfVoter(b) || byLengthThenCodeUnits(a, b));
   const bars = new Map<NodeId, number>();
   let bar = 0;
   let before = indexOfVoter(ranked[0] ?? nodeId("0"));
@@ -75,7 +75,7 @@ function assignToVoters<T>(
     if (!["cfg", "cfgj", key].includes(arg.key)) throw new TranscriptError(`unknown option ${arg.raw}`);
   const values = args.find((arg) => arg.key === key)?.values ?? [];
   if (values.length !== voters.length) {
-    const names = [...voters].sort(byLengthThenUnits).map((id) => `${BigInt(`0x${id}`)}:{}`);
+    const names = [...voters].sort(byLengthThenCodeUnits).map((id) => `${BigInt(`0x${id}`)}:{}`);
     const given = values.map((value) => PLACEHOLDERS[value] ?? value);
     return `error: mismatched input (explicit or _) for voters map[${names.join(" ")}]: [${given.join(" ")}]\n`;
   }

@@ -183,7 +183,7 @@ export class TraceTestbed {
     // Deliver messages that were just published first.
     this.#settle();
     const end = this.#sim.now + within;
-    while (!pushes.some(isMessage) && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
+    while (!pushes.some(isMessage) && this.#sim.nextAt <= end) this.#sim.runRoundInline(this.#host);
     const at = pushes.findIndex(isMessage);
     const found = pushes[at] ?? null;
     pushes.splice(0, at < 0 ? pushes.length : at + 1);
@@ -191,7 +191,7 @@ export class TraceTestbed {
   }
 
   sleep(ms: number): void {
-    this.#sim.runHere(this.#host, this.#sim.now + ms * MS);
+    this.#sim.runInline(this.#host, this.#sim.now + ms * MS);
   }
 
   close(name: string): void {
@@ -264,12 +264,12 @@ export class TraceTestbed {
   /** Runs until no event is due within the next millisecond. */
   #settle(): void {
     const end = this.#sim.now + MS;
-    while (this.#sim.nextAt < end) this.#sim.runRoundHere(this.#host);
+    while (this.#sim.nextAt < end) this.#sim.runRoundInline(this.#host);
   }
 
   #until(done: () => boolean): void {
     const end = this.#sim.now + ANSWER_WITHIN;
-    while (!done() && this.#sim.nextAt <= end) this.#sim.runRoundHere(this.#host);
+    while (!done() && this.#sim.nextAt <= end) this.#sim.runRoundInline(this.#host);
   }
 
   #connection(name: string): Connection {

@@ -148,7 +148,7 @@ export class Ensemble {
   }
 
   run(span: Micros): void {
-    this.#sim.runHere(this.#host, this.#sim.now + span);
+    this.#sim.runInline(this.#host, this.#sim.now + span);
   }
 
   settle(): void {

@@ -29,7 +29,7 @@ class TableOracle extends PostgresOracle {
     return this.facts.places[0]?.identity === identity ? "expired" : super.whyGone(identity);
   }
 
-  protected placesOn({ row, clock }: PgServerState, now: Micros): readonly QueueEntry[] {
+  protected queueOn({ row, clock }: PgServerState, now: Micros): readonly QueueEntry[] {
     const [, identity = null, until] = row ?? [];
     if (identity === null) return [];
     const expiresAt = new ProcessClock(clock).instantOf(wallIn(until) - clock.wallOffset);

@@ -11,7 +11,7 @@ class CounterOracle extends PostgresOracle {
     return { value: value ?? "0", version: Number(version) || 0, writer: ownerOf(writer ?? "") };
   }
 
-  protected placesOn(): readonly QueueEntry[] {
+  protected queueOn(): readonly QueueEntry[] {
     return [];
   }
 

@@ -1,5 +1,5 @@
 /** A variant that deletes the key only if it has not expired. A late owner then deletes its successor's key. */
-import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
+import { isTimestampExpired } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { workSteps } from "../../steps/work.ts";
 import { variantOf } from "../../variant.ts";
@@ -13,7 +13,7 @@ export const IF_LIVE = variantOf(PUBLISHED, {
       act: ({ params }) => ({ do: "call", request: { args: ["GET", params.lock] } }),
       then: (_l, got, here) => {
         const shown = got.type === "answer" ? valueOf(got.body) : null;
-        return shown === null || isTimestampOver(String(shown), wallMs(here)) ? DONE : { to: "release" };
+        return shown === null || isTimestampExpired(String(shown), wallMs(here)) ? DONE : { to: "release" };
       },
     },
   },

@@ -1,5 +1,5 @@
 /** An observer that polls the lock key, and notifies its listeners when the lock is acquired, released or expires. */
-import { isTimestampOver } from "../../../systems/redis/core/recipes.ts";
+import { isTimestampExpired } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type CommonLocals, type LockParams, NEW_LOCALS, type Program } from "../../program.ts";
 import { wallMs } from "./published.ts";
@@ -20,7 +20,7 @@ interface Observer extends CommonLocals {
 function changeOf({ seen, told }: Observer, value: string | null, nowMs: number): LockNotification | null {
   if (value !== null && value !== seen) return "acquired";
   if (seen === null || told === "expired") return null;
-  if (isTimestampOver(seen, nowMs)) return "expired";
+  if (isTimestampExpired(seen, nowMs)) return "expired";
   return value === null ? "released" : null;
 }
 

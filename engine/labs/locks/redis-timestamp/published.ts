@@ -3,7 +3,7 @@
  * over with GETSET. The lock is released with a plain DEL, whoever holds it by then.
  */
 import { MS } from "../../../base/units.ts";
-import { isTimestampOver, wonTakeover } from "../../../systems/redis/core/recipes.ts";
+import { isTimestampExpired, wonTakeover } from "../../../systems/redis/core/recipes.ts";
 import { type RedisRequest, valueOf } from "../../../systems/redis/driver.ts";
 import { type StepContext, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
@@ -40,7 +40,7 @@ export function getStep(ifGone: StepTransition<Timestamp>): ProgramStep<Timestam
       const shown = valueOf(got.body);
       if (shown === null) return ifGone;
       const text = String(shown);
-      if (!isTimestampOver(text, wallMs(here))) return { to: "pause", set: { shown: text } };
+      if (!isTimestampExpired(text, wallMs(here))) return { to: "pause", set: { shown: text } };
       return { to: "getset", set: { shown: text, ...withNewExpiry(l, here) } };
     },
   };

@@ -7,7 +7,7 @@ import type {
   ZkResponse,
   ZkResult,
 } from "../../../systems/zookeeper/core/api.ts";
-import { lockQueue, parseLockNode, placeOf, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
+import { lockQueue, parseLockNode, queuePosition, ZK_ROOT } from "../../../systems/zookeeper/core/recipes.ts";
 import type { ZkRequest, ZkWatchEvent } from "../../../systems/zookeeper/driver.ts";
 import {
   type ActionResult,
@@ -109,7 +109,7 @@ export function findPlace({ order, watch, first, behind }: QueueStepOptions): Zk
     (l, got, here) => {
       if (failedWith(got, "NoNode")) return { to: "expired" };
       if (got.type !== "answer" || l.node === null) return { to: "children" };
-      const place = placeOf(l.node, lockQueue(resultOf(got.body).children ?? [], l.params.lock, order));
+      const place = queuePosition(l.node, lockQueue(resultOf(got.body).children ?? [], l.params.lock, order));
       if (place.type === "lost") return { to: "expired" };
       return place.type === "holder" ? first(l, here) : behind(place.predecessor);
     },

@@ -17,7 +17,7 @@ import type { AofPosition } from "./durability.ts";
 import { type RedisEvent, truncateForTrace } from "./events.ts";
 import { auth, hello } from "./handshake.ts";
 import { Keyspace, type KeyspaceCheckpoint } from "./keyspace.ts";
-import { arityError, hasFlag, inOneLine, summarizeValue, unknownCommand } from "./messages.ts";
+import { arityError, hasFlag, summarizeReply, summarizeValue, unknownCommand } from "./messages.ts";
 import type { RedisOptions } from "./options.ts";
 import type { Push } from "./protocol.ts";
 import { rulesOf } from "./releases.ts";
@@ -180,7 +180,7 @@ export class Executor {
       type: "redis-command",
       connection: session.id,
       args: args.map(truncateForTrace),
-      reply: reply === null ? null : truncateForTrace(inOneLine(reply)),
+      reply: reply === null ? null : truncateForTrace(summarizeReply(reply)),
     });
     if (reply !== null) this.#host.answer(session, n, reply);
     this.#serveBlocked();

@@ -38,10 +38,10 @@ function fits(arity: number, count: number): boolean {
   return arity >= 0 ? count === arity : count >= -arity;
 }
 
-export function inOneLine(reply: RedisReply): string {
+export function summarizeReply(reply: RedisReply): string {
   switch (reply.type) {
     case "array":
-      return `[${reply.items.map(inOneLine).join(", ")}]`;
+      return `[${reply.items.map(summarizeReply).join(", ")}]`;
     case "nil":
     case "nilarray":
       return "(nil)";

@@ -86,7 +86,7 @@ export function judgeRedlock(servers: number, granted: number, ms: number, elaps
 }
 
 /** Whether a timestamp lock has expired, judged by the client's own clock. */
-export function isTimestampOver(value: string, nowMs: number): boolean {
+export function isTimestampExpired(value: string, nowMs: number): boolean {
   return Number(value) < nowMs;
 }
 /** A client wins an expired timestamp lock if GETSET returns the same value as its earlier GET. */

@@ -141,7 +141,7 @@ export class RedisTestbed {
   }
 
   run(span: Micros): void {
-    this.sim.runHere(this.host, this.sim.now + span);
+    this.sim.runInline(this.host, this.sim.now + span);
   }
 
   /** Sends a command and runs the simulation until the reply arrives. Returns null if there is none within 5 s. */
@@ -160,7 +160,7 @@ export class RedisTestbed {
       );
       return found?.type === "reply" ? found.reply : null;
     };
-    while (answer() === null && this.sim.nextAt <= end) this.sim.runRoundHere(this.host);
+    while (answer() === null && this.sim.nextAt <= end) this.sim.runRoundInline(this.host);
     return answer();
   }
   /** Like `ask`, but returns the reply's value, or its type if it has no value. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { sequenceSuffix } from "./path.ts";
-import { findByGuid, lockPath, lockQueue, parseLockNode, placeOf } from "./recipes.ts";
+import { findByGuid, lockPath, lockQueue, parseLockNode, queuePosition } from "./recipes.ts";
 
 const node = (lock: string, number: number): string => `${lock}_lock_${sequenceSuffix(number)}`;
 
@@ -24,10 +24,10 @@ it("keeps the order across the overflow, where order by name gives the lock to t
 
 it("the first node holds the lock, the others wait for their predecessor, and a missing node has lost it", () => {
   const queue = lockQueue([node("job", 4), node("job", 7)], "job");
-  expect(placeOf(`/locks/${node("job", 4)}`, queue)).toEqual({ type: "holder", token: 4 });
+  expect(queuePosition(`/locks/${node("job", 4)}`, queue)).toEqual({ type: "holder", token: 4 });
   const waiter = { type: "waiter", predecessor: `/locks/${node("job", 4)}`, ahead: 1 };
-  expect(placeOf(`/locks/${node("job", 7)}`, queue)).toEqual(waiter);
-  expect(placeOf(`/locks/${node("job", 5)}`, queue)).toEqual({ type: "lost" });
+  expect(queuePosition(`/locks/${node("job", 7)}`, queue)).toEqual(waiter);
+  expect(queuePosition(`/locks/${node("job", 5)}`, queue)).toEqual({ type: "lost" });
 });
 
 it("finds its node by guid when the response to create was lost", () => {

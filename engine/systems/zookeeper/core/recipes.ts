@@ -91,7 +91,7 @@ export type LockQueuePosition =
   /** The client's node is missing: its session expired, or the node was deleted. */
   | { readonly type: "lost" };
 
-export function placeOf(ownPath: string, queue: readonly LockNode[]): LockQueuePosition {
+export function queuePosition(ownPath: string, queue: readonly LockNode[]): LockQueuePosition {
   const own = nameOf(ownPath);
   const counted = parseLockNode(own)?.number;
   const at = queue.findIndex(({ name, number }) => number === counted && name === own);

@@ -43,20 +43,20 @@ export class ZooKeeperService implements Service {
     if (!this.#resumed) this.#server.boot(host.incarnation);
   }
 
-  accepted(connection: ConnectionId, from: ProcessId): void {
+  onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#server.onAccept(connection, from);
   }
 
-  received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
+  onData(connection: ConnectionId, data: unknown, stamp: Stamp): void {
     this.#server.onPacket(connection, data as ToServer, stamp);
     this.#sleep(stamp);
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     this.#server.onClose(connection);
   }
 
-  message(from: NodeId, data: unknown, stamp: Stamp): void {
+  onMessage(from: NodeId, data: unknown, stamp: Stamp): void {
     this.#server.onPeerMessage(from as string as ProcessId, data as ZkPeerMessage, stamp);
     this.#sleep(stamp);
   }
@@ -66,19 +66,19 @@ export class ZooKeeperService implements Service {
     this.#sleep(stamp);
   }
 
-  confApplied(): void {}
+  onConfApplied(): void {}
 
-  readable(): void {}
+  onReadable(): void {}
 
   /** A refused proposal is retried after a timeout, unless the leader has changed by then. */
-  refused(): void {}
+  onDropped(): void {}
 
-  roleChanged({ leader }: PeerStatus, stamp: Stamp): void {
+  onRoleChange({ leader }: PeerStatus, stamp: Stamp): void {
     this.#server.onLeaderChange(leader as string | null as ProcessId | null, stamp);
     this.#sleep(stamp);
   }
 
-  woke(stamp: Stamp): void {
+  onWake(stamp: Stamp): void {
     this.#server.tick(stamp);
     this.#sleep(stamp);
   }

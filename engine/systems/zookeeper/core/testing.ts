@@ -124,7 +124,7 @@ export class ZkEnsembleFixture {
   }
 
   until(at: Micros): this {
-    this.#sim.runHere(this.#host, at);
+    this.#sim.runInline(this.#host, at);
     return this;
   }
 

@@ -143,7 +143,7 @@ function Log({ cells, commit, places }: LogProps) {
         >
           <b>{label || "·"}</b> <small>{strings.term(term)}</small>
           <sub aria-hidden>{term}</sub>
-          {gone + i < commit ? null : <span className="heard">{strings.uncommitted}</span>}
+          {gone + i < commit ? null : <span className="sr-only">{strings.uncommitted}</span>}
         </span>
       ))}
     </div>

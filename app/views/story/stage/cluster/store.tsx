@@ -46,7 +46,7 @@ export function PutProgress() {
                     ✓
                   </b>
                 ) : null}
-                <span className="heard">{has(server, stage) ? strings.yes : strings.notYet}</span>
+                <span className="sr-only">{has(server, stage) ? strings.yes : strings.notYet}</span>
               </td>
             ))}
           </tr>

@@ -5,7 +5,7 @@
 import { type Micros, MS } from "../../../../base/units.ts";
 import type { DriverOutcome } from "../../../../systems/contract/driver.ts";
 import type { ConnEvent, RedisConn, RedisTicket } from "../../../../systems/redis/core/client.ts";
-import { inOneLine } from "../../../../systems/redis/core/messages.ts";
+import { summarizeReply } from "../../../../systems/redis/core/messages.ts";
 import type { RedisReply } from "../../../../systems/redis/core/reply.ts";
 import {
   NO_RESPONSE,
@@ -105,7 +105,7 @@ export class CommandExecutor {
   }
 
   #onReply(call: Call, stage: Exclude<Stage, { is: "unsent" }>, reply: RedisReply, now: Micros): void {
-    const text = inOneLine(reply);
+    const text = summarizeReply(reply);
     if (reply.type === "error") return this.#fail(call, `RedisException: ${text}`);
     switch (stage.is) {
       case "counting":

@@ -9,7 +9,7 @@ import type { Env, ProcessInput, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.ts";
 import { type ConnEvent, RedisConn } from "../../../../systems/redis/core/client.ts";
-import { inOneLine } from "../../../../systems/redis/core/messages.ts";
+import { summarizeReply } from "../../../../systems/redis/core/messages.ts";
 import { CommandExecutor, type RedissonCommand } from "./commands.ts";
 import { NOT_SUBSCRIBED, RECONNECTION_DELAY, SCAN_INTERVAL, SUBSCRIPTION_TIMEOUT, TIMEOUT } from "./settings.ts";
 
@@ -133,7 +133,7 @@ export class RedissonDriver implements Driver {
   #onSentinelEvents(events: readonly ConnEvent[]): void {
     for (const event of events)
       if (event.type === "reply" && event.reply.type === "array")
-        this.#switchPrimary(inOneLine(present(event.reply.items[0], "a host")) as ProcessId);
+        this.#switchPrimary(summarizeReply(present(event.reply.items[0], "a host")) as ProcessId);
     const { scanAt, now } = this.#state;
     if (scanAt === null || now < scanAt) return;
     this.#parts.sentinel.call(WHO_IS_PRIMARY, now);

@@ -55,7 +55,7 @@ describe("the backend's commit", () => {
     bench.apply({ put: putOf("a", "x".repeat(50_000)) }, 130 * MS);
     bench.apply({ put: putOf("b", "x".repeat(50_000)) }, 190 * MS);
     expect([bench.wakes, bench.size]).toEqual([[200 * MS], before]);
-    bench.member.woke(at(200 * MS));
+    bench.member.onWake(at(200 * MS));
     expect(bench.size).toBeGreaterThan(before + 100_000);
     expect(bench.wakes).toEqual([200 * MS]);
     bench.apply({ put: putOf("c") }, 200 * MS);
@@ -64,7 +64,7 @@ describe("the backend's commit", () => {
 
   it("sets no timer when nothing was written", () => {
     const bench = new Bench();
-    bench.member.woke(at(1 * SECOND));
+    bench.member.onWake(at(1 * SECOND));
     bench.apply({ txn: txnOf({ success: [op.get("a")] }) }, 2 * SECOND);
     bench.apply({ alarm: { action: "GET", memberId: memberOf(N1).id, alarm: "NONE" } }, 3 * SECOND);
     expect(bench.wakes).toEqual([]);
@@ -84,7 +84,7 @@ describe("the backend's commit", () => {
     bench.apply({ put: putOf("a", "x".repeat(50_000)) }, 130 * MS);
     const resumed = new Bench();
     resumed.member.resume(structuredClone(bench.member.checkpoint()));
-    for (const { member } of [bench, resumed]) member.woke(at(200 * MS));
+    for (const { member } of [bench, resumed]) member.onWake(at(200 * MS));
     expect(resumed.size).toBe(bench.size);
   });
 });

@@ -234,11 +234,11 @@ export class EtcdMember implements Service, MemberCore {
     this.#emitMetrics();
   }
 
-  accepted(connection: ConnectionId, from: ProcessId): void {
+  onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#streams.onAccept(connection, from);
   }
 
-  received(connection: ConnectionId, data: unknown, stamp: Stamp): void {
+  onData(connection: ConnectionId, data: unknown, stamp: Stamp): void {
     const frame = data as ClientFrame | EtcdPeerMessage | Extract<ServerFrame, { readonly type: "settings" }>;
     // A simulated member has a single port, so it sends SETTINGS to peers as well as to clients.
     if (frame.type === "settings") return;
@@ -248,20 +248,20 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
-  connected(connection: ConnectionId, stamp: Stamp): void {
+  onConnect(connection: ConnectionId, stamp: Stamp): void {
     this.#forwarder.onConnect(connection);
     this.#members.onConnect(connection, stamp);
     this.#settle();
   }
 
-  closed(connection: ConnectionId, stamp: Stamp): void {
+  onClose(connection: ConnectionId, stamp: Stamp): void {
     this.#forwarder.onClose(connection, stamp);
     this.#members.onClose(connection, stamp);
     this.#streams.onClose(connection);
     this.#settle();
   }
 
-  message(from: NodeId, data: unknown, stamp: Stamp): void {
+  onMessage(from: NodeId, data: unknown, stamp: Stamp): void {
     this.#onPeerData(from, data as EtcdPeerMessage, stamp);
     this.#settle();
   }
@@ -297,14 +297,14 @@ export class EtcdMember implements Service, MemberCore {
     return this.#members.vetoes(change);
   }
 
-  confApplied(change: ConfChange, _conf: ConfState, { entry, ticket }: AppliedEntry, stamp: Stamp): void {
+  onConfApplied(change: ConfChange, _conf: ConfState, { entry, ticket }: AppliedEntry, stamp: Stamp): void {
     const answer = this.#members.onApplied(change, entry.index);
     if (answer !== null && ticket !== null) this.#proposals.onApplied(ticket, answer, stamp);
     this.#members.publish(stamp);
     this.#settle();
   }
 
-  readable(ticket: ServiceTicket, stamp: Stamp): void {
+  onReadable(ticket: ServiceTicket, stamp: Stamp): void {
     if (ticket === this.#verifying) {
       this.#verifying = null;
       this.#leases.onLeadershipConfirmed(stamp);
@@ -312,12 +312,12 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
-  refused(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
+  onDropped(ticket: ServiceTicket, why: Reason, stamp: Stamp): void {
     this.#proposals.onDropped(ticket, why, stamp);
     this.#settle();
   }
 
-  roleChanged(status: PeerStatus, stamp: Stamp): void {
+  onRoleChange(status: PeerStatus, stamp: Stamp): void {
     const before = this.#leader;
     this.#leader = status.leader;
     this.#leases.onRoleChange(status, stamp);
@@ -342,7 +342,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#settle();
   }
 
-  woke(stamp: Stamp): void {
+  onWake(stamp: Stamp): void {
     this.#wakeAt = null;
     const { timers } = this;
     for (const name of TIMERS) {

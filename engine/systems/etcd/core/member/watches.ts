@@ -114,7 +114,7 @@ export class WatchService {
 
   /** Called when a snapshot from the leader has replaced the store. */
   onRestore(): void {
-    this.#watchable.restored();
+    this.#watchable.onRestore();
     // A restore has no timestamp, so watchers catch up at the member's next input.
     if (this.#watchable.lags) this.#core.timers.sync = 0;
   }

@@ -340,7 +340,7 @@ describe("a store replaced by a snapshot", () => {
     const ahead = new EtcdStateFixture();
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     w.bench.state.restore(ahead.state.snapshot());
-    w.watchable.restored();
+    w.watchable.onRestore();
     expect(w.heard()).toEqual([]);
     w.sync();
     w.put("a");
@@ -353,7 +353,7 @@ describe("a store replaced by a snapshot", () => {
     const ahead = new EtcdStateFixture();
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     w.bench.state.restore(ahead.state.snapshot());
-    w.watchable.restored();
+    w.watchable.onRestore();
     w.sync();
     for (let i = 0; i < 3; i += 1) w.put("a");
     expect(w.heard()).toEqual(["0 @9: +a@9"]);
@@ -366,7 +366,7 @@ describe("a store replaced by a snapshot", () => {
     for (let i = 0; i < 5; i += 1) ahead.put("a", String(i));
     ahead.compact(5);
     w.bench.state.restore(ahead.state.snapshot());
-    w.watchable.restored();
+    w.watchable.onRestore();
     w.sync();
     expect(w.heard()).toEqual(["0 canceled, compacted at 5, @0"]);
   });

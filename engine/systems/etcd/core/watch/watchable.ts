@@ -300,7 +300,7 @@ export class Watchable {
   }
 
   /** After a snapshot restore, watchers that are behind become unsynced and catch up. */
-  restored(): void {
+  onRestore(): void {
     for (const { watchers } of this.#streams.values()) {
       for (const watcher of watchers.values()) {
         if (watcher.state !== "synced" || watcher.minRevision > this.#store.revision) continue;
