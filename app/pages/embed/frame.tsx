@@ -48,7 +48,7 @@ export function Card({ isStory = false, children }: { readonly isStory?: boolean
   const act = useFrame(({ options }) => options.act ?? "all");
   return (
     <main className={classes(isStory ? page["page"] : undefined, css["card"])} data-act={started ? act : "poster"}>
-      <h1 className={useShows("title") ? undefined : "heard"}>{useTitle()}</h1>
+      <h1 className={useShows("title") ? undefined : "sr-only"}>{useTitle()}</h1>
       {children}
     </main>
   );
