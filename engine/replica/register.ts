@@ -15,7 +15,7 @@ export type RegisterRequest =
   /** `serializable`: read the member's local value, which may be stale. */
   | { readonly type: "read"; readonly serializable: boolean };
 
-/** The value as of the write, or of the read; null before the first write. */
+/** The register's value after the write, or at the read; null before the first write. */
 export interface RegisterAnswer {
   readonly value: string | null;
 }
@@ -51,34 +51,35 @@ export class Register implements Service {
     this.#host = host;
   }
 
-  accepted(connection: ConnectionId, from: ProcessId): void {
+  onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#clients.set(connection, from);
   }
 
-  received(connection: ConnectionId, data: unknown): void {
+  onData(connection: ConnectionId, data: unknown): void {
     const { request, body } = data as RegisterMessage;
     const asked = body as RegisterRequest;
     if (asked.type === "write") return this.#write(connection, request, asked.value);
     if (asked.serializable) return this.#answerRead({ connection, request }, "serializable");
-    const ticket = this.#running().readIndex();
+    const ticket = this.#requireHost().readIndex();
     if (ticket === null) return this.#refuse({ connection, request }, { rule: "no-leader" });
     this.#waiting.push({ ticket, connection, request });
   }
 
-  closed(connection: ConnectionId): void {
+  onClose(connection: ConnectionId): void {
     this.#clients.delete(connection);
-    for (const waiting of this.#waiting) if (waiting.connection === connection) this.#running().forget(waiting.ticket);
+    for (const waiting of this.#waiting)
+      if (waiting.connection === connection) this.#requireHost().forget(waiting.ticket);
     this.#waiting = this.#waiting.filter((waiting) => waiting.connection !== connection);
   }
 
-  message(): void {}
+  onMessage(): void {}
 
   apply(command: LogCommand, { entry, ticket }: AppliedEntry): void {
     this.#value = command.as(valueOf);
     const waiting = ticket === null ? undefined : this.#take(ticket);
     if (waiting === undefined) return;
     const { connection, request } = waiting;
-    this.#running().emit?.({
+    this.#requireHost().emit?.({
       type: "request-answered",
       client: this.#clientOf(connection),
       request,
@@ -87,21 +88,21 @@ export class Register implements Service {
     this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
   }
 
-  confApplied(): void {}
+  onConfApplied(): void {}
 
-  readable(ticket: ServiceTicket): void {
+  onReadable(ticket: ServiceTicket): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#answerRead(waiting, "linearizable");
   }
 
-  refused(ticket: ServiceTicket, why: Reason): void {
+  onDropped(ticket: ServiceTicket, why: Reason): void {
     const waiting = this.#take(ticket);
     if (waiting !== undefined) this.#refuse(waiting, why);
   }
 
-  roleChanged(): void {}
+  onRoleChange(): void {}
 
-  woke(): void {}
+  onWake(): void {}
 
   label(command: LogCommand): string {
     return command.as(valueOf);
@@ -130,12 +131,12 @@ export class Register implements Service {
     for (const [connection, client] of clients) this.#clients.set(connection, client);
   }
 
-  #running(): ServiceHost {
+  #requireHost(): ServiceHost {
     return present(this.#host, "a service is started before it is asked");
   }
 
   #write(connection: ConnectionId, request: number, value: string): void {
-    const host = this.#running();
+    const host = this.#requireHost();
     out.text(value);
     const ticket = host.propose(out.takeView());
     this.#waiting.push({ ticket, connection, request });
@@ -144,14 +145,14 @@ export class Register implements Service {
   }
 
   #answerRead({ connection, request }: RequestRef, mode: "linearizable" | "serializable"): void {
-    const host = this.#running();
+    const host = this.#requireHost();
     const client = this.#clientOf(connection);
     host.emit?.({ type: "read-answered", client, request, index: host.applied.index, mode });
     this.#respond(connection, { type: "answer", request, answer: { value: this.#value } });
   }
 
   #refuse({ connection, request }: RequestRef, why: Reason): void {
-    this.#running().emit?.({ type: "request-refused", client: this.#clientOf(connection), request, why });
+    this.#requireHost().emit?.({ type: "request-refused", client: this.#clientOf(connection), request, why });
     this.#respond(connection, { type: "refused", request, why });
   }
 
@@ -165,7 +166,7 @@ export class Register implements Service {
   }
 
   #respond(connection: ConnectionId, response: Response): void {
-    this.#running().transmit(connection, response);
+    this.#requireHost().transmit(connection, response);
   }
 }
 

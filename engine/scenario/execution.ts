@@ -97,7 +97,7 @@ export class RunExecution {
   replayOne(commands: readonly Recorded[], limit: RunPosition): boolean {
     const next = this.next(commands, limit);
     if (next === null) return false;
-    if (next === "round") this.sim.runRoundHere(this.inline);
+    if (next === "round") this.sim.runRoundInline(this.inline);
     else this.redo(next, this.inline);
     return true;
   }
@@ -129,7 +129,7 @@ export function makeCheckpoint(live: RunExecution, processes: Checkpoint["proces
 }
 
 /** Returns a predicate that becomes true once a step of this kind has happened. */
-export function happens(kind: StepKind, { fold, labSteps }: RunExecution): () => boolean {
+export function stepDetector(kind: StepKind, { fold, labSteps }: RunExecution): () => boolean {
   const { messages, roles } = fold.counts;
   switch (kind) {
     case "event":

@@ -47,7 +47,7 @@ export function MiniCluster() {
       <h2 className={css["status"]} data-status={head.status.is}>
         {describeStatus(language, head.status)}
       </h2>
-      <p className="heard">{headlineDetails(language, head)}</p>
+      <p className="sr-only">{headlineDetails(language, head)}</p>
       <div className={css["members"]}>
         {useView(memberIds).map((id) => (
           <MiniMember key={id} id={id} hints={hints} onMenu={setMenu} />

@@ -38,7 +38,7 @@ export abstract class PostgresOracle implements Oracle {
     this.lock = lock;
   }
 
-  protected abstract placesOn(server: PgServerState, now: Micros): readonly QueueEntry[];
+  protected abstract queueOn(server: PgServerState, now: Micros): readonly QueueEntry[];
   /** Why the holder lost the lock when the primary's state changed from `before`. */
   protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LockLossReason;
 
@@ -53,13 +53,13 @@ export abstract class PostgresOracle implements Oracle {
     if (event.type === "pg-role" && event.role === "primary" && event.timeline > this.facts.timeline)
       this.facts = { ...this.facts, primary: process, timeline: event.timeline };
     else {
-      const server = this.#after(this.#server(process), traced);
+      const server = this.#stateAfter(this.#server(process), traced);
       if (server === null) return false;
       this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
       // A server that boots emits all its rows again at this instant.
       if (event.type === "booted") return false;
     }
-    const [places, [first]] = [this.placesOn(this.primary, at), this.facts.places];
+    const [places, [first]] = [this.queueOn(this.primary, at), this.facts.places];
     let { gone } = this.facts;
     if (first !== undefined && first.identity !== places[0]?.identity) {
       const isOwnDoing = event.type === "pg-sessions" || event.type === "pg-rows";
@@ -82,7 +82,7 @@ export abstract class PostgresOracle implements Oracle {
   }
 
   copies(): Readonly<Record<ProcessId, ProcessId>> {
-    const owners = [...this.facts.servers].map(([id, server]) => [id, this.placesOn(server, 0)[0]?.owner] as const);
+    const owners = [...this.facts.servers].map(([id, server]) => [id, this.queueOn(server, 0)[0]?.owner] as const);
     return Object.fromEntries(owners.flatMap(([id, owner]) => (owner ? [[id, owner]] : [])));
   }
 
@@ -99,7 +99,7 @@ export abstract class PostgresOracle implements Oracle {
   }
 
   /** The server's state after the event, or null if the event is irrelevant. */
-  #after(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
+  #stateAfter(server: PgServerState, { event, at }: TraceEvent): PgServerState | null {
     switch (event.type) {
       case "pg-sessions": {
         const all = new Map([...server.sessions, ...event.changed].map((session) => [session.pid, session]));

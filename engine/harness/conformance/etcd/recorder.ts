@@ -5,7 +5,7 @@
  * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
  * server's background loops.
  */
-import { fill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
+import { expandFill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
 import { httpStatus } from "../../../node/json/routes.ts";
 import { gatewayOf } from "../../../node/release.ts";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
@@ -115,7 +115,8 @@ class RealRecorder implements EtcdRecorder {
 
   async #post(path: string, request: object | string, signal: AbortSignal | null = null): Promise<Answer> {
     if (typeof request !== "string") this.#names.noteChosen(path, request as Json);
-    const body = typeof request === "string" ? request : JSON.stringify(fill(this.#names.expand(request as Json)));
+    const body =
+      typeof request === "string" ? request : JSON.stringify(expandFill(this.#names.expand(request as Json)));
     const headers = this.#token === null ? {} : { authorization: this.#token };
     const { status, text } = await fetch(this.#etcd.url + path, { method: "POST", body, signal, headers }).then(
       async (response) => ({ status: response.status, text: await response.text() }),
@@ -168,7 +169,7 @@ class RealRecorder implements EtcdRecorder {
   }
 
   #callOf(id: string): Call {
-    return known(this.#calls, id);
+    return getOrThrow(this.#calls, id);
   }
 
   // ── watches ──
@@ -180,11 +181,11 @@ class RealRecorder implements EtcdRecorder {
 
   /** Waits until the server has created the watch and sent any historical events. */
   async watchSend(id: string, message: object): Promise<void> {
-    const { stream } = known(this.#watches, id);
+    const { stream } = getOrThrow(this.#watches, id);
     const got = stream.got as readonly WatchResponse[];
     const before = got.length;
     const fresh = (is: (response: WatchResponse) => boolean) => () => stream.ended || got.slice(before).some(is);
-    const request = readMessage(WatchRequest, JSON.stringify(fill(this.#names.expand(message as Json))));
+    const request = readMessage(WatchRequest, JSON.stringify(expandFill(this.#names.expand(message as Json))));
     const { createRequest: create, cancelRequest: cancel } = request;
     stream.send(request);
     if (create !== null) {
@@ -210,9 +211,9 @@ class RealRecorder implements EtcdRecorder {
   }
 
   async watchDrain(id: string): Promise<unknown> {
-    const watch = known(this.#watches, id);
+    const watch = getOrThrow(this.#watches, id);
     const { stream } = watch;
-    await quiet(stream);
+    await waitUntilQuiet(stream);
     const fresh = stream.got.slice(watch.taken).map((response) => writeMessage(WatchResponse, response));
     watch.taken = stream.got.length;
     const got = this.#names.watchGroups(fresh);
@@ -221,7 +222,7 @@ class RealRecorder implements EtcdRecorder {
   }
 
   watchClose(id: string): void {
-    known(this.#watches, id).stream.close();
+    getOrThrow(this.#watches, id).stream.close();
     this.#watches.delete(id);
     this.lines.push({ t: "watch_close", stream: id });
   }
@@ -230,21 +231,21 @@ class RealRecorder implements EtcdRecorder {
 
   async streamOpen(id: string, path: string, request: object): Promise<void> {
     this.#names.noteChosen(path, request as Json);
-    const body = JSON.stringify(fill(this.#names.expand(request as Json)));
+    const body = JSON.stringify(expandFill(this.#names.expand(request as Json)));
     this.#streams.set(id, new GatewayStream(this.#etcd.url + path, path, body));
     await pause(SETTLED_MS);
     this.lines.push({ t: "stream_open", stream: id, path, req: request });
   }
 
   async streamDrain(id: string): Promise<void> {
-    const stream = known(this.#streams, id);
-    await quiet(stream);
+    const stream = getOrThrow(this.#streams, id);
+    await waitUntilQuiet(stream);
     const got = stream.got.splice(0).map((row) => this.#row(stream.path, row));
     this.lines.push({ t: "stream_drain", stream: id, got, ended: stream.ended });
   }
 
   streamClose(id: string): void {
-    known(this.#streams, id).close();
+    getOrThrow(this.#streams, id).close();
     this.#streams.delete(id);
     this.lines.push({ t: "stream_close", stream: id });
   }
@@ -319,12 +320,12 @@ function errorOf(json: Json): EtcdError | null {
   return { code: Number(grpcCode ?? code), message: typeof message === "string" ? message : "" };
 }
 
-async function quiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
+async function waitUntilQuiet(stream: { readonly receivedAt: number; readonly ended: boolean }): Promise<void> {
   const from = Date.now();
   await until(() => stream.ended || Date.now() - Math.max(from, stream.receivedAt) > QUIET_MS, DRAINED_MS);
 }
 
-function known<T>(all: ReadonlyMap<string, T>, id: string): T {
+function getOrThrow<T>(all: ReadonlyMap<string, T>, id: string): T {
   const found = all.get(id);
   if (found === undefined) throw new Error(`no open call or stream has the id ${id}`);
   return found;
