@@ -41,3 +41,4 @@ export {
 } from "./labs/listings/listings.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
 export { declarationOf } from "./labs/catalog.ts";
+export { sampleOf } from "./story/recorders/program-sample.ts";

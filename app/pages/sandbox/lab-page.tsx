@@ -1,64 +1,44 @@
-/** The lock sandbox, with panels for the lock's state, the clients' code, stories and setup. */
-import { useMemo } from "react";
+/** The lock sandbox: a debugger beside the queue, the clients and the resource. */
 import { consoleOf } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { LockPageHeadline } from "../../views/cluster/lock-headline.tsx";
+import { Debugger } from "../../views/debugger/debugger.tsx";
+import { lockLanes } from "../../views/lock/lanes.ts";
+import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
+import { LockPicker } from "../../views/lock/picker.tsx";
+import { LockStage } from "../../views/lock/stage.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
-import { MiniCluster } from "../../views/sandbox/mini-cluster.tsx";
-import { Card, Headline } from "../../views/sandbox/parts.tsx";
-import { clusterLane, type LaneSource, networkLanes } from "../../views/timeline/live-lanes.ts";
 
-const LockPanel = lazyPanel(() => import("../../views/panels/lock/lock-panel.tsx"));
-const CodePanel = lazyPanel(() => import("../../views/panels/lab/code-panel.tsx"));
+const HistoryPanel = lazyPanel(() => import("../../views/panels/lock/history-panel.tsx"));
 const TerminalsPanel = lazyPanel(() => import("../../views/panels/lab/terminals-panel.tsx"));
 const SetupPanel = lazyPanel(() => import("../../views/panels/lab/setup-panel.tsx"));
 const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-panel.tsx"));
 const StoriesPanel = lazyPanel(() => import("../../views/panels/lab/stories-panel.tsx"));
 
-const lanes: LaneSource = (run, end, language) => [
-  clusterLane(run, end, language),
-  ...networkLanes(run, end, language),
-];
-
 export default function LabPage() {
   const text = useText();
+  const messages = useMessages(LOCK_MESSAGES);
   const { lab } = useRunState((state) => state.spec).config;
   const tool = lab && consoleOf(lab);
-  const panels = useMemo(
-    (): readonly Panel[] => [
-      ...(tool
-        ? [{ id: "terminals", drawer: "details", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
-        : []),
-      { id: "stories", drawer: "details", title: text("tab.stories"), content: <StoriesPanel /> },
-      {
-        id: "compare",
-        drawer: "details",
-        title: text("tab.compare"),
-        content: <ComparePanel />,
-      },
-      { id: "setup", drawer: "settings", title: text("tab.setup"), open: true, content: <SetupPanel /> },
-    ],
-    [text, tool],
+  const panels: readonly Panel[] = [
+    { id: "history", drawer: "details", title: messages.history, content: <HistoryPanel /> },
+    ...(tool
+      ? [{ id: "terminals", drawer: "details", title: tool.name, content: <TerminalsPanel tool={tool} /> } as const]
+      : []),
+    { id: "stories", drawer: "details", title: text("tab.stories"), content: <StoriesPanel /> },
+    { id: "compare", drawer: "details", title: text("tab.compare"), content: <ComparePanel /> },
+    { id: "setup", drawer: "settings", title: text("tab.setup"), open: true, content: <SetupPanel /> },
+  ];
+  const controls = (
+    <>
+      <LockPageHeadline />
+      <LockPicker />
+      <Debugger />
+    </>
   );
-  return (
-    <Frame
-      controls={
-        <>
-          <Headline title="Locks" />
-          <div data-panel="code">
-            <CodePanel />
-          </div>
-        </>
-      }
-      subject={
-        <Card title="Lock queue" panel="lock" actions={<MiniCluster />}>
-          <LockPanel />
-        </Card>
-      }
-      lanes={lanes}
-      panels={panels}
-    />
-  );
+  return <Frame controls={controls} subject={<LockStage />} lanes={lockLanes} panels={panels} />;
 }

@@ -37,6 +37,12 @@ export function Header() {
         <a href={siteUrl("?sandbox=locks")}>{strings.locks}</a>
       </nav>
       <a href={siteUrl("stories/")}>{strings.stories}</a>
+      <button
+        type="button"
+        onClick={() => void import("./history.ts").then(({ takeOver }) => takeOver(player)).catch(fail)}
+      >
+        {strings.takeOver}
+      </button>
       <button type="button" onClick={() => void open("share").catch(fail)}>
         {strings.share}
       </button>

@@ -29,6 +29,10 @@ export function startStory(root: HTMLElement, bundle: StoryBundle): void {
   listenForKeys(playback);
   onDroppedFile((file) => void import("./open-file.ts").then(({ openInSandbox }) => openInSandbox(file)));
   addEventListener("hashchange", () => void followLink());
+  void import("./history.ts").then(
+    ({ keepPlace }) => keepPlace(playback),
+    () => null,
+  );
   // Prefetch the engine after the first paint. If that fails, its first real use tries again.
   requestAnimationFrame(() => setTimeout(() => void playback.compute(async () => null).catch(() => null)));
 }

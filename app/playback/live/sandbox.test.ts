@@ -5,7 +5,7 @@ import { COMPARISONS, LAB_STORIES } from "../../../engine/lab-stories.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { beliefsOf, levelsOf } from "../../views/panels/lock/holds-draw.ts";
+import { beliefsOf, leaseFill } from "../../views/lock/lanes.ts";
 import { linkFragment } from "../link.ts";
 import { rowsOf } from "../store/lock-facts.ts";
 import { originOf, subjectOf } from "../store/selectors.ts";
@@ -201,7 +201,7 @@ describe("the whole run", () => {
       assert(lab?.held[0] !== undefined);
       const [hold] = lab.held;
       expect(hold.expired).toBe(true);
-      expect(levelsOf(hold, at).at(-1)).toEqual([hold.to, 0]);
+      expect(leaseFill(hold).levelAt(hold.to ?? 0)).toBe(0);
       expect(beliefsOf(lab, at).filter(({ isTrue }) => !isTrue)).toContainEqual(
         expect.objectContaining({ client: A, from: hold.to }),
       );

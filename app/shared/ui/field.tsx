@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, useId } from "react";
+import { type ComponentProps, type ReactNode, useId, useState } from "react";
 import "./css.ts";
 import css from "./controls.module.css";
 
@@ -38,6 +38,43 @@ export function TextField({ label, onChange, problem = null, what, bare = false,
           {description}
         </span>
       )}
+    </div>
+  );
+}
+
+interface NumberFieldProps {
+  readonly label: string;
+  readonly unit: string;
+  /** Null leaves the field empty, which `placeholder` then explains. */
+  readonly value: number | null;
+  readonly placeholder?: string | undefined;
+  readonly onChange: (value: number | null) => void;
+}
+
+/** Accepts any decimal number. The form checks its range, so that it can name the limits. */
+export function NumberField({ label, unit, value, placeholder, onChange }: NumberFieldProps) {
+  const id = useId();
+  // The text is kept while the user types, because "1." and "" are not numbers yet.
+  const [typed, setTyped] = useState<string | null>(null);
+  return (
+    <div className={css["number"]}>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        type="number"
+        step="any"
+        className={css["input"]}
+        required={placeholder === undefined}
+        placeholder={placeholder}
+        value={typed ?? value ?? ""}
+        onBlur={() => setTyped(null)}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (target.value !== "" || placeholder !== undefined)
+            onChange(target.value === "" ? null : target.valueAsNumber);
+        }}
+      />
+      {unit}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import css from "./controls.module.css";
 interface SelectProps {
   readonly label: string;
   readonly value: string;
-  readonly options: readonly { readonly value: string; readonly text: string }[];
+  readonly options: readonly { readonly value: string; readonly text: string; readonly group?: string }[];
   readonly onChange: (value: string) => void;
   /** Hides the label visually. */
   readonly bare?: boolean;
@@ -15,17 +15,29 @@ interface SelectProps {
 
 export function Select({ label, value, options, onChange, bare = false, what }: SelectProps) {
   const id = useId();
+  const optionsOf = (group: string | undefined) =>
+    options.map((option) =>
+      option.group === group ? (
+        <option key={option.value} value={option.value}>
+          {option.text}
+        </option>
+      ) : null,
+    );
   return (
     <div className={css["field"]}>
       <label htmlFor={id} className={bare ? "sr-only" : css["label"]}>
         {label}
       </label>
       <select id={id} className={css["select"]} value={value} onChange={(event) => onChange(event.target.value)}>
-        {options.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.text}
-          </option>
-        ))}
+        {[...new Set(options.map(({ group }) => group))].map((group) =>
+          group === undefined ? (
+            optionsOf(group)
+          ) : (
+            <optgroup key={group} label={group}>
+              {optionsOf(group)}
+            </optgroup>
+          ),
+        )}
       </select>
       {what === undefined ? null : <span className={css["what"]}>{what}</span>}
     </div>

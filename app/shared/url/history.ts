@@ -6,8 +6,8 @@ export interface HistoryEntry {
   readonly runKey?: string;
   /** The number of full-screen views that are open. */
   readonly depth?: number;
-  /** On a story page: what the reader did in the chapter. */
-  readonly actions?: unknown;
+  /** On a story page: the reader's position and actions. */
+  readonly place?: unknown;
 }
 
 export function currentEntry(): HistoryEntry {

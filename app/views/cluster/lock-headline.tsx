@@ -12,12 +12,45 @@ import { readRunState } from "../../playback/store/run-state.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type LockSummary, lockSummarySelector } from "./lock-summary.ts";
 import css from "./stage.module.css";
+import { Headline } from "../sandbox/parts.tsx";
 
 /** A story in which two holders both write to the resource, and the same story with fencing. */
 const LOST_UPDATE_STORY = "pause-open-write";
 const FENCE_STORY = "pause-fenced-write";
 
+/** The headline on the cluster's stage, in an embed or an expanded cluster. */
 export default function LockHeadline() {
+  const verdict = useVerdict();
+  return (
+    verdict && (
+      <>
+        <div role="status" className={css["verdict"]} data-verdict={verdict.is}>
+          <h2>{verdict.title}</h2>
+          <p>{verdict.detail}</p>
+        </div>
+        {verdict.next}
+      </>
+    )
+  );
+}
+
+/** The headline of the lock sandbox. */
+export function LockPageHeadline() {
+  const verdict = useVerdict();
+  return (
+    verdict && (
+      <>
+        <div role="status">
+          <Headline title={verdict.title}>{verdict.detail}</Headline>
+        </div>
+        {verdict.next}
+      </>
+    )
+  );
+}
+
+function useVerdict() {
+  const language = useLanguage();
   const player = usePlayer();
   const summary = useRunState(useMemo(() => lockSummarySelector(), []));
   const over = summary?.verdict.is === "over";
@@ -25,21 +58,12 @@ export default function LockHeadline() {
     if (over) player.pause();
   }, [over, player]);
   return (
-    <>
-      <LockVerdict />
-      {over ? <Next hadOverlap={summary.overlap !== null} fenced={summary.fenced} /> : null}
-    </>
-  );
-}
-
-function LockVerdict() {
-  const language = useLanguage();
-  const summary = useRunState(useMemo(() => lockSummarySelector(), []));
-  return summary === null ? null : (
-    <div role="status" className={css["verdict"]} data-verdict={wentWrong(summary) ? "overlap" : summary.verdict.is}>
-      <h2>{verdictText(language, summary)}</h2>
-      <p>{detailText(language, summary)}</p>
-    </div>
+    summary && {
+      is: wentWrong(summary) ? "overlap" : summary.verdict.is,
+      title: verdictText(language, summary),
+      detail: detailText(language, summary),
+      next: over ? <Next hadOverlap={summary.overlap !== null} fenced={summary.fenced} /> : null,
+    }
   );
 }
 

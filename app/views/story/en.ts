@@ -8,6 +8,7 @@ export const EN = {
   licences: "Licences",
   locks: "Locks",
   sandboxes: "Sandboxes",
+  takeOver: "Take over",
   share: "Share",
   close: "Close",
   embed: "Embed",

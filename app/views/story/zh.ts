@@ -8,6 +8,7 @@ export const ZH: typeof EN = {
   licences: "许可证",
   locks: "锁",
   sandboxes: "沙盒",
+  takeOver: "接管",
   share: "分享",
   close: "关闭",
   embed: "嵌入",

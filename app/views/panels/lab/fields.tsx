@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import { SECOND } from "../../../../engine/index.ts";
+import { type Micros, SECOND } from "../../../../engine/index.ts";
 import {
   LAB_SERVERS_MAX,
   type LabConfig,
@@ -11,22 +11,13 @@ import {
 } from "../../../../engine/lab-stories.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { Check, Range } from "../../../shared/ui/field.tsx";
+import { Check, NumberField, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import css from "./lab.module.css";
 
 type Params = LabConfig["params"];
 
-const SLIDERS = {
-  ttl: { unit: SECOND, min: 1, max: 600, step: 1 },
-  work: { unit: SECOND, min: 0, max: 60, step: 0.5 },
-  retry: { unit: SECOND, min: 0.1, max: 5, step: 0.1 },
-  beatFirst: { unit: SECOND, min: 0, max: 30, step: 0.5 },
-  beatEvery: { unit: SECOND, min: 0.5, max: 30, step: 0.5 },
-  limit: { unit: SECOND, min: 0, max: 60, step: 0.5 },
-  replicas: { unit: 1, min: 0, max: LAB_SERVERS_MAX - 1, step: 1 },
-  rounds: { unit: 1, min: 1, max: 20, step: 1 },
-};
+const SLIDERS = { replicas: { min: 0, max: LAB_SERVERS_MAX - 1 }, rounds: { min: 1, max: 20 } };
 
 interface Props {
   readonly field: LabField;
@@ -49,17 +40,31 @@ export function Field({ field, label: own, params, onChange }: Props) {
       <Check label={label} {...more} checked={params[field] === true} onChange={(on) => onChange({ [field]: on })} />
     );
   }
-  const { unit, ...range } = SLIDERS[field];
   const value = params[field];
-  const slide = (to: number): void =>
-    onChange({ [field]: field === "limit" && to === 0 ? null : Math.round(to * unit) });
+  const set = (to: number | null): void => onChange({ [field]: to });
+  if (field === "replicas" || field === "rounds")
+    return (
+      <Range label={label} {...SLIDERS[field]} step={1} value={value ?? 0} valueText={String(value)} onChange={set} />
+    );
+  const placeholder = field === "limit" ? language.text("lab.limit.none") : undefined;
+  return <DurationField {...{ label, value, placeholder }} onChange={set} />;
+}
+
+interface DurationProps {
+  readonly label: string;
+  readonly value: Micros | null;
+  /** The meaning of an empty field. Without one, a value is required. */
+  readonly placeholder?: string | undefined;
+  readonly onChange: (value: Micros | null) => void;
+}
+
+export function DurationField({ value, onChange, ...rest }: DurationProps) {
   return (
-    <Range
-      label={label}
-      {...range}
-      value={(value ?? 0) / unit}
-      valueText={formatField(language, field, value)}
-      onChange={slide}
+    <NumberField
+      {...rest}
+      unit="s"
+      value={value && value / SECOND}
+      onChange={(to) => onChange(to && Math.round(to * SECOND))}
     />
   );
 }
@@ -103,6 +108,8 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
             options={option.of.map((word) => ({ value: word, text: labelOf(word) }))}
             onChange={set}
           />
+        ) : option.kind === "time" ? (
+          <DurationField label={label} value={Number(value)} onChange={(to) => set(to ?? 0)} />
         ) : (
           <Range
             label={label}

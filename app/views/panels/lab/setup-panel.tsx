@@ -1,6 +1,5 @@
-/** The form that sets up a lock run: the lock, clients and timings. An invalid value is rejected with its range. */
+/** The form that sets up a lock run: its clients, servers and timings. An invalid value is rejected with its range. */
 import { type FormEvent, Fragment, useMemo, useState } from "react";
-import { SECOND } from "../../../../engine/index.ts";
 import {
   backingSystemOf,
   checkLab,
@@ -25,7 +24,6 @@ import {
   withOptions,
   without,
   withParams,
-  withProgram,
   withServers,
 } from "../../../../engine/lab-stories.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -36,9 +34,9 @@ import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { FaultForm } from "./fault-form.tsx";
-import { Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
+import { DurationField, Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
 import css from "./lab.module.css";
-import { programName, variantName } from "./names.ts";
+import { variantName } from "./names.ts";
 
 export default function SetupPanel() {
   const spec = useRunState((state) => state.spec);
@@ -65,7 +63,7 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
   };
   return (
     <form className={css["setup"]} onSubmit={start}>
-      <Programs lab={lab} onChange={setLab} />
+      <ClientCount lab={lab} onChange={setLab} />
       <Servers lab={lab} onChange={setLab} />
       <ParamFields lab={lab} onChange={setLab} />
       <OptionFields
@@ -100,35 +98,19 @@ interface Props {
   readonly onChange: (lab: LabConfig) => void;
 }
 
-function Programs({ lab, onChange }: Props) {
+function ClientCount({ lab, onChange }: Props) {
   const language = useLanguage();
-  const options = DECLARED.map(({ lock, variant }) => ({
-    value: `${lock.id}/${variant}`,
-    text: programName(language, lock.id, variant),
-  }));
-  const choose = (chosen: string): void => {
-    const program = DECLARED[options.findIndex(({ value }) => value === chosen)];
-    if (program !== undefined) onChange(withProgram(lab, program));
-  };
   const count = lab.clients.length;
   return (
-    <>
-      <Select
-        label={language.text("lab.lock")}
-        value={`${lab.system}/${lab.variant}`}
-        options={options}
-        onChange={choose}
-      />
-      <Range
-        label={language.text("lab.clients")}
-        value={count}
-        min={1}
-        max={LAB_CLIENTS_MAX}
-        step={1}
-        valueText={String(count)}
-        onChange={(clients) => onChange(withClients(lab, clients))}
-      />
-    </>
+    <Range
+      label={language.text("lab.clients")}
+      value={count}
+      min={1}
+      max={LAB_CLIENTS_MAX}
+      step={1}
+      valueText={String(count)}
+      onChange={(clients) => onChange(withClients(lab, clients))}
+    />
   );
 }
 
@@ -226,14 +208,10 @@ function ClientForm({ lab, onChange }: ClientFormProps) {
         options={lab.clients.map((_, i) => ({ value: String(i), text: letterOf(`c${i + 1}`) }))}
         onChange={(value) => setChosen(Number(value))}
       />
-      <Range
+      <DurationField
         label={text("lab.one.starts", { id: name })}
-        value={client.startAt / SECOND}
-        min={0}
-        max={60}
-        step={0.1}
-        valueText={inSeconds(language, client.startAt)}
-        onChange={(value) => change({ startAt: Math.round(value * SECOND) })}
+        value={client.startAt}
+        onChange={(startAt) => change({ startAt: startAt ?? 0 })}
       />
       {OWN.filter((field) => heeded.includes(field)).map((field) => (
         <Field

@@ -20,7 +20,10 @@ import type { StoryText } from "../en.ts";
 type Card = readonly [says: string, verdict: string];
 
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */
-export function stringsFor<All extends StoryText>(baseStrings: All, { lab }: Replay): All {
+export function stringsFor<All extends StoryText>(
+  baseStrings: All,
+  { lab }: { readonly lab?: Pick<NonNullable<Replay["lab"]>, "goal"> },
+): All {
   const own = baseStrings.lab.prizes[lab?.goal ?? "lock"];
   return { ...baseStrings, ...own, says: { ...baseStrings.says, ...own.says } };
 }

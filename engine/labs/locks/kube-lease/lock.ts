@@ -13,7 +13,7 @@ export const LOCK = {
   params: { lock: "leader", ttl: 15 * SECOND, retry: 2 * SECOND, work: 60 * SECOND },
   fields: ["ttl", "work", "retry"],
   options: {
-    renewDeadline: { kind: "time", min: SECOND, max: 120 * SECOND, step: SECOND, usual: 10 * SECOND },
+    renewDeadline: { kind: "time", min: SECOND, max: 3_600 * SECOND, step: SECOND, usual: 10 * SECOND },
     releaseOnCancel: { kind: "switch", usual: false },
   },
   variants: {

@@ -1,42 +1,18 @@
 import { memo } from "react";
 import { type ResourceView, type ResourceWrite, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePauseAt, usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
+import { usePauseAt, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
-import { Check } from "../../../shared/ui/field.tsx";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";
 
-const SHOWN = 6;
+const SHOWN = 20;
 
-/** The protected resource: its last writer, the tokens that it accepts, and the writes that it refused. */
-export const Resource = memo(function Resource({ resource }: { readonly resource: ResourceView }) {
+/** The latest writes to the resource. Each one's time seeks to it. */
+export const Writes = memo(function Writes({ resource }: { readonly resource: ResourceView }) {
   const { text } = useLanguage();
-  const player = usePlayer();
-  const { fenced, greatest, value, writer } = resource;
   return (
     <section role="group" aria-label={text("lock.resource")}>
-      <h3>
-        {text("lock.resource")}
-        <small>
-          {fenced
-            ? greatest === null
-              ? text("lock.fenced.any")
-              : text("lock.fenced", { token: greatest })
-            : text("lock.open")}
-        </small>
-      </h3>
-      <Check
-        label={text("lab.fence")}
-        what={text("lab.fence.what")}
-        checked={fenced}
-        onChange={(on) => void player.dispatch({ type: "fence", process: resource.id, on })}
-      />
-      <p className={css["value"]}>
-        <code>{value ?? "–"}</code>
-        {writer === null ? null : <small>{text("lock.written-by", { id: letterOf(writer) })}</small>}
-      </p>
       {resource.lostUpdates === 0 ? null : (
         <p className={css["danger"]}>{text("lock.lost-updates", { count: resource.lostUpdates })}</p>
       )}

@@ -1,0 +1,53 @@
+/** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
+import * as v from "valibot";
+import { CommandSchema, integer } from "../../../engine/index.ts";
+import { linkFragment } from "../../playback/link.ts";
+import type { ReplayPlayback } from "../../playback/replay/controls.ts";
+import { sceneIndex } from "../../playback/replay/state.ts";
+import { currentEntry, updateEntry } from "../../shared/url/history.ts";
+import { queryParam, setQuery } from "../../shared/url/location.ts";
+import { siteUrl } from "../../shared/url/site.ts";
+
+const PlaceSchema = v.object({
+  at: integer(0),
+  actions: v.array(v.object({ at: integer(0), command: CommandSchema })),
+});
+
+export async function keepPlace(player: ReplayPlayback): Promise<void> {
+  const scene = Number(queryParam("scene")) - 1;
+  const place = v.safeParse(PlaceSchema, currentEntry().place);
+  if (scene in player.story.script.scenes) {
+    const { playing } = player.state;
+    await player.open(scene);
+    if (place.success && place.output.actions.length > 0) await player.redo(place.output.actions);
+    if (place.success) await player.seek(place.output.at);
+    if (place.success || !playing) player.pause();
+  }
+  let saved = "";
+  player.subscribe(() => {
+    const { state } = player;
+    // The poster is not a place that the reader has reached.
+    const now =
+      state.posterAge === null ? `${sceneIndex(state)} ${state.replay.userActions.length} ${state.playing}` : "";
+    if (now === saved || now === "") return;
+    saved = now;
+    savePlace(player);
+  });
+}
+
+function savePlace(player: ReplayPlayback): void {
+  const { state } = player;
+  const isAtStart = sceneIndex(state) === 0 && state.replay.userActions.length === 0;
+  setQuery({ scene: isAtStart ? "" : String(sceneIndex(state) + 1) });
+  updateEntry({ place: { at: player.position().at, actions: state.replay.userActions } });
+}
+
+/** Continues the story from the current moment in the sandbox. */
+export async function takeOver(player: ReplayPlayback): Promise<void> {
+  player.pause();
+  const link = await linkFragment(player);
+  if (!link.ok) throw new Error(link.problem.why);
+  savePlace(player);
+  // The query makes this a navigation even from the site's first page, so that Back returns to the story.
+  location.assign(siteUrl(`?sandbox#${link.value}`));
+}

@@ -1,0 +1,87 @@
+/** The lock sandbox's timeline: when each client held the lock, and when it only thought so. */
+import { clientName, type Hold, type LabView, type Micros, type ProcessId } from "../../../engine/index.ts";
+import { levelAt } from "../../playback/store/lock-facts.ts";
+import type { Fill } from "../../shared/draw/lanes.ts";
+import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import { clusterLane, faultBands, type LaneSource, networkLanes } from "../timeline/live-lanes.ts";
+import { LOCK_MESSAGES } from "./messages.ts";
+
+/** With more clients than this, they share one lane for holders and one for stale holders. */
+const LANES_MAX = 5;
+
+export const lockLanes: LaneSource = (run, end, language) => {
+  const [{ lab }, messages] = [run, LOCK_MESSAGES[language.lang]];
+  if (lab === null) return [];
+  const isCrowd = lab.clients.length > LANES_MAX;
+  const holds = [
+    ...lab.held.map((hold) => ({ client: hold.client, band: heldBand(hold, end) })),
+    ...beliefsOf(lab, end).map(({ client, from, to, isTrue }) => {
+      const label = isCrowd ? clientName(client ?? "") : isTrue ? messages.holdsLock : messages.stale;
+      return { client, band: { kind: isTrue ? "holds" : "wrong", from, to, label } satisfies StoryBand };
+    }),
+  ];
+  const writes = (lab.resource?.writes ?? []).flatMap(({ client, at, taken, lostUpdate }) =>
+    taken && !lostUpdate
+      ? []
+      : { client, band: { kind: taken ? "lost" : "refused", from: at, to: at + 1, label: "" } satisfies StoryBand },
+  );
+  const bands = [...holds, ...writes];
+  const lane = (
+    name: string,
+    keep: (one: (typeof bands)[number]) => boolean,
+    under: readonly StoryBand[] = [],
+  ): StoryLane => ({
+    name,
+    bands: [...bands.filter(keep).map(({ band }) => band), ...under],
+    main: true,
+  });
+  const clients = isCrowd
+    ? [
+        lane(messages.holder, ({ band }) => band.kind !== "wrong"),
+        lane(messages.staleLane, ({ band }) => band.kind === "wrong"),
+      ]
+    : lab.clients.map(({ id }) =>
+        lane(clientName(id), ({ client }) => client === id, faultBands(run, id, end, language)),
+      );
+  return [...clients, clusterLane(run, end, language), ...networkLanes(run, end, language)];
+};
+
+/** The servers' side of a hold has no outline. Its fill is the lease that remains. */
+function heldBand(hold: Hold, end: Micros): StoryBand {
+  return { kind: "unaware", from: hold.from, to: hold.to ?? end, label: "", fill: leaseFill(hold) };
+}
+
+/** A sawtooth with one tooth per renewal. */
+export function leaseFill({ leases = [] }: Hold): Fill {
+  return {
+    levelAt: (at) => levelAt(leases.findLast(({ from }) => from <= at) ?? { expiresAt: null, span: null }, at),
+    breaks: leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]),
+  };
+}
+
+type Holds = Pick<LabView, "believed" | "held">;
+
+interface Belief {
+  readonly client: ProcessId | null;
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly isTrue: boolean;
+}
+
+/** Splits each belief where it becomes true or false. */
+export function beliefsOf({ believed, held }: Holds, end: Micros): readonly Belief[] {
+  return believed.flatMap(({ client, from, to, otherLock = false }) => {
+    const parts: Belief[] = [];
+    const reach = (until: Micros, isTrue: boolean): void => {
+      const part = { client, from: parts.at(-1)?.to ?? from, to: Math.min(until, to ?? end), isTrue };
+      if (part.to > part.from) parts.push(part);
+    };
+    for (const hold of held) {
+      if (hold.client !== client) continue;
+      reach(hold.from, false);
+      reach(hold.to ?? end, true);
+    }
+    reach(end, otherLock);
+    return parts;
+  });
+}

@@ -1,0 +1,173 @@
+/** What the servers store for the lock: its entries in order, and each system's own state. */
+import { memo, useEffect, useRef } from "react";
+import { clientName, type LabView, type QueuePlace } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer, useView } from "../../playback/live/use.ts";
+import { levelAt, type LockRow } from "../../playback/store/lock-facts.ts";
+import { writeText } from "../../shared/ui/write-text.ts";
+import { describeSession, SESSION_MESSAGES } from "../session-messages.ts";
+import { goalOf, statusText } from "./card-text.ts";
+import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
+import css from "./queue.module.css";
+
+type System = keyof LockMessages["systems"];
+
+interface Props {
+  readonly lab: LabView;
+  readonly system: System;
+  readonly shown: readonly LockRow[];
+  /** The number of entries after those that are shown. */
+  readonly hidden: number;
+  readonly columns: number;
+}
+
+export function Queue({ lab, system, shown, hidden, columns }: Props) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const isListing = goalOf(lab) === "listing";
+  if (lab.row !== undefined)
+    return (
+      <p className={css["single"]}>
+        <code>{lab.lock}</code> <b>{messages.row(lab.row.value, lab.row.version)}</b>
+      </p>
+    );
+  if (shown.length === 0) return <p className={css["single"]}>{messages.empty(lab.lock)}</p>;
+  return (
+    <ol className={css["queue"]} style={{ "--columns": columns }}>
+      {shown.map((row, i) =>
+        row.place === null ? null : (
+          <Entry
+            key={row.place.identity}
+            {...{ row, system }}
+            place={row.place}
+            lock={lab.lock}
+            rank={isListing ? messages.listed : row.holds === true ? messages.holder : messages.place(i + 1)}
+            watchesPrevious={row.place.watches === shown[i - 1]?.place?.identity}
+          />
+        ),
+      )}
+      {hidden > 0 ? <li className={css["more"]}>+ {messages.more(hidden)}</li> : null}
+    </ol>
+  );
+}
+
+interface EntryProps {
+  readonly row: LockRow;
+  readonly place: QueuePlace;
+  readonly system: System;
+  readonly lock: string;
+  readonly rank: string;
+  readonly watchesPrevious: boolean;
+}
+
+/** In these systems each client has a key of its own. In the others, one object names its owner. */
+const HAS_OWN_KEYS: ReadonlySet<System> = new Set(["etcd", "zookeeper"]);
+/** These describe the entry rather than its client, so the client's card does not show them. */
+const REMARKABLE: ReadonlySet<LockRow["lockStatus"]> = new Set(["left", "by-hand", "second"]);
+
+const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious }: EntryProps) {
+  const language = useLanguage();
+  const messages = useMessages(LOCK_MESSAGES);
+  const terms = messages.systems[system];
+  const owner = row.client === null ? "?" : clientName(row.client.id);
+  const watched =
+    place.watches === "*" ? messages.watchesAll : row.watches?.client ? clientName(row.watches.client) : place.watches;
+  const hasOwnKey = HAS_OWN_KEYS.has(system);
+  const name = hasOwnKey ? place.identity : lock;
+  return (
+    <li
+      className={css["entry"]}
+      data-holds={row.holds === true ? "" : undefined}
+      data-arrow={watchesPrevious ? "" : undefined}
+    >
+      <p>
+        <b>{owner}</b>
+        <code title={name}>
+          <bdi>{name}</bdi>
+        </code>
+        <span className={css["rank"]}>{rank}</span>
+      </p>
+      {hasOwnKey && place.order === null ? null : (
+        <p>
+          {hasOwnKey ? terms.order : terms.identity}
+          <samp title={hasOwnKey ? undefined : place.identity}>{hasOwnKey ? place.order : place.identity}</samp>
+        </p>
+      )}
+      <Lease label={terms.lease} place={place} />
+      <p className={css["note"]}>
+        {REMARKABLE.has(row.lockStatus)
+          ? statusText(language, row)
+          : watched === null
+            ? null
+            : messages.watches(owner, watched)}
+      </p>
+    </li>
+  );
+});
+
+/** The time left, as text and as a bar. Both are written on each frame, outside React. */
+function Lease({ label, place }: { readonly label: string; readonly place: QueuePlace }) {
+  const { seconds } = useLanguage();
+  const messages = useMessages(LOCK_MESSAGES);
+  const player = usePlayer();
+  const text = useRef<HTMLElement>(null);
+  const bar = useRef<HTMLElement>(null);
+  useEffect(() => {
+    let shown = "";
+    return player.onFrame((_view, now) => {
+      const left =
+        place.expiresAt === null ? messages.noExpiry : messages.left(seconds(Math.max(0, place.expiresAt - now), 1));
+      if (left === shown || text.current === null) return;
+      shown = left;
+      writeText(text.current, left);
+      bar.current?.style.setProperty("scale", `${levelAt(place, now)} 1`);
+    });
+  }, [player, place, messages, seconds]);
+  return (
+    <p className={css["lease"]}>
+      {label}
+      <b ref={text}> </b>
+      {place.expiresAt === null ? null : (
+        <span>
+          <i ref={bar} />
+        </span>
+      )}
+    </p>
+  );
+}
+
+const SESSIONS_SHOWN = 4;
+
+/** The servers' release, each server's copy of the key where they can differ, and the database's sessions. */
+export function ServerState({
+  lab: { copies, sessions = [] },
+  release,
+}: {
+  readonly lab: LabView;
+  readonly release: string;
+}) {
+  const [messages, sessionMessages] = [useMessages(LOCK_MESSAGES), useMessages(SESSION_MESSAGES)];
+  const servers = useView((view) => view.memberIds);
+  const active = sessions.toSorted((a, b) => b.takenBy.length - a.takenBy.length);
+  return (
+    <ul className={css["state"]}>
+      {copies === undefined || servers.length < 2
+        ? null
+        : servers.map((id) => (
+            <li key={id} data-holds={copies[id] === undefined ? undefined : ""}>
+              {messages.copy(id, copies[id] === undefined ? null : clientName(copies[id]))}
+            </li>
+          ))}
+      {active.slice(0, SESSIONS_SHOWN).map((session) => {
+        const { whose, lock } = describeSession(sessionMessages, session);
+        return (
+          <li key={session.id} title={session.state} data-holds={session.takenBy.length > 0 ? "" : undefined}>
+            {[sessionMessages.session(session.id), whose, lock].filter(Boolean).join(" · ")}
+          </li>
+        );
+      })}
+      {active.length > SESSIONS_SHOWN ? <li>+ {messages.more(active.length - SESSIONS_SHOWN)}</li> : null}
+      <li className={css["release"]}>{release}</li>
+    </ul>
+  );
+}

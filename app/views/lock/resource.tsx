@@ -1,0 +1,100 @@
+/** The file that the lock protects, its fencing switch, and the invariant about its writes. */
+import { use } from "react";
+import { clientName, type LabView, type ResourceView } from "../../../engine/index.ts";
+import type { LabConfig } from "../../../engine/lab-stories.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { Button } from "../../shared/ui/button.tsx";
+import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { STORY_MESSAGES } from "../story/messages.ts";
+import { LOCK_MESSAGES } from "./messages.ts";
+import css from "./stage.module.css";
+import { fenceBefore, pauseBeforeWrite, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
+
+export function Resource({ resource }: { readonly resource: ResourceView }) {
+  const [messages, { empty }, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
+  const player = usePlayer();
+  const { id, fenced, greatest, writes } = resource;
+  const last = writes.findLast(({ taken }) => taken);
+  return (
+    <div
+      className={css["resource"]}
+      role="group"
+      aria-label={messages.file}
+      data-stale={last?.lostUpdate ? "" : undefined}
+    >
+      <p>
+        {messages.file} <b>{last === undefined ? empty : messages.written(clientName(last.client), last.token)}</b>{" "}
+        {fenced && greatest !== null ? text("lock.fenced", { token: greatest }) : null}
+      </p>
+      <button
+        type="button"
+        role="switch"
+        aria-checked={fenced}
+        aria-label={messages.fencing}
+        title={text("lab.fence.what")}
+        onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
+      >
+        {messages.fencing} <b>{fenced ? messages.on : messages.off}</b>
+      </button>
+    </div>
+  );
+}
+
+interface InvariantProps {
+  readonly lab: LabView;
+  readonly config: LabConfig;
+  readonly resource: ResourceView;
+}
+
+export function Invariant({ lab, config, resource }: InvariantProps) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const show = use(ShowPanel);
+  const canPause = config.params.writes.length > 0 && (lab.queue[0]?.expiresAt ?? null) !== null;
+  const step = staleWriteStep(lab, canPause);
+  const { lostUpdates } = resource;
+  return (
+    <div className={css["footer"]}>
+      {step && <Suggestion step={step} resource={resource} />}
+      <button
+        type="button"
+        className={css["invariant"]}
+        data-violated={lostUpdates > 0 ? "" : undefined}
+        onClick={() => show("history")}
+      >
+        {lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds}
+      </button>
+    </div>
+  );
+}
+
+function Suggestion({ step, resource }: { readonly step: StaleWriteStep; readonly resource: ResourceView }) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const player = usePlayer();
+  const name = clientName("write" in step ? step.write.client : step.client);
+  const offer = (label: string, act: () => Promise<unknown>, why: string) => (
+    <>
+      <Button onClick={() => void act()}>{label}</Button>
+      <p>{why}</p>
+    </>
+  );
+  const resume = async (client: Extract<StaleWriteStep, { is: "resume" }>["client"]): Promise<void> => {
+    await player.dispatch({ type: "resume", process: client });
+    player.play();
+  };
+  switch (step.is) {
+    case "pause":
+      return offer(messages.pauseBeforeWrite(name), () => pauseBeforeWrite(player, step.client), messages.causesStale);
+    case "wait":
+      return <p>{messages.waitForOther(name)}</p>;
+    case "resume":
+      return offer(messages.resume(name), () => resume(step.client), messages.resumeNow(name, clientName(step.other)));
+    case "refused":
+      return <p>{messages.refused(name, step.write.token ?? "", step.write.greatest ?? "")}</p>;
+    case "stale":
+      if (step.write.token === null) return <p>{messages.noToken(name)}</p>;
+      if (resource.fenced) return <p>{messages.overwrote(name)}</p>;
+      return offer(messages.addFencing, () => fenceBefore(player, resource.id, step.write), messages.overwrote(name));
+  }
+}

@@ -1,0 +1,126 @@
+/** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
+import { type LabView, serversLabel } from "../../../engine/index.ts";
+import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useRunState, useView } from "../../playback/live/use.ts";
+import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
+import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useSize } from "../../shared/ui/use-size.ts";
+import { usePalette } from "../../shared/ui/palette.ts";
+import { useSelectedClient } from "../debugger/selection.ts";
+import { MiniCluster } from "../sandbox/mini-cluster.tsx";
+import { Card } from "../sandbox/parts.tsx";
+import type { ClientRow } from "./card-text.ts";
+import { ClientCard, ClientTiles } from "./clients.tsx";
+import { LOCK_MESSAGES } from "./messages.ts";
+import { Queue, ServerState } from "./queue.tsx";
+import { Invariant, Resource } from "./resource.tsx";
+import css from "./stage.module.css";
+
+/** In pixels at a 16 px root font: the narrowest column, and the width below which the clients are stacked. */
+const COLUMN = 205;
+const STACKED_BELOW = 430;
+const COLUMNS_MAX = 4;
+/** With many clients the view changes on almost every frame. */
+const UPDATE_MS = 100;
+
+export function LockStage() {
+  const lab = useThrottled(
+    useView((view) => view.lab),
+    UPDATE_MS,
+  );
+  const config = useRunState(({ spec }) => spec.config.lab);
+  const [measure, size] = useSize();
+  const { scale } = usePalette();
+  const width = (size?.width ?? 0) / scale;
+  return (
+    <div ref={measure} className={css["stage"]} data-stacked={width < STACKED_BELOW ? "" : undefined}>
+      {lab === null || config === undefined || size === null ? null : (
+        <Layers
+          lab={lab}
+          config={config}
+          room={width < STACKED_BELOW ? 3 : Math.min(COLUMNS_MAX, Math.max(3, Math.floor(width / COLUMN)))}
+        />
+      )}
+    </div>
+  );
+}
+
+interface LayersProps {
+  readonly lab: LabView;
+  readonly config: LabConfig;
+  /** How many entries or cards fit side by side. */
+  readonly room: number;
+}
+
+function Layers({ lab, config, room }: LayersProps) {
+  const { find } = useLanguage();
+  const messages = useMessages(LOCK_MESSAGES);
+  const selected = useSelectedClient();
+  const system = backingSystemOf(config.system);
+  const rows = rowsOf(lab);
+  const entries = rows.filter(({ place }) => place !== null);
+  const clients = lab.clients.flatMap(
+    ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
+  );
+  const isCrowd = clients.length > room;
+  const columns = Math.min(room, Math.max(clients.length, entries.length, 2));
+  const shown = entries.length > columns ? entries.slice(0, columns - 1) : entries;
+  const focus =
+    clients.find(({ client }) => client.id === selected) ?? clients.find(({ client }) => client.believes) ?? clients[0];
+  const cards = isCrowd ? clients.filter((row) => row === focus) : clients;
+  const wires = shown.flatMap((entry, from): Wire[] => {
+    const to = cards.findIndex(({ client }) => client.id === entry.client?.id);
+    return to < 0 ? [] : [{ from, to, isSolid: entry.holds === true }];
+  });
+  const writers = cards.map(({ client }, i): Wire => ({ from: i, to: i, isSolid: client.believes }));
+  return (
+    <>
+      <Card
+        title={messages.systems[system].title}
+        panel="lock"
+        subtitle={<span className={css["subtitle"]}>{find(`lock.ordered.${lab.lab}`)}</span>}
+        actions={<MiniCluster />}
+      >
+        <Queue {...{ lab, system, shown, columns }} hidden={entries.length - shown.length} />
+        <ServerState lab={lab} release={serversLabel(config)} />
+      </Card>
+      <Wires wires={wires} columns={columns} />
+      <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
+        {cards.map((row) => (
+          <ClientCard key={row.client.id} lab={lab} row={row} isNamed={!isCrowd} />
+        ))}
+        {isCrowd ? <ClientTiles rows={clients} selected={focus} /> : null}
+      </div>
+      {lab.resource === null ? null : (
+        <>
+          <Wires wires={writers} columns={columns} />
+          <Resource resource={lab.resource} />
+          <Invariant lab={lab} config={config} resource={lab.resource} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Connects a column of one layer to a column of the next. */
+interface Wire {
+  readonly from: number;
+  readonly to: number;
+  readonly isSolid: boolean;
+}
+
+function Wires({ wires, columns }: { readonly wires: readonly Wire[]; readonly columns: number }) {
+  return (
+    <svg className={css["wires"]} viewBox={`0 0 ${columns} 1`} preserveAspectRatio="none" aria-hidden>
+      {wires.map(({ from, to, isSolid }) => (
+        <path
+          key={`${from} ${to}`}
+          data-solid={isSolid ? "" : undefined}
+          d={`M${from + 0.5} 0C${from + 0.5} 0.6 ${to + 0.5} 0.4 ${to + 0.5} 1`}
+        />
+      ))}
+    </svg>
+  );
+}

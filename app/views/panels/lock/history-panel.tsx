@@ -1,0 +1,75 @@
+/** The history of a lock run: its story, past overlaps, the latest writes, and totals. */
+import { memo } from "react";
+import type { LabView } from "../../../../engine/index.ts";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import { useView, useRunState } from "../../../playback/live/use.ts";
+import { letterOf } from "../../../playback/store/lock-facts.ts";
+import { writtenStory } from "../../../playback/store/selectors.ts";
+import { useThrottled } from "../../../shared/ui/throttle.ts";
+import css from "./lock.module.css";
+import { Writes } from "./writes.tsx";
+
+export default function HistoryPanel() {
+  const lab = useThrottled(useView((view) => view.lab));
+  if (lab === null) return null;
+  return (
+    <div className={css["panel"]}>
+      <StoryDescription />
+      <Past overlaps={lab.overlaps} />
+      {lab.resource === null ? null : <Writes resource={lab.resource} />}
+      <Totals lab={lab} />
+    </div>
+  );
+}
+
+function StoryDescription() {
+  const { find } = useLanguage();
+  const story = useRunState(writtenStory);
+  const title = find(`labstory.${story}`);
+  // A link may name a story that no longer exists.
+  return title === null ? null : (
+    <p className={css["story"]}>
+      <b>{title}</b>
+      <small>{find(`labstory.${story}.about`)}</small>
+    </p>
+  );
+}
+
+/** The last finished overlap for each cause, because a story is often viewed from its end. */
+const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
+  const { text, seconds, find } = useLanguage();
+  const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
+  return [...byReason.values()].map((last) =>
+    last.to === null ? null : (
+      <p key={last.why} className={css["past"]}>
+        {text("lock.past", {
+          first: letterOf(last.first),
+          second: letterOf(last.second),
+          span: seconds(last.to - last.from, 1),
+        })}{" "}
+        <small>{find(`lock.why.${last.why}`) ?? ""}</small>
+      </p>
+    ),
+  );
+});
+
+const Totals = memo(function Totals({ lab }: { readonly lab: LabView }) {
+  const { text, seconds, number } = useLanguage();
+  const totals: readonly (readonly [string, string])[] = [
+    [text("lock.total.notifications"), number(lab.notifications)],
+    [text("lock.total.without-holder"), seconds(lab.withoutHolder, 1)],
+    [text("lock.total.overlaps"), number(lab.overlaps.length)],
+    [text("lock.total.out-of-turn"), number(lab.outOfTurn)],
+    [text("lock.total.messages"), number(lab.messages)],
+  ];
+  return (
+    <dl className={css["totals"]}>
+      {totals.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+});
