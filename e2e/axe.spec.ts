@@ -1,5 +1,5 @@
 import { AxeBuilder } from "@axe-core/playwright";
-import { SEED } from "./cluster.ts";
+import { openMenu, SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const LOOKS = ["light", "dark"].flatMap((theme) => ["en", "zh-CN"].map((lang) => ({ theme, lang })));
@@ -33,13 +33,14 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
       await page.goto(`/?sandbox=${subject}&speed=1&theme=${theme}&lang=${lang}`);
       await expect(page.locator("[data-role=leader]")).toBeVisible();
       await page
-        .locator("footer")
+        .getByRole("region", { name: /^(Playback|播放控制)$/ })
         .getByRole("button", { name: /^(Pause|暂停)$/ })
         .click();
-      await expect(page.locator(`[data-panel=${["scenes", "console", "lock"][i]}]`)).toBeVisible();
+      await expect(page.locator(`[data-panel=${["log", "console", "lock"][i]}]`)).toBeVisible();
       const folded = page.locator("[data-panel] > h2 > [aria-expanded=false]");
-      for (const tab of await page.getByRole("tab").all()) {
-        await tab.click();
+      await openMenu(page);
+      for (const drawer of await page.locator("[data-drawer]").all()) {
+        await drawer.click();
         while ((await folded.count()) > 0) await folded.first().press("Enter");
         await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
         const { violations } = await new AxeBuilder({ page }).analyze();

@@ -43,6 +43,7 @@ const PANELS = {
   Write: "write",
   Log: "log",
   Lock: "lock",
+  History: "history",
   Keys: "keys",
   Leases: "leases",
   Watches: "watches",

@@ -11,13 +11,12 @@ test("a panel that fails to render shows an error, and the cluster keeps running
   );
   await openCluster(page);
   await openPanel(page, "Events");
-  const panel = page.getByRole("tabpanel");
+  const panel = page.getByRole("complementary");
   await expect(panel.getByRole("alert")).toContainText("This part of the page has failed: out of ink");
   await expect(panel.getByRole("button", { name: "Try again" })).toBeVisible();
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(leader(page)).toHaveCount(1);
-  await openPanel(page, "Log");
-  await expect(panel.getByRole("application")).toBeVisible();
+  await expect(await openPanel(page, "Log")).toContainText("no-op");
 });
 
 for (const [name, url] of [

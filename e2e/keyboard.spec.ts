@@ -3,12 +3,8 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader } from "./cluster.ts";
 
-/** Tab until the focus is on what is wanted: whoever cannot come there by Tab does not come there. */
-async function tabTo(
-  page: Page,
-  role: "button" | "tab" | "textbox" | "checkbox",
-  name: string | RegExp,
-): Promise<void> {
+/** Presses Tab until the control has the focus, and fails if Tab never reaches it. */
+async function tabTo(page: Page, role: "button" | "textbox" | "switch", name: string | RegExp): Promise<void> {
   const wanted = page.getByRole(role, { name, exact: typeof name === "string" });
   for (let i = 0; i < 80; i += 1) {
     // oxlint-disable-next-line no-await-in-loop
@@ -32,11 +28,7 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log")).toContainText("OK");
 
-  // Tabs are one stop; arrows go between them.
-  await page.getByRole("tab", { name: "Code" }).focus();
-  await page.keyboard.press("ArrowLeft");
-  await expect(page.getByRole("tab", { name: "State" })).toBeFocused();
-  await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
+  await expect(page.locator("[data-panel=keys]")).toContainText("greeting");
 
   const { id } = await currentLeader(page);
   await tabTo(page, "button", new RegExp(`^${id}: `));
@@ -47,22 +39,19 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: suspend and step a client, and make the resource check fencing tokens", async ({ page }) => {
+test("locks: step a client, and make the resource check fencing tokens", async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await expect(leader(page)).toHaveCount(1);
   await tabTo(page, "button", "Locks");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("checkbox", { name: "Check tokens" })).toBeVisible();
-
-  await tabTo(page, "checkbox", "Check tokens");
+  const fencing = page.getByRole("switch", { name: "Check fencing tokens" });
+  await tabTo(page, "switch", "Check fencing tokens");
   await page.keyboard.press("Space");
-  await expect(page.getByRole("checkbox", { name: "Check tokens" })).toBeChecked();
+  await expect(fencing).toBeChecked();
 
-  await page.getByRole("tab", { name: "State" }).focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(page.getByRole("tab", { name: "Code" })).toBeFocused();
-  const hold = page.getByRole("button", { name: "Hold back A before its next line" });
-  await tabTo(page, "button", "Hold back A before its next line");
+  await tabTo(page, "button", /^Step A/);
   await page.keyboard.press("Enter");
-  await expect(hold).toHaveAttribute("aria-pressed", "true");
+  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await page.keyboard.press("2");
+  await expect(page.getByRole("complementary", { name: "Settings" })).toBeVisible();
 });

@@ -3,17 +3,14 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { member, SEED, openPanel } from "./cluster.ts";
 
-/** Opens the first lock story, and from it a lab of one's own. */
+/** Opens the lock sandbox, and chooses a lock in its picker. */
 async function openLab(page: Page, lock: string): Promise<void> {
-  await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await openPanel(page, "Lab");
-  await page.getByRole("combobox", { name: "Lock" }).selectOption({ label: lock });
-  await page.getByRole("button", { name: "Start" }).click();
+  await page.goto("/?sandbox=locks");
+  await page.getByRole("combobox", { name: "Lock", exact: true }).selectOption({ label: lock });
 }
 
 test("with Redis, one button crashes the primary", async ({ page }) => {
-  await openLab(page, "Redis: SET NX PX with a token · program from an article");
+  await openLab(page, "Redis: SET NX PX with a token");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Crash the leader" })).toHaveCount(0);
   await page.getByRole("button", { name: "Crash the primary" }).click();
@@ -22,9 +19,9 @@ test("with Redis, one button crashes the primary", async ({ page }) => {
 });
 
 test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
-  await openLab(page, "Redlock over five servers · program from an article");
+  await openLab(page, "Redlock over five servers");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
+  await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
 });
 
@@ -45,14 +42,14 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
 
   await page.getByRole("button", { name: "Show the failure" }).click();
-  await expect(page.getByRole("tabpanel").getByText("The holder pauses: an update is lost")).toBeVisible();
+  await expect(page.getByRole("banner").getByText("The holder pauses: an update is lost")).toBeVisible();
   // The title appears first. The case resets the speed once its cluster has a leader.
   await expect(speed).toHaveValue("1");
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
   await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
   await page.getByRole("button", { name: "Show the fix" }).click();
-  await expect(page.getByRole("tabpanel").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
+  await expect(page.getByRole("banner").getByText("The holder pauses: fencing refuses its write")).toBeVisible();
 });
 
 test("the holder is paused manually at its current step, and another client takes the lock", { tag: "@quick" }, async ({
@@ -73,19 +70,13 @@ test("a case links to the comparisons that include it", async ({ page }) => {
   await expect(page.locator('a[href^="compare/"]')).toHaveText(["etcd, ZooKeeper or Redis?", /^The holder/]);
 });
 
-test("on a phone the panels replace the stage until they are closed", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 780 });
-  await page.goto(`/?seed=${SEED}`);
-  await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await openPanel(page, "Code");
-  const panel = page.getByRole("tabpanel");
-  await expect(panel.getByText("start heartbeat")).toBeVisible();
-  const larger = page.getByRole("button", { name: "Expand the panels" });
-  await larger.click();
-  await expect(member(page, "n1")).toBeHidden();
-  await expect(panel.getByRole("listitem").nth(3)).toBeInViewport();
-  await larger.click();
-  await expect(member(page, "n1")).toBeVisible();
+test("on a phone the clients, the code and the Step buttons are on one page", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("/?sandbox=locks");
+  await expect(page.getByRole("button", { name: "A: holds the lock" })).toBeInViewport();
+  await expect(member(page, "n1")).toBeInViewport();
+  await expect(page.getByRole("button", { name: /^Step C/ })).toBeVisible();
+  expect(await page.getByRole("main").evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
 test("at its end a story lists each reason why two clients believed they held the lock", async ({ page }) => {
@@ -93,17 +84,33 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByRole("button", { name: /^A: holds/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
+  await page.getByRole("button", { name: /^(✓ |✕ )?Invariant (holds|violated)/ }).click();
   await expect(page.getByText(/^A and B both claimed the lock.*a connection event/)).toBeVisible();
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("a client is stepped line by line until it holds the lock", { tag: "@quick" }, async ({ page }) => {
-  await page.goto("/?sandbox=locks&autoplay=0");
-  await expect(page.getByRole("heading", { name: "The lock is free" })).toBeVisible();
-  const code = await openPanel(page, "Code");
-  for (const line of ["grant(ttl)", "put(key", "range(lock", "I hold the lock"]) {
-    await page.getByRole("button", { name: "Run to the next line of A" }).click();
-    await expect(code.locator("[data-here]").first()).toContainText(line);
-  }
-  await expect(page.getByRole("heading", { name: "A holds the lock", exact: true })).toBeVisible();
+test("the user causes a stale write, and then prevents it with fencing", { tag: "@quick" }, async ({ page }) => {
+  await page.goto("/?sandbox=locks");
+  await page.getByRole("button", { name: "Pause A just before its write" }).click();
+  await expect(page.getByText("A is paused before its write.")).toBeVisible();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
+  await page.getByRole("button", { name: "Let A write" }).click();
+  await expect(page.getByRole("button", { name: "Invariant violated: 1 stale write" })).toBeVisible();
+  await page.getByRole("button", { name: "Go back and turn fencing on" }).click();
+  await expect(page.getByText(/^The file refused A’s write: token 2 is lower than \d/)).toBeVisible();
+  await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
+  await expect(page.getByRole("switch", { name: "Check fencing tokens" })).toBeChecked();
+});
+
+test("the settings accept OpenShift's election timing", async ({ page }) => {
+  await openLab(page, "Kubernetes: election by a Lease");
+  await expect(page.getByRole("region", { name: "Lease object" })).toContainText("holderIdentity");
+  await openPanel(page, "Lab");
+  await page.getByRole("spinbutton", { name: /^TTL/ }).fill("137");
+  await page.getByRole("spinbutton", { name: "Tries to renew for" }).fill("107");
+  await page.getByRole("spinbutton", { name: "Retry after" }).fill("4000");
+  await expect(page.getByRole("alert").filter({ hasText: "4000 s" })).toBeVisible();
+  await page.getByRole("spinbutton", { name: "Retry after" }).fill("26");
+  await page.getByRole("button", { name: "Start this lab" }).click();
+  await expect(page.getByRole("region", { name: "Lease object" })).toContainText(/13\d\.\d s left/);
 });

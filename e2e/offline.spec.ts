@@ -5,6 +5,7 @@ import { expect, test } from "./harness.ts";
 test("a panel that fails to load shows an error and can be retried, and the run continues", async ({ context }) => {
   const page = await context.newPage();
   await openCluster(page);
+  await openPanel(page, "Scenes");
   await expect(page.getByRole("list", { name: "This run" })).toBeVisible();
   await expect(page.getByRole("slider")).toBeVisible();
   await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();

@@ -7,12 +7,13 @@ test("a pool in transaction mode lets every client take the lock, and psql print
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
+  await page.getByRole("combobox", { name: "Lock", exact: true }).selectOption("pg-advisory");
+  await page.getByRole("combobox", { name: "Program", exact: true }).first().selectOption("published");
   await openPanel(page, "Lab");
-  await page.getByRole("combobox", { name: "Lock" }).selectOption("pg-advisory/published");
   await page.getByRole("combobox", { name: "Pool" }).selectOption("transaction");
-  await page.getByRole("button", { name: "Start" }).click();
+  await page.getByRole("button", { name: "Start this lab" }).click();
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
-  await openPanel(page, "Lock");
+  await openPanel(page, "History");
   await expect(
     page.getByText("The pool had given both clients the same session.").filter({ visible: true }).first(),
   ).toBeVisible();

@@ -13,7 +13,7 @@ for (const [what, query] of [
       const html = page.locator("html");
       await expect.poll(() => html.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
       const stage = await page.getByRole("region", { name: "The cluster" }).boundingBox();
-      expect(stage?.width).toBeGreaterThan(width / 2);
+      expect(stage?.width).toBeGreaterThan(Math.min(width / 2, 280));
       await expect(members(page)).toHaveCount(5);
     }
   });
@@ -26,6 +26,14 @@ test("on a phone the playback controls do not move when the timeline appears", a
   await expect(pause).toBeVisible();
   const before = await pause.boundingBox();
   await expect(leader(page)).toHaveCount(1);
-  await expect(page.getByText("faults", { exact: true })).toBeVisible();
+  await expect(page.getByRole("slider")).toBeVisible();
   expect(await pause.boundingBox()).toStrictEqual(before);
+});
+
+test("at 200% zoom the playback controls stay on screen together with the cluster", async ({ page }) => {
+  await page.setViewportSize({ width: 683, height: 350 });
+  await openCluster(page);
+  await leader(page).scrollIntoViewIfNeeded();
+  await expect(leader(page)).toBeInViewport();
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeInViewport({ ratio: 1 });
 });

@@ -67,7 +67,7 @@ for (const [whose, link] of Object.entries({ "today's": NEW, "engine 7's": OLD }
 test("reopening a link restores its tab", async ({ page }) => {
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
-  await page.getByRole("tab", { name: "Settings" }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.goto(`/${NEW}`);
   await expect(page.getByRole("button", { name: "Events", expanded: true })).toBeInViewport();
 });

@@ -44,7 +44,7 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
   const [help, setHelp] = useState(false);
   const [keys, setKeys] = useState(true);
   const panels = usePanels(own);
-  const show = useShowPanel(panels);
+  const show = useShowPanel(panels, subject !== null);
   const kind = useRunState(subjectOf);
   const isExpanded = usePanelState((state) => state.isClusterExpanded) && kind !== "raft";
   const showsLog = useView(runsRaft) && isExpanded;

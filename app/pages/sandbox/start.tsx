@@ -1,9 +1,9 @@
-import { type ReactNode, Suspense, useDeferredValue, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect } from "react";
 import { useText } from "../../i18n/use-text.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { createLivePlayback } from "../../playback/live/create.ts";
-import { hasStarted, subjectOf } from "../../playback/store/selectors.ts";
-import { useView, useRunState, RunIdContext } from "../../playback/live/use.ts";
+import { subjectOf } from "../../playback/store/selectors.ts";
+import { useRunState, RunIdContext } from "../../playback/live/use.ts";
 import { MAIN_RUN } from "../../playback/store/run-state.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
@@ -13,6 +13,7 @@ import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
 import { RaftPage } from "./raft-page.tsx";
 import { Session, SessionContext } from "./session.ts";
+import { Frame } from "./frame.tsx";
 
 export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RUN), beside?: ReactNode): void {
   currentTheme();
@@ -30,8 +31,7 @@ export function startPage(root: HTMLElement, player = createLivePlayback(MAIN_RU
   );
 }
 
-const loadLabPage = () => import("./lab-page.tsx");
-const LabPage = lazyPanel(loadLabPage);
+const LabPage = lazyPanel(() => import("./lab-page.tsx"));
 const EtcdPage = lazyPanel(() => import("./etcd-page.tsx"));
 
 function Page({ player }: { readonly player: LivePlayback }) {
@@ -48,14 +48,13 @@ function Page({ player }: { readonly player: LivePlayback }) {
   );
 }
 
-/** Chooses the page for the current run. The previous page stays until the next one has loaded. */
+const noLanes = () => [];
+
+/** Chooses the page for the current run. An empty frame stands in while a page loads. */
 function SubjectPage() {
-  const subject = useDeferredValue(useRunState(subjectOf));
-  const started = useView(hasStarted);
-  // Prefetch the small lock page. It would otherwise arrive after its run, which the previous page cannot show.
-  useEffect(() => void (started && loadLabPage()), [started]);
+  const subject = useRunState(subjectOf);
   return (
-    <Suspense fallback={null}>
+    <Suspense fallback={<Frame controls={null} subject={null} lanes={noLanes} panels={[]} />}>
       {subject === "raft" ? <RaftPage /> : subject === "labs" ? <LabPage /> : <EtcdPage />}
     </Suspense>
   );

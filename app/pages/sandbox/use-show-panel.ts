@@ -7,8 +7,9 @@ import { type Panel, setPanelOpen, usePanelState } from "./panel-state.ts";
 /**
  * Returns the function that shows a panel: in its drawer, or on the page itself. It also shows the panel that a link
  * names, and tells the player which one to put into links.
+ * @param isReady false while the page is loading, and its own panels are missing
  */
-export function useShowPanel(panels: readonly Panel[]): (id: string) => void {
+export function useShowPanel(panels: readonly Panel[], isReady: boolean): (id: string) => void {
   const player = usePlayer();
   const isRaft = useRunState(subjectOf) === "raft";
   const linked = useRunState((state) => state.linkTab);
@@ -20,7 +21,7 @@ export function useShowPanel(panels: readonly Panel[]): (id: string) => void {
     return panel !== undefined;
   };
   useLayoutEffect(() => {
-    if (usePanelState.getState().appliedLinkTab === linked) return;
+    if (!isReady || usePanelState.getState().appliedLinkTab === linked) return;
     usePanelState.setState({ appliedLinkTab: linked });
     reveal(linked?.id);
   });
