@@ -58,7 +58,7 @@ export function becomeCandidate(peer: PeerState, why: Reason): void {
 }
 
 /**
- * Becomes leader. Any entry could be an unapplied membership change, so new ones wait until the log is applied.
+ * Becomes leader. Any entry could be an unapplied membership change, so further changes wait until the log is applied.
  *
  * @param appendFirst appends the no-op entry that lets entries of older terms commit (§5.4.2, §8)
  */

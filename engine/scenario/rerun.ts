@@ -5,6 +5,9 @@
  * Each command runs at its time. A command that targets a message runs as close to its time as possible while that
  * message is in flight: just before it arrives, or as soon as it is sent. Commands that are rejected, or whose message
  * never appears, are skipped and reported.
+ *
+ * Message ids change when a run changes, so such a command has a *mark* that identifies its message: for example, "the
+ * second vote request from n1 to n2 that was sent after the third command". See `marks.ts`.
  */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Command, CommandRefusal, MessageId, Recorded } from "../sim/command.ts";
@@ -20,7 +23,7 @@ export interface TimedCommand {
   readonly at: Micros;
   readonly command: Command;
   readonly mark?: MessageMark;
-  /** The original event number. While it still matches, the command keeps its order within its instant. */
+  /** The original event number. It orders the command among simultaneous events, as long as the runs agree. */
   readonly n?: number;
   /** The command is not executed, but still counts for the `after` field of marks. */
   readonly skipped?: boolean;
@@ -57,7 +60,7 @@ export function rerunCommands(registry: SystemRegistry, request: RerunRequest): 
   return new Rerun(registry, { ...request, commands: withMarksOfStory(registry, request) }).run();
 }
 
-/** Links from engine 7 have no marks. For as long as a link follows a lock story, borrow that story's marks. */
+/** Links from engine 7 have no marks. While a link's commands match those of a lock story, use that story's marks. */
 function withMarksOfStory(registry: SystemRegistry, { commands, story }: RerunRequest): readonly TimedCommand[] {
   const lacksMark = commands.some(({ command, mark }) => mark === undefined && messageIn(command) !== null);
   if (story === undefined || !lacksMark) return commands;
@@ -105,11 +108,11 @@ class Rerun {
     };
   }
 
-  /** Starts looking for the messages that were originally sent after `given` commands. */
-  #seekMessages(marked: readonly TimedCommand[], given: number): void {
+  /** Starts looking for the messages that were originally sent after this many commands. */
+  #seekMessages(marked: readonly TimedCommand[], commandCount: number): void {
     for (const timed of marked) {
       const message = messageIn(timed.command);
-      if (timed.mark?.after !== given || message === null) continue;
+      if (timed.mark?.after !== commandCount || message === null) continue;
       this.#finder.seek(message, timed.mark);
       this.#waiting.set(timed, { message, due: false });
     }
@@ -134,8 +137,8 @@ class Rerun {
     const sim = this.#sim;
     for (const [timed, { message, due }] of this.#waiting) {
       const arrival = this.#finder.arrivalOf(message);
-      const slipsAway = arrival !== null && arrival < timed.at && arrival <= Math.min(until, sim.nextAt);
-      if (slipsAway || (due && (this.#finder.found.has(message) || sim.nextAt > timed.at + MESSAGE_WAIT)))
+      const arrivesFirst = arrival !== null && arrival < timed.at && arrival <= Math.min(until, sim.nextAt);
+      if (arrivesFirst || (due && (this.#finder.found.has(message) || sim.nextAt > timed.at + MESSAGE_WAIT)))
         this.#execute(timed);
     }
   }

@@ -1,9 +1,9 @@
 /**
- * The links between processes: how long a message travels, whether it arrives, what is cut.
+ * The links between processes: their latency, loss and partitions.
  *
- * A link is one direction. Each has a generator of its own, so that traffic on one never changes the luck of another.
- * Datagrams on a link keep their order unless the link may reorder; a cut loses what is on the link. Connections ride
- * on the same links with TCP's promise: nothing is lost or overtaken while both ends live; a cut makes it wait.
+ * A link is one direction. Each has its own RNG, so traffic on one link never changes the random draws of another.
+ * Datagrams keep their order unless the link reorders them, and cutting a link drops those in flight. Connections use
+ * the same links with TCP's guarantees: while both ends are up, no data is lost or reordered, and a cut delays it.
  */
 import { type Rng, rngFor, rngFromState, type RngState } from "../base/rng.ts";
 import { type Micros, MS } from "../base/units.ts";

@@ -8,7 +8,7 @@ type Conn = "A" | "B";
 type Make = (g: Chooser, token: string) => readonly (readonly string[])[];
 
 const STEPS = 60;
-/** In milliseconds. With these values, a key always expires halfway between the possible ends of two pauses. */
+/** In milliseconds. With these values, a key always expires 100 ms away from the end of any pause. */
 const PAUSES = [200, 400, 800];
 const TTLS = ["300", "700", "100000"];
 

@@ -1,5 +1,6 @@
 /**
- * The oracle: the field in the primary's hash holds the lock, whatever its count. The fair lock's list is the queue.
+ * Determines the actual holder and the waiters of a Redisson lock. The lock is a Redis hash whose one field names the
+ * holder; the field's value, a re-entry count, is ignored. The fair lock also keeps its waiters in a Redis list.
  */
 import type { Micros } from "../../../base/units.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
@@ -9,7 +10,7 @@ import { type LabConfig, serverIds } from "../../config.ts";
 import { queueOf } from "./scripts.ts";
 
 class RedissonOracle extends RedisOracle {
-  /** Tracks the list key. Its single entry's identity is the whole list, as far as the trace shows it. */
+  /** Tracks the list of waiters. The trace gives it as one comma-separated string, which may be truncated. */
   readonly #list: Oracle;
 
   constructor(config: LabConfig) {

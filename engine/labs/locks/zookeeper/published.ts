@@ -43,7 +43,7 @@ export const PUBLISHED = variantOf(COMMON, {
         return failedWith(got, "NoNode") ? startWork(l, here) : { to: "look" };
       },
     ),
-    // The latch is created after the watch is set, and the timeout starts only here.
+    // Bug: the client starts to listen after the watch is set, so it misses an earlier event. The timeout starts here.
     listen: {
       act: ({ before }) => watchAction(before ?? ""),
       then: ({ before }, got, { mono }) => ({
