@@ -12,7 +12,7 @@ async function toOverlap(page: Page): Promise<void> {
   await pause(page);
 }
 
-test("a lab link restores the position and the open tab, and the run continues identically", async ({
+test("a lab link restores the position and the listing, and the run continues identically", async ({
   page,
   context,
 }) => {
@@ -23,10 +23,7 @@ test("a lab link restores the position and the open tab, and the run continues i
 
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByRole("tab", { name: "Code" })).toHaveAttribute("aria-selected", "true");
-  await expect(
-    other.getByRole("tabpanel").getByText("loop:").or(other.getByText("make the latch")).first(),
-  ).toBeVisible();
+  await expect(other.getByRole("region", { name: "Debugger" }).getByText("latch.wait(limit)")).toBeVisible();
   const at = await virtualTime(page);
   await expect.poll(() => virtualTime(other)).toBe(at);
   await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);

@@ -30,6 +30,7 @@ export {
   serversLabel,
 } from "./labs/config.ts";
 export { lockNamed } from "./labs/catalog.ts";
+export type { DebugRequest, DebugResult } from "./scenario/debug-request.ts";
 export { clientName } from "./labs/names.ts";
 export type { Anomaly, RuleStory, StoryCommand, StoryId, StoryVariant } from "./scenario/stories.ts";
 export type { RecordedStory } from "./scenario/stories/story.ts";

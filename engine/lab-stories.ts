@@ -39,5 +39,8 @@ export {
   type ListingLine,
   variantsIn,
 } from "./labs/listings/listings.ts";
+export { linesOfMove, movesOf, verdictOf } from "./labs/listings/stops.ts";
+export { isBlocked, mainThreadOf, type Move, moveKey } from "./labs/threads.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
 export { declarationOf } from "./labs/catalog.ts";
+export { STEP_SPAN } from "./scenario/debug-request.ts";

@@ -1,6 +1,9 @@
 /** English annotations shared by several locks' code listings. Each explains a line's bug or fix. */
 export const enLabNotes = {
   "lab.note.watch-from-read": "The watch starts at the revision after the read, so no event is missed.",
+  "lab.note.etcd-timeouts": "A call times out after 10 s, and a lease renewal after 1 s.",
+  "lab.note.redis-timeouts": "A command times out after 500 ms, and WAIT after 2 s.",
+  "lab.note.pg-timeouts": "A query times out after 3 s.",
   "lab.note.read-again": "Re-check after waking: an event does not mean that this client is first.",
   "lab.note.answer-not-read": "A response with TTL 0 means that the lease is gone, but this code ignores it.",
   "lab.note.answer-read": "TTL 0 means that the lease is lost. Otherwise the local deadline is extended.",

@@ -1,5 +1,6 @@
 /** Every lock program stops waiting at its `limit`, and leaves nothing behind. */
 import { describe, expect, it } from "vitest";
+import { enLabNotes } from "../../app/i18n/en-lab-notes.ts";
 import { listingOf } from "../../app/views/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
@@ -33,9 +34,9 @@ describe("a client that waits at most 3 s while another works for 20 s", () => {
 
 describe("a holder that is partitioned before it releases the lock", () => {
   const cases = [
-    ["etcd-txn", "retry", "ends after 10 s", 10],
-    ["etcd-mutex", "3.5", "ends after 10 s", 20],
-    ["redis-token", "published", "ends after 500 ms", 0.5],
+    ["etcd-txn", "retry", "times out after 10 s", 10],
+    ["etcd-mutex", "3.5", "times out after 10 s", 20],
+    ["redis-token", "published", "times out after 500 ms", 0.5],
   ] as const;
   it.each(cases)("with %s %s waits for an answer as long as its listing says", (system, variant, listed, waits) => {
     const lab = labOf(system, variant, [who(0)], { ttl: 60 * SECOND, work: 5 * SECOND, beatFirst: null });
@@ -43,6 +44,8 @@ describe("a holder that is partitioned before it releases the lock", () => {
     const ends = { type: "state", client: A, within: [5 + waits, 5 + waits + 0.1], state: "done" } as const;
     const story: LabStory = { id: "cut-off", lab, seed: 5, steps: [at(3, cut)], endsAt: 40, expect: [ends] };
     expect(runLabStory(story).problems).toEqual([]);
-    expect(listingOf(`${system}-${variant}`, "pseudo")[0]?.text).toContain(listed);
+    const notes = listingOf(`${system}-${variant}`, "pseudo").flatMap((line) => line.notes);
+    const texts = Object.entries(enLabNotes).filter(([key]) => notes.includes(key.replace("lab.note.", "")));
+    expect(texts.join()).toContain(listed);
   });
 });

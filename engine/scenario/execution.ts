@@ -1,7 +1,7 @@
 /** One execution of a command log, from the start or from a checkpoint. */
 import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../check/checks.ts";
-import type { ProcessId, Recorded } from "../sim/command.ts";
+import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import { InlineHost } from "../sim/host.ts";
 import { type Stopper, type TraceListener, Simulator, type SimulatorSnapshot } from "../sim/simulator.ts";
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
@@ -44,11 +44,12 @@ export class RunExecution {
 
   constructor(spec: RunSpec, from: Checkpoint | null, registry: SystemRegistry) {
     this.inline = new InlineHost(registry.build);
-    this.fold = new Fold(spec.config, registry.parts(spec.config, from?.fold.parts ?? null, spec.engine), from?.fold);
+    const parts = registry.parts(spec.config, from?.fold.parts ?? null, spec.engine);
+    this.fold = new Fold(spec.config, parts, from?.fold);
     this.hash = new TraceHash(from?.hash);
     this.checks = new Checks(from?.checks, registry.machineCheck);
     this.done = from?.position.commands ?? 0;
-    this.labSteps = registry.labSteps(spec.config);
+    this.labSteps = registry.labSteps(parts);
     const { fold, hash, checks, labSteps } = this;
     this.sim = new Simulator(
       registry.sim(spec),
@@ -100,6 +101,11 @@ export class RunExecution {
     if (next === "round") this.sim.runRoundInline(this.inline);
     else this.redo(next, this.inline);
     return true;
+  }
+
+  /** Executes a command without recording it. Only a copy made for looking ahead may do that. */
+  tryCommand(command: Command): void {
+    this.sim.command(command, this.inline);
   }
 
   /** Advances the clock to `at` if no event comes first. */

@@ -11,6 +11,7 @@ import type { PartStates } from "../systems/contract/fold.ts";
 import { REGISTER } from "../systems/register/system.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import { build, simulatorConfig } from "./build.ts";
+import type { Debug } from "./debug-request.ts";
 import type { RunConfig, RunSpec } from "./config.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
 import type { LabSteps } from "./lab-steps.ts";
@@ -24,7 +25,9 @@ export interface SystemRegistry {
   /** Parses the members' disks for display; null if this registry does not support that. */
   readonly disks: ((sim: Simulator) => readonly DiskView[]) | null;
   /** Creates the step counter for a lock lab. Returns null for other runs. */
-  readonly labSteps: (config: RunConfig) => LabSteps | null;
+  readonly labSteps: (parts: Parts) => LabSteps | null;
+  /** Carries out a request of the lock debugger. Absent if this registry has no lock labs. */
+  readonly debug?: Debug;
 }
 
 export const REGISTER_ONLY: SystemRegistry = {

@@ -17,6 +17,7 @@ import type { Delta } from "../trace/view.ts";
 import { type Branch, divergenceOf, positionOf } from "./branches.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import type { RunSpec } from "./config.ts";
+import type { DebugTarget } from "./debug-request.ts";
 import {
   type Checkpoint,
   checkpointHere,
@@ -43,7 +44,7 @@ export interface RemoteHost extends AsyncHost {
   clear(): void;
 }
 
-export class Run {
+export class Run implements DebugTarget {
   readonly spec: RunSpec;
   /** The user's name for the current branch. `branches` holds the others. */
   name: string | undefined;
@@ -107,6 +108,11 @@ export class Run {
     this.#live.listener = listener;
   }
 
+  /** Null unless the run is a lock lab. A seek replaces it. */
+  get labSteps(): RunExecution["labSteps"] {
+    return this.#live.labSteps;
+  }
+
   links(): Iterable<LinkCondition> {
     return this.#live.sim.links();
   }
@@ -132,7 +138,7 @@ export class Run {
 
   // ── forwards ──
 
-  /** Step labels at which a lab program stops the run. */
+  /** The moves of lab programs that stop the run. See `moveKey`. */
   set breakpoints(labels: ReadonlySet<string>) {
     this.#breakpoints = labels;
   }
@@ -285,6 +291,12 @@ export class Run {
       );
     }
     return there;
+  }
+
+  /** Moves back to a position that this branch has passed. */
+  returnTo(position: RunPosition): void {
+    this.#dropUnrecorded();
+    this.#goTo(isAtOrBefore(position, this.#head) ? position : this.#head);
   }
 
   /** Moves back to just after the previous `kind`, or to the start if there is none. */

@@ -18,6 +18,7 @@ import type { RunConfig, RunSpec } from "./config.ts";
 import { showDisks } from "./disks.ts";
 import { type Parts, partsOf } from "./fold/parts.ts";
 import type { SystemRegistry } from "./registry.ts";
+import { debug } from "./client-stepping.ts";
 import { LabSteps } from "./lab-steps.ts";
 
 const build = buildFrom([...Object.values(CLUSTER_SYSTEMS).flatMap(({ programs }) => programs), ...LAB_PROGRAMS]);
@@ -29,10 +30,11 @@ export const ALL_SYSTEMS: SystemRegistry = {
   machineCheck: MACHINE_CHECK,
   disks: showDisks,
   labSteps,
+  debug,
 };
 
-function labSteps({ lab }: RunConfig): LabSteps | null {
-  return lab === undefined ? null : new LabSteps();
+function labSteps({ folds: { lab } }: Parts): LabSteps | null {
+  return lab instanceof LabFold ? new LabSteps(lab) : null;
 }
 
 function sim({ seed, config, engine }: RunSpec): SimulatorConfig {

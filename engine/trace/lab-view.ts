@@ -14,6 +14,10 @@ export interface ThreadView {
   readonly name: string;
   /** The label of the current step; null after the thread has ended. */
   readonly step: string | null;
+  /** The step before it; null at the thread's first step. */
+  readonly previous: string | null;
+  /** The trace event at which the thread moved from `previous` to `step`. */
+  readonly arrival: number;
   /** When the thread reached that step. */
   readonly since: Micros;
   /** What the step is blocked on; null if it is runnable. `held`: suspended by the `hold-back` command. */

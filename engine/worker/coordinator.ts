@@ -179,9 +179,21 @@ export function createCoordinator(
     nextHighlight: (runId, until, last) =>
       enqueue(runId, async ({ run }) => nextHighlight(await run.lookahead(), run.commands, until, last)),
 
-    setBreakpoints: (runId, labels) =>
+    setBreakpoints: (runId, moves) =>
       enqueue(runId, ({ run }) => {
-        run.breakpoints = new Set(labels);
+        run.breakpoints = new Set(moves);
+      }),
+
+    debug: (runId, request, plot) =>
+      enqueueMove(runId, async (opened) => {
+        const { run } = opened;
+        let leftOut: Dispatched["leftOut"];
+        const result = await present(registry.debug, "the lock debugger")(run, request, () => {
+          const remaining = plot && resume(registry, plot, run.commands);
+          run.plan(remaining?.commands ?? []);
+          leftOut = remaining?.leftOut ?? [];
+        });
+        return { ...result, leftOut, update: updateOf(opened) };
       }),
 
     stepBack: (runId, kind) => goBack(runId, (run) => run.stepBack(kind)),

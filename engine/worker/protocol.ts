@@ -9,6 +9,7 @@ import type { Both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
 import type { Branches } from "../scenario/branches.ts";
 import type { RunSpec } from "../scenario/config.ts";
+import type { DebugRequest, DebugResult } from "../scenario/debug-request.ts";
 import type { StepKind } from "../scenario/execution.ts";
 import type { Highlight } from "../scenario/highlights.ts";
 import type { BreakpointHit } from "../scenario/lab-steps.ts";
@@ -87,6 +88,12 @@ export interface Stepped {
   readonly update: RunUpdate;
 }
 
+export interface Debugged extends DebugResult {
+  /** As for `Dispatched`. Absent if the request issued no command. */
+  readonly leftOut?: readonly SkippedFault[] | undefined;
+  readonly update: RunUpdate;
+}
+
 /** Calls for links, stories and branches. The small Raft-only worker bundle omits them. */
 export interface ExtendedApi {
   /** Adds marks that identify the commands' messages in another engine version. */
@@ -129,8 +136,10 @@ export interface Coordinator extends Partial<ExtendedApi> {
   /** Finds the next event to show in slow motion, after `last` and up to `until`. Does not move the run. */
   nextHighlight(runId: RunId, until: Micros, last: Note | null): Promise<Highlight | null>;
   step(runId: RunId, kind: StepKind): Promise<Stepped>;
-  /** Sets the step labels at which lab programs stop the run. */
-  setBreakpoints(runId: RunId, labels: readonly string[]): Promise<void>;
+  /** Sets the moves of lab programs that stop the run. See `moveKey`. */
+  setBreakpoints(runId: RunId, moves: readonly string[]): Promise<void>;
+  /** Carries out a request of the lock debugger. `plot` is as for `dispatch`. */
+  debug(runId: RunId, request: DebugRequest, plot?: Plot): Promise<Debugged>;
   /** Moves back to just after the previous `kind`, by replaying from a checkpoint. */
   stepBack(runId: RunId, kind: StepKind): Promise<RunUpdate>;
   /** Moves to any time up to `headAt`. */

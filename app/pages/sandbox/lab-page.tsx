@@ -4,6 +4,7 @@ import { consoleOf } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { Debugger } from "../../views/debugger/debugger.tsx";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 import { MiniCluster } from "../../views/sandbox/mini-cluster.tsx";
@@ -11,7 +12,6 @@ import { Card, Headline } from "../../views/sandbox/parts.tsx";
 import { clusterLane, type LaneSource, networkLanes } from "../../views/timeline/live-lanes.ts";
 
 const LockPanel = lazyPanel(() => import("../../views/panels/lock/lock-panel.tsx"));
-const CodePanel = lazyPanel(() => import("../../views/panels/lab/code-panel.tsx"));
 const TerminalsPanel = lazyPanel(() => import("../../views/panels/lab/terminals-panel.tsx"));
 const SetupPanel = lazyPanel(() => import("../../views/panels/lab/setup-panel.tsx"));
 const ComparePanel = lazyPanel(() => import("../../views/panels/lab/compare-panel.tsx"));
@@ -47,9 +47,7 @@ export default function LabPage() {
       controls={
         <>
           <Headline title="Locks" />
-          <div data-panel="code">
-            <CodePanel />
-          </div>
+          <Debugger />
         </>
       }
       subject={

@@ -1,5 +1,14 @@
 /** What the sandbox's own views and pages can do in addition to `Playback`. */
-import type { Branches, DiskView, Micros, Recorded, RunSpec, RunId } from "../../../engine/index.ts";
+import type {
+  Branches,
+  DebugRequest,
+  DebugResult,
+  DiskView,
+  Micros,
+  Recorded,
+  RunSpec,
+  RunId,
+} from "../../../engine/index.ts";
 import type { LinkProblem, Problem } from "../../shared/problem.ts";
 import type { Playback } from "../playback.ts";
 import type { Mirror } from "../store/mirror.ts";
@@ -22,7 +31,10 @@ export interface LivePlayback extends Playback {
   runTo(at: Micros): Promise<void>;
   /** Moves all members into the coordinator's thread, until a change of speed moves them again. */
   placeInline(): Promise<void>;
-  setBreakpoints(labels: readonly string[]): Promise<void>;
+  /** Sets the moves of lock programs that pause the run. They also apply to later runs. See `moveKey`. */
+  setBreakpoints(moves: readonly string[]): Promise<void>;
+  /** Carries out a request of the lock debugger. Returns null if the engine has failed. */
+  debug(request: DebugRequest): Promise<DebugResult | null>;
   /** The files on each member's disk. Members without files, and those of the Raft sandbox, are left out. */
   disks(): Promise<readonly DiskView[]>;
   setBranches(branches: Branches): Promise<void>;

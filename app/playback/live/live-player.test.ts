@@ -85,6 +85,9 @@ class Scripted implements Coordinator {
   async nextHighlight() {
     return null;
   }
+  async debug(): Promise<never> {
+    throw new Error("these runs have no lock clients");
+  }
   async setBreakpoints(runId: string, labels: readonly string[]) {
     this.asked.push(`breakpoints ${runId} ${labels.join(" ")}`);
   }

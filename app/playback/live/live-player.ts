@@ -7,6 +7,8 @@ import {
   type Command,
   type CommandRefusal,
   type Coordinator,
+  type DebugRequest,
+  type DebugResult,
   type DiskView,
   type Goal,
   type Micros,
@@ -33,6 +35,7 @@ import { AutoSpeed } from "./auto-speed.ts";
 import { type EngineCall, EngineConnection } from "./connection.ts";
 import type { FrameListener } from "./controls.ts";
 import { FrameLoop, type FrameSource } from "./frames.ts";
+import { earliestOf, hasHeldClients } from "./lab-run.ts";
 import type { OpenedRun, PlayerInternals, RunMetadata } from "./host.ts";
 import { changeTimesOf, topicOf, viewOf } from "./view.ts";
 
@@ -68,6 +71,7 @@ export class LivePlayer implements PlayerInternals {
   #leftOut: readonly SkippedFault[] = [];
   #tab: string | undefined;
   #seekTo: Micros | null = null;
+  #breakpoints: readonly string[] = [];
 
   constructor(runId: RunId, environment: Environment) {
     this.runId = runId;
@@ -78,7 +82,11 @@ export class LivePlayer implements PlayerInternals {
       autoSpeed: this.#autoSpeed,
       runId,
       isIdle: () => this.connection.pending === 0,
-      advance: (to) => this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS)),
+      advance: async (to) => {
+        if (hasHeldClients(readRunState(runId))) await this.debug({ do: "release" });
+        if (readRunState(runId).playing)
+          await this.#move((coordinator, key) => coordinator.advance(key, to, BUDGET_MS));
+      },
     });
     patchRunState(runId, { status: "opening" });
   }
@@ -196,6 +204,7 @@ export class LivePlayer implements PlayerInternals {
 
   async step(kind: StepKind): Promise<void> {
     this.pause();
+    if (hasHeldClients(readRunState(this.runId))) await this.debug({ do: "release" });
     await this.jump(async (coordinator, key) => {
       const { found, update } = await coordinator.step(key, kind);
       if (!found) this.report({ kind: "nothing-to-step-to", step: kind });
@@ -203,18 +212,42 @@ export class LivePlayer implements PlayerInternals {
     });
   }
 
-  async setBreakpoints(labels: readonly string[]): Promise<void> {
-    await this.connection.call((coordinator, key) => coordinator.setBreakpoints(key, labels));
+  async setBreakpoints(moves: readonly string[]): Promise<void> {
+    this.#breakpoints = moves;
+    await this.connection.call((coordinator, key) => coordinator.setBreakpoints(key, moves));
+  }
+
+  async debug(request: DebugRequest): Promise<DebugResult | null> {
+    const answer = await this.connection.call((coordinator, key) =>
+      coordinator.debug(key, request, readRunState(this.runId).loadedStory?.plot),
+    );
+    if (answer === null) return null;
+    const { update, leftOut, ...result } = answer;
+    if (request.do === "release" && leftOut === undefined) {
+      this.show(update);
+      return result;
+    }
+    if (leftOut !== undefined) {
+      patchRunState(this.runId, { isEdited: true });
+      this.#reportSkipped(leftOut);
+      this.#revise();
+    }
+    this.show(update);
+    this.#autoSpeed.forget();
+    this.#frames.setClock();
+    return result;
   }
 
   async stepBack(kind: StepKind): Promise<void> {
     this.pause();
     await this.jump((coordinator, key) => coordinator.stepBack(key, kind));
+    const state = readRunState(this.runId);
+    if (state.view.at < earliestOf(state)) await this.seek(0);
   }
 
   async seek(at: Micros): Promise<void> {
     const waiting = this.#seekTo !== null;
-    this.#seekTo = Math.max(0, Math.floor(at));
+    this.#seekTo = Math.max(earliestOf(readRunState(this.runId)), Math.floor(at));
     if (waiting) return;
     await this.jump((coordinator, key) => {
       const to = this.#seekTo ?? at;
@@ -374,6 +407,7 @@ export class LivePlayer implements PlayerInternals {
     const key = `${this.runId}.${this.#opened}`;
     return await this.connection.ask(programFor(spec), async (engine) => {
       const update = await engine.coordinator.open(key, spec, commands, goal, PROGRESS_INTERVAL_MS);
+      if (this.#breakpoints.length > 0) await engine.coordinator.setBreakpoints(key, this.#breakpoints);
       const { speed, playing, problems } = readRunState(this.runId);
       const before = this.connection.swap({
         engine,

@@ -1,7 +1,20 @@
 import type { ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useView } from "../../playback/live/use.ts";
+import { DEBUGGER_MESSAGES } from "./messages.ts";
+import { usePositionOf, useReadable } from "./use-clients.ts";
 
 /** Where a client's program stands, as inline text for its card. */
 export function ClientPosition({ id }: { readonly id: ProcessId }) {
-  return useView(({ lab }) => lab?.clients.find((client) => client.id === id)?.threads[0]?.step);
+  const words = useMessages(DEBUGGER_MESSAGES);
+  const client = useReadable(useView(({ lab }) => lab?.clients.find((one) => one.id === id)));
+  const positionOf = usePositionOf();
+  if (client === undefined) return null;
+  const { line, status } = positionOf(client);
+  if (line === undefined) return words.status[status];
+  return (
+    <>
+      <b>{words.line(line + 1)}</b> · {words.status[status]}
+    </>
+  );
 }

@@ -2,6 +2,8 @@
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LabClientView, ThreadView } from "../../trace/lab-view.ts";
+import type { LabEvent } from "../events.ts";
+import { isBlocked } from "../threads.ts";
 
 /** `now` is mutated by each event. `shown` caches an immutable copy, and is null if `now` has changed since. */
 export interface TrackedClient {
@@ -14,10 +16,11 @@ export interface TrackedClient {
 }
 
 /** @returns whether the event changed the client */
-export function applyClientEvent({ id, now }: TrackedClient, { at, event }: TraceEvent): boolean {
+export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent): boolean {
+  const { at, event } = traced;
   switch (event.type) {
     case "program-step":
-      upsert(now.threads, { name: event.thread, step: event.step, since: at, waits: event.waits });
+      upsert(now.threads, threadAfter(now.threads, event, traced));
       return true;
     case "program-knows":
       if (event.value === null) now.variables = now.variables.filter((fact) => fact.name !== event.name);
@@ -57,6 +60,18 @@ export function applyClientEvent({ id, now }: TrackedClient, { at, event }: Trac
     default:
       return false;
   }
+}
+
+/** A thread also emits its step when it blocks, and when it is held back or released. Neither is a move. */
+function threadAfter(
+  threads: readonly ThreadView[],
+  { thread: name, step, waits }: Extract<LabEvent, { type: "program-step" }>,
+  { at, id }: TraceEvent,
+): ThreadView {
+  const before = threads.find((thread) => thread.name === name);
+  if (before?.step === step && (isBlocked({ waits }) || !isBlocked(before)))
+    return { name, step, previous: before.previous, arrival: before.arrival, since: at, waits };
+  return { name, step, previous: before?.step ?? null, arrival: id, since: at, waits };
 }
 
 /** Whether any running client is acquiring or waiting for the lock. */

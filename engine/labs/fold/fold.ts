@@ -308,6 +308,16 @@ export class LabFold implements PartFold<LabView> {
 
   // ── clients ──
 
+  /** The clients' current states, without the cost of a whole view. */
+  get clients(): readonly LabClientView[] {
+    return Array.from(this.#state.clients.values(), clientViewOf);
+  }
+
+  /** A client's current state. Later events mutate it. */
+  client(id: ProcessId): LabClientView | undefined {
+    return this.#state.clients.get(id)?.now;
+  }
+
   /** Applies a client's event to the lock state. */
   #onClientEvent(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;

@@ -1,6 +1,7 @@
 /**
  * Extracts the displayed lines of a code listing. A mark is a comment that begins with `@`. At the end of a line it
- * names the line's program steps and `!notes`. `[show]` and `[hide]`, each on a line of its own, exclude imports and
+ * names the line's program steps, `&background` steps, `from>to` moves, `=sentence` and `!notes`.
+ * `[show]` and `[hide]`, each on a line of its own, exclude imports and
  * boilerplate.
  *
  * @see docs/internals/listings.md
@@ -11,6 +12,20 @@ export interface MarkedLine {
   readonly steps: readonly string[];
   /** The line's bugs or fixes. Each has a UI string, `lab.note.<name>`. */
   readonly notes: readonly string[];
+  /** Those of `steps` that run in the background. The debugger does not stop at them. */
+  readonly background?: readonly string[];
+  /** The moves from one step to the next that pass this line. */
+  readonly passes?: readonly MovePattern[];
+  /** Names the sentence that says what the line did. */
+  readonly sentence?: string;
+}
+
+/** Written `a|b>c|d`, where `^` is the start of a thread and `*` is any step. */
+export interface MovePattern {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  /** The suffix `:yes`: the line's condition is true in these moves. */
+  readonly isTrue: boolean;
 }
 
 /** Formatters put a space after `//`, so one is allowed. */
@@ -31,11 +46,23 @@ export function shownLines(source: string): readonly MarkedLine[] {
 }
 
 function marked(line: string, marks: readonly string[]): MarkedLine {
+  const prefixed = (sign: string) => marks.filter((mark) => mark.startsWith(sign)).map((mark) => mark.slice(1));
+  const background = prefixed("&");
+  const passes = marks.filter((mark) => mark.includes(">")).map(patternOf);
+  const [sentence] = prefixed("=");
   return {
     text: line.replace(MARK, "").trimEnd(),
-    steps: marks.filter((mark) => !mark.startsWith("!")),
-    notes: marks.filter((mark) => mark.startsWith("!")).map((mark) => mark.slice(1)),
+    steps: [...marks.filter((mark) => !/^[!&=]|>/u.test(mark)), ...background],
+    notes: prefixed("!"),
+    ...(background.length > 0 && { background }),
+    ...(passes.length > 0 && { passes }),
+    ...(sentence !== undefined && { sentence }),
   };
+}
+
+function patternOf(mark: string): MovePattern {
+  const [from = "", to = ""] = mark.replace(/:yes$/u, "").split(">");
+  return { from: from.split("|"), to: to.split("|"), isTrue: mark.endsWith(":yes") };
 }
 
 const marksOf = (line: string): readonly string[] => MARK.exec(line)?.[1]?.match(/\S+/gu) ?? [];

@@ -1,75 +1,96 @@
-/** A code listing like a multi-threaded debugger's. Each line's margin shows the clients that are at that line. */
-import { Fragment, memo, useMemo } from "react";
-import type { ProcessId, ThreadView } from "../../../../engine/index.ts";
-import { useText } from "../../../i18n/use-text.ts";
-import { Badge } from "../lock/badge.tsx";
-import { letterOf } from "../../../playback/store/lock-facts.ts";
+/** A code listing like a multi-threaded debugger's. Each line's margin shows the clients that run that line next. */
+import { Fragment, memo, useEffect, useMemo, useRef } from "react";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import css from "./code.module.css";
 import { highlightLines, type CodeToken } from "./highlight.ts";
 
+const MESSAGES = defineMessages({
+  en: {
+    program: "The program",
+    here: (names: string) => `${names} here`,
+    breakpoint: (line: number) => `Break at line ${line}`,
+  },
+  zh: { program: "程序", here: (names) => `${names} 在此行`, breakpoint: (line) => `在第 ${line} 行设置断点` },
+});
+
 export interface CodeLine {
-  /** Indented with spaces. A long line wraps with a deeper indent. */
+  /** Indented with spaces. */
   readonly text: string;
-  /** The labels of the program steps on this line. Empty for a comment or a brace. */
-  readonly steps: readonly string[];
+  /** Whether the debugger can stop at the line. False for a comment or a brace. */
+  readonly isStop: boolean;
   /** The line differs between the published and the fixed program. */
   readonly differs: boolean;
   readonly notes: readonly string[];
 }
 
-export interface Cursor {
-  readonly client: ProcessId;
-  readonly step: string;
-  readonly waits: ThreadView["waits"];
+/** A thread of a client, at a zero-based line. */
+export interface Marker {
+  readonly name: string;
+  readonly line: number;
+  readonly kind: "selected" | "main" | "background";
 }
 
 interface Props {
   readonly lines: readonly CodeLine[];
   readonly language: string;
-  readonly cursors: readonly Cursor[];
-  /** The labels of the steps before which the run pauses. */
-  readonly breakpoints: ReadonlySet<string>;
-  readonly onBreakpoint: (step: string) => void;
+  readonly markers: readonly Marker[];
+  readonly showsNotes: boolean;
+  readonly hasBreakpoint: (line: number) => boolean;
+  readonly onBreakpoint: (line: number) => void;
 }
 
-export function CodePane({ lines, language, cursors, breakpoints, onBreakpoint }: Props) {
-  const text = useText();
+export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, onBreakpoint }: Props) {
+  const words = useMessages(MESSAGES);
   const tokens = useMemo(
     () => highlightLines(lines.map((line) => line.text.trimStart()).join("\n"), language),
     [lines, language],
   );
-  const at = new Map<string, Cursor[]>();
-  for (const cursor of cursors) at.set(cursor.step, [...(at.get(cursor.step) ?? []), cursor]);
+  const list = useRef<HTMLOListElement>(null);
+  const current = markers.find(({ kind }) => kind === "selected")?.line;
+  useEffect(() => {
+    const pane = list.current;
+    const row = current === undefined ? undefined : pane?.children[current];
+    if (pane === null || !(row instanceof HTMLElement)) return undefined;
+    const observer = new ResizeObserver(() => reveal(pane, row));
+    observer.observe(pane);
+    return () => observer.disconnect();
+    // Other lines and their notes move the current one.
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  }, [current, lines, showsNotes]);
   return (
-    <ol className={css["code"]} aria-label={text("code.label")}>
-      {lines.map((line, i) => {
-        const here = line.steps.flatMap((step) => at.get(step) ?? []);
-        return (
-          <Line
-            // The text of a line may come twice: its number tells it apart.
-            // oxlint-disable-next-line react/no-array-index-key
-            key={i}
-            number={i + 1}
-            line={line}
-            tokens={tokens[i] ?? []}
-            here={here.map(({ client, waits }) => `${client}:${waits ?? ""}`).join(" ")}
-            stops={line.steps.some((step) => breakpoints.has(step))}
-            onBreakpoint={onBreakpoint}
-          />
-        );
-      })}
+    <ol ref={list} className={css["code"]} data-language={language} aria-label={words.program}>
+      {lines.map((line, i) => (
+        <Line
+          // Two lines may have the same text.
+          // oxlint-disable-next-line react/no-array-index-key
+          key={i}
+          index={i}
+          line={line}
+          tokens={tokens[i] ?? []}
+          here={markers.flatMap((marker) => (marker.line === i ? `${marker.name}:${marker.kind}` : [])).join(" ")}
+          showsNotes={showsNotes}
+          stops={hasBreakpoint(i)}
+          onBreakpoint={onBreakpoint}
+        />
+      ))}
     </ol>
   );
 }
 
-interface LineProps {
-  readonly number: number;
+/** Centres a row that is out of view. `scrollIntoView` would also scroll the page. */
+function reveal(pane: HTMLElement, { offsetTop, offsetHeight }: HTMLElement): void {
+  if (offsetTop < pane.scrollTop || offsetTop + offsetHeight > pane.scrollTop + pane.clientHeight)
+    pane.scrollTo({ top: offsetTop - (pane.clientHeight - offsetHeight) / 2 });
+}
+
+interface LineProps extends Pick<Props, "showsNotes" | "onBreakpoint"> {
+  readonly index: number;
   readonly line: CodeLine;
   readonly tokens: readonly CodeToken[];
-  /** The clients at this line, as space-separated `client:waits`. A string lets `memo` skip unchanged lines. */
+  /** The markers at this line, as space-separated `name:kind`. A string lets `memo` skip unchanged lines. */
   readonly here: string;
   readonly stops: boolean;
-  readonly onBreakpoint: (step: string) => void;
 }
 
 const indentOf = (text: string): number => text.length - text.trimStart().length;
@@ -77,43 +98,47 @@ const indentOf = (text: string): number => text.length - text.trimStart().length
 /** A long line may wrap before a method call, or after an opening bracket. */
 const BREAKS = /(?=\.[A-Za-z])|(?<=\()/u;
 
-/** Further cursors on a line are shown as a count. */
-const SHOWN = 3;
+/** Further markers on a line are shown as a count. */
+const SHOWN = 2;
 
-const Line = memo(function Line({ number, line, tokens, here, stops, onBreakpoint }: LineProps) {
-  const text = useText();
-  const cursors = here === "" ? [] : here.split(" ").map((each) => each.split(":") as [ProcessId, string]);
-  const [step] = line.steps;
-  const names = cursors.map(([id]) => letterOf(id)).join(", ");
+const Line = memo(function Line({ index, line, tokens, here, showsNotes, stops, onBreakpoint }: LineProps) {
+  const words = useMessages(MESSAGES);
+  const markers = here === "" ? [] : here.split(" ").map((each) => each.split(":"));
+  const names = markers.map(([name]) => name).join(", ");
+  const shown = markers.slice(0, markers.length > SHOWN ? 1 : SHOWN);
   return (
     <li
       className={css["line"]}
-      data-here={cursors.length > 0 ? "" : undefined}
+      aria-current={here.includes(":selected") ? "step" : undefined}
+      data-here={markers.length > 0 ? "" : undefined}
       data-differs={line.differs ? "" : undefined}
       style={{ "--indent": indentOf(line.text) }}
     >
-      <span className={css["margin"]} title={names}>
-        {cursors.length > SHOWN ? <span className={css["many"]}>{cursors.length}</span> : null}
-        {cursors.slice(0, cursors.length > SHOWN ? 1 : SHOWN).map(([id, waits]) => (
-          <span key={id} className={css["cursor"]} data-waits={waits}>
-            <Badge id={id} small />
-          </span>
-        ))}
-        {names === "" ? null : <span className="sr-only">{text("code.here", { names })}</span>}
-      </span>
-      {step === undefined ? (
-        <span className={css["number"]}>{number}</span>
-      ) : (
+      {line.isStop ? (
         <button
           type="button"
           className={css["number"]}
           aria-pressed={stops}
-          aria-label={text("code.breakpoint", { line: number })}
-          onClick={() => onBreakpoint(step)}
+          aria-label={words.breakpoint(index + 1)}
+          title={showsNotes ? undefined : line.notes.join("\n")}
+          onClick={() => onBreakpoint(index)}
         >
-          {number}
+          <span>{index + 1}</span>
         </button>
+      ) : (
+        <span className={css["number"]}>
+          <span>{index + 1}</span>
+        </span>
       )}
+      <span className={css["margin"]} aria-hidden>
+        {shown.map(([name, kind], i) => (
+          // oxlint-disable-next-line react/no-array-index-key
+          <b key={i} data-marker={kind}>
+            {name}
+          </b>
+        ))}
+        {markers.length > shown.length ? `+${markers.length - shown.length}` : null}
+      </span>
       <code>
         {tokens.map(({ text: part, kind }, i) => (
           // oxlint-disable-next-line react/no-array-index-key
@@ -128,11 +153,14 @@ const Line = memo(function Line({ number, line, tokens, here, stops, onBreakpoin
           </span>
         ))}
       </code>
-      {line.notes.map((note) => (
-        <small key={note} className={css["note"]}>
-          {note}
-        </small>
-      ))}
+      {names === "" ? null : <span className="sr-only">{words.here(names)}</span>}
+      {showsNotes
+        ? line.notes.map((note) => (
+            <small key={note} className={css["note"]}>
+              {note}
+            </small>
+          ))
+        : null}
     </li>
   );
 });

@@ -17,6 +17,6 @@ describe("highlighted code", () => {
   });
 
   it("is left unchanged for an unknown language", () => {
-    expect(highlightLines("a\nb", "pseudo")).toEqual([[{ text: "a", kind: null }], [{ text: "b", kind: null }]]);
+    expect(highlightLines("a\nb", "unknown")).toEqual([[{ text: "a", kind: null }], [{ text: "b", kind: null }]]);
   });
 });

@@ -1,4 +1,4 @@
-/** The lock programs' code listings. Only the Code panel imports this, so they load with it. */
+/** The lock programs' code listings. Only the debugger imports this, so they load with it. */
 import {
   languagesOf,
   type ListingFiles,
@@ -18,6 +18,12 @@ const VARIANTS = variantsIn(LISTING_FILES);
 
 export const languagesFor = (program: string): readonly ListingLanguage[] => languagesOf(VARIANTS.get(program));
 
+const LISTINGS = new Map<string, readonly ListingLine[]>();
+
+/** Each listing is parsed once, so the result is also stable as a React dependency. */
 export function listingOf(program: string, language: ListingLanguage): readonly ListingLine[] {
-  return listingIn(LISTING_FILES, program, language);
+  const key = `${program} ${language}`;
+  const lines = LISTINGS.get(key) ?? listingIn(LISTING_FILES, program, language);
+  LISTINGS.set(key, lines);
+  return lines;
 }

@@ -1,0 +1,59 @@
+/** The selected client's program, with the position of every client that runs it. */
+import { useCallback, useMemo } from "react";
+import { clientName, type LabClientView } from "../../../engine/index.ts";
+import { linesOfMove, type ListingLanguage, movesOf } from "../../../engine/lab-stories.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import { type CodeLine, CodePane, type Marker } from "../panels/code/code-pane.tsx";
+import { breakpointKey, linesOf } from "./position.ts";
+import { toggleBreakpoint, useSession } from "./session.ts";
+import { usePositionOf } from "./use-clients.ts";
+
+interface Props {
+  readonly clients: readonly LabClientView[];
+  readonly selected: LabClientView;
+  readonly language: ListingLanguage;
+  readonly showsNotes: boolean;
+}
+
+export function Listing({ clients, selected, language, showsNotes }: Props) {
+  const { find } = useLanguage();
+  const player = usePlayer();
+  const positionOf = usePositionOf();
+  const breakpoints = useSession((session) => session.breakpoints);
+  const { program } = selected;
+  const source = linesOf(program, language);
+  const lines = useMemo((): readonly CodeLine[] => {
+    const stops = new Set(movesOf(source).flatMap((move) => linesOfMove(source, move)));
+    return source.map(({ text, differs, notes }, i) => ({
+      text: text.replaceAll("\t", "  "),
+      isStop: stops.has(i),
+      differs,
+      notes: notes.flatMap((note) => find(`lab.note.${note}`) ?? []),
+    }));
+  }, [source, find]);
+  const markersOf = (client: LabClientView): Marker[] => {
+    const name = clientName(client.id);
+    const background = client.threads.filter((thread) => thread.name !== "main" && thread.step !== null);
+    const { line } = positionOf(client);
+    return [
+      ...(line === undefined ? [] : [{ name, line, kind: client === selected ? "selected" : "main" } as const]),
+      ...background.flatMap((thread) =>
+        linesOfMove(source, thread)
+          .slice(-1)
+          .map((at) => ({ name, line: at, kind: "background" }) as const),
+      ),
+    ];
+  };
+  const toggle = useCallback((line: number) => toggleBreakpoint(player, program, line), [player, program]);
+  return (
+    <CodePane
+      lines={lines}
+      language={language}
+      markers={[selected, ...clients.filter((one) => one !== selected && one.program === program)].flatMap(markersOf)}
+      showsNotes={showsNotes}
+      hasBreakpoint={(line) => breakpoints.has(breakpointKey(program, language, line))}
+      onBreakpoint={toggle}
+    />
+  );
+}

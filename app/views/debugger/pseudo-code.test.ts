@@ -1,0 +1,84 @@
+/** Runs every lock program, and checks its pseudo-code against the moves that it really makes. */
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../../../engine/base/units.ts";
+import { LAB_STORIES, linesOfMove, type Move, moveKey, verdictOf } from "../../../engine/lab-stories.ts";
+import { programOf } from "../../../engine/labs/config.ts";
+import { A, at, B, labOf, who } from "../../../engine/labs/stories/parts.ts";
+import type { LabStory } from "../../../engine/labs/story-data.ts";
+import { DECLARED } from "../../../engine/labs/catalog.ts";
+import { PROGRAMS, programNamed } from "../../../engine/labs/systems.ts";
+import { runLabStory } from "../../../engine/verify/lab-story.ts";
+import { listingOf } from "../panels/code/listings.ts";
+import { LINE_MESSAGES } from "./line-messages.ts";
+
+const programsIn = ({ lab }: LabStory) => lab.clients.map((_, i) => programOf(lab, i));
+
+/** The moves of the main threads that run `program` in a story. */
+function movesIn(story: LabStory, program: string): readonly Move[] {
+  const programs = programsIn(story);
+  const steps = new Map<string, string | null>();
+  const moves = new Map<string, Move>();
+  runLabStory({ ...story, expect: [] }, ({ process, event }) => {
+    if (process === null || programs[Number(process.slice(1)) - 1] !== program) return;
+    if (event.type === "booted") steps.delete(process);
+    if (event.type !== "program-step" || event.thread !== "main") return;
+    const move = { previous: steps.get(process) ?? null, step: event.step };
+    moves.set(moveKey(program, move), move);
+    steps.set(process, event.step);
+  });
+  return [...moves.values()];
+}
+
+/** Contention, then a holder and a waiter that outlast their leases, then the program's own stories. */
+function storiesOf(program: string): readonly LabStory[] {
+  const own = LAB_STORIES.filter((story) => programsIn(story).includes(program));
+  const declared = DECLARED.find(({ lock, variant }) => `${lock.id}-${variant}` === program);
+  if (declared === undefined) return own;
+  const lab = labOf(declared.lock.id, declared.variant, [who(0), who(0.5), who(1)], { work: 3 * SECOND });
+  const plain = { id: program, lab, seed: 5, steps: [], endsAt: 20, expect: [] };
+  const outlast = (process: typeof A, ownDeadline: boolean) => ({
+    ...plain,
+    lab: { ...lab, params: { ...lab.params, ownDeadline } },
+    steps: [at(2, { type: "pause", process }), at(45, { type: "resume", process })],
+    endsAt: 55,
+  });
+  return [plain, outlast(B, true), outlast(A, true), ...own];
+}
+
+/** Lines that only a fault outside these runs leads to, with the move that the program then makes. */
+const AFTER_RARE_FAULTS: Readonly<Record<string, Move>> = {};
+
+describe.each(Object.keys(PROGRAMS))("the pseudo-code of %s", (program) => {
+  const lines = listingOf(program, "pseudo");
+
+  it("is short, and has a sentence in both languages for each line", () => {
+    expect(lines.length).toBeLessThanOrEqual(13);
+    expect(lines.filter(({ text }) => text.length > 40)).toEqual([]);
+    for (const { actions, questions } of Object.values(LINE_MESSAGES)) {
+      const wordless = lines.filter((line) => {
+        const phrases = verdictOf(line, { previous: null, step: null }) === null ? actions : questions;
+        return phrases[line.sentence ?? ""] === undefined;
+      });
+      expect(wordless).toEqual([]);
+    }
+  });
+
+  it("names only the program's steps in its moves", () => {
+    const known = new Set(["^", "*", ...Object.keys(programNamed(program).steps)]);
+    const named = lines.flatMap(({ passes = [] }) => passes.flatMap(({ from, to }) => [...from, ...to]));
+    expect(named.filter((step) => !known.has(step))).toEqual([]);
+  });
+
+  it("stops at every line in some run, and has a line for every step of the main thread", () => {
+    const unreached = new Set(lines.keys());
+    const visit = (move: Move): void => {
+      const stops = linesOfMove(lines, move);
+      for (const line of stops) unreached.delete(line);
+      if (move.step !== null) expect(lines[stops.at(-1) ?? -1]?.steps, move.step).toContain(move.step);
+    };
+    const rare = AFTER_RARE_FAULTS[program];
+    if (rare !== undefined) visit(rare);
+    for (const story of storiesOf(program)) if (unreached.size > 0) movesIn(story, program).forEach(visit);
+    expect([...unreached].map((line) => lines[line]?.text)).toEqual([]);
+  });
+});

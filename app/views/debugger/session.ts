@@ -1,0 +1,215 @@
+/** The debugger's state and actions. The engine moves between steps; the lines in between are tracked here. */
+import { create } from "zustand";
+import type { DebugResult, LabClientView, ProcessId } from "../../../engine/index.ts";
+import { linesOfMove, type ListingLanguage, mainThreadOf, moveKey, movesOf } from "../../../engine/lab-stories.ts";
+import type { LivePlayback } from "../../playback/live/controls.ts";
+import { readRunState, runsStore } from "../../playback/store/run-state.ts";
+import { listingOf } from "../panels/code/listings.ts";
+import { breakpointKey, type DebuggerView, linesOf, type Position, positionOf } from "./position.ts";
+import { type Report, reportOfLine } from "./report.ts";
+import { useSelectedClient } from "./selection.ts";
+
+interface Undo extends Pick<Session, "cursors" | "report"> {
+  readonly client: ProcessId;
+  /** Absent if the step did not move the simulation. */
+  readonly position?: DebugResult["from"];
+}
+
+interface Session extends DebuggerView {
+  /** What the last action did. It is cleared when anything else moves the run, and so is `history`. */
+  readonly report: Report | null;
+  readonly history: readonly Undo[];
+}
+
+const HISTORY_MAX = 500;
+const IMMOBILE = new Set<Position["status"]>(["crashed", "paused", "failed", "finished"]);
+
+export const useSession = create<Session>(() => ({
+  language: "pseudo",
+  breakpoints: new Set(),
+  cursors: {},
+  report: null,
+  history: [],
+}));
+
+/** Actions run one at a time, so that quick clicks each start from the result of the previous one. */
+let queue: Promise<unknown> = Promise.resolve();
+let isActing = false;
+
+function act(player: LivePlayback, action: () => Promise<void> | void): Promise<void> {
+  player.pause();
+  const turn = queue.then(async () => {
+    // Calls are answered in order, so this waits for a frame that is still being computed.
+    await sendBreakpoints(player);
+    pinCursors(player);
+    isActing = true;
+    try {
+      await action();
+    } finally {
+      isActing = false;
+    }
+  });
+  queue = turn.catch(() => undefined);
+  return turn;
+}
+
+const clientsOf = ({ runId }: LivePlayback): readonly LabClientView[] => readRunState(runId).view.lab?.clients ?? [];
+const clientIn = (player: LivePlayback, id: ProcessId | null) => clientsOf(player).find((client) => client.id === id);
+const positionIn = ({ runId }: LivePlayback, client: LabClientView): Position =>
+  positionOf(client, useSession.getState(), readRunState(runId).breakpointHit);
+
+function moveCursor(client: LabClientView, index: number): void {
+  const { cursors, language } = useSession.getState();
+  const arrival = mainThreadOf(client)?.arrival ?? 0;
+  useSession.setState({ cursors: { ...cursors, [client.id]: { arrival, language, index } } });
+}
+
+/** Keeps each client on its current line, which may depend on a breakpoint hit that the next action clears. */
+function pinCursors(player: LivePlayback): void {
+  for (const client of clientsOf(player)) {
+    const { index } = positionIn(player, client);
+    if (index > 0) moveCursor(client, index);
+  }
+}
+
+export function stepClient(player: LivePlayback, id: ProcessId): Promise<void> {
+  useSelectedClient.setState(id, true);
+  return act(player, async () => {
+    const before = clientIn(player, id);
+    if (before === undefined) return;
+    const { cursors, report, history, language } = useSession.getState();
+    const { status, line, index, isDerived } = positionIn(player, before);
+    if (IMMOBILE.has(status)) return useSession.setState({ report: { kind: "immobile", client: before, status } });
+    const lines = linesOf(before.program, language);
+    const finish = (next: Report, position?: Undo["position"]): void => {
+      const undo = { client: id, cursors, report, ...(position && { position }) };
+      useSession.setState({ report: next, history: [...history.slice(-HISTORY_MAX), undo] });
+    };
+    const ran = () => reportOfLine(lines, line, before, readRunState(player.runId).view.lab);
+    if (isDerived) {
+      moveCursor(before, index + 1);
+      return finish(ran());
+    }
+    const withinLine = movesOf(lines).flatMap((move) => (move.isWithinLine ? moveKey(before.program, move) : []));
+    const result = await player.debug({ do: "step", client: id, withinLine });
+    const after = clientIn(player, id);
+    if (result === null || after === undefined) return;
+    const { outcome, from } = result;
+    const now = positionIn(player, after).status;
+    if (outcome === "breakpoint") finish(reportOfHit(player) ?? ran(), from);
+    else if (now !== "finished" && IMMOBILE.has(now)) finish({ kind: "immobile", client: after, status: now }, from);
+    else if (outcome === "done") finish(ran(), from);
+    else finish({ kind: outcome, client: after, status: now }, from);
+  });
+}
+
+/** Undoes the last step. If the run has moved since, it goes back by one line of the selected client. */
+export function stepBack(player: LivePlayback, selected: ProcessId): Promise<void> {
+  return act(player, async () => {
+    const { history, language } = useSession.getState();
+    const undo = history.at(-1);
+    if (undo !== undefined) {
+      if (undo.position !== undefined) await player.debug({ do: "return", to: undo.position });
+      useSelectedClient.setState(undo.client, true);
+      return useSession.setState({ cursors: undo.cursors, report: undo.report, history: history.slice(0, -1) });
+    }
+    const client = clientIn(player, selected);
+    if (client === undefined) return;
+    const { index, status } = positionIn(player, client);
+    const isAtStop = status === "ready" || status === "breakpoint";
+    if (isAtStop && index > 0) moveCursor(client, index - 1);
+    else {
+      const from = mainThreadOf(client)?.arrival;
+      await player.stepBack(`main:${selected}`);
+      // A client that has been waiting at its line first returns to the moment at which it arrived there.
+      if (isAtStop && mainThreadOf(clientIn(player, selected))?.arrival === from)
+        await player.stepBack(`main:${selected}`);
+      const earlier = clientIn(player, selected) ?? client;
+      const main = mainThreadOf(earlier);
+      if (main !== undefined) moveCursor(earlier, linesOfMove(linesOf(earlier.program, language), main).length - 1);
+    }
+    const now = clientIn(player, selected) ?? client;
+    useSession.setState({ report: { kind: "back", client: now, line: positionIn(player, now).line } });
+  });
+}
+
+export function restart(player: LivePlayback): Promise<void> {
+  return act(player, async () => {
+    await player.debug({ do: "restart" });
+    useSession.setState({ cursors: {}, history: [], report: { kind: "restarted" } });
+  });
+}
+
+export function setLanguage(player: LivePlayback, language: ListingLanguage): void {
+  useSession.setState({ language, report: null });
+  void sendBreakpoints(player);
+}
+
+export function toggleBreakpoint(player: LivePlayback, program: string, line: number): void {
+  pinCursors(player);
+  const breakpoints = new Set(useSession.getState().breakpoints);
+  const key = breakpointKey(program, useSession.getState().language, line);
+  if (!breakpoints.delete(key)) breakpoints.add(key);
+  useSession.setState({ breakpoints });
+  void sendBreakpoints(player);
+}
+
+/** Only the breakpoints of the language on screen apply, so that the run never stops at an invisible one. */
+function sendBreakpoints(player: LivePlayback): Promise<void> {
+  const { breakpoints, language } = useSession.getState();
+  const moves = [...breakpoints].flatMap((key) => {
+    const [program = "", ownLanguage, number] = key.split(" ");
+    const line = Number(number);
+    if (key !== breakpointKey(program, language, line)) return [];
+    const lines = listingOf(program, ownLanguage as ListingLanguage);
+    return movesOf(lines)
+      .filter((move) => !move.isWithinLine && linesOfMove(lines, move).includes(line))
+      .map((move) => moveKey(program, move));
+  });
+  return player.setBreakpoints(moves);
+}
+
+function reportOfHit(player: LivePlayback): Report | null {
+  const hit = readRunState(player.runId).breakpointHit;
+  const client = clientIn(player, hit?.client ?? null);
+  if (client === undefined) return null;
+  useSelectedClient.setState(client.id, true);
+  const { status, line } = positionIn(player, client);
+  return { kind: "hit", client, line: status === "breakpoint" ? line : undefined };
+}
+
+/** The engine stops once per move, so Play must stop here at a later breakpoint within the same move. */
+function stopWithinMove(player: LivePlayback): void {
+  const { breakpoints, language } = useSession.getState();
+  for (const client of clientsOf(player)) {
+    const { stops, index, isDerived, status } = positionIn(player, client);
+    if (!isDerived || status === "paused") continue;
+    const next = stops.findIndex(
+      (line, i) => i > index && breakpoints.has(breakpointKey(client.program, language, line)),
+    );
+    if (next < 0) continue;
+    player.pause();
+    moveCursor(client, next);
+    useSelectedClient.setState(client.id, true);
+    return useSession.setState({ report: { kind: "hit", client, line: stops[next] }, history: [] });
+  }
+}
+
+/** Keeps the session in step with a run that other controls move. @returns a function that unsubscribes */
+export function followRun(player: LivePlayback): () => void {
+  useSession.setState({ cursors: {}, report: null, history: [] });
+  void sendBreakpoints(player);
+  let last = readRunState(player.runId);
+  return runsStore.subscribe(() => {
+    const [before, now] = [last, readRunState(player.runId)];
+    last = now;
+    if (isActing) return;
+    if (now.playing && !before.playing) return stopWithinMove(player);
+    if (now.view.n === before.view.n && now.view.at === before.view.at && now.spec === before.spec) return;
+    const { report, history, cursors } = useSession.getState();
+    const wentBack = now.view.n < before.view.n || now.spec !== before.spec;
+    if (wentBack && Object.keys(cursors).length > 0) useSession.setState({ cursors: {} });
+    const next = wentBack ? null : reportOfHit(player);
+    if (next !== report || history.length > 0) useSession.setState({ report: next, history: [] });
+  });
+}

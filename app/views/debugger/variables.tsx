@@ -1,0 +1,55 @@
+/** The variables of the clients, side by side. */
+import { clientName, type LabClientView } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
+import css from "./debugger.module.css";
+import { DEBUGGER_MESSAGES } from "./messages.ts";
+
+/** Keys and ids differ at their ends, so a long value loses its beginning. */
+const VALUE_LENGTH = 11;
+const shorten = (value: string): string => (value.length > VALUE_LENGTH ? `…${value.slice(1 - VALUE_LENGTH)}` : value);
+
+interface Props {
+  readonly clients: readonly LabClientView[];
+  readonly selected: LabClientView;
+}
+
+export function Variables({ clients, selected }: Props) {
+  const words = useMessages(DEBUGGER_MESSAGES);
+  const names = [...new Set(clients.flatMap(({ variables }) => variables.map(({ name }) => name)))];
+  const mark = (client: LabClientView) => (client === selected ? "" : undefined);
+  return (
+    // The region scrolls, so the keyboard must be able to reach it.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <section className={css["variables"]} aria-label={words.variables} tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{words.variables}</th>
+            {clients.map((client) => (
+              <th key={client.id} scope="col" data-selected={mark(client)}>
+                <span>{clientName(client.id)}</span>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((name) => (
+            <tr key={name}>
+              <th scope="row" title={name}>
+                {name}
+              </th>
+              {clients.map((client) => {
+                const value = client.variables.find((variable) => variable.name === name)?.value;
+                return (
+                  <td key={client.id} title={value} data-selected={mark(client)}>
+                    {value === undefined ? "–" : shorten(value)}
+                  </td>
+                );
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
