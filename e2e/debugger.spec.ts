@@ -1,5 +1,6 @@
 /** The lock debugger, used through the page alone. */
 import type { Page } from "@playwright/test";
+import { openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const panel = (page: Page) => page.getByRole("region", { name: "Debugger" });
@@ -56,7 +57,11 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
 
 test("stepping a crashed client says why it cannot move", async ({ page }) => {
   await restart(page);
-  await page.getByRole("button", { name: /^Crash A\b/ }).click();
+  await openPanel(page, "Lab");
+  const form = page.getByRole("form", { name: "Inject a fault" });
+  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption("crash");
+  await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
+  await form.getByRole("button", { name: "Inject" }).click();
   await expect(stepButton(page, "A")).toContainText("crashed");
   await stepButton(page, "A").click();
   await expect(sentence(page)).toContainText("A cannot move: it has crashed.");

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
+import type { LabSystem } from "../labs/config.ts";
 import { A, B, C, labOf, who } from "../labs/stories/parts.ts";
 import { mainThreadOf, moveKey } from "../labs/threads.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -10,7 +11,7 @@ import { labRunConfig } from "./labs.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";
 
-async function restarted(system = "etcd-fair", variant = "mended") {
+async function restarted(system: LabSystem = "etcd-fair", variant = "mended") {
   const lab = labOf(system, variant, [who(0), who(1), who(2)]);
   const run = new Run({ seed: 5, config: labRunConfig(lab) }, [], undefined, ALL_SYSTEMS);
   const ask = (request: DebugRequest) => debug(run, request, () => run.plan([]));
@@ -33,7 +34,7 @@ describe("stepping lock clients", () => {
     ["zookeeper", "mended"],
     ["redisson", "watchdog"],
     ["pg-advisory", "published"],
-  ])("lets C get the lock first with %s %s, and runs everyone to wake A", async (system, variant) => {
+  ] as const)("lets C get the lock first with %s %s, and runs everyone to wake A", async (system, variant) => {
     const { run, client, step, acquire } = await restarted(system, variant);
     expect(await acquire(C)).toBe("done");
     expect([A, B].map((id) => mainThreadOf(client(id))?.previous)).toEqual([null, null]);

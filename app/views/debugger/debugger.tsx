@@ -77,6 +77,7 @@ export function Debugger() {
             {isExpanded ? words.fewerLines : words.allLines(linesOf(program, language).length)}
           </button>
         </div>
+        {linesOf(program, language).length === 0 ? <p className={css["empty"]}>{words.noListing}</p> : null}
         <Listing clients={clients} selected={selected} language={language} showsNotes={showsNotes} />
         <output className={css["sentence"]} data-hint={report === null ? "" : undefined}>
           {report === null ? words.hint : sentenceOf(report, words, phrases)}

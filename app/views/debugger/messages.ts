@@ -65,6 +65,8 @@ export const DEBUGGER_MESSAGES = defineMessages({
       `${name} cannot move: ${IMMOBILE_EN[status]}${status === "failed" && error !== null ? ` (${error})` : ""}.`,
     did: (name: string, action: string) => `${name} ${action}.`,
     ranLine: (line: number) => `ran line ${line}`,
+    ranStep: "ran one step",
+    noListing: "This program has no listing yet.",
     checked: (name: string, question: string, isTrue: boolean) =>
       `${name} checked whether ${question}: ${isTrue ? "yes" : "no"}.`,
     written: (value: string, isTaken: boolean) => `The value ${value} was ${isTaken ? "accepted" : "rejected"}.`,
@@ -116,6 +118,8 @@ export const DEBUGGER_MESSAGES = defineMessages({
       `${name} 无法继续：${IMMOBILE_ZH[status]}${status === "failed" && error !== null ? `（${error}）` : ""}。`,
     did: (name, action) => `${name} ${action}。`,
     ranLine: (line) => `执行了第 ${line} 行`,
+    ranStep: "执行了一步",
+    noListing: "这个程序还没有代码清单。",
     checked: (name, question, isTrue) => `${name} 检查${question}：${isTrue ? "是" : "否"}。`,
     written: (value, isTaken) => `值 ${value} 被${isTaken ? "接受" : "拒绝"}。`,
     values: (values) => `现在 ${values.join("，")}。`,

@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../engine/base/units.ts";
 import { LAB_STORIES, linesOfMove, type Move, moveKey, verdictOf } from "../../../engine/lab-stories.ts";
 import { programOf } from "../../../engine/labs/config.ts";
-import { A, at, B, labOf, who } from "../../../engine/labs/stories/parts.ts";
+import { LAST_REVISION } from "../../../engine/labs/locks/by-hand/programs.ts";
+import { A, at, B, before, labOf, N1, who } from "../../../engine/labs/stories/parts.ts";
+import { call, etcdctlClient } from "../../../engine/labs/stories/terminal.ts";
 import type { LabStory } from "../../../engine/labs/story-data.ts";
 import { DECLARED } from "../../../engine/labs/catalog.ts";
 import { PROGRAMS, programNamed } from "../../../engine/labs/systems.ts";
@@ -29,11 +31,49 @@ function movesIn(story: LabStory, program: string): readonly Move[] {
   return [...moves.values()];
 }
 
+function rare(lab: LabStory["lab"], ...steps: LabStory["steps"]): readonly LabStory[] {
+  return [{ id: "rare", lab, seed: 5, steps, endsAt: 60, expect: [] }];
+}
+const SERVER_RESTARTS = [at(0.5, { type: "crash", process: N1 }), at(3, { type: "restart", process: N1 })];
+const COMPACTS = etcdctlClient([
+  ...[1, 2, 3].map((when) => call(when, "KV/Put", { key: "/other", value: "x" })),
+  call(4, "KV/Compact", { revision: LAST_REVISION }),
+]);
+
+/** Runs that reach the lines which neither the common faults nor a story reaches. */
+const RARE: Readonly<Record<string, readonly LabStory[]>> = {
+  "pg-advisory-xact": rare(labOf("pg-advisory", "xact", [who(1)]), ...SERVER_RESTARTS),
+  "pg-row-autocommit": rare(labOf("pg-row", "autocommit", [who(1)]), ...SERVER_RESTARTS),
+  "redis-timestamp-if-live": rare(
+    labOf("redis-timestamp", "if-live", [who(0), who(1)], { ttl: 5 * SECOND, limit: null }),
+    before("expire", A, 0, "crash"),
+  ),
+  "zookeeper-published": rare(
+    labOf("zookeeper", "published", [who(1)]),
+    before("children", A, 0, "pause"),
+    at(50, { type: "resume", process: A }),
+  ),
+  "etcd-uses-follower": rare(
+    labOf("etcd-uses", "follower", [who(0.5), COMPACTS]),
+    before("watch", A, 0, "pause"),
+    at(6, { type: "resume", process: A }),
+  ),
+  "zookeeper-by-hand": rare(
+    labOf("zookeeper", "mended", [
+      who(
+        0,
+        { orders: [{ at: 0, request: { type: "call", call: { call: "exists", path: "/", watch: false } } }] },
+        { program: "zookeeper-by-hand" },
+      ),
+    ]),
+  ),
+};
+
 /** Contention, then a holder and a waiter that outlast their leases, then the program's own stories. */
 function storiesOf(program: string): readonly LabStory[] {
   const own = LAB_STORIES.filter((story) => programsIn(story).includes(program));
   const declared = DECLARED.find(({ lock, variant }) => `${lock.id}-${variant}` === program);
-  if (declared === undefined) return own;
+  if (declared === undefined) return [...own, ...(RARE[program] ?? [])];
   const lab = labOf(declared.lock.id, declared.variant, [who(0), who(0.5), who(1)], { work: 3 * SECOND });
   const plain = { id: program, lab, seed: 5, steps: [], endsAt: 20, expect: [] };
   const outlast = (process: typeof A, ownDeadline: boolean) => ({
@@ -42,11 +82,8 @@ function storiesOf(program: string): readonly LabStory[] {
     steps: [at(2, { type: "pause", process }), at(45, { type: "resume", process })],
     endsAt: 55,
   });
-  return [plain, outlast(B, true), outlast(A, true), ...own];
+  return [plain, outlast(B, true), outlast(A, true), ...own, ...(RARE[program] ?? [])];
 }
-
-/** Lines that only a fault outside these runs leads to, with the move that the program then makes. */
-const AFTER_RARE_FAULTS: Readonly<Record<string, Move>> = {};
 
 describe.each(Object.keys(PROGRAMS))("the pseudo-code of %s", (program) => {
   const lines = listingOf(program, "pseudo");
@@ -76,8 +113,6 @@ describe.each(Object.keys(PROGRAMS))("the pseudo-code of %s", (program) => {
       for (const line of stops) unreached.delete(line);
       if (move.step !== null) expect(lines[stops.at(-1) ?? -1]?.steps, move.step).toContain(move.step);
     };
-    const rare = AFTER_RARE_FAULTS[program];
-    if (rare !== undefined) visit(rare);
     for (const story of storiesOf(program)) if (unreached.size > 0) movesIn(story, program).forEach(visit);
     expect([...unreached].map((line) => lines[line]?.text)).toEqual([]);
   });

@@ -8,7 +8,8 @@ import type { Status } from "./position.ts";
 interface RanLine {
   readonly kind: "ran";
   readonly client: LabClientView;
-  readonly line: number;
+  /** Undefined if the program has no listing. */
+  readonly line: number | undefined;
   readonly sentence: string | undefined;
   /** The value of the line's condition, if it has one. */
   readonly verdict: boolean | null;
@@ -35,7 +36,7 @@ export function reportOfLine(
 ): Report {
   const client = lab?.clients.find(({ id }) => id === before.id) ?? before;
   const [marked, main] = [lines[line ?? -1], mainThreadOf(client)];
-  if (line === undefined || marked === undefined || main === undefined) return { kind: "started", client };
+  if (mainThreadOf(before) === undefined || main === undefined) return { kind: "started", client };
   const known = new Map(before.variables.map(({ name, value }) => [name, value]));
   const since = mainThreadOf(before)?.arrival ?? 0;
   const write = lab?.resource?.writes.findLast((one) => one.client === client.id && one.event > since);
@@ -43,8 +44,8 @@ export function reportOfLine(
     kind: "ran",
     client,
     line,
-    sentence: marked.sentence,
-    verdict: verdictOf(marked, main),
+    sentence: marked?.sentence,
+    verdict: marked === undefined ? null : verdictOf(marked, main),
     changed: client.variables.filter(({ name, value }) => known.get(name) !== value),
     write,
     queue: lab?.queue.map((place) => (place.client === null ? "?" : clientName(place.client))) ?? [],
@@ -83,7 +84,7 @@ function sentenceOfLine(report: RanLine, words: DebuggerMessages, phrases: LineM
   const parts = [
     question !== undefined && verdict !== null
       ? words.checked(name, question, verdict)
-      : words.did(name, action ?? words.ranLine(line + 1)),
+      : words.did(name, action ?? (line === undefined ? words.ranStep : words.ranLine(line + 1))),
   ];
   if (write !== undefined) parts.push(words.written(write.value, write.taken));
   if (changed.length > 0) parts.push(words.values(changed.map((one) => `${one.name} = ${one.value}`)));

@@ -5,7 +5,7 @@ import css from "./debugger.module.css";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 
 /** Keys and ids differ at their ends, so a long value loses its beginning. */
-const VALUE_LENGTH = 11;
+const VALUE_LENGTH = 9;
 const shorten = (value: string): string => (value.length > VALUE_LENGTH ? `…${value.slice(1 - VALUE_LENGTH)}` : value);
 
 interface Props {

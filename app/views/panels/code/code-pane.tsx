@@ -111,7 +111,7 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, stops, 
       className={css["line"]}
       aria-current={here.includes(":selected") ? "step" : undefined}
       data-here={markers.length > 0 ? "" : undefined}
-      data-differs={line.differs ? "" : undefined}
+      data-differs={line.differs && showsNotes ? "" : undefined}
       style={{ "--indent": indentOf(line.text) }}
     >
       {line.isStop ? (
