@@ -1,6 +1,5 @@
 /** The lock debugger, used through the page alone. */
 import type { Page } from "@playwright/test";
-import { openPanel } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const panel = (page: Page) => page.getByRole("region", { name: "Debugger" });
@@ -33,14 +32,14 @@ test("make C get the lock before A by stepping", async ({ page }) => {
   await expect(stepButton(page, "A")).toContainText("until it wakes");
   await stepButton(page, "A").click();
   await expect(sentence(page)).toContainText("A stopped waiting");
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
   await expect(stepButton(page, "A")).toContainText("finish line 10");
 });
 
 test("a breakpoint stops at the deciding comparison, and Step back goes back by line", async ({ page }) => {
   await restart(page);
   await panel(page).getByRole("button", { name: "Break at line 8" }).click();
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
   await expect(sentence(page)).toHaveText("A stopped at a breakpoint before line 8.");
   await expect(currentLine(page)).toContainText("if key == queue[0]: break");
   await runLines(page, "A", [8, 10]);
@@ -56,13 +55,7 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
 });
 
 test("stepping a crashed client says why it cannot move", async ({ page }) => {
-  await restart(page);
-  await openPanel(page, "Lab");
-  const form = page.getByRole("form", { name: "Inject a fault" });
-  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption("crash");
-  await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
-  await form.getByRole("button", { name: "Inject" }).click();
-  await expect(stepButton(page, "A")).toContainText("crashed");
-  await stepButton(page, "A").click();
-  await expect(sentence(page)).toContainText("A cannot move: it has crashed.");
+  await page.goto("/?story=waiter-dies-zookeeper-published");
+  await page.getByRole("button", { name: "Step B crashed" }).click();
+  await expect(sentence(page)).toContainText("B cannot move: it has crashed.");
 });

@@ -71,6 +71,16 @@ describe("stepping lock clients", () => {
     expect([A, B, C].map((id) => client(id).held)).toEqual([false, false, false]);
   });
 
+  it("does not release anyone while it replays a step", async () => {
+    const { run, ask, acquire } = await restarted();
+    await acquire(C);
+    const { commands, branches } = run;
+    run.seek(run.position.at - 1);
+    await ask({ do: "release" });
+    expect(run.commands).toBe(commands);
+    expect(run.branches).toBe(branches);
+  });
+
   it("returns to the position before a step", async () => {
     const { run, ask } = await restarted();
     const { hash } = run;

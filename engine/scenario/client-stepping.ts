@@ -10,7 +10,7 @@ import { isBlocked, mainThreadOf, moveKey } from "../labs/threads.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import type { LabClientView } from "../trace/lab-view.ts";
 import { type Debug, type DebugResult, type DebugTarget, STEP_SPAN } from "./debug-request.ts";
-import { NO_LIMIT } from "./position.ts";
+import { comparePositions, NO_LIMIT } from "./position.ts";
 
 type Outcome = DebugResult["outcome"];
 
@@ -62,9 +62,13 @@ class Stepper {
    * only the debugger's holds are followed by a `step-client`.
    */
   async release(): Promise<void> {
-    const { commands, position } = this.#run;
+    const { commands, position, head } = this.#run;
     const lastStep = commands.findLastIndex(({ command }) => command.type === "step-client");
-    if (lastStep < 0 || lastStep >= position.commands) return;
+    // A command would start a branch while the run replays recorded steps, or the release that followed them.
+    const isReplaying =
+      comparePositions(position, head) < 0 ||
+      commands.slice(position.commands).some(({ command }) => command.type === "hold-back" && !command.on);
+    if (lastStep < 0 || lastStep >= position.commands || isReplaying) return;
     const stepped = new Set<ProcessId>();
     for (const [i, { command }] of commands.slice(0, position.commands).entries()) {
       if (command.type !== "hold-back") continue;

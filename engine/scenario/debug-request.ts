@@ -7,7 +7,7 @@ import type { RunPosition } from "./position.ts";
 export type DebugRequest =
   /** Runs one line of a client. `withinLine` lists the moves that do not end a line (see `moveKey`). */
   | { readonly do: "step"; readonly client: ProcessId; readonly withinLine: readonly string[] }
-  /** Releases the clients that stepping has held back, unless recorded steps are still to be replayed. */
+  /** Releases the clients that stepping has held back, unless the run is replaying its record. */
   | { readonly do: "release" }
   /** Goes to the moment at which the clients may start, before any of them has run a step. */
   | { readonly do: "restart" }
@@ -38,6 +38,7 @@ interface Lookahead {
 export interface DebugTarget {
   readonly spec: { readonly config: { readonly lab?: { readonly warmUp: Micros; readonly stepTime: Micros } } };
   readonly position: RunPosition;
+  readonly head: RunPosition;
   readonly commands: readonly Recorded[];
   readonly labSteps: LabSteps | null;
   readonly breakpointHit: object | null;

@@ -108,12 +108,14 @@ describe.each(Object.keys(PROGRAMS))("the pseudo-code of %s", (program) => {
 
   it("stops at every line in some run, and has a line for every step of the main thread", () => {
     const unreached = new Set(lines.keys());
+    const lineless = new Set<string>();
     const visit = (move: Move): void => {
       const stops = linesOfMove(lines, move);
       for (const line of stops) unreached.delete(line);
-      if (move.step !== null) expect(lines[stops.at(-1) ?? -1]?.steps, move.step).toContain(move.step);
+      if (move.step !== null && !lines[stops.at(-1) ?? -1]?.steps.includes(move.step)) lineless.add(move.step);
     };
     for (const story of storiesOf(program)) if (unreached.size > 0) movesIn(story, program).forEach(visit);
+    expect([...lineless]).toEqual([]);
     expect([...unreached].map((line) => lines[line]?.text)).toEqual([]);
   });
 });
