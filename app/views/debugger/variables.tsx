@@ -4,9 +4,12 @@ import { useMessages } from "../../i18n/store.ts";
 import css from "./debugger.module.css";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 
-/** Keys and ids differ at their ends, so a long value loses its beginning. */
-const VALUE_LENGTH = 9;
-const shorten = (value: string): string => (value.length > VALUE_LENGTH ? `…${value.slice(1 - VALUE_LENGTH)}` : value);
+const ID_LENGTH = 9;
+
+/** Keys and ids differ at their ends, so they lose their beginning. The style sheet cuts other values at the end. */
+function shorten(value: string): string {
+  return value.length > ID_LENGTH && /^\S*\d\S*$/u.test(value) ? `…${value.slice(1 - ID_LENGTH)}` : value;
+}
 
 interface Props {
   readonly clients: readonly LabClientView[];
