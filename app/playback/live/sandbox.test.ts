@@ -165,11 +165,11 @@ describe("the whole run", () => {
     await player.dispatch({ type: "partition", groups: [["n5"], ["n1", "n2", "n3", "n4"]] as ProcessId[][] });
     await runTo(1.3);
     await player.seek(0.5 * SECOND);
-    expect(marks()).toEqual(["election-started", "partitioned", "election-started"]);
+    expect(marks()).toEqual(["election-started", "cut-off", "election-started"]);
     await player.dispatch(crash("n1"));
     expect(marks()).toEqual(["election-started", "crashed"]);
     await player.switchBranch(0);
-    expect(marks()).toEqual(["election-started", "partitioned", "election-started"]);
+    expect(marks()).toEqual(["election-started", "cut-off", "election-started"]);
   });
 
   it("has no expiry and no false belief when every client releases the lock", async () => {

@@ -16,7 +16,7 @@ const { lab: THREE } = present(
   "the first story",
 );
 
-it.each([...new Map(DECLARED.map((program) => [program.lock.id, program]))])(
+it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, program]))])(
   "%s: a card says yes only for the actual holder",
   async (_, program) => {
     const engine = inPageCoordinator();
