@@ -14,8 +14,8 @@ const ETCD: RunSpec = {
     members: 3,
     timing: "etcd",
     preVote: true,
-    clients: 1,
-    etcd: { console: true },
+    clients: 0,
+    etcd: { console: true, services: true },
   },
 };
 

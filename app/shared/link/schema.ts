@@ -118,6 +118,7 @@ const EtcdOptionsSchema = v.pipe(
     authTokenTtl: v.exactOptional(Positive),
     leaseCheckpoints: v.exactOptional(v.boolean()),
     console: v.exactOptional(v.boolean()),
+    services: v.exactOptional(v.boolean()),
     outside: v.exactOptional(v.strictObject({ ports: v.pipe(v.array(integer(1, 65_535)), v.maxLength(9)) })),
   }),
   v.transform(withRelease),

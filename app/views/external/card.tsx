@@ -1,5 +1,4 @@
 /** An external client's card. Its fill shows the time left of the lease, and its buttons cut or slow the connection. */
-import type { CSSProperties } from "react";
 import { MS, SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
@@ -7,7 +6,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useInheritedFault } from "./gateway-status.ts";
 import { type ExternalClient, languageOf } from "./clients.ts";
-import css from "./outside.module.css";
+import css from "./external.module.css";
 import { useExternalStrings } from "./messages.ts";
 
 const SLOW = 800 * MS;
@@ -17,7 +16,7 @@ interface Props {
   readonly view: Mirror;
 }
 
-export function Card({ externalClient, view, style }: Props & { readonly style: CSSProperties }) {
+export function Card({ externalClient, view }: Props) {
   const strings = useExternalStrings();
   const { seconds } = useLanguage();
   const {
@@ -40,7 +39,7 @@ export function Card({ externalClient, view, style }: Props & { readonly style: 
     waits: claim?.lock,
   };
   return (
-    <div role="group" aria-label={name} className={css["guest"]} style={style}>
+    <div role="group" aria-label={name} className={css["client"]}>
       <div
         className={css["card"]}
         data-standing={claim?.status ?? (connections === 0 ? "left" : "there")}
@@ -49,7 +48,11 @@ export function Card({ externalClient, view, style }: Props & { readonly style: 
         <span className={css["badge"]}>{languageOf(externalClient) ?? <ExternalIcon />}</span>
         <b title={name}>{name}</b>
         <small>
-          {connections === 0 ? strings.left : isInherited ? strings.inherited : strings.open(waiting + streams)}
+          {connections === 0
+            ? strings.left
+            : isInherited
+              ? strings.inherited
+              : `${externalClient.member} · ${strings.open(waiting + streams)}`}
         </small>
         <strong>{claim === undefined ? strings.requests(asked.at(-1)?.n ?? 0) : strings.card[claim.status]}</strong>
         <span className={css["detail"]}>

@@ -1,4 +1,4 @@
-/** Lists the external clients to show on the stage, each with the status of its locks. */
+/** Lists the external clients to show, each with the status of its locks. */
 import { type ClaimView, linkKey, type ProcessId, type ProgramView } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 

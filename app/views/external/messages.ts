@@ -55,6 +55,7 @@ const EN = {
   slow: "Slow",
   quick: "Fast",
   ofLine: (action: string, name: string) => `${action}: ${name}’s connection`,
+  panel: "Requests from external clients",
   asked: (name: string) => `Requests from ${name}`,
   more: (count: number) => `${count} more`,
   onRecord: (names: string) => `Everything is recorded. A link replays it without ${names}.`,
@@ -143,6 +144,7 @@ const ZH: typeof EN = {
   slow: "拖慢",
   quick: "恢复",
   ofLine: (action, name) => `${action} ${name} 的连接`,
+  panel: "外部客户端的请求",
   asked: (name) => `${name} 的请求`,
   more: (count) => `另有 ${count} 个`,
   onRecord: (names) => `这些都已记录。没有 ${names}，链接也能重放。`,
@@ -177,8 +179,8 @@ const ZH: typeof EN = {
 
 export type ExternalStrings = typeof EN;
 
-const MESSAGES = defineMessages({ en: EN, zh: ZH });
+export const EXTERNAL_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
 export function useExternalStrings(): ExternalStrings {
-  return useMessages(MESSAGES);
+  return useMessages(EXTERNAL_MESSAGES);
 }

@@ -6,7 +6,7 @@ import { useRunState } from "../../playback/live/use.ts";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { externalClientsOf } from "./clients.ts";
 import { ExternalIcon } from "./card.tsx";
-import css from "./outside.module.css";
+import css from "./external.module.css";
 import { useExternalStrings } from "./messages.ts";
 
 export function ExternalRequestsPanel() {

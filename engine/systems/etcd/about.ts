@@ -15,6 +15,8 @@ export interface EtcdOptions {
   readonly leaseCheckpoints?: boolean;
   /** Whether to add an interactive console, as the last client. */
   readonly console?: boolean;
+  /** Whether to add the example services: a proxy, and three API servers that register under leases. */
+  readonly services?: boolean;
   /** Set if external clients connect. They reach n1, n2, … at these loopback ports. */
   readonly outside?: { readonly ports: readonly number[] };
 }

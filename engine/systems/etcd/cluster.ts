@@ -1,4 +1,4 @@
-/** Defines etcd's simulated processes (member, workload, console, relay) and builds a cluster or a lab from them. */
+/** Defines etcd's simulated processes (member, workload, service, console, relay) and builds a cluster or a lab from them. */
 import { MS } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
@@ -9,6 +9,7 @@ import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "
 import { type ClusterConfig, type LabServers, TIMINGS } from "../contract/config.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Relay } from "./core/client/relay.ts";
+import { Service, type ServiceConfig } from "./core/client/service.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
 import { Console, type ConsoleConfig } from "./core/ctl/console.ts";
 import {
@@ -21,6 +22,7 @@ import {
 import { EtcdMember } from "./core/member/member.ts";
 import { type EtcdRelease, NEWEST } from "./core/releases.ts";
 import { SLOTS } from "./external/view.ts";
+import { SERVICES } from "./services.ts";
 
 export interface EtcdProcessConfig {
   readonly replica: ReplicaConfig;
@@ -36,6 +38,11 @@ export const WORKLOAD = processProgram(
   "etcd-workload",
   "client",
   (config: WorkloadConfig, env) => new Workload(config, env),
+);
+export const SERVICE = processProgram(
+  "etcd-service",
+  "client",
+  (config: ServiceConfig, env) => new Service(config, env),
 );
 export const CONSOLE = processProgram(
   "etcd-console",
@@ -74,9 +81,15 @@ export function cluster(config: ClusterConfig): readonly ProcessSpec[] {
   return [
     ...MEMBER_IDS.map((id) => MEMBER.spec(id, member, members.includes(id))),
     ...clientIds(config).map((id) => WORKLOAD.spec(id, workloadConfig(config))),
+    ...(config.etcd?.services === true ? services(config) : []),
     ...(typedAt === null ? [] : [CONSOLE.spec(typedAt, consoleConfig(config))]),
     ...(config.etcd?.outside === undefined ? [] : SLOTS.map((id) => RELAY.spec(id, null))),
   ];
+}
+
+function services(config: ClusterConfig): ProcessSpec[] {
+  const { client } = workloadConfig(config);
+  return Object.entries(SERVICES).map(([id, service]) => SERVICE.spec(id as ProcessId, { ...service, client }));
 }
 
 /** A lab has no spare machines, so there are no addresses at which a member could be added. */

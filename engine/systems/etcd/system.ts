@@ -1,6 +1,6 @@
 /** Registers etcd both as a standalone cluster with a console and as a backing system for lock labs. */
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
-import { cluster, CONSOLE, consoleId, MEMBER, RELAY, servers, WORKLOAD } from "./cluster.ts";
+import { cluster, CONSOLE, consoleId, MEMBER, RELAY, servers, SERVICE, WORKLOAD } from "./cluster.ts";
 import { callIn, describeEtcd } from "./describe.ts";
 import { EtcdDriver } from "./driver.ts";
 import { EtcdFold } from "./fold/fold.ts";
@@ -8,7 +8,7 @@ import { EtcdLeaseFacts, leaseIn } from "./lease-facts.ts";
 import { TERMINAL } from "./terminal.ts";
 
 export const ETCD: ClusterSystem & LockSystem = {
-  programs: [MEMBER, WORKLOAD, CONSOLE, RELAY],
+  programs: [MEMBER, WORKLOAD, SERVICE, CONSOLE, RELAY],
   describe: describeEtcd,
   folds: (config, saved) => ({ etcd: new EtcdFold(consoleId(config), saved.etcd, config.etcd?.outside !== undefined) }),
   cluster,

@@ -62,6 +62,18 @@ export interface LeaseView {
   readonly endedAt: Micros | null;
 }
 
+/** A lease's lifetime. Unlike a `LeaseView`, it stays after the lease has ended. */
+export interface LeaseSpan {
+  readonly id: string;
+  readonly client: ProcessId | null;
+  readonly from: Micros;
+  /** Null while the lease is alive. */
+  readonly to: Micros | null;
+  readonly isExpired: boolean;
+  /** The latest times at which the countdown was set. `left` is null if no leader is counting. */
+  readonly countdowns: readonly { readonly at: Micros; readonly left: Micros | null }[];
+}
+
 export interface Delivered {
   readonly type: "put" | "delete";
   readonly key: string;
@@ -90,6 +102,8 @@ export interface WatchView {
   readonly why: string | null;
   readonly delivered: readonly Delivered[];
   readonly deliveredCount: number;
+  /** The client's library has received the events up to this revision. Always 0 for an external client. */
+  readonly receivedRevision: number;
 }
 
 /**
@@ -191,6 +205,8 @@ export interface EtcdView {
   readonly compactRevision: number;
   readonly keys: ReadonlyMap<string, KeyView>;
   readonly leases: ReadonlyMap<string, LeaseView>;
+  /** Empty in a run without a console, such as a lock lab. */
+  readonly leaseSpans: ReadonlyMap<string, LeaseSpan>;
   readonly watches: ReadonlyMap<string, WatchView>;
   /** Newest last. */
   readonly requests: ReadonlyMap<string, RequestView>;

@@ -17,12 +17,10 @@ import {
   EMPTY_HISTORY,
   entered,
   type ShellHistory,
-  type ShellRule,
   shownLine,
   walked,
 } from "../../../../engine/console.ts";
 import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
-import { localize } from "../../../i18n/messages.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { memberIds, playingOf } from "../../../playback/store/selectors.ts";
@@ -31,24 +29,19 @@ import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { RequestScenes } from "../scenes/request-scenes.tsx";
 import css from "./console.module.css";
-import { SHELL_ZH } from "./shell-zh.ts";
+import { lineText } from "./shell-messages.ts";
 import { TryCommands } from "./try-commands.tsx";
 import { type ConsoleControls, useConsole } from "./use-console.ts";
 
-/** Suggested commands, in a sensible order. Each one that is used makes room for the next. */
-const TO_TRY = [
+/** Offered while the console is empty. */
+const FIRST_COMMANDS = [
   "put greeting hello",
-  "get greeting",
+  'get "" --prefix',
   "endpoint status --cluster -w table",
   "member list -w table",
-  "put greeting goodbye",
-  "get greeting -w json",
-  'get "" --prefix --keys-only',
-  "lease grant 60",
-  "watch greeting --rev=1",
-  "del greeting",
 ];
-const OFFERED = 4;
+/** The lines of a table scroll sideways instead of wrapping. */
+const TABLE_LINE = /^[+|┌├│└]/;
 /** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
 /** With this many lines queued, the run switches to maximum speed. */
@@ -64,14 +57,23 @@ function Screen({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const { view } = console;
   const output = useRef<HTMLDivElement>(null);
-  const field = useRef<HTMLInputElement>(null);
   const last = view.lines.at(-1);
-  const typed = new Set(view.lines.map(({ stream, text: line }) => (stream === "typed" ? line.trim() : "")));
+  const latestCommand = view.lines.findLast(({ stream }) => stream === "typed")?.n ?? Number.POSITIVE_INFINITY;
   useLayoutEffect(() => {
     if (output.current !== null && last !== undefined) output.current.scrollTop = output.current.scrollHeight;
   }, [last]);
   return (
-    <div className={css["console"]}>
+    <section className={css["console"]} aria-label="etcdctl" data-panel="console" tabIndex={-1}>
+      <header>
+        <h3>etcdctl</h3>
+        <Endpoint console={console} />
+      </header>
+      {view.lines.length === 0 ? (
+        <div className={css["hint"]}>
+          <p>{text("console.hint")}</p>
+          <TryCommands commands={FIRST_COMMANDS} />
+        </div>
+      ) : null}
       {/* A scrollable region must be focusable for keyboard scrolling. */}
       <div
         ref={output}
@@ -82,40 +84,36 @@ function Screen({ console }: { readonly console: ConsoleControls }) {
         tabIndex={0}
         aria-label={text("console.output")}
       >
-        {view.lines.length === 0 ? <p className={css["hint"]}>{text("console.hint")}</p> : null}
         {view.lines.map((line) => (
-          <Line key={line.n} line={line} />
+          <Line key={line.n} line={line} isLatest={line.n >= latestCommand} />
         ))}
       </div>
-      <Prompt console={console} field={field} />
-      <RequestScenes />
+      <details className={css["request"]}>
+        <summary>{text("console.request")}</summary>
+        <RequestScenes />
+      </details>
       <PausedNotice />
-      <TryCommands commands={TO_TRY.filter((command) => !typed.has(command)).slice(0, OFFERED)} />
-      <Endpoint console={console} />
-    </div>
+      <Prompt console={console} />
+    </section>
   );
 }
 
-const Line = memo(function Line({ line: { stream, text, said: reason } }: { readonly line: ConsoleLine }) {
+const Line = memo(function Line({ line, isLatest }: { readonly line: ConsoleLine; readonly isLatest: boolean }) {
   const { lang } = useLanguage();
-  const words = reason === undefined ? text : localize([text, translated(reason)], lang);
   return (
-    <div data-stream={stream} data-said={reason?.rule}>
-      {stream === "typed" ? <span aria-hidden="true">$ </span> : null}
-      {words.replace(/\n$/, "")}
+    <div
+      data-stream={line.stream}
+      data-said={line.said?.rule}
+      data-table={TABLE_LINE.test(line.text) ? "" : undefined}
+      data-latest={isLatest ? "" : undefined}
+    >
+      {line.stream === "typed" ? <span aria-hidden="true">$ </span> : null}
+      {lineText(line, lang).replace(/\n$/, "")}
     </div>
   );
 });
 
-const translated = ({ rule, figures }: NonNullable<ConsoleLine["said"]>): string =>
-  SHELL_ZH[rule as ShellRule].replace(/\{(\w+)\}/g, (all, name: string) => String(figures[name] ?? all));
-
-interface PromptProps {
-  readonly console: ConsoleControls;
-  readonly field: React.RefObject<HTMLInputElement | null>;
-}
-
-function Prompt({ console, field }: PromptProps) {
+function Prompt({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const { busy, waiting, isOpen } = console.view;
   const release = useRunState(({ spec }) => spec.config.etcd?.release);
@@ -186,7 +184,7 @@ function Prompt({ console, field }: PromptProps) {
         </label>
         <span aria-hidden="true">{busy ? "›" : isOpen ? ">" : "$"}</span>
         <input
-          ref={field}
+          type="text"
           id="console-line"
           value={typed}
           placeholder={text(busy ? "console.busy" : "console.placeholder")}
@@ -204,7 +202,9 @@ function Prompt({ console, field }: PromptProps) {
             {text("console.interrupt")}
           </Button>
         ) : (
-          <Button type="submit">{text("console.enter")}</Button>
+          <Button type="submit" look="quiet">
+            {text("console.enter")}
+          </Button>
         )}
       </form>
       {waiting === 0 ? null : (
@@ -252,7 +252,7 @@ function Endpoint({ console }: { readonly console: ConsoleControls }) {
     const ids = to === ALL ? members : [to];
     console.run(`ETCDCTL_ENDPOINTS=${ids.map((id) => `${id}:2379`).join(",")}`);
   };
-  return <Select label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
+  return <Select bare label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
 }
 
 function PausedNotice() {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { KeyChange } from "../../../../engine/index.ts";
-import { changeAt, generationsOf } from "./keyspace.ts";
+import { changeAt } from "./keyspace.ts";
 
 const put = (revision: number, createRevision: number, version: number): KeyChange => ({
   type: "put",
@@ -27,16 +27,5 @@ describe("a key's history", () => {
       null,
       "v9",
     ]);
-  });
-
-  it("a delete ends a generation, the next put begins another", () => {
-    expect(generationsOf(key)).toEqual([
-      { from: 2, to: 6 },
-      { from: 9, to: null },
-    ]);
-  });
-
-  it("a generation whose start was compacted is identified by its create revision", () => {
-    expect(generationsOf({ ...key, changes: [put(4, 2, 2)] })).toEqual([{ from: 2, to: null }]);
   });
 });

@@ -29,6 +29,7 @@ function plot(spec: RunSpec, endsAt: number, ...deeds: readonly (readonly [numbe
 const story = (name: string) => ALL_STORIES.find((one) => one.id === name) as Plot;
 const crash = (name: string): Command => ({ type: "crash", process: id(name) });
 const write = (value: string): Command => ({ type: "write", client: id("c1"), member: id("n5"), value });
+const ETCD = { ...SUBJECT_SPECS.etcd, config: { ...SUBJECT_SPECS.etcd.config, clients: 1, etcd: { console: true } } };
 const typed = (text: string): Command => ({ type: "console", client: id("c2"), input: { do: "line", text } });
 const txn = (value: string) => typed(`txn\nvalue("a") = "${value}"\n\nput b 1\n\nput c 1\n`);
 
@@ -53,16 +54,9 @@ const RUNS = {
     [3, { type: "heal" }],
   ),
   minority: plot(RAFT, 5, [0.5, crash("n1")], [0.6, crash("n2")], [0.7, crash("n5")]),
-  put: plot(SUBJECT_SPECS.etcd, 4, [3, typed("put a 1")]),
-  txn: plot(
-    SUBJECT_SPECS.etcd,
-    9,
-    [2, typed("put a 1")],
-    [3, txn("1")],
-    [4, txn("2")],
-    [5, typed("get a; lease grant 2")],
-  ),
-  unanswered: plot(SUBJECT_SPECS.etcd, 12, [3, crash("n1")], [3.01, crash("n3")], [3.02, typed("put a 1")]),
+  put: plot(ETCD, 4, [3, typed("put a 1")]),
+  txn: plot(ETCD, 9, [2, typed("put a 1")], [3, txn("1")], [4, txn("2")], [5, typed("get a; lease grant 2")]),
+  unanswered: plot(ETCD, 12, [3, crash("n1")], [3.01, crash("n3")], [3.02, typed("put a 1")]),
   pause: story("pause-open-write"),
   fence: story("pause-fenced-write"),
   failover: story("failover-forgets"),

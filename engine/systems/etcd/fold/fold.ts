@@ -70,7 +70,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     const known = (state as EtcdFoldState | null) ?? NOTHING;
     const { keys, leases, watches, requests, members, console: screen } = known;
     this.#keys = new KeyTracker(keys);
-    this.#leases = new LeaseTracker(leases);
+    this.#leases = new LeaseTracker(leases, console !== null);
     this.#watches = new WatchTracker(watches);
     this.#requests = new RequestTracker(requests);
     this.#members = new TrackedMap(members);
@@ -116,6 +116,9 @@ export class EtcdFold implements PartFold<EtcdView> {
         return this.#requests.onCommit(traced, event.to);
       case "entries-truncated":
         return this.#requests.onTruncate(process, event.from);
+      case "watch-opened":
+      case "watch-delivered":
+        return this.#watches.onClientEvent(process, event);
       default:
         if (event.type.startsWith("etcd-")) this.#addEtcd(traced, process, event);
         else this.#addLifecycleEvent(traced, process, event);
@@ -156,6 +159,7 @@ export class EtcdFold implements PartFold<EtcdView> {
     return Object.entries({
       keys: this.#keys.kept,
       leases: this.#leases.kept,
+      leaseSpans: this.#leases.spans,
       watches: this.#watches.kept,
       requests: this.#requests.kept,
       members: this.#members,
@@ -189,7 +193,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       case "panicked":
       case "retired":
         if (event.type === "retired") this.#members.remove(process);
-        this.#leases.stopCountdowns(process);
+        this.#leases.stopCountdowns(process, traced.at);
         this.#watches.onMemberDown(process, traced.at);
         return this.#requests.onProcessDown(traced, process);
       case "spawned":
@@ -225,7 +229,7 @@ export class EtcdFold implements PartFold<EtcdView> {
           this.#onScene?.({ ...this.#note, event: traced.id, at, process });
         return this.#leases.onExpire(event.lease);
       case "etcd-leases-uncounted":
-        return this.#leases.stopCountdowns(process);
+        return this.#leases.stopCountdowns(process, at);
       case "etcd-watch-created":
         return this.#watches.onCreate(process, at, event);
       case "etcd-watch-told":

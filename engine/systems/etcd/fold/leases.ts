@@ -7,16 +7,18 @@ import type { ProcessId } from "../../../sim/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, type LeaseId } from "../core/api/ids.ts";
 import type { EtcdEvent } from "../core/events.ts";
-import type { LeaseView } from "../view.ts";
+import type { LeaseSpan, LeaseView } from "../view.ts";
+import { recordLease } from "./lease-history.ts";
 
 export interface LeasesState {
   readonly leases: readonly LeaseView[];
+  readonly spans: readonly LeaseSpan[];
   readonly attached: readonly (readonly [string, string])[];
   readonly drifts: readonly (readonly [ProcessId, number])[];
   readonly counter: ProcessId | null;
 }
 
-export const NO_LEASES: LeasesState = { leases: [], attached: [], drifts: [], counter: null };
+export const NO_LEASES: LeasesState = { leases: [], spans: [], attached: [], drifts: [], counter: null };
 
 /** How long an ended lease stays visible. */
 const VISIBLE_AFTER_END: Micros = 30 * SECOND;
@@ -24,6 +26,8 @@ const LEASES_SHOWN = 200;
 
 export class LeaseTracker {
   readonly kept: TrackedMap<string, LeaseView>;
+  readonly spans: TrackedMap<string, LeaseSpan>;
+  readonly #keepsSpans: boolean;
   /** The lease that each key is attached to. */
   readonly #attached: Map<string, string>;
   /** Clock drift by process, in parts per million. */
@@ -33,7 +37,9 @@ export class LeaseTracker {
   /** The earliest time at which an ended lease is removed. */
   #nextRemovalAt: Micros = 0;
 
-  constructor({ leases, attached, drifts, counter }: LeasesState) {
+  constructor({ leases, spans, attached, drifts, counter }: LeasesState, keepsSpans: boolean) {
+    this.spans = new TrackedMap(spans);
+    this.#keepsSpans = keepsSpans;
     this.kept = new TrackedMap(leases);
     this.#attached = new Map(attached);
     this.#drifts = new Map(drifts);
@@ -45,7 +51,7 @@ export class LeaseTracker {
     const known = this.kept.get(id);
     // The leader may already have started the countdown.
     const before = known !== undefined && known.endedAt === null ? known : newLease(id, ttl, at);
-    this.kept.put({ ...before, ttl, grantedTo: before.grantedTo ?? client });
+    this.#put({ ...before, ttl, grantedTo: before.grantedTo ?? client }, at);
     this.kept.limit(LEASES_SHOWN);
   }
 
@@ -54,22 +60,25 @@ export class LeaseTracker {
     const known = this.kept.get(id);
     const lease = known !== undefined && known.endedAt === null ? known : newLease(id, event.ttl, at);
     this.#counter = by;
-    this.kept.put({
-      ...lease,
-      expiresAt: at + Math.round((event.expiresIn * MILLION) / this.#rate(by)),
-      renewedAt: at,
-      by: event.by,
-      renewals: lease.renewals + (event.by === "keep-alive" ? 1 : 0),
-      state: "alive",
-    });
+    this.#put(
+      {
+        ...lease,
+        expiresAt: at + Math.round((event.expiresIn * MILLION) / this.#rate(by)),
+        renewedAt: at,
+        by: event.by,
+        renewals: lease.renewals + (event.by === "keep-alive" ? 1 : 0),
+        state: "alive",
+      },
+      at,
+    );
   }
 
   /** Stops all countdowns, if `by` is the member that was running them. */
-  stopCountdowns(by: ProcessId): void {
+  stopCountdowns(by: ProcessId, at: Micros): void {
     if (by !== this.#counter) return;
     this.#counter = null;
     for (const lease of this.kept.all())
-      if (lease.endedAt === null && lease.expiresAt !== null) this.kept.put({ ...lease, expiresAt: null });
+      if (lease.endedAt === null && lease.expiresAt !== null) this.#put({ ...lease, expiresAt: null }, at);
   }
 
   onExpire(lease: LeaseId): void {
@@ -79,10 +88,10 @@ export class LeaseTracker {
 
   onEnd(lease: LeaseId, at: Micros): void {
     const known = this.kept.get(leaseHex(lease));
-    if (known === undefined || known.endedAt !== null) return;
+    if (known === undefined || known.endedAt !== null) return this.#endSpan(leaseHex(lease), at);
     for (const key of known.keys) this.#attached.delete(key);
     const state = known.state === "expiring" ? "expired" : "revoked";
-    this.kept.put({ ...known, state, endedAt: at, expiresAt: null, keys: [] });
+    this.#put({ ...known, state, endedAt: at, expiresAt: null, keys: [] }, at);
     this.#nextRemovalAt = 0;
   }
 
@@ -127,16 +136,30 @@ export class LeaseTracker {
     for (const { lease, ttl } of leases) this.onGrant(lease, ttl, at, null);
     for (const { id } of this.kept.all()) if (!now.has(id)) this.kept.remove(id);
     for (const lease of this.kept.all()) if (lease.keys.length > 0) this.kept.put({ ...lease, keys: [] });
+    for (const { id } of this.spans.all()) if (!now.has(id)) this.#endSpan(id, at);
     this.#attached.clear();
   }
 
   state(): LeasesState {
     return {
       leases: this.kept.all(),
+      spans: this.spans.all(),
       attached: [...this.#attached],
       drifts: [...this.#drifts],
       counter: this.#counter,
     };
+  }
+
+  /** Stores a change to a lease's lifetime or countdown. */
+  #put(lease: LeaseView, at: Micros): void {
+    this.kept.put(lease);
+    if (this.#keepsSpans) recordLease(this.spans, lease, at);
+  }
+
+  /** Ends the span of a lease that the view no longer has. */
+  #endSpan(id: string, at: Micros): void {
+    const span = this.spans.get(id);
+    if (span?.to === null) this.spans.put({ ...span, to: at });
   }
 
   #rate(process: ProcessId): number {

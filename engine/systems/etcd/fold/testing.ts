@@ -11,6 +11,7 @@ export function listed(keyframe: PartChange<EtcdView> | undefined) {
     ...view,
     keys: [...view.keys.values()],
     leases: [...view.leases.values()],
+    leaseSpans: [...view.leaseSpans.values()],
     watches: [...view.watches.values()],
     requests: [...view.requests.values()],
     members: [...view.members.values()],

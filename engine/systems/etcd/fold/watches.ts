@@ -2,6 +2,7 @@
 import { type Micros, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
+import type { WatcherEvent } from "../core/client/events.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { spanText } from "../core/mvcc/span.ts";
 import { keyText } from "../key-text.ts";
@@ -11,9 +12,10 @@ export interface WatchesState {
   readonly watches: readonly WatchView[];
   readonly ended: readonly (readonly [string, Micros])[];
   readonly behind: readonly (readonly [string, Micros])[];
+  readonly targets: readonly (readonly [string, string])[];
 }
 
-export const NO_WATCHES: WatchesState = { watches: [], ended: [], behind: [] };
+export const NO_WATCHES: WatchesState = { watches: [], ended: [], behind: [], targets: [] };
 
 const WATCHES_SHOWN = 100;
 const VISIBLE_AFTER_END: Micros = 30 * SECOND;
@@ -26,8 +28,11 @@ export class WatchTracker {
   readonly #ended: Map<string, Micros>;
   /** When each unsynced watch fell behind. */
   readonly #behind: Map<string, Micros>;
+  /** The range of each watch that a client library has open, by client and the library's own watch number. */
+  readonly #targets: Map<string, string>;
 
-  constructor({ watches, ended, behind }: WatchesState) {
+  constructor({ watches, ended, behind, targets }: WatchesState) {
+    this.#targets = new Map(targets);
     this.kept = new TrackedMap(watches);
     this.#ended = new Map(ended);
     this.#behind = new Map(behind);
@@ -48,6 +53,7 @@ export class WatchTracker {
       why: null,
       delivered: [],
       deliveredCount: 0,
+      receivedRevision: 0,
     });
     if (!synced) this.#behind.set(id, at);
     this.kept.limit(WATCHES_SHOWN);
@@ -71,6 +77,21 @@ export class WatchTracker {
       delivered: [...known.delivered, ...fresh].slice(-DELIVERED_SHOWN),
       deliveredCount: known.deliveredCount + events.length,
     });
+  }
+
+  /** An event that a member has sent may never arrive, so the client's side is tracked too. */
+  onClientEvent(client: ProcessId, event: WatcherEvent & { type: "watch-opened" | "watch-delivered" }): void {
+    const key = `${client} ${event.watch}`;
+    if (event.type === "watch-opened") {
+      this.#targets.delete(key);
+      this.#targets.set(key, spanText(event, keyText));
+      const [oldest = key] = this.#targets.keys();
+      if (this.#targets.size > WATCHES_SHOWN) this.#targets.delete(oldest);
+      return;
+    }
+    const target = this.#targets.get(key);
+    const watch = this.kept.all().findLast((one) => one.client === client && one.target === target);
+    if (watch !== undefined) this.kept.put({ ...watch, receivedRevision: event.revision });
   }
 
   onSlowChange(at: Micros, { watch, slow }: EtcdEvent & { type: "etcd-watch-slowed" }): void {
@@ -121,6 +142,11 @@ export class WatchTracker {
   }
 
   state(): WatchesState {
-    return { watches: this.kept.all(), ended: [...this.#ended], behind: [...this.#behind] };
+    return {
+      watches: this.kept.all(),
+      ended: [...this.#ended],
+      behind: [...this.#behind],
+      targets: [...this.#targets],
+    };
   }
 }

@@ -1,7 +1,48 @@
-/** The Chinese messages of the console's shell. The English ones are in the engine. */
+/**
+ * The console's own messages. The engine's English text is part of the hashed trace and cannot change, so the page
+ * rewords it here where it is unclear.
+ */
 import type { ShellRule } from "../../../../engine/console.ts";
+import type { ConsoleLine } from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 
-export const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
+export function lineText({ text, said }: ConsoleLine, lang: Lang): string {
+  const template = said && (lang === "en" ? SHELL_EN : SHELL_ZH)[said.rule as ShellRule];
+  return template?.replace(/\{(\w+)\}/g, (all, name: string) => String(said?.figures[name] ?? all)) ?? text;
+}
+
+const SHELL_EN: Readonly<Partial<Record<ShellRule, string>>> = {
+  "server-founded":
+    "{machine} is starting a new cluster from the backup. The old cluster's machines were removed, because the page shows only one cluster.",
+  "server-already-running": "{machine} is already running, so its address is in use.",
+  "server-no-machine":
+    "No machine has the address {address}. Peer URLs are http://n1:2380 to http://n9:2380, one per member.",
+  "server-flag": "{flag} is not supported here. Configure all members under Settings › Cluster, and start a new run.",
+  background: "Background jobs (&) are not supported. The console runs one command at a time.",
+  substitution: "Command substitution ({sign}) is not supported. Run the inner command and copy its output.",
+  parentheses: "{sign} is a special character in a shell. Put the word that contains it in quotes.",
+  compound: "{sign}: loops, conditionals and functions are not supported. Paste the individual commands.",
+  sign: "Syntax error near {sign}: a command or an argument is missing.",
+  unset: "${name} is not set. Set it with {name}=….",
+  "not-found":
+    "{name}: command not found. Available: etcdctl (the prefix is optional), etcd, echo, printf, cat, mkdir, sleep, env and export.",
+  "no-etcdutl": "etcd {release} has no etcdutl. Use etcdctl instead.",
+  later: "etcdctl {release} does not support this. Version {newest} does.",
+  "api-2": "{name} is a command of etcd's v2 API. The console uses v3: put, get --prefix, del, endpoint health.",
+  placeholder: "{sign} is a placeholder. Replace it with your own value.",
+  sleep: "sleep takes a number of seconds, up to one day.",
+  "txn-unended": "The transaction was not run. End each of its three parts, including the last, with an empty line.",
+  "no-file": "{name}: no such file in the console.",
+  output: "Lines without a prompt or a command were treated as pasted output and skipped.",
+  rest: "The remaining {lines} pasted lines were not run.",
+  "rest-one": "The remaining pasted line was not run.",
+  open: "{sign} is not closed, so the command continues on the next line. Press Ctrl-C to cancel it.",
+  look: "{sign} has no special meaning in a shell, so it was used literally. Did you mean {meant}?",
+  "too-many": "Cannot paste {lines} lines. The limit is {most}.",
+  "no-tls": "{address}: TLS is not supported. Use http:// instead.",
+};
+
+const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "server-usage":
     "etcd --name n2 启动机器 n2 上的成员。etcd --data-dir 目录 则从 snapshot restore 生成的目录启动成员。",
   "server-restored": "已恢复。要从它启动成员，请运行：etcd --data-dir={folder}",

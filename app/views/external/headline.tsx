@@ -1,0 +1,59 @@
+/** The headline of a run with external clients. The line below it describes the store. */
+import type { Language } from "../../i18n/language.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useRunState } from "../../playback/live/use.ts";
+import { leaderId } from "../../playback/store/selectors.ts";
+import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { Headline } from "../sandbox/parts.tsx";
+import { storeHeadline } from "../store/headline.ts";
+import { type ClaimStatus, type ExternalClient, externalClientsOf } from "./clients.ts";
+import css from "./external.module.css";
+import { useGateway } from "./gateway-status.ts";
+import { type ExternalStrings, useExternalStrings } from "./messages.ts";
+
+export function ExternalHeadline() {
+  const strings = useExternalStrings();
+  const language = useLanguage();
+  const view = useThrottledView();
+  const gateway = useGateway();
+  const recordEndsAt = useRunState((state) => state.recordEndsAt);
+  const externalClients = externalClientsOf(view);
+  const isClosed = gateway !== null && gateway !== "open";
+  const hasLostLock = externalClients.some(({ claims }) => claims[0]?.state === "lost");
+  const nobody = gateway === null ? strings.nobodyYet : strings.waiting;
+  const title = isClosed
+    ? strings.gatewayStatus[gateway]
+    : externalClients.length === 0
+      ? nobody
+      : headlineFor(strings, language.list, externalClients, leaderId(view) !== null);
+  return (
+    <div className={css["headline"]} data-tone={isClosed ? "notice" : hasLostLock ? "danger" : undefined}>
+      <Headline title={<span role="status">{title}</span>}>{storeHeadline(view, language).title}</Headline>
+      <p role="status">{recordEndsAt === undefined ? null : strings.recordFull(language.seconds(recordEndsAt, 1))}</p>
+    </div>
+  );
+}
+
+function headlineFor(
+  strings: ExternalStrings,
+  list: Language["list"],
+  externalClients: readonly ExternalClient[],
+  hasLeader: boolean,
+): string {
+  const claims = externalClients.flatMap((externalClient) =>
+    externalClient.claims.map(({ status, lock, isStuck }) => ({ ...externalClient, status, lock, isStuck })),
+  );
+  const first = (status: ClaimStatus, lock?: string) =>
+    claims.find((one) => one.status === status && one.lock === (lock ?? one.lock));
+  const [lost, dropped] = [first("lost"), first("dropped")];
+  const holder = first("holds", lost?.lock);
+  if (lost !== undefined)
+    return holder === undefined ? strings.lost(lost.name) : strings.lostTo(lost.name, holder.name);
+  if (holder?.isStuck === true) return strings.holdsStuck(holder.name, holder.lock);
+  if (holder !== undefined && !hasLeader) return strings.holdsOn(holder.name);
+  if (holder !== undefined)
+    return holder.isCut ? strings.holdsCut(holder.name) : strings.holds(holder.name, holder.lock);
+  if (dropped !== undefined) return strings.dropped(dropped.name);
+  const names = externalClients.flatMap(({ name, connections }) => (connections > 0 ? [name] : []));
+  return names.length === 0 ? strings.allLeft : strings.connected(list(names), names.length);
+}

@@ -1,0 +1,33 @@
+/** A timeline lane for each external client, with the locks that it waited for, held or lost. */
+import type { ClaimView, Micros } from "../../../engine/index.ts";
+import { drainingFill } from "../store/lanes.ts";
+import type { StoryBand } from "../story/timeline/lane.ts";
+import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
+import { EXTERNAL_MESSAGES, type ExternalStrings } from "./messages.ts";
+
+/** Only the clients that asked for a lock most recently have a lane. */
+const LANES_MAX = 4;
+
+export const lockLanes: LaneSource = (run, end, language) => {
+  const claims = [...(run.etcd?.claims?.values() ?? [])];
+  const names = [...new Set(claims.map(({ name }) => name).reverse())].slice(0, LANES_MAX).sort();
+  return names.map((name) => {
+    const own = claims.filter((claim) => claim.name === name);
+    // A client's waits come first, so that its holds are drawn over them.
+    const bands = own
+      .flatMap((claim) => claimBands(claim, end, EXTERNAL_MESSAGES[language.lang]))
+      .sort((a, b) => Number(b.kind === "waits") - Number(a.kind === "waits"));
+    const faults = [...new Set(own.map(({ client }) => client))].flatMap((id) => faultBands(run, id, end, language));
+    return { name, bands: [...bands, ...faults], main: true };
+  });
+};
+
+function claimBands(claim: ClaimView, end: Micros, { endings }: ExternalStrings): StoryBand[] {
+  const { lock, askedAt, heldAt, goneAt, finishedAt, ending, counts, isStuck } = claim;
+  const to = goneAt ?? end;
+  const waits: StoryBand = { kind: "waits", from: askedAt, to: heldAt ?? to, label: "" };
+  if (heldAt === null) return [waits];
+  const holds: StoryBand = { kind: "holds", from: heldAt, to, label: lock, fill: drainingFill(isStuck ? [] : counts) };
+  if (goneAt === null || goneAt === finishedAt) return [waits, holds];
+  return [waits, holds, { kind: "wrong", from: goneAt, to: finishedAt ?? end, label: endings[ending ?? "expired"] }];
+}

@@ -1,0 +1,128 @@
+/** The Key history panel: every change of one key, and the result of a read at any revision that is not compacted. */
+import { type ReactNode, useState } from "react";
+import type { EtcdView, KeyChange, KeyView } from "../../../../engine/index.ts";
+import { useText } from "../../../i18n/use-text.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Range } from "../../../shared/ui/field.tsx";
+import { keyCount } from "../../store/rows.ts";
+import { useSelectedKey } from "../../store/selected-key.ts";
+import { useThrottledView } from "../use-throttled-view.ts";
+import css from "./etcd.module.css";
+import { changeAt, keysInOrder } from "./keyspace.ts";
+
+export default function HistoryPanel() {
+  const text = useText();
+  const { etcd } = useThrottledView();
+  const selected = useSelectedKey(({ key }) => key);
+  if (etcd === null) return null;
+  const key = selected === null ? undefined : etcd.keys.get(selected);
+  return (
+    <div className={css["pad"]}>
+      {key === undefined ? <p className={css["quiet"]}>{text("keys.hint")}</p> : <KeyHistory view={key} />}
+      <KeysAtRevision etcd={etcd} />
+    </div>
+  );
+}
+
+function KeyHistory({ view: { id, changes, cut } }: { readonly view: KeyView }) {
+  const text = useText();
+  return (
+    <>
+      <code className={css["key"]}>{id}</code>
+      <ChangeTable
+        label={text("keys.history", { key: id })}
+        heading={text("keys.change")}
+        rows={changes.toReversed().map((change) => [change.type.toUpperCase(), change])}
+      />
+      {cut ? <p className={css["quiet"]}>{text("keys.cut", { count: changes.length })}</p> : null}
+    </>
+  );
+}
+
+function KeysAtRevision({ etcd }: { readonly etcd: EtcdView }) {
+  const text = useText();
+  const [chosen, setChosen] = useState<number | null>(null);
+  const oldest = Math.max(1, etcd.compactRevision);
+  // The selected revision may have been compacted.
+  const revision = chosen === null || chosen >= etcd.revision ? etcd.revision : Math.max(oldest, chosen);
+  const isCurrent = revision === etcd.revision;
+  const rows = keysInOrder(etcd).flatMap((key): Row[] => {
+    const change = changeAt(key, revision);
+    return change === null ? [] : [[key.id, change]];
+  });
+  return (
+    <>
+      <div className={css["slider"]}>
+        <Range
+          label={text("keys.revision")}
+          value={revision}
+          min={oldest}
+          max={Math.max(oldest + 1, etcd.revision)}
+          step={1}
+          valueText={isCurrent ? text("keys.now", { revision }) : text("keys.of", { revision, now: etcd.revision })}
+          onChange={(to) => setChosen(to >= etcd.revision ? null : to)}
+        />
+        <Button disabled={isCurrent} onClick={() => setChosen(null)}>
+          {text("keys.to-now")}
+        </Button>
+      </div>
+      {etcd.compactRevision > 0 ? <Note>{text("keys.compacted", { revision: etcd.compactRevision })}</Note> : null}
+      {keyCount(etcd) > etcd.keys.size ? <Note>{text("keys.some", { count: etcd.keys.size })}</Note> : null}
+      {rows.length === 0 ? (
+        <Note>{text("keys.none")}</Note>
+      ) : (
+        <ChangeTable label={text("keys.table", { revision })} heading={text("keys.key")} rows={rows} />
+      )}
+    </>
+  );
+}
+
+function Note({ children }: { readonly children: ReactNode }) {
+  return <p className={css["quiet"]}>{children}</p>;
+}
+
+type Row = readonly [heading: string, change: KeyChange];
+
+interface TableProps {
+  readonly label: string;
+  readonly heading: string;
+  readonly rows: readonly Row[];
+}
+
+function ChangeTable({ label, heading, rows }: TableProps) {
+  const text = useText();
+  const columns = (["value", "create", "mod", "version", "lease"] as const).map((name) => text(`keys.${name}`));
+  return (
+    // A scrollable region must be focusable for keyboard scrolling.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <div className={css["scroll"]} tabIndex={0} role="group" aria-label={label}>
+      <table className={css["table"]} aria-label={label}>
+        <thead>
+          <tr>
+            {[heading, ...columns].map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([name, { value, createRevision, revision, sub, version, lease }]) => (
+            <tr key={`${revision}.${sub}`}>
+              <th scope="row" title={name}>
+                <code>{name}</code>
+              </th>
+              <td title={value}>
+                <code>{value}</code>
+              </td>
+              <td>{createRevision}</td>
+              <td>{revision}</td>
+              <td>{version}</td>
+              <td>{lease === null ? "–" : <code>{lease}</code>}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

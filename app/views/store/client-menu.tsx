@@ -1,0 +1,65 @@
+/** The menu of a lease's or a watch's card: faults for its client, and console commands for its lease. */
+import { use } from "react";
+import { type Command, isDown, type ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useText } from "../../i18n/use-text.ts";
+import { usePlayer } from "../../playback/live/use.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
+import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { linksOf } from "../cluster/gesture.ts";
+import { useConsole } from "../panels/etcd/use-console.ts";
+import { useThrottledView } from "../panels/use-throttled-view.ts";
+import type { MenuTarget } from "./client-card.tsx";
+import { isIsolated, isSimulatedClient } from "./clients.ts";
+import { STORE_MESSAGES } from "./messages.ts";
+import { renewLine } from "./suggestions.ts";
+
+interface Props {
+  readonly target: MenuTarget;
+  readonly onClose: () => void;
+}
+
+export default function ClientMenu({ target: { client, lease, name, card, byKey }, onClose }: Props) {
+  const { menu } = useMessages(STORE_MESSAGES);
+  const text = useText();
+  const player = usePlayer();
+  const console = useConsole();
+  const show = use(ShowPanel);
+  const view = useThrottledView();
+  const { etcd } = view;
+  const faults = etcd !== null && client !== null && isSimulatedClient(etcd, client) ? faultsFor(view, client) : [];
+  const entries: MenuEntry[] = faults.map(([key, command]) => ({
+    id: command.type,
+    title: text(key),
+    danger: command.type === "crash",
+    onSelect: () => void player.dispatch(command),
+  }));
+  if (lease !== null && console !== null && etcd?.leases.get(lease)?.state === "alive")
+    entries.push(
+      { id: "renew", title: menu.renew, separated: faults.length > 0, onSelect: () => console.run(renewLine(lease)) },
+      { id: "revoke", title: menu.revoke, onSelect: () => console.run(`lease revoke ${lease}`) },
+    );
+  entries.push({ id: "details", title: menu.details, onSelect: () => show(lease === null ? "watches" : "leases") });
+  const { x, bottom } = card.getBoundingClientRect();
+  return (
+    <MenuAt {...{ entries, x, byKey, onClose }} y={bottom} label={menu.label(name)} title={name} returnTo={card} />
+  );
+}
+
+type FaultLabel = `command.${"crash" | "restart" | "pause" | "resume"}` | `member.menu.${"cut-off" | "reconnect"}`;
+
+function faultsFor(view: Mirror, process: ProcessId): (readonly [FaultLabel, Command])[] {
+  const liveness = view.clients.get(process)?.liveness;
+  if (isDown(liveness)) return [["command.restart", { type: "restart", process }]];
+  const links = linksOf(process, view.memberIds);
+  return [
+    ["command.crash", { type: "crash", process }],
+    liveness === "paused"
+      ? ["command.resume", { type: "resume", process }]
+      : ["command.pause", { type: "pause", process }],
+    isIsolated(view, process)
+      ? ["member.menu.reconnect", { type: "mend", links }]
+      : ["member.menu.cut-off", { type: "cut", links }],
+  ];
+}

@@ -1,0 +1,26 @@
+/** Names the store's clients, and finds the faults that affect them. */
+import { type EtcdView, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+
+export type ClientFault = "crashed" | "paused" | "isolated";
+
+export function clientLabel({ console, programs }: EtcdView, id: ProcessId): string {
+  return id === console?.id ? "etcdctl" : (programs?.get(id)?.name ?? id);
+}
+
+/** Whether the user can crash or pause this client. External clients are real processes, and the console is the user. */
+export function isSimulatedClient({ console, programs }: EtcdView, id: ProcessId): boolean {
+  return id !== console?.id && programs?.has(id) !== true;
+}
+
+export function faultOf(view: Mirror, id: ProcessId | null): ClientFault | null {
+  if (id === null) return null;
+  const liveness = view.clients.get(id)?.liveness ?? "running";
+  if (isDown(liveness)) return "crashed";
+  if (liveness === "paused") return "paused";
+  return isIsolated(view, id) ? "isolated" : null;
+}
+
+export function isIsolated({ cuts, memberIds }: Mirror, from: ProcessId): boolean {
+  return memberIds.every((to) => cuts.has(linkKey({ from, to })));
+}

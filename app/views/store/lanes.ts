@@ -1,0 +1,44 @@
+/** The etcd sandbox's timeline: a lane for each client with its leases and faults, and then the cluster. */
+import type { LeaseSpan, Micros } from "../../../engine/index.ts";
+import type { Fill } from "../../shared/draw/lanes.ts";
+import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
+import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
+import { clientLabel } from "./clients.ts";
+import { STORE_MESSAGES, type StoreStrings } from "./messages.ts";
+
+/** A lease's remaining time, as a fraction. It stays full while no leader counts it down. */
+export function drainingFill(countdowns: LeaseSpan["countdowns"]): Fill {
+  return {
+    levelAt: (at) => {
+      const countdown = countdowns.findLast((each) => each.at <= at);
+      return countdown?.left ? Math.max(0, 1 - (at - countdown.at) / countdown.left) : 1;
+    },
+    breaks: countdowns.flatMap(({ at, left }) => [at, at + (left ?? 0)]),
+  };
+}
+
+/** External clients are left out, because their lanes show their locks. */
+export const clientLanes: LaneSource = (run, end, language) => {
+  const { etcd } = run;
+  if (etcd === null) return [];
+  const spans = [...etcd.leaseSpans.values()];
+  return [...run.clients.keys()].sort().flatMap((id): StoryLane[] => {
+    if (etcd.programs?.has(id) === true) return [];
+    const leases = leaseBands(
+      spans.filter(({ client }) => client === id),
+      end,
+      STORE_MESSAGES[language.lang],
+    );
+    const bands = [...leases, ...faultBands(run, id, end, language)];
+    return bands.length === 0 ? [] : [{ name: clientLabel(etcd, id), bands, main: true }];
+  });
+};
+
+function leaseBands(spans: readonly LeaseSpan[], end: Micros, { lease }: StoreStrings): StoryBand[] {
+  return spans.flatMap(({ from, to, isExpired, countdowns }, i): StoryBand[] => {
+    const band: StoryBand = { kind: "holds", from, to: to ?? end, label: lease.band, fill: drainingFill(countdowns) };
+    if (to === null || !isExpired) return [band];
+    const until = Math.max(to + 1, spans[i + 1]?.from ?? end);
+    return [band, { kind: "refused", from: to, to: until, label: lease.expiredBand }];
+  });
+}

@@ -1,0 +1,101 @@
+/** Chooses the rows that the store shows, and groups keys by their lease. */
+import type { EtcdView, KeyView, LeaseView, WatchView } from "../../../engine/index.ts";
+import { clientLabel } from "./clients.ts";
+
+export const KEY_ROWS_MAX = 40;
+const KEYLESS_LEASES_MAX = 6;
+const WATCH_ROWS_MAX = 12;
+
+const [NO_LEASE, DELETED] = ["no lease", "deleted"];
+
+export interface KeyGroup {
+  /** The lease's id, if the group has one. */
+  readonly id: string;
+  readonly kind: "no-lease" | "lease" | "deleted";
+  /** Undefined for a lease that the view has dropped to stay small. */
+  readonly lease: LeaseView | undefined;
+  readonly keys: readonly KeyView[];
+}
+
+export interface KeyRows {
+  readonly groups: readonly KeyGroup[];
+  /** The number of keys that match the query, including those without a row. */
+  readonly matches: number;
+  readonly hiddenLeases: number;
+}
+
+const ascending = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const modRevision = ({ changes }: KeyView): number => changes.at(-1)?.revision ?? 0;
+
+/** The most recently changed keys whose name, lease id or lease holder contains `query`. */
+export function keyRows(etcd: EtcdView, query: string): KeyRows {
+  const holder = (lease: LeaseView | undefined): string => (lease?.grantedTo ? clientLabel(etcd, lease.grantedTo) : "");
+  const leaseMatches = (id: string): boolean => {
+    const lease = etcd.leases.get(id);
+    return lease !== undefined && (id.endsWith(query) || holder(lease).includes(query));
+  };
+  const matches = [...etcd.keys.values()].filter((key) => key.id.includes(query) || leaseMatches(groupOf(key, etcd)));
+  const shown = matches.toSorted((a, b) => modRevision(b) - modRevision(a)).slice(0, KEY_ROWS_MAX);
+  const byGroup = new Map<string, KeyView[]>();
+  for (const key of shown.sort((a, b) => ascending(a.id, b.id)))
+    byGroup.set(groupOf(key, etcd), [...(byGroup.get(groupOf(key, etcd)) ?? []), key]);
+  const keyless = [...etcd.leases.values()]
+    .filter(({ id, keys }) => keys.length === 0 && !byGroup.has(id) && leaseMatches(id))
+    .reverse()
+    .sort((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null));
+  for (const { id } of keyless.slice(0, KEYLESS_LEASES_MAX)) byGroup.set(id, []);
+  const groups = Array.from(byGroup, ([id, keys]): KeyGroup => {
+    const kind = id === NO_LEASE ? "no-lease" : id === DELETED ? "deleted" : "lease";
+    return { id, kind, lease: etcd.leases.get(id), keys };
+  });
+  const rank = ({ kind }: KeyGroup): number => ["no-lease", "lease", "deleted"].indexOf(kind);
+  groups.sort((a, b) => rank(a) - rank(b) || ascending(holder(a.lease), holder(b.lease)) || ascending(a.id, b.id));
+  return { groups, matches: matches.length, hiddenLeases: Math.max(0, keyless.length - KEYLESS_LEASES_MAX) };
+}
+
+function groupOf(key: KeyView, etcd: EtcdView): string {
+  const last = key.changes.at(-1);
+  return last?.type === "put" ? (last.lease ?? NO_LEASE) : (deletingLease(key, etcd)?.id ?? DELETED);
+}
+
+/** The lease whose end deleted the key, while the view still has it. */
+export function deletingLease({ changes }: KeyView, { leases }: EtcdView): LeaseView | undefined {
+  const last = changes.at(-1);
+  const lease = leases.get(changes.at(-2)?.lease ?? "");
+  return last?.type === "delete" && lease?.endedAt === last.at ? lease : undefined;
+}
+
+/** The number of live keys. The view itself keeps only those that changed last. */
+export function keyCount({ members }: EtcdView): number {
+  return [...members.values()].sort((a, b) => b.revision - a.revision)[0]?.keys ?? 0;
+}
+
+/** One row for each watch. A client library resumes a broken watch as a new one, which continues the same row. */
+export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; hidden: number } {
+  const rows: WatchView[] = [];
+  for (const watch of [...etcd.watches.values()].sort((a, b) => a.since - b.since)) {
+    const at = rows.findIndex((earlier) => continues(watch, earlier));
+    const earlier = rows[at];
+    if (earlier === undefined) rows.push(watch);
+    else
+      rows[at] = {
+        ...watch,
+        startRevision: earlier.startRevision,
+        receivedRevision: Math.max(watch.receivedRevision, earlier.receivedRevision),
+        delivered: [...earlier.delivered.filter(({ revision }) => revision < watch.startRevision), ...watch.delivered],
+      };
+  }
+  const matches = rows
+    .filter(({ target, client }) => `${target}\n${clientLabel(etcd, client)}`.includes(query) || covers(target, query))
+    .sort((a, b) => Number(a.state === "cancelled") - Number(b.state === "cancelled"));
+  return { rows: matches.slice(0, WATCH_ROWS_MAX), hidden: Math.max(0, matches.length - WATCH_ROWS_MAX) };
+}
+
+function continues(watch: WatchView, earlier: WatchView): boolean {
+  const isResumed = watch.startRevision > earlier.receivedRevision && earlier.state === "cancelled";
+  return isResumed && watch.client === earlier.client && watch.target === earlier.target;
+}
+
+function covers(target: string, key: string): boolean {
+  return target.endsWith("*") && key.startsWith(target.slice(0, -1));
+}

@@ -1,0 +1,14 @@
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { Headline } from "../sandbox/parts.tsx";
+import css from "./controls.module.css";
+import { storeHeadline } from "./headline.ts";
+
+export function StoreHeadline() {
+  const { title, detail } = storeHeadline(useThrottledView(), useLanguage());
+  return (
+    <div className={css["headline"]}>
+      <Headline title={title}>{detail}</Headline>
+    </div>
+  );
+}
