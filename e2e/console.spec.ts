@@ -1,6 +1,6 @@
 /** The console as people use it: with what they copied elsewhere, in a hurry, and with keys of any length. */
 import type { Page } from "@playwright/test";
-import { leader, openPanel } from "./cluster.ts";
+import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 async function openConsole(page: Page) {
@@ -43,7 +43,6 @@ test("a key of ten thousand characters does not block the page", async ({ page }
   await line.fill(`put ${"k".repeat(10_000)} v`);
   await line.press("Enter");
   await expect(output).toContainText("OK");
-  await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^k+…\(10000 B/ })).toBeVisible();
   const longest = await page.evaluate(async () => {
     let last = performance.now();

@@ -14,7 +14,6 @@ async function openEtcd(page: Page): Promise<void> {
 }
 
 async function type(page: Page, line: string, answer: RegExp): Promise<void> {
-  await openPanel(page, "Console");
   await page.locator("#console-line").fill(line);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("log")).toContainText(answer);

@@ -314,7 +314,7 @@ async function centre(page: Page, id: string): Promise<readonly [number, number]
   return box === null ? [0, 0] : [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test("etcd: a key put at the console is seen under Keys; the leader is crashed, and the next put is answered", async ({
+test("etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered", async ({
   page,
 }) => {
   await page.goto(`/?seed=${SEED}`);
@@ -325,18 +325,15 @@ test("etcd: a key put at the console is seen under Keys; the leader is crashed, 
   await line.fill("put greeting hello");
   await line.press("Enter");
   await expect(output).toContainText("OK");
-  await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^greeting hello/ })).toBeVisible();
   const { id } = await currentLeader(page);
   await member(page, id).click();
   await expect(member(page, id)).toHaveAccessibleName(/crashed/);
   // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.
   await expect(leader(page)).toHaveCount(1);
-  await openPanel(page, "Console");
   await line.fill("put greeting again");
   await line.press("Enter");
   await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
-  await openPanel(page, "Keys");
   await expect(page.getByRole("row", { name: /^greeting again/ })).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
 });

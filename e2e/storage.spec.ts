@@ -1,4 +1,4 @@
-/** The Storage tab of the etcd page: the files on each member's disk. */
+/** The Storage panel of the etcd page: the files on each member's disk. */
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
 

@@ -125,6 +125,7 @@ for (const [name, command, seen, says] of [
   test(`${name}, cut off on the stage: ${says}`, { tag: "@long" }, async ({ page, gateway }) => {
     const done = gateway.start(command());
     await page.getByText(name === "Go" ? "Has the lock" : "2 more waiting", { exact: true }).waitFor();
+    await page.getByRole("button", { name: "Details", exact: true }).click();
     await page
       .getByText(name === "Go" ? "Txn" : "Watch", { exact: true })
       .nth(name === "Go" ? 0 : 1)

@@ -7,7 +7,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { filesIn } from "../../bin/server.mjs";
 import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
 import { ROOT } from "../../scripts/lib/files.mjs";
-import { hashIn, leader, shareLink } from "../cluster.ts";
+import { hashIn, leader, openPanel, shareLink } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";
 
@@ -21,6 +21,8 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   gateway,
 }) => {
   const [follower = ""] = gateway.endpoints;
+  await expect(page.getByText("Point your etcd client at:")).toContainText(gateway.endpoints.join());
+  await expect(page.getByText("The store has no keys.")).toBeVisible();
   const client = new TestGrpcClient(follower);
   const hungUp = new Promise((resolve) => client.session.on("close", resolve));
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
@@ -28,6 +30,11 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   await page.getByRole("button", { name: "Crash the leader" }).first().click();
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
+  await expect(page.getByRole("rowheader", { name: key })).toBeVisible();
+  await expect(page.locator("[data-kind=holds]")).toHaveText("job");
+
+  await openPanel(page, "Scenes");
+  await expect(page.locator("[data-panel=asked]")).toContainText(/Lock\s+job/);
 
   // Asking why leaves the cluster running.
   await page.getByRole("button", { name: /^Why n[13]\?/ }).click();

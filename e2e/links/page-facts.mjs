@@ -155,9 +155,19 @@ export async function stageOf(page) {
 }
 
 /** @param {Page} page */
+async function openKeyHistory(page) {
+  for (const closed of ["[data-drawer=details]", "[data-panel=history] > h2 > button"]) {
+    const button = page.locator(closed);
+    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+  }
+  await page.locator("[data-panel=history]").getByRole("slider").waitFor();
+}
+
+/** @param {Page} page */
 export async function keysOf(page) {
-  await openTab(page, /^(State|状态|Keys|键)$/);
-  const rows = page.locator(page.url().includes("/v7/") ? "[role=tabpanel]" : "[data-panel=keys]").locator("table tr");
+  if (isEngine7(page)) await openTab(page, /^(Keys|键)$/);
+  else await openKeyHistory(page);
+  const rows = page.locator(isEngine7(page) ? "[role=tabpanel]" : "[data-panel=history]").locator("table tr");
   return await rows.evaluateAll((all) =>
     all.slice(1).map((row) => [...row.children].map((cell) => cell.textContent.trim()).join(" | ")),
   );
@@ -165,8 +175,8 @@ export async function keysOf(page) {
 
 /** @param {Page} page */
 export async function consoleOf(page) {
-  await openTab(page, /^(Code|代码|Console|控制台)$/);
-  return await texts(page, "[role=tabpanel] [role=log] > div");
+  if (isEngine7(page)) await openTab(page, /^(Console|控制台)$/);
+  return await texts(page, `${isEngine7(page) ? "[role=tabpanel]" : "[data-panel=console]"} [role=log] > div`);
 }
 
 /**

@@ -18,7 +18,7 @@ export const lockLanes: LaneSource = (run, end, language) => {
       .flatMap((claim) => claimBands(claim, end, EXTERNAL_MESSAGES[language.lang]))
       .sort((a, b) => Number(b.kind === "waits") - Number(a.kind === "waits"));
     const faults = [...new Set(own.map(({ client }) => client))].flatMap((id) => faultBands(run, id, end, language));
-    return { name, bands: [...bands, ...faults], main: true };
+    return { name, bands: [...bands, ...faults], main: false };
   });
 };
 

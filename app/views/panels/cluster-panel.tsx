@@ -155,6 +155,14 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           onQuota={setQuota}
         />
       ) : null}
+      {isEtcd && config.etcd?.outside === undefined ? (
+        <Check
+          label={text("cluster.services")}
+          checked={config.etcd?.services === true}
+          what={text("cluster.services.what")}
+          onChange={(services) => set({ etcd: { ...chosen.etcd, services } })}
+        />
+      ) : null}
       <TextField
         label={text("cluster.seed")}
         inputMode="numeric"

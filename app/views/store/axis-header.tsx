@@ -84,13 +84,18 @@ export function AxisHeader({ axis, etcd, query, onQuery, onPin }: HeaderProps) {
   );
 }
 
-export function AxisBackground({ axis, etcd: { revision, compactRevision } }: Props) {
+export function AxisBackground({
+  axis,
+  etcd: { revision, compactRevision },
+  hasNext,
+}: Props & { readonly hasNext: boolean }) {
   return (
     <div className={css["background"]} aria-hidden>
       {compactRevision > axis.first ? (
         <div className={css["compacted"]} style={{ width: axis.xOf(compactRevision) }} />
       ) : null}
       {axis.last === revision ? <div className={css["now"]} style={{ left: axis.xOf(revision) }} /> : null}
+      {hasNext ? <div className={css["next"]} /> : null}
       {revisionsOn(axis).map((one) => (
         <i key={one} style={{ left: axis.xOf(one) }} />
       ))}

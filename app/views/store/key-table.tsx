@@ -8,7 +8,7 @@ import { changeSpans, type RevisionAxis } from "./axis.ts";
 import type { MenuTarget } from "./client-card.tsx";
 import { Columns } from "./columns.tsx";
 import { LeaseCard } from "./lease-card.tsx";
-import { expiringLeases } from "./leases.ts";
+import { nextToExpire } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import type { KeyGroup } from "./rows.ts";
 import { useSelectedKey } from "./selected-key.ts";
@@ -24,8 +24,7 @@ interface Props {
 
 export function KeyTable({ view, etcd, axis, groups, onMenu }: Props) {
   const messages = useMessages(STORE_MESSAGES);
-  // Each lease's keys are deleted in a revision of their own, so the "next" column shows one lease.
-  const next = expiringLeases(view).find(({ keys }) => keys.length > 0)?.id;
+  const next = nextToExpire(view);
   if (groups.length === 0) return null;
   return (
     <table aria-label={messages.keys}>

@@ -30,7 +30,7 @@ export const clientLanes: LaneSource = (run, end, language) => {
       STORE_MESSAGES[language.lang],
     );
     const bands = [...leases, ...faultBands(run, id, end, language)];
-    return bands.length === 0 ? [] : [{ name: clientLabel(etcd, id), bands, main: true }];
+    return bands.length === 0 ? [] : [{ name: clientLabel(etcd, id), bands, main: false }];
   });
 };
 

@@ -40,7 +40,9 @@ export function LeaseCard({ lease, isTall, ...context }: Props) {
           {by === "keep-alive" && left !== null && !isAtRisk ? <small> · {messages.renewed}</small> : null}
         </span>
       ) : (
-        <span>{messages[state === "expired" ? "expired" : "revoked"](since(endedAt))}</span>
+        <span>
+          {messages[state === "expired" ? "expired" : "revoked"](view.at - endedAt < SECOND ? null : since(endedAt))}
+        </span>
       )}{" "}
       {isAtRisk && isTall ? <span>{messages.silent(since(renewedAt))}</span> : null}
     </ClientCard>

@@ -23,6 +23,11 @@ export function isUnrenewed(lease: LeaseView, view: Mirror): boolean {
   return view.at - lease.renewedAt > patience || faultOf(view, lease.grantedTo) !== null;
 }
 
+/** Each lease's keys are deleted in a revision of their own, so only one lease can be next. */
+export function nextToExpire(view: Mirror): string | undefined {
+  return expiringLeases(view).find(({ keys }) => keys.length > 0)?.id;
+}
+
 /** The unrenewed leases that expire soon, the earliest first. */
 export function expiringLeases(view: Mirror): LeaseView[] {
   return [...(view.etcd?.leases.values() ?? [])]

@@ -80,7 +80,7 @@ export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; h
     else
       rows[at] = {
         ...watch,
-        startRevision: earlier.startRevision,
+        firstRevision: earlier.firstRevision,
         receivedRevision: Math.max(watch.receivedRevision, earlier.receivedRevision),
         delivered: [...earlier.delivered.filter(({ revision }) => revision < watch.startRevision), ...watch.delivered],
       };

@@ -13,6 +13,7 @@ import { AxisBackground, AxisHeader } from "./axis-header.tsx";
 import { revisionAxis } from "./axis.ts";
 import type { MenuTarget } from "./client-card.tsx";
 import { KeyTable } from "./key-table.tsx";
+import { nextToExpire } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import { OmittedKeys } from "./omitted-keys.tsx";
 import { keyRows } from "./rows.ts";
@@ -71,7 +72,7 @@ function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView 
     >
       <AxisHeader {...{ axis, etcd, query }} onQuery={setQuery} onPin={setPinned} />
       <div className={css["plot"]}>
-        <AxisBackground axis={axis} etcd={etcd} />
+        <AxisBackground axis={axis} etcd={etcd} hasNext={nextToExpire(view) !== undefined} />
         <div ref={scroller} className={css["keys"]}>
           <KeyTable {...{ view, etcd, axis }} groups={rows.groups} onMenu={setMenu} />
           <OmittedKeys {...{ etcd, rows, query }} />

@@ -44,7 +44,7 @@ function WatchRow({ watch, axis, ...context }: Props & { readonly watch: WatchVi
   const last = delivered.findLast(({ revision }) => revision <= received);
   const lastEvent = last && `${last.type.toUpperCase()} ${last.key}`;
   const isPrefix = target.endsWith("*");
-  const start = axis.xOf(watch.startRevision || (delivered[0]?.revision ?? axis.last));
+  const start = axis.xOf(watch.firstRevision);
   return (
     <tr data-state={state}>
       <th scope="row">

@@ -90,6 +90,8 @@ export const enEtcd = {
   "leases.state.expiring": "expired; being removed",
   "leases.state.revoked": "revoked",
   "leases.state.expired": "expired",
+  "cluster.services": "Example services",
+  "cluster.services.what": "A proxy watches three API servers, which register under leases.",
   "cluster.release": "Release",
   "cluster.release.what": "The etcd release that the servers and the console imitate.",
   "cluster.quota": "Database quota, kB",

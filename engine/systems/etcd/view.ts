@@ -93,6 +93,8 @@ export interface WatchView {
   /** The watched range as display text: a key, a prefix with *, or a range [a, b). */
   readonly target: string;
   readonly startRevision: number;
+  /** The first revision that the watch can report. If `startRevision` is 0, it is the one after its creation. */
+  readonly firstRevision: number;
   readonly since: Micros;
   /**
    * `unsynced`: catching up on past revisions. `slow`: the client is not reading and the stream is full (etcd's

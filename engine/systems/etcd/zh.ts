@@ -79,6 +79,8 @@ export const zhEtcd = {
   "leases.state.expiring": "已到期；正在移除",
   "leases.state.revoked": "已撤销",
   "leases.state.expired": "已过期",
+  "cluster.services": "示例服务",
+  "cluster.services.what": "三个 API 服务用租约注册自己，一个代理监听它们。",
   "cluster.release": "版本",
   "cluster.release.what": "服务器和控制台所模拟的 etcd 版本。",
   "cluster.quota": "数据库配额（kB）",

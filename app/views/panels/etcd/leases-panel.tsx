@@ -4,6 +4,7 @@ import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { SpanRing } from "../../../shared/ui/span-ring.tsx";
+import { clientLabel } from "../../store/clients.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
@@ -34,7 +35,8 @@ const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
   const { text, seconds } = useLanguage();
   const player = usePlayer();
   const isOwn = useView(({ etcd }) => lease.grantedTo !== null && etcd?.console?.id === lease.grantedTo);
-  const { id, ttl, grantedTo, expiresAt, renewedAt, by, renewals, keys, state, endedAt } = lease;
+  const client = useView(({ etcd }) => etcd && lease.grantedTo && clientLabel(etcd, lease.grantedTo));
+  const { id, ttl, expiresAt, renewedAt, by, renewals, keys, state, endedAt } = lease;
   return (
     <li className={css["card"]} data-state={state}>
       <p className={css["headline"]}>
@@ -45,7 +47,7 @@ const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
       </p>
       <p className={css["line"]}>
         {text("leases.ttl", { ttl })}
-        {grantedTo === null ? null : ` · ${text("leases.granted-to", { client: grantedTo })}`}
+        {client === null ? null : ` · ${text("leases.granted-to", { client })}`}
         {` · ${text("leases.renewals", { count: renewals })}`}
       </p>
       <p className={css["line"]}>

@@ -3,6 +3,7 @@ import { memo } from "react";
 import type { WatchView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
+import { clientLabel } from "../../store/clients.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
@@ -30,7 +31,8 @@ export default function WatchesPanel() {
 
 const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
-  const { client, member, target, startRevision, state, why, delivered, deliveredCount } = watch;
+  const client = useView(({ etcd }) => (etcd === null ? watch.client : clientLabel(etcd, watch.client)));
+  const { member, target, startRevision, state, why, delivered, deliveredCount } = watch;
   const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
   return (
     <li className={css["card"]} data-state={state}>

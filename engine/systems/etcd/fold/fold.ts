@@ -231,7 +231,7 @@ export class EtcdFold implements PartFold<EtcdView> {
       case "etcd-leases-uncounted":
         return this.#leases.stopCountdowns(process, at);
       case "etcd-watch-created":
-        return this.#watches.onCreate(process, at, event);
+        return this.#watches.onCreate(process, at, this.#keys.revision, event);
       case "etcd-watch-told":
         return this.#watches.onDeliver(at, event);
       case "etcd-watch-slowed":

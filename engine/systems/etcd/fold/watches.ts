@@ -38,7 +38,8 @@ export class WatchTracker {
     this.#behind = new Map(behind);
   }
 
-  onCreate(member: ProcessId, at: Micros, event: EtcdEvent & { type: "etcd-watch-created" }): void {
+  /** @param revision the store's current revision */
+  onCreate(member: ProcessId, at: Micros, revision: number, event: EtcdEvent & { type: "etcd-watch-created" }): void {
     const { watch: id, client, watchId, startRevision, synced } = event;
     this.#ended.delete(id);
     this.kept.putLast({
@@ -48,6 +49,7 @@ export class WatchTracker {
       watchId,
       target: spanText(event, keyText),
       startRevision,
+      firstRevision: startRevision || revision + 1,
       since: at,
       state: synced ? "synced" : "unsynced",
       why: null,

@@ -1,0 +1,65 @@
+/** The etcd sandbox as a new user meets it: leases that expire, and keys of any content. */
+import { AxeBuilder } from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import { leader, pause } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+const keys = (page: Page) => page.getByRole("table", { name: "Keys", exact: true });
+const keyRow = (page: Page, key: string) =>
+  keys(page)
+    .getByRole("row")
+    .filter({ has: page.getByRole("button", { name: key, exact: true }) });
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.locator("#console-line").fill(line);
+  await page.keyboard.press("Enter");
+}
+
+test("a lease expires within 20 s without a click, and the watcher is told", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&speed=10");
+  await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible();
+  await pause(page);
+  for (const key of ["/jobs/backup", "/services/api-3"])
+    await expect(keyRow(page, key)).toContainText("deleted at revision 8");
+  await expect(keyRow(page, "/services/api-1")).toContainText(/10\.0\.0\.11:8080.*api-1.*s left/);
+  await expect(page.getByRole("img", { name: "DELETE /services/api-3 (revision 8)", exact: true })).toBeVisible();
+  expect((await new AxeBuilder({ page }).include("main").analyze()).violations).toEqual([]);
+  await keys(page)
+    .getByRole("button", { name: /^api-1 / })
+    .click();
+  await page.getByRole("menuitem", { name: "Show details" }).click();
+  await expect(page.locator("[data-panel=leases]")).toContainText(/granted to api-3.*ended at 1\d\.\d s/);
+});
+
+test("a user makes a key vanish by letting its lease expire", async ({ page }) => {
+  await page.goto("/?sandbox=etcd");
+  await page.getByRole("button", { name: "Crash api-2" }).click();
+  const row = keyRow(page, "/services/api-2");
+  await expect(row).toContainText(/crashed.*s left/);
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("10");
+  await expect(row).toContainText(/deleted at revision \d/);
+  await type(page, "get /services/api-2 --count-only -w fields");
+  await expect(page.getByRole("log")).toContainText('"Count" : 0');
+});
+
+test("HTML-like, binary and long keys stay inert text, fit the page, and can be found", async ({ page }) => {
+  await page.setViewportSize({ width: 1_366, height: 700 });
+  await page.goto("/?sandbox=etcd&speed=10");
+  await expect(leader(page)).toHaveCount(1);
+  const html = "<img src=x onerror=alert(1)>";
+  await type(page, `put '${html}' '<b>${html}</b>'; put ${"k".repeat(5_000)} ${"v".repeat(5_000)}`);
+  await expect(keyRow(page, html)).toContainText(`<b>${html}</b>`);
+  await expect(keys(page).getByRole("button", { name: /^k+…\(5000 B/ })).toBeVisible();
+  for (const line of ["txn", "", String.raw`put "\xff\x00" "\x01\xfe"`, "", ""]) await type(page, line);
+  await expect(keyRow(page, String.raw`\xff\x00`)).toContainText(String.raw`\x01\xfe`);
+  await expect(page.locator("main :is(img, code b)")).toHaveCount(0);
+  const overflow = await page
+    .getByRole("main")
+    .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
+  expect(overflow).toEqual([0, 0]);
+
+  await page.getByRole("searchbox", { name: "Find a key" }).fill("<img");
+  await expect(keys(page).getByRole("rowheader")).toHaveText([html]);
+  await keys(page).getByRole("button", { name: html }).click();
+  await expect(page.getByRole("table", { name: `Changes of ${html}` })).toContainText(`PUT<b>${html}</b>`);
+});
