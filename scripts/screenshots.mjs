@@ -44,10 +44,10 @@ const SCREENSHOTS = {
   },
   async console(page) {
     await openSandbox(page, "etcd");
-    await openPanel(page, "console", 2);
+    await page.locator("[data-state=unrenewed]").waitFor();
     for (const [line, output] of /** @type {const} */ ([
-      ["put greeting hello", /OK/],
-      ["get greeting", /get greeting.*hello/s],
+      ["put /config/log-level debug", /OK/],
+      ["get /services/ --prefix", /10\.0\.0\.13/],
     ])) {
       await page.locator("#console-line").fill(line);
       await page.keyboard.press("Enter");

@@ -15,10 +15,10 @@ export function ExternalClientList() {
   const externalClients = externalClientsOf(view);
   return (
     <div className={css["clients"]}>
-      <h4>
+      <h3>
         <ExternalIcon /> {gateway === null ? strings.recorded : strings.yourMachine}
         {gateway === "open" ? <small>{strings.clock[clock]}</small> : null}
-      </h4>
+      </h3>
       {externalClients.length === 0 && gateway === "open" ? <ConnectHint /> : null}
       <div className={css["cards"]}>
         {externalClients.map((externalClient) => (

@@ -11,16 +11,26 @@ const LANES_MAX = 4;
 export const lockLanes: LaneSource = (run, end, language) => {
   const claims = [...(run.etcd?.claims?.values() ?? [])];
   const names = [...new Set(claims.map(({ name }) => name).reverse())].slice(0, LANES_MAX).sort();
-  return names.map((name) => {
+  return names.map((name, i) => {
     const own = claims.filter((claim) => claim.name === name);
     // A client's waits come first, so that its holds are drawn over them.
     const bands = own
       .flatMap((claim) => claimBands(claim, end, EXTERNAL_MESSAGES[language.lang]))
       .sort((a, b) => Number(b.kind === "waits") - Number(a.kind === "waits"));
     const faults = [...new Set(own.map(({ client }) => client))].flatMap((id) => faultBands(run, id, end, language));
-    return { name, bands: [...bands, ...faults], main: false };
+    const isAmbiguous = names.some((other) => other !== name && abbreviate(other) === abbreviate(name));
+    return {
+      name: isAmbiguous ? `${name.slice(0, 3)}…#${i + 1}` : abbreviate(name),
+      bands: [...bands, ...faults],
+      main: false,
+    };
   });
 };
+
+/** The timeline's margin fits about seven characters. The end of a name tells its copies apart. */
+function abbreviate(name: string): string {
+  return name.length > 7 ? `${name.slice(0, 4)}…${name.slice(-2).trim()}` : name;
+}
 
 function claimBands(claim: ClaimView, end: Micros, { endings }: ExternalStrings): StoryBand[] {
   const { lock, askedAt, heldAt, goneAt, finishedAt, ending, counts, isStuck } = claim;

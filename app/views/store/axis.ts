@@ -3,7 +3,7 @@ import type { KeyChange } from "../../../engine/index.ts";
 
 /** In pixels, at a 16 px root font. The last revision's column is wide, because it must fit a value by itself. */
 const WIDE = { name: 156, column: 46, last: 146, next: 62, lease: 176 };
-const NARROW = { name: 0, column: 46, last: 92, next: 56, lease: 128 };
+const NARROW = { name: 0, column: 46, last: 84, next: 54, lease: 122 };
 const NARROW_BELOW = 700;
 const COLUMN_MAX = 96;
 /** A new store is at revision 1, so this is the revision of the first change. */

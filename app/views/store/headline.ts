@@ -2,7 +2,7 @@
 import {
   type EtcdView,
   KEYS_SHOWN,
-  type LeaseView,
+  type LeaseSpan,
   type Micros,
   type ProcessId,
   SECOND,
@@ -13,7 +13,6 @@ import { everLed, leaderId } from "../../playback/store/selectors.ts";
 import { clientLabel, faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
-import { deletingLease } from "./rows.ts";
 
 /** How long an expiry or the user's own change takes precedence over a coming expiry. */
 const FRESH: Micros = 3 * SECOND;
@@ -68,8 +67,8 @@ function lastChange(etcd: EtcdView, language: Language): News | null {
   const count = keys.length < KEYS_SHOWN ? headline.keys : headline.manyKeys;
   const what = keys.length === 1 ? shorten(key.id) : count(keys.length);
   const notified = notifiedText(etcd, language);
-  const lease = deletingLease(key, etcd);
-  if (lease !== undefined) {
+  const lease = etcd.leaseSpans.get(key.changes.at(-2)?.lease ?? "");
+  if (change.type === "delete" && lease?.to === change.at) {
     const detail = headline.leaseDeleted(what, revision) + notified;
     return { title: endingText(etcd, lease, language), detail, at: change.at, isNotable: true };
   }
@@ -83,9 +82,9 @@ function lastChange(etcd: EtcdView, language: Language): News | null {
   return { title, detail: cause + notified, at: change.at, isNotable: change.client === etcd.console?.id };
 }
 
-function endingText(etcd: EtcdView, { state, grantedTo }: LeaseView, language: Language): string {
+function endingText(etcd: EtcdView, { isExpired, client }: LeaseSpan, language: Language): string {
   const { headline } = STORE_MESSAGES[language.lang];
-  return (state === "expired" ? headline.expired : headline.revoked)(nameOf(etcd, grantedTo, language));
+  return (isExpired ? headline.expired : headline.revoked)(nameOf(etcd, client, language));
 }
 
 function notifiedText(etcd: EtcdView, { lang, list }: Language): string {

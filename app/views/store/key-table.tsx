@@ -82,7 +82,7 @@ const KeyRow = memo(function KeyRow({ view: { id, changes }, axis, isNext, user,
   return (
     <tr data-state={last.type} data-own-revision={last.client === user ? last.revision : undefined}>
       <th scope="row">
-        <button type="button" className={css["name"]} title={id} onClick={select}>
+        <button type="button" className={css["name"]} title={id} aria-label={id} onClick={select}>
           <code>{id}</code>
         </button>
       </th>

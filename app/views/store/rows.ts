@@ -59,7 +59,7 @@ function groupOf(key: KeyView, etcd: EtcdView): string {
 }
 
 /** The lease whose end deleted the key, while the view still has it. */
-export function deletingLease({ changes }: KeyView, { leases }: EtcdView): LeaseView | undefined {
+function deletingLease({ changes }: KeyView, { leases }: EtcdView): LeaseView | undefined {
   const last = changes.at(-1);
   const lease = leases.get(changes.at(-2)?.lease ?? "");
   return last?.type === "delete" && lease?.endedAt === last.at ? lease : undefined;

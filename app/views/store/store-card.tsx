@@ -6,6 +6,7 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import Unstarted from "../cluster/recovery/unstarted.tsx";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
@@ -37,6 +38,9 @@ export function StoreCard({ children }: { readonly children?: ReactNode }) {
   );
   return (
     <Card title={messages.title} panel="keys" subtitle={subtitle} actions={CLUSTER}>
+      <div className={css["notice"]}>
+        <Unstarted />
+      </div>
       {children}
       {etcd === null ? null : <Store view={view} etcd={etcd} />}
     </Card>

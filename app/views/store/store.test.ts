@@ -149,6 +149,14 @@ describe("the store", () => {
     expect(expiry?.label).toBe("expired");
   });
 
+  it("ends a client's crash on the timeline when it restarts", async () => {
+    const sandbox = await new Sandbox().until(5);
+    await sandbox.do({ type: "crash", process: id("api-1") }).until(7);
+    const { view } = await sandbox.do({ type: "restart", process: id("api-1") }).until(9);
+    const bands = clientLanes(view, view.at, languageOf("en"))[0]?.bands;
+    expect(bands?.filter(({ kind }) => kind === "down")).toMatchObject([{ from: 5 * SECOND, to: 7 * SECOND }]);
+  });
+
   it("limits its rows and revisions in a large store, and finds a key that has no row", async () => {
     const sandbox = await new Sandbox().until(5);
     const puts = (n: number) => Array.from({ length: 100 }, (_, i) => `put k/${n}/${i} v`).join("\n");

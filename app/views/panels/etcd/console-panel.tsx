@@ -257,14 +257,7 @@ function Endpoint({ console }: { readonly console: ConsoleControls }) {
 
 function PausedNotice() {
   const text = useText();
-  const player = usePlayer();
-  const playing = useRunState(playingOf);
-  if (playing) return null;
-  return (
-    <p className={css["still"]}>
-      {text("console.still")} <Button onClick={() => player.play()}>{text("transport.play")}</Button>
-    </p>
-  );
+  return useRunState(playingOf) ? null : <p className={css["still"]}>{text("console.still")}</p>;
 }
 
 function commonStart(words: readonly string[]): string {
