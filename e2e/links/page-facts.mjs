@@ -165,7 +165,7 @@ async function openKeyHistory(page) {
 
 /** @param {Page} page */
 export async function keysOf(page) {
-  if (isEngine7(page)) await openTab(page, /^(Keys|键)$/);
+  if (isEngine7(page)) await openTab(page, /^(State|状态|Keys|键)$/);
   else await openKeyHistory(page);
   const rows = page.locator(isEngine7(page) ? "[role=tabpanel]" : "[data-panel=history]").locator("table tr");
   return await rows.evaluateAll((all) =>
@@ -175,7 +175,7 @@ export async function keysOf(page) {
 
 /** @param {Page} page */
 export async function consoleOf(page) {
-  if (isEngine7(page)) await openTab(page, /^(Console|控制台)$/);
+  if (isEngine7(page)) await openTab(page, /^(Code|代码|Console|控制台)$/);
   return await texts(page, `${isEngine7(page) ? "[role=tabpanel]" : "[data-panel=console]"} [role=log] > div`);
 }
 
