@@ -44,9 +44,9 @@ export function KeyTable({ view, etcd, axis, groups, onMenu }: Props) {
             {keys.length === 0 ? (
               <tr>
                 <th scope="row">
-                  <span className={css["name"]}>{lease?.endedAt === null ? messages.noKeys : "–"}</span>
+                  <span className={css["name"]}>{messages.keysWithoutRow(lease?.keys.length ?? 0)}</span>
                 </th>
-                <td aria-label={messages.noKeys} />
+                <td aria-label={messages.notShown} />
                 {leaseCell}
               </tr>
             ) : null}

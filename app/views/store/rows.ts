@@ -3,7 +3,8 @@ import type { EtcdView, KeyView, LeaseView, WatchView } from "../../../engine/in
 import { clientLabel } from "./clients.ts";
 
 export const KEY_ROWS_MAX = 40;
-const KEYLESS_LEASES_MAX = 6;
+/** The number of leases that are shown although none of their keys has a row. */
+const OTHER_LEASES_MAX = 6;
 const WATCH_ROWS_MAX = 12;
 
 const [NO_LEASE, DELETED] = ["no lease", "deleted"];
@@ -39,18 +40,18 @@ export function keyRows(etcd: EtcdView, query: string): KeyRows {
   const byGroup = new Map<string, KeyView[]>();
   for (const key of shown.sort((a, b) => ascending(a.id, b.id)))
     byGroup.set(groupOf(key, etcd), [...(byGroup.get(groupOf(key, etcd)) ?? []), key]);
-  const keyless = [...etcd.leases.values()]
-    .filter(({ id, keys }) => keys.length === 0 && !byGroup.has(id) && leaseMatches(id))
+  const others = [...etcd.leases.values()]
+    .filter(({ id }) => !byGroup.has(id) && leaseMatches(id))
     .reverse()
     .sort((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null));
-  for (const { id } of keyless.slice(0, KEYLESS_LEASES_MAX)) byGroup.set(id, []);
+  for (const { id } of others.slice(0, OTHER_LEASES_MAX)) byGroup.set(id, []);
   const groups = Array.from(byGroup, ([id, keys]): KeyGroup => {
     const kind = id === NO_LEASE ? "no-lease" : id === DELETED ? "deleted" : "lease";
     return { id, kind, lease: etcd.leases.get(id), keys };
   });
   const rank = ({ kind }: KeyGroup): number => ["no-lease", "lease", "deleted"].indexOf(kind);
   groups.sort((a, b) => rank(a) - rank(b) || ascending(holder(a.lease), holder(b.lease)) || ascending(a.id, b.id));
-  return { groups, matches: matches.length, hiddenLeases: Math.max(0, keyless.length - KEYLESS_LEASES_MAX) };
+  return { groups, matches: matches.length, hiddenLeases: Math.max(0, others.length - OTHER_LEASES_MAX) };
 }
 
 function groupOf(key: KeyView, etcd: EtcdView): string {

@@ -165,6 +165,7 @@ describe("the store", () => {
     const shown = (query: string) => keyRows(etcd, query).groups.flatMap(({ keys }) => keys.map((key) => key.id));
     expect(keyCount(etcd)).toBe(406);
     expect(shown("")).toHaveLength(KEY_ROWS_MAX);
+    expect(keyRows(etcd, "").groups.filter(({ lease }) => lease !== undefined)).toHaveLength(3);
     expect(shown("")).not.toContain("k/1/77");
     expect(shown("k/1/77")).toEqual(["k/1/77"]);
     const axis = revisionAxis(10_000, 840, 1);
