@@ -66,11 +66,6 @@ function deletingLease({ changes }: KeyView, { leases }: EtcdView): LeaseView | 
   return last?.type === "delete" && lease?.endedAt === last.at ? lease : undefined;
 }
 
-/** The number of live keys. The view itself keeps only those that changed last. */
-export function keyCount({ members }: EtcdView): number {
-  return [...members.values()].sort((a, b) => b.revision - a.revision)[0]?.keys ?? 0;
-}
-
 /** One row for each watch. A client library resumes a broken watch as a new one, which continues the same row. */
 export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; hidden: number } {
   const rows: WatchView[] = [];
