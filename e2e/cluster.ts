@@ -87,7 +87,7 @@ export async function openMenu(page: Page): Promise<void> {
 /** @param through the member that the client contacts. Default: the leader */
 export async function write(page: Page, value: string, through?: string): Promise<void> {
   await openPanel(page, "Write");
-  const panel = page.getByRole("region", { name: "Write" });
+  const panel = page.getByRole("region", { name: "Write", exact: true }).last();
   if (through !== undefined) await panel.getByLabel("Send to").selectOption(through);
   await panel.getByRole("textbox", { name: "Value" }).fill(value);
   await panel.getByRole("button", { name: "Write" }).click();

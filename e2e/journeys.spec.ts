@@ -85,7 +85,7 @@ test("a path drawn around a member partitions it, and one drawn across a link cu
   await expect(heal).toHaveCount(0);
 
   const box = (await member(page, "n3").boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
-  const [x, y, radius] = [box.x + box.width / 2, box.y + box.height / 2, Math.max(box.width, box.height) * 0.75];
+  const [x, y, radius] = [box.x + box.width / 2, box.y + box.height / 2, Math.max(box.width, box.height) * 0.6];
   await draw(
     page,
     Array.from({ length: 25 }, (_, i) => [
@@ -248,10 +248,11 @@ test("a story with its safety rule off stops at the violation, and the list link
   await stories.getByRole("button", { name: "Two leaders in one term: Rule off" }).click();
   await expect(page.getByRole("note")).toContainText("Rules switched off: Forget the vote on restart");
 
-  await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+  const log = page.getByRole("region", { name: "Replicated log" });
+  await expect(log.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   await expect(page.getByRole("region", { name: "What just happened" })).toContainText("voted for both n1");
-  await page.getByRole("button", { name: /^Invariant violated/ }).click();
+  await log.getByRole("button", { name: /^Invariant violated/ }).click();
   const jump = page.getByRole("button", { name: /^Go to event \d+/ });
   const at = Number(/at ([\d.]+) s/.exec(await jump.innerText())?.[1]);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -262,7 +263,7 @@ test("a story with its safety rule off stops at the violation, and the list link
   await openPanel(page, "Cases");
   await stories.getByRole("button", { name: "Two leaders in one term: Rule on" }).click();
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0.6);
-  await expect(page.getByRole("button", { name: /invariants hold/ })).toBeVisible();
+  await expect(log.getByRole("button", { name: /invariants hold/ })).toBeVisible();
 });
 
 test("PreVote can be enabled during a run, and a read returns the value", async ({ page }) => {

@@ -60,6 +60,8 @@ export { diskQuality, FSYNC_MAX, integer, LATENCY_MAX, linkQuality, processId } 
 export { CommandSchema } from "./sim/commands/schema.ts";
 export {
   type Ballot,
+  CANDIDACIES_KEPT,
+  type Candidacy,
   type ClientView,
   type Delta,
   type Flight,

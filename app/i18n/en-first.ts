@@ -97,6 +97,6 @@ export const enFirst = {
   "note.became-leader": "{process} has the votes of a majority and leads term {term}.",
   "note.voted": "{process} votes for {for} in term {term}. Candidate's last entry: {last}; voter's: {ours}.",
   "note.higher-term": "{process} sees term {term} from {from} and adopts it.",
-  "note.election-started":
-    "{process} heard from no leader before its election timeout, and starts an election for term {term}.",
+  "rule.election-timeout": "it heard from no leader before its election timeout",
+  "note.election-started": "{process} starts an election for term {term}: {rule}.",
 } as const;

@@ -21,7 +21,6 @@ export const enRest = {
   "flight.response": "response",
   "flight.close": "close",
   "rule.votes-won": "{granted} granted, {refused} refused",
-  "rule.election-timeout": "it heard from no leader before its election timeout",
   "member.label": "{id}: {role}, term {term}, {liveness}",
   "member.hint.restart": "Press to restart it, M for its menu",
   "liveness.running": "running",
@@ -137,11 +136,7 @@ export const enRest = {
   "cluster.placement.inline": "This run has all members in one thread.",
 
   "partition.heading": "Partition the cluster",
-  "partition.what":
-    "Choose the members of one side. The rest form the other side. Links between the sides are cut in both directions.",
-  "partition.side": "One side",
   "partition.apply": "Partition",
-  "partition.one-side": "Choose at least one member, and leave at least one.",
 
   "help.key.tabs": "Details, Settings",
   "help.heading": "Help",
@@ -179,6 +174,7 @@ export const enRest = {
   "note.pre-voted":
     "{process} grants {for} a pre-vote for term {term}. Candidate's last entry: {last}; voter's: {ours}.",
   "note.vote-refused": "{process} refuses to vote for {for} in term {term}: {rule}.",
+  "note.campaign-refused": "{process} does not start an election: {rule}.",
   "note.stepped-down": "{process} steps down in term {term}: {rule}.",
   "note.append-refused": "{process} refuses entries from {from} at index {index}: {rule}.",
   "note.truncated": {
@@ -253,6 +249,9 @@ export const enRest = {
   "rule.pre-votes-won": "{granted} would vote for it, {refused} would not",
   "rule.pre-votes-won.plain": "a majority would vote for it",
   "rule.campaign-asked": "it was told to start an election",
+  "rule.already-leader": "it is already the leader",
+  "rule.not-promotable": "it is not a voter, or is installing a snapshot",
+  "rule.unapplied-conf-change": "it must first apply a committed membership change",
   "rule.started": "it has just started",
   "rule.leadership-transfer": "{from} is transferring leadership",
   "rule.leadership-transfer.plain": "leadership is being transferred",
@@ -500,7 +499,6 @@ export const enRest = {
   "log.lost": "“{words}” is on {count} of {all}, and will never commit: another entry is committed at its index.",
   "log.open": "“{words}” is on {count} of {all}, and is not committed yet.",
   "log.window": "Entries shown",
-  "log.hint": "One colour per term. Dashed: not committed yet. Point at an entry for details.",
   "log.canvas": "Logs of all members: move with the arrow keys to read an entry",
   "log.entry": "{member}, index {index}: {what}, term {term}, {state}",
   "log.none": "{member}, index {index}: nothing",

@@ -566,6 +566,9 @@ export class Replica implements Process {
       case "transfer":
         peer.step({ type: "transfer-leadership", to: this.#id });
         return;
+      case "time-out":
+        peer.step({ type: "campaign" });
+        return;
       case "snapshot":
         return this.#takeSnapshot(0);
       case "settings":

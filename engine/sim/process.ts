@@ -68,6 +68,7 @@ export type ForwardedCommand = Extract<
       | "fence"
       | "membership"
       | "transfer"
+      | "time-out"
       | "snapshot"
       | "settings";
   }

@@ -187,6 +187,32 @@ export interface LeadershipInterval {
   readonly to: Micros | null;
 }
 
+/** A voter's answer to a vote request. A voter that ignores the request sends no reply. */
+export interface VoteView {
+  readonly at: Micros;
+  readonly answer: "granted" | "denied" | "ignored";
+  /** Whether the candidate has counted the reply. */
+  readonly counted: boolean;
+  /** Why the vote was not granted: the `rule`, and the values that it was applied to. */
+  readonly reason: NoteContent["figures"] | null;
+}
+
+/** One round of RequestVote. `to` is null while the candidate is still counting. */
+export interface Candidacy {
+  /** The id of the trace event that started it. */
+  readonly id: number;
+  readonly candidate: ProcessId;
+  /** For a pre-vote, the term of the election that would follow. */
+  readonly term: number;
+  readonly pre: boolean;
+  readonly from: Micros;
+  readonly to: Micros | null;
+  readonly outcome: "open" | "won" | "lost";
+  /** The voter sets that each need a majority. A joint configuration has two, the new one first. */
+  readonly halves: readonly (readonly ProcessId[])[];
+  readonly votes: Readonly<Record<string, VoteView>>;
+}
+
 /** An invariant violation: the invariant, the event that violated it, and the values involved. */
 export interface ViolationView {
   readonly rule: string;
@@ -220,6 +246,8 @@ export interface SimulationView extends PartsShown {
   /** The first invariant violation, or null. */
   readonly violation: ViolationView | null;
   readonly leaderships: readonly LeadershipInterval[];
+  /** The last `CANDIDACIES_KEPT`, oldest first. */
+  readonly candidacies: readonly Candidacy[];
   /** The latest notes, oldest first, at most `NOTES_KEPT`. */
   readonly notes: readonly Note[];
   /** Notes about a fault or its repair, at most `FAULTS_KEPT`. */
@@ -240,6 +268,7 @@ export const LOG_WINDOW = 512;
 export const NOTES_KEPT = 200;
 export const FAULTS_KEPT = 500;
 export const SCENES_KEPT = 100;
+export const CANDIDACIES_KEPT = 100;
 
 /** `cells` replaces the log from index `from` on. */
 export interface LogChange {
@@ -270,6 +299,8 @@ export interface Delta {
   readonly violation?: ViolationView | null;
   /** Replaces the leadership intervals from position `from` on. */
   readonly leaderships?: { readonly from: number; readonly leaderships: readonly LeadershipInterval[] };
+  /** Replaces the candidacies from the first of these on. */
+  readonly candidacies?: readonly Candidacy[];
   readonly notes?: readonly Note[];
   readonly faults?: readonly Note[];
   readonly landmarks?: readonly Note[];

@@ -1,4 +1,6 @@
 /** The Raft sandbox, whose state machine is a single register. */
+import { useMemo } from "react";
+import { useText } from "../../i18n/use-text.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { raftLanes } from "../../views/raft/lanes.ts";
 import { RaftControls, RaftSubject } from "../../views/raft/raft-view.tsx";
@@ -7,8 +9,11 @@ import type { Panel } from "./panel-state.ts";
 
 const WritePanel = lazyPanel(() => import("../../views/panels/write-panel.tsx"));
 
-const PANELS: readonly Panel[] = [{ id: "write", drawer: "details", title: "Write", content: <WritePanel /> }];
-
 export function RaftPage() {
-  return <Frame controls={<RaftControls />} subject={<RaftSubject />} lanes={raftLanes} panels={PANELS} />;
+  const text = useText();
+  const panels = useMemo(
+    (): readonly Panel[] => [{ id: "write", drawer: "details", title: text("write.heading"), content: <WritePanel /> }],
+    [text],
+  );
+  return <Frame controls={<RaftControls />} subject={<RaftSubject />} lanes={raftLanes} panels={panels} />;
 }

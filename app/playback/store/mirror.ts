@@ -7,6 +7,8 @@ import {
   applyPart,
   assert,
   byLengthThenCodeUnits,
+  CANDIDACIES_KEPT,
+  type Candidacy,
   type ClientView,
   type Delta,
   FAULTS_KEPT,
@@ -49,6 +51,7 @@ export const EMPTY_MIRROR: Mirror = {
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   violation: null,
   leaderships: [],
+  candidacies: [],
   notes: [],
   faults: [],
   landmarks: [],
@@ -76,6 +79,7 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     settings: share(before.settings, delta.settings ?? before.settings),
     violation: applyViolation(before, delta),
     leaderships: applyLeaderships(before.leaderships, delta.leaderships, whole),
+    candidacies: applyCandidacies(before.candidacies, delta),
     notes: applyNotes(before.notes, delta.notes, whole, NOTES_KEPT),
     faults: applyNotes(before.faults, delta.faults, whole, FAULTS_KEPT),
     landmarks: applyNotes(before.landmarks, delta.landmarks, whole, FAULTS_KEPT),
@@ -147,6 +151,13 @@ function applyLeaderships(
 ): readonly LeadershipInterval[] {
   if (change === undefined) return whole && before.length > 0 ? [] : before;
   return share(before, whole ? change.leaderships : [...before.slice(0, change.from), ...change.leaderships]);
+}
+
+function applyCandidacies(before: readonly Candidacy[], { whole, candidacies = [] }: Delta): readonly Candidacy[] {
+  if (whole) return share(before, candidacies);
+  const [first] = candidacies;
+  if (first === undefined) return before;
+  return [...before.filter(({ id }) => id < first.id), ...candidacies].slice(-CANDIDACIES_KEPT);
 }
 
 function applyNotes<Kind extends Note>(

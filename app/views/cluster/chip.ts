@@ -18,7 +18,7 @@ export function fitChip(
   room: number,
   palette: Palette,
 ): Chip {
-  context.font = `600 ${height * 0.58}px ${palette.font}`;
+  context.font = `600 ${height * 0.66}px ${palette.font}`;
   const gist = summary.replace(/^put (?=.*=)/, "").replaceAll(/[\da-f]{12}(?=[\da-f]{4})/g, "…");
   for (let letters = LETTERS_MAX; ; letters -= 1) {
     const label = shorten(gist, letters);

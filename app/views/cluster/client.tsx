@@ -35,6 +35,7 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
       : text("client.label.member", { id, step, member: client.member });
   const latest = writes.slice(clientsBelow ? -1 : -3).reverse();
   const heard = latest.map((write) => `${write.value}: ${text(`write.outcome.${write.outcome}`)}`).join(", ");
+  if (layout.compact) return <Tile id={id} name={heard === "" ? label : `${label}; ${heard}`} layout={layout} />;
   const actions =
     onWrite === undefined
       ? { role: "img" }
@@ -101,6 +102,22 @@ export const Client = memo(function Client({ id, layout, onWrite }: Props) {
     </g>
   );
 });
+
+/** A process below the compact ring, drawn only as an end point for its messages. */
+export function Tile({ id, name, layout }: Omit<Props, "onWrite"> & { readonly name: string }) {
+  const place = layout.places.get(id);
+  if (place === undefined) return null;
+  const { width } = layout.clientBox;
+  return (
+    <g transform={`translate(${place.x} ${place.y})`} role="img" aria-label={name}>
+      <title>{name}</title>
+      <rect className={css["box"]} x={-width / 2} y={-width / 2} width={width} height={width} rx={width / 4} />
+      <text className={css["tagText"]} fontSize={13 * layout.scale}>
+        {id}
+      </text>
+    </g>
+  );
+}
 
 /** Converts an etcd client's requests to the form used for register writes. */
 function callsOf(requests: ReadonlyMap<string, RequestView>, id: ProcessId): readonly ClientRequest[] {

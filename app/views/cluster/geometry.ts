@@ -30,6 +30,8 @@ export interface StageLayout {
   readonly area: StageBox;
   /** Empty unless the cluster is partitioned. */
   readonly grounds: readonly PartitionArea[];
+  /** Set by `layoutRing`, whose members leave their logs and ballots to the views beside the ring. */
+  readonly compact?: true;
   /** Set while members are animating to new positions. */
   readonly moving?: true;
   /** The radius of a member's circle. Its timer is drawn just outside. */
@@ -234,6 +236,80 @@ const SQUARE_GAP = 5;
 
 function squares(count: number, columns: number): Crowd {
   return { look: "square", width: SQUARE, height: SQUARE, gap: SQUARE_GAP, columns, rows: Math.ceil(count / columns) };
+}
+
+/**
+ * The layout for the Raft view's narrow column: an ellipse of members without logs, above rows of small client tiles.
+ */
+export function layoutRing(
+  members: readonly string[],
+  tiles: readonly string[],
+  { width, height, scale }: Pick<StageLayout, "width" | "height" | "scale">,
+): StageLayout {
+  const step = (SQUARE + (tiles.length > 8 ? SQUARE_GAP : 16)) * scale;
+  const columns = Math.max(1, Math.floor(width / step));
+  const below = Math.ceil(tiles.length / columns) * step;
+  const area = { x: 0, y: 0, width, height: height - below };
+  const { disc, points } = largestFit(scale, (radius) => {
+    const outer = rimOf(radius, scale);
+    return ellipseIn(members.length, {
+      x: outer,
+      y: outer,
+      width: width - 2 * outer,
+      height: area.height - 2 * outer - 6 * scale,
+    });
+  });
+  const places = new Map(members.map((id, i) => [id, { x: 0, y: 0, ...points[i], rim: rimOf(disc, scale) }]));
+  const side = SQUARE * scale;
+  tiles.forEach((id, i) => {
+    const x = width / 2 + ((i % columns) - (Math.min(columns, tiles.length) - 1) / 2) * step;
+    places.set(id, { x, y: area.height + (Math.floor(i / columns) + 0.5) * step, rim: side * 0.7 });
+  });
+  return {
+    compact: true,
+    width,
+    height,
+    scale,
+    center: { x: width / 2, y: area.height / 2 },
+    ring: Math.min(width, area.height) / 2,
+    area,
+    grounds: [],
+    disc,
+    cell: 0,
+    tail: 0,
+    clientBox: { width: side, height: side },
+    clientScale: scale,
+    clientLayout: "square",
+    clientsBelow: true,
+    resourceBox: { width: side, height: side },
+    places,
+  };
+}
+
+/** The largest radius at which the members that `arrange` places leave room for messages between them. */
+export function largestFit(scale: number, arrange: (disc: number) => readonly Point[]) {
+  for (let disc = 39 * scale; ; disc -= 1) {
+    const points = arrange(disc);
+    if (closest(points) >= 2 * rimOf(disc, scale) + 4 * scale || disc <= 16 * scale) return { disc, points };
+  }
+}
+
+/** The smallest distance between two of the points. */
+export function closest(points: readonly Point[]): number {
+  return Math.min(...points.flatMap((p, i) => points.slice(i + 1).map((q) => Math.hypot(p.x - q.x, p.y - q.y))));
+}
+
+/** Points on an ellipse, clockwise from the top, stretched to touch every side of the box. */
+export function ellipseIn(count: number, { x, y, width, height }: StageBox): readonly Point[] {
+  const directions = ringDirections(count);
+  const [xs, ys] = [spread(directions.map((d) => d.x)), spread(directions.map((d) => d.y))];
+  return xs.map((across, i) => ({ x: x + (across + 0.5) * width, y: y + ((ys[i] ?? 0) + 0.5) * height }));
+}
+
+/** Normalises the values to the range -0.5 to 0.5. */
+export function spread(values: readonly number[]): number[] {
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  return values.map((value) => (most - least < 0.01 ? 0 : (value - least) / (most - least) - 0.5));
 }
 
 export function rimOf(disc: number, scale: number): number {

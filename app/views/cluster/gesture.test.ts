@@ -57,6 +57,11 @@ describe("a gesture", () => {
       type: "partition",
       groups: [["n2"], ["n1", "n3"]],
     });
+    const earlier = [members.slice(0, 1), members.slice(1)];
+    expect(commandOf(gestureOf(loop, members, places, new Set()), earlier)).toEqual({
+      type: "partition",
+      groups: [["n2"], ["n1"], ["n3"]],
+    });
   });
   it("a member's links include both directions to every other member", () => {
     expect(linksOf("n1" as ProcessId, members)).toHaveLength(4);

@@ -1,5 +1,6 @@
 /** Interprets a path drawn on the stage as a partition, or as cutting or healing links. */
 import { type Command, type LinkEnds, linkKey, type ProcessId } from "../../../engine/index.ts";
+import type { Sides } from "../../playback/store/sides.ts";
 import { type Pair, type NodePosition, type Point, pairsOf } from "./geometry.ts";
 import { closedLoop, crossedLinks, lassoGroups } from "./paths.ts";
 
@@ -32,12 +33,19 @@ export function gestureOf(
   return { is: allCut ? "mend" : "cut", pairs };
 }
 
-export function commandOf(meaning: Gesture): Command | null {
+/** Makes `inside` a side of its own. The other members keep their sides, so an earlier partition stays. */
+function splitOff(inside: readonly ProcessId[], sides: Sides): Sides {
+  const rest = sides.map((side) => side.filter((id) => !inside.includes(id)));
+  return [inside, ...rest.filter((side) => side.length > 0)];
+}
+
+/** @param sides the sides of the current partition, if any */
+export function commandOf(meaning: Gesture, sides: Sides = []): Command | null {
   switch (meaning.is) {
     case "nothing":
       return null;
     case "split":
-      return { type: "partition", groups: [meaning.inside, meaning.outside] };
+      return { type: "partition", groups: splitOff(meaning.inside, sides.length > 0 ? sides : [meaning.outside]) };
     default:
       return { type: meaning.is, links: bothWays(meaning.pairs) };
   }

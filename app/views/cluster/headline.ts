@@ -45,7 +45,7 @@ type Facts = Pick<SimulationView, "members" | "cuts"> & { readonly servers?: rea
 
 const isUp = (member: MemberView): boolean => !isDown(member.liveness);
 
-function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean {
+export function linked(cuts: ReadonlySet<string>, a: ProcessId, b: ProcessId): boolean {
   return !cuts.has(linkKey({ from: a, to: b })) && !cuts.has(linkKey({ from: b, to: a }));
 }
 

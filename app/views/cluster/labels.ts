@@ -14,6 +14,7 @@ import { isOver, requestScenes } from "../../playback/store/request-scenes.ts";
 import type { ConfPlace } from "../../playback/store/selectors.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import type { ClusterStatus, Headline } from "./headline.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 
 export interface NamedMember {
   readonly id: string;
@@ -45,11 +46,17 @@ export function flightLabel(language: Language, flight: Flight, broken: boolean)
     case "response": {
       const { rule, value } = flight.figures;
       if (rule !== undefined) return language.translateText("rule", String(rule), {});
-      return value === undefined ? null : String(value);
+      return value === undefined ? null : plainLabel(language, String(value));
     }
     default:
       return null;
   }
+}
+
+/** Replaces the names of HTTP/2 frames and watch ids with their meaning. The message's popover keeps the raw form. */
+export function plainLabel({ lang }: Language, value: string): string {
+  const { frames, cancelWatch } = CLUSTER_MESSAGES[lang];
+  return /^cancel \d+$/.test(value) ? cancelWatch : (new Map(Object.entries(frames)).get(value) ?? value);
 }
 
 /** Labels an entry, or the snapshot that has replaced it if `cell` is undefined. */
@@ -65,7 +72,9 @@ export function carriedLabel(
 ): string | null {
   const cell = cellAt(view.logs.get(from), Number(figures["prevIndex"]) + 1);
   if (cell === undefined || cell.term !== entryTerms[0]) return null;
-  const label = cellLabel(language, cell);
+  const name = cellLabel(language, cell);
+  const label =
+    cell.kind === "no-op" && entryCount === 1 ? `${name}, ${language.text("member.term", { term: cell.term })}` : name;
   return entryCount > 1 ? `${shorten(label, 10)} +${entryCount - 1}` : label;
 }
 

@@ -1,7 +1,14 @@
 import { type Command, isDown, linkKey, type MembershipStep, type ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
-import { confPlaceOf, leaderId, leaderOrPrimary, livenessOf, memberIds } from "../../playback/store/selectors.ts";
+import {
+  confPlaceOf,
+  leaderId,
+  leaderOrPrimary,
+  livenessOf,
+  memberIds,
+  roleOf,
+} from "../../playback/store/selectors.ts";
 import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../playback/store/slowing.ts";
 import { useWhyEntry } from "../why-button/why-button.tsx";
@@ -27,6 +34,7 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   const members = useView(memberIds);
   const cuts = useView((view) => view.cuts);
   const leader = useView(leaderId);
+  const leads = useView(roleOf(id)) === "leader";
   const place = useView(confPlaceOf(id));
   const compacted = useView((view) => {
     const applied = view.members.get(id)?.applied ?? 0;
@@ -81,8 +89,19 @@ export function MemberMenu({ id, x, y, byKey, onClose, onWrite }: Props) {
   }
   if (place !== "outside") {
     const votes = place === "voter" || place === "new";
+    const role = leads ? "member.menu.why.leads" : votes ? null : "member.menu.why.no-voter";
+    const noTimer = down ? "member.menu.why.down" : role;
     entries.push(
-      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id }, { separated: true }, [
+      entry(
+        "time-out",
+        text("command.time-out"),
+        { type: "time-out", process: id },
+        {
+          separated: true,
+          ...(noTimer !== null && { disabled: true, why: text(noTimer) }),
+        },
+      ),
+      leaderEntry("transfer", "command.transfer", { type: "transfer", to: id }, {}, [
         leader === id ? "member.menu.why.leads" : null,
         down ? "member.menu.why.down" : null,
         votes ? null : "member.menu.why.no-voter",

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, lazy, memo, type MouseEvent, Suspense } from "react";
 import { type Ballot, isDown, type ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import {
   confPlaceOf,
@@ -14,6 +15,7 @@ import { useView, useRunState } from "../../playback/live/use.ts";
 import { classes } from "../../shared/ui/css.ts";
 import { type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import { displayRole, memberName, roleLabel, shorten } from "./labels.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 
 /** Loaded on demand, because all members start out running. */
@@ -58,7 +60,12 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
   const runs = server === null ? roleLabel(language, role, stand) : language.text(`role.${server}`);
   const word = liveness === "running" ? runs : language.text(`liveness.${liveness}`);
   const name = Math.max(13 * scale, disc * 0.43);
-  const small = Math.min(Math.max(9.5 * scale, disc * 0.285), (disc * 2.9) / Math.max(8, wordWidth(word)));
+  const isCompact = layout.compact === true;
+  // Text on the compact ring never shrinks, so a small circle leaves out the term.
+  const showsTerm = server === null && (!isCompact || disc >= 26 * scale);
+  const small = isCompact
+    ? 13 * scale
+    : Math.min(Math.max(9.5 * scale, disc * 0.285), (disc * 2.9) / Math.max(8, wordWidth(word)));
 
   const openMenu = (target: Element): void => {
     const box = target.querySelector("circle")?.getBoundingClientRect() ?? target.getBoundingClientRect();
@@ -106,7 +113,7 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
       <circle className={css["focus"]} r={disc + 13 * scale} />
       <circle className={css["reach"]} r={disc + 10 * scale} />
       <circle className={css["disc"]} r={disc} />
-      {role === "leader" && !down && disc >= ROOMY_DISC * scale ? (
+      {role === "leader" && !down && !isCompact && disc >= ROOMY_DISC * scale ? (
         <circle className={css["inner"]} r={disc - 4.5 * scale} />
       ) : null}
       {liveness === "paused" || liveness === "panicked" ? (
@@ -114,14 +121,18 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
           <LivenessMark panicked={liveness === "panicked"} disc={disc} />
         </Suspense>
       ) : null}
-      <text className={css["name"]} y={-disc * 0.35} fontSize={name}>
+      <text
+        className={css["name"]}
+        y={showsTerm ? Math.min(-disc * 0.35, disc * 0.08 - small * 1.25) : -disc * 0.35}
+        fontSize={name}
+      >
         {id}
       </text>
-      <text className={css["word"]} y={disc * 0.12} fontSize={small}>
+      <text className={css["word"]} y={showsTerm ? disc * 0.08 : disc * 0.3} fontSize={small}>
         {word}
       </text>
-      {server === null ? (
-        <text className={css["term"]} y={disc * 0.12 + small * 1.3} fontSize={small}>
+      {showsTerm ? (
+        <text className={css["term"]} y={disc * 0.08 + small * 1.15} fontSize={small}>
           {language.text("member.term", { term })}
         </text>
       ) : null}
@@ -130,8 +141,8 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
           {language.text(`member.half.${stand}`)}
         </text>
       ) : null}
-      <Ballots id={id} layout={layout} />
-      {value === null || down || disc < ROOMY_DISC * scale ? null : (
+      {isCompact ? <VotedFor id={id} layout={layout} /> : <Ballots id={id} layout={layout} />}
+      {value === null || down || isCompact || disc < ROOMY_DISC * scale ? null : (
         <text
           className={css["value"]}
           y={disc + cell + 25 * scale}
@@ -153,6 +164,22 @@ function wordWidth(word: string): number {
   let width = 0;
   for (const char of word) width += char.charCodeAt(0) > 0x2e80 ? 1.9 : 1;
   return width;
+}
+
+/** A badge on a follower's lower edge, with its vote in the current term. */
+function VotedFor({ id, layout: { disc, scale } }: Pick<Props, "id" | "layout">) {
+  const { votedFor } = useMessages(CLUSTER_MESSAGES);
+  const vote = useView(({ members }) => {
+    const member = members.get(id);
+    return member?.role === "follower" && !isDown(member.liveness) ? member.votedFor : null;
+  });
+  if (vote === null) return null;
+  return (
+    <g className={css["vote"]} transform={`translate(0 ${disc + 7 * scale}) scale(${scale})`}>
+      <rect x={-33} y={-9} width={66} height={18} rx={9} />
+      <text fontSize={13}>{votedFor(vote)}</text>
+    </g>
+  );
 }
 
 const RANK: Readonly<Record<Ballot, number>> = { granted: 0, asked: 1, refused: 2 };

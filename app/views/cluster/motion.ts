@@ -3,7 +3,7 @@ import type { Flight, MemberView, MessageId, SimulationView } from "../../../eng
 import type { Palette } from "../../shared/ui/palette.ts";
 import { drawChip, fitChip } from "./chip.ts";
 import { flightPoint } from "./flight-point.ts";
-import { type StageBox, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
+import { type Point, type StageBox, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
 import { drawEntries, drawGlyph, GLYPHS, LOST, RESPONSE_REFUSED } from "./glyphs.ts";
 
 export interface MotionInput {
@@ -134,6 +134,7 @@ function drawFlights(
   const many = flights.length > SHAPED_MAX;
   const unlabelled = flights.length > (layout.clientLayout === "square" ? LABELLED_IN_CROWD_MAX : LABELLED_MAX);
   const labelled = new Set<string>();
+  const written: Point[] = [];
   const size = glyphScale(layout);
   context.lineJoin = "round";
   context.lineCap = "round";
@@ -152,9 +153,14 @@ function drawFlights(
     const pointed = flight.id === pointedAt;
     const held = flight.heldAt !== null;
     if (pointed || held) drawHalo(context, held, palette);
-    const carried = unlabelled || flight.kind !== "append" ? null : input.carried(flight);
+    // Messages that leave or reach a member together would cover each other's text, so only the first has any.
+    const isClear = written.every(
+      (at) => Math.abs(at.x - x) > 90 * layout.scale || Math.abs(at.y - y) > 22 * layout.scale,
+    );
+    const carried = unlabelled || !isClear || flight.kind !== "append" ? null : input.carried(flight);
+    if (carried !== null) written.push({ x, y });
     if (broken) drawGlyph(context, LOST, palette);
-    else if (carried !== null) drawCarried(context, carried, palette);
+    else if (carried !== null) drawCarried(context, carried, layout.scale / size, palette);
     else if (flight.kind.endsWith("vote-request"))
       drawAsking(context, flight, Math.atan2(to.y - from.y, to.x - from.x), palette);
     else if (flight.kind === "append" && flight.entryTerms.length > 0)
@@ -164,19 +170,21 @@ function drawFlights(
     else drawGlyph(context, GLYPHS[flight.kind], palette);
     context.restore();
 
-    if (unlabelled || pointed) continue;
+    if (unlabelled || pointed || !isClear) continue;
     // Only one message of a broadcast is labelled.
     const group = `${flight.kind} ${flight.from} ${flight.sentAt} ${broken}`;
     if (labelled.has(group)) continue;
     const words = label(flight, broken);
     if (words === null) continue;
     labelled.add(group);
+    written.push({ x, y });
     drawLabel(context, words, x, y, size, right, layout.scale, palette);
   }
 }
 
 /** An append is drawn as the entry that it carries. */
-function drawCarried(context: CanvasRenderingContext2D, label: string, palette: Palette): void {
+function drawCarried(context: CanvasRenderingContext2D, label: string, zoom: number, palette: Palette): void {
+  context.scale(zoom, zoom);
   const chip = fitChip(context, label, 20, 110, palette);
   drawChip(context, chip, -chip.width / 2, -chip.height / 2, {
     fill: palette.raised,
@@ -238,7 +246,7 @@ function drawLabel(
   scale: number,
   palette: Palette,
 ): void {
-  context.font = `${11.5 * scale}px ${palette.font}`;
+  context.font = `${13 * scale}px ${palette.font}`;
   context.textBaseline = "middle";
   const gap = 14 * size;
   const left = x + gap + context.measureText(label).width > right - 4;

@@ -1,54 +1,64 @@
 import { useState } from "react";
 import type { ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../playback/live/use.ts";
 import { majority } from "../../playback/store/conf.ts";
-import { leaderId, memberIds, roleOf } from "../../playback/store/selectors.ts";
+import { leaderOrPrimary, memberIds } from "../../playback/store/selectors.ts";
+import { type Sides, sidesOf } from "../../playback/store/sides.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
-import { Check } from "../../shared/ui/field.tsx";
+import { Select } from "../../shared/ui/select.tsx";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 
-/** A keyboard alternative to the lasso: tick members to partition them from the rest. */
+/** Assigns each member to a side. It opens on the current partition, so that a second one builds on the first. */
 export default function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const text = useText();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
   const members = useView(memberIds);
-  const leader = useView(leaderId);
-  const [side, setSide] = useState<readonly ProcessId[]>(() => minorityWith(leader, members));
-  const rest = members.filter((id) => !side.includes(id));
-  const possible = side.length > 0 && rest.length > 0;
+  const leader = useView(leaderOrPrimary);
+  const current = useView(sidesOf);
+  const [sides, setSides] = useState(() => (current.length > 0 ? current : leaderInMinority(leader, members)));
+  const groups = sides.filter((side) => side.length > 0);
+  const isValid = groups.length > 1;
+  const options = [
+    ...sides.map((_, i) => ({ value: String(i), text: messages.side(i + 1) })),
+    ...(sides.length < members.length ? [{ value: String(sides.length), text: messages.newSide }] : []),
+  ];
+  const move = (id: ProcessId, to: number): void =>
+    setSides(
+      (to < sides.length ? sides : [...sides, []]).map((side: readonly ProcessId[], i) =>
+        members.filter((member) => (member === id ? i === to : side.includes(member))),
+      ),
+    );
   return (
     <Dialog title={text("partition.heading")} close={text("app.close")} onClose={onClose}>
-      <p>{text("partition.what")}</p>
+      <p>{messages.partitionHelp}</p>
       <form
         className={css["sides"]}
         onSubmit={(event) => {
           event.preventDefault();
-          if (!possible) return;
-          void player.dispatch({ type: "partition", groups: [side, rest] });
+          if (!isValid) return;
+          void player.dispatch({ type: "partition", groups });
           onClose();
         }}
       >
-        <fieldset>
-          <legend>{text("partition.side")}</legend>
+        <ul>
           {members.map((id) => (
-            <Check
-              key={id}
-              label={<MemberLabel id={id} />}
-              checked={side.includes(id)}
-              onChange={(on) =>
-                setSide(on ? members.filter((m) => m === id || side.includes(m)) : side.filter((m) => m !== id))
-              }
-            />
+            <li key={id}>
+              <Select
+                label={id === leader ? `${id} (${text("role.leader")})` : id}
+                value={String(sides.findIndex((side) => side.includes(id)))}
+                options={options}
+                onChange={(side) => move(id, Number(side))}
+              />
+            </li>
           ))}
-        </fieldset>
-        <p role="status">
-          {possible
-            ? text("stage.lasso", { inside: side.join(", "), outside: rest.join(", ") })
-            : text("partition.one-side")}
-        </p>
-        <Button type="submit" look="solid" disabled={!possible}>
+        </ul>
+        <p role="status">{isValid ? messages.sides(groups.map((side) => side.join(" "))) : messages.oneSide}</p>
+        <Button type="submit" look="solid" disabled={!isValid}>
           {text("partition.apply")}
         </Button>
       </form>
@@ -56,21 +66,10 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
   );
 }
 
-/** The default selection puts the leader in the minority, which is the most common demonstration. */
-function minorityWith(leader: ProcessId | null, members: readonly ProcessId[]): readonly ProcessId[] {
+/** The default puts the leader in the minority, which is the most common demonstration. */
+function leaderInMinority(leader: ProcessId | null, members: readonly ProcessId[]): Sides {
   const first = leader ?? members[0];
-  if (first === undefined) return [];
   const others = members.filter((id) => id !== first);
-  const chosen = new Set([first, ...others.slice(0, members.length - majority(members.length) - 1)]);
-  return members.filter((id) => chosen.has(id));
-}
-
-function MemberLabel({ id }: { readonly id: ProcessId }) {
-  const text = useText();
-  const role = useView(roleOf(id));
-  return (
-    <>
-      {id} <small>{text(`role.${role}`)}</small>
-    </>
-  );
+  const rest = others.slice(Math.max(0, members.length - majority(members.length) - 1));
+  return [members.filter((id) => !rest.includes(id)), rest];
 }

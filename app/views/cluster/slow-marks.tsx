@@ -15,7 +15,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
   const carrying = links.filter((link) => !cuts.has(linkKey(link)));
   const once = carrying.filter((link) => carrying.find((other) => joins(other, link.from, link.to)) === link);
   return (
-    <g className={css["slow"]} fontSize={11 * scale}>
+    <g className={css["slow"]} fontSize={13 * scale}>
       {once.map((link) => {
         const [from, to] = [places.get(link.from), places.get(link.to)];
         if (from === undefined || to === undefined) return null;
@@ -32,7 +32,7 @@ export default function SlowMarks({ layout }: { readonly layout: StageLayout }) 
       {disks.map(({ id, takes }) => {
         const place = places.get(id);
         return place === undefined ? null : (
-          <text key={id} x={place.x} y={place.y - disc - 18 * scale}>
+          <text key={id} x={place.x} y={Math.max(8 * scale, place.y - disc - 18 * scale)}>
             {language.text("slow.disk.mark", { takes: formatSpan(language, takes) })}
           </text>
         );

@@ -1,10 +1,14 @@
 /** Lays out a partitioned cluster as separate areas, each with its own ring. */
 import {
+  closest,
+  ellipseIn,
+  largestFit,
   type PartitionArea,
   type NodePosition,
   pairsOf,
   type Point,
   rimOf,
+  spread,
   type StageLayout,
   tailFor,
 } from "./geometry.ts";
@@ -18,6 +22,7 @@ export function layoutSplit(whole: StageLayout, sides: readonly (readonly string
   const { scale, cell } = whole;
   const grounds = areasOf(whole, sides);
   if (sides.length < 2 || grounds.some(({ width }) => width < COLUMN_LEAST * scale)) return whole;
+  if (whole.compact) return splitRing(whole, grounds);
   const members = sides.flat();
   const column = Math.min(...grounds.map(({ width, ids }) => width / columnsOf(ids)));
   for (let disc = whole.disc; disc >= DISC_LEAST * scale; disc -= 1) {
@@ -32,9 +37,12 @@ export function layoutSplit(whole: StageLayout, sides: readonly (readonly string
 const columnsOf = ({ length }: readonly string[]): number => (length <= 2 ? 1 : length <= 4 ? 2 : 3);
 const distance = (p?: Point, q?: Point): number => (p && q ? Math.hypot(p.x - q.x, p.y - q.y) : 0);
 
-function areasOf({ area, scale, clientsBelow }: StageLayout, sides: readonly (readonly string[])[]): PartitionArea[] {
-  const gap = (clientsBelow ? 14 : 40) * scale;
-  const weights = sides.map((ids) => columnsOf(ids) + 0.3);
+function areasOf(
+  { area, scale, clientsBelow, compact }: StageLayout,
+  sides: readonly (readonly string[])[],
+): PartitionArea[] {
+  const gap = (compact ? 8 : clientsBelow ? 14 : 40) * scale;
+  const weights = sides.map((ids) => columnsOf(ids) + (compact ? 1 : 0.3));
   const sum = (count: number): number => weights.slice(0, count).reduce((a, b) => a + b, 0);
   const unit = (area.width - gap * (sides.length - 1)) / sum(sides.length);
   return sides.map((ids, i) => ({
@@ -64,8 +72,28 @@ function placesOn(
   ]);
 }
 
-/** Normalises the values to the range -0.5 to 0.5. */
-function spread(values: readonly number[]): number[] {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
-  return values.map((value) => (most - least < 0.01 ? 0 : (value - least) / (most - least) - 0.5));
+/** Each side of a compact ring is an ellipse, or a zigzag if that keeps its members further apart. */
+function splitRing(whole: StageLayout, grounds: readonly PartitionArea[]): StageLayout {
+  const { scale } = whole;
+  const { disc, points } = largestFit(scale, (radius) =>
+    grounds.flatMap(({ ids, x, y, width, height }) => {
+      const outer = rimOf(radius, scale);
+      const label = (width < 140 * scale ? 40 : 24) * scale;
+      const wide = Math.max(0, width - 2 * outer);
+      const box = {
+        x: x + (width - wide) / 2,
+        y: y + label + outer,
+        width: wide,
+        height: height - label - 2 * outer - 10 * scale,
+      };
+      const ellipse = ellipseIn(ids.length, box);
+      const zigzag = ids.map((_, i) => ({ x: box.x + (i % 2) * wide, y: box.y + (i / (ids.length - 1)) * box.height }));
+      return ids.length > 2 && closest(zigzag) > 1.1 * closest(ellipse) ? zigzag : ellipse;
+    }),
+  );
+  const fitting = Math.min(disc, ...grounds.map(({ width }) => width / 2 - 9 * scale));
+  const placed = grounds
+    .flatMap(({ ids }) => ids)
+    .map((id, i) => [id, { x: 0, y: 0, ...points[i], rim: rimOf(fitting, scale) }] as const);
+  return { ...whole, disc: fitting, grounds, places: new Map([...whole.places, ...placed]) };
 }

@@ -3,11 +3,11 @@ import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../engin
 import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
-import { describeUncommitted, rowOf } from "../panels/log-rows.ts";
+import { describeUncommitted } from "../raft/log-entries.ts";
 import { raftLanes } from "../raft/lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
-import { layoutStage } from "./geometry.ts";
+import { closest, layoutRing, layoutStage } from "./geometry.ts";
 import { quorumOf } from "./partition-areas.tsx";
 import { layoutSplit } from "./split-layout.ts";
 
@@ -40,13 +40,19 @@ describe("a partition", () => {
     expect(sidesOf({ ...view, cuts: new Set([...view.cuts].slice(1)) })).toEqual([]);
   });
   it("leaves the minority with an entry that will never commit", () => {
-    const row = rowOf(languageOf("en"), view, [...FEW, ...MANY], 2);
-    expect(row.slice(1, 3).map(({ words: label, is }) => `${label}: ${is}`)).toEqual(["fig: open", "no-op: counts"]);
-    expect(describeUncommitted(languageOf("en"), [row])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
+    expect(describeUncommitted(languageOf("en"), view, [2])).toMatch(/^“fig” is on 2 of 5, and will never commit/);
   });
   it("is marked in the lanes of the minority, whose leader stays beside the new one", () => {
     const lanes = raftLanes(view, view.at, languageOf("en"));
-    expect(Object.fromEntries(lanes.map(({ name, bands }) => [name, bands.map(({ label }) => label)]))).toEqual({
+    expect(
+      Object.fromEntries(
+        lanes.map(({ name, bands }) => [
+          name,
+          bands.filter(({ kind }) => kind === "leads" || kind === "split").map(({ label }) => label),
+        ]),
+      ),
+    ).toEqual({
+      writes: [],
       n1: ["partitioned"],
       n2: ["leader, term 2"],
       n3: [],
@@ -54,6 +60,18 @@ describe("a partition", () => {
       n5: ["leader, term 1", "partitioned"],
     });
   });
+  it.each([[[2, 3]], [[3, 3, 3]], [[1, 8]], [[1, 1, 1, 2]]])(
+    "keeps the members of sides %j apart on the compact ring",
+    (sizes) => {
+      const sides = sizes.map((size, side) => Array.from({ length: size }, (_, i) => `n${side}${i}`));
+      const { grounds, places, disc } = layoutSplit(
+        layoutRing(sides.flat(), [], { width: 400, height: 320, scale: 1 }),
+        sides,
+      );
+      expect(grounds.map((ground) => ground.ids)).toEqual(sides);
+      expect(closest([...places.values()])).toBeGreaterThan(2 * disc + 16);
+    },
+  );
   it.each([
     [860, 500, 9],
     [320, 340, 5],

@@ -2,6 +2,7 @@
 import { isProcessId, type MessageId, type ProcessId, type SimulationView } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
+import { sidesOf } from "../../playback/store/sides.ts";
 import { flightPoint } from "./flight-point.ts";
 import type { Point, StageLayout } from "./geometry.ts";
 import { commandOf, type Gesture, gestureOf } from "./gesture.ts";
@@ -68,7 +69,7 @@ export default class StagePointer implements PointerHandlers {
   }
 
   finish(path: readonly Point[]): void {
-    const command = commandOf(this.#meaningOf(path));
+    const command = commandOf(this.#meaningOf(path), sidesOf(readRunState(this.#player.runId).view));
     if (command !== null) void this.#player.dispatch(command);
   }
 

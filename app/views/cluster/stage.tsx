@@ -15,9 +15,10 @@ import {
   useState,
 } from "react";
 import { isDown, type ProcessId } from "../../../engine/index.ts";
+import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState, useRunId } from "../../playback/live/use.ts";
-import { clientIds, hasStarted, inPast, memberIds } from "../../playback/store/selectors.ts";
+import { clientIds, hasStarted, inPast, memberIds, subjectOf } from "../../playback/store/selectors.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { classes } from "../../shared/ui/css.ts";
@@ -26,15 +27,16 @@ import { useMedia } from "../../shared/ui/use-media.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { Canvases } from "./canvases.tsx";
-import { Client } from "./client.tsx";
+import { Client, Tile } from "./client.tsx";
 import { StageExtension } from "./extension.ts";
-import { layoutStage, type StageLayout } from "./geometry.ts";
+import { layoutRing, layoutStage, type StageLayout } from "./geometry.ts";
 import type { Gesture } from "./gesture.ts";
 import { headlineSelector } from "./headline.ts";
 import { interactionOf, useInteraction } from "./interaction.ts";
 import { describeStatus, headlineDetails, statusText } from "./labels.ts";
 import { Links } from "./links.tsx";
 import { Member, type MemberActions, Track } from "./member.tsx";
+import { CLUSTER_MESSAGES } from "./messages.ts";
 import { layoutSplit } from "./split-layout.ts";
 import type { default as StagePointer, DrawnPath } from "./stage-pointer.ts";
 import css from "./stage.module.css";
@@ -60,13 +62,16 @@ const NOTHING: Gesture = { is: "nothing" };
 interface Props {
   /** Focuses the write field. Without it, the controls for writing are left out. */
   readonly onWrite?: (() => void) | undefined;
+  /** Draws only the ring and small client tiles, for a page that shows the headline and the logs itself. */
+  readonly compact?: boolean;
 }
 
 const caughtBy = (meaning: Gesture, id: string): boolean =>
   meaning.is === "split" && meaning.inside.some((m) => m === id);
 
-export function Stage({ onWrite }: Props) {
+export function Stage({ onWrite, compact = false }: Props) {
   const { text, list } = useLanguage();
+  const messages = useMessages(CLUSTER_MESSAGES);
   const runId = useRunId();
   const player = usePlayer();
   const members = useView(memberIds);
@@ -84,15 +89,20 @@ export function Stage({ onWrite }: Props) {
   const extension = useContext(StageExtension);
   const sides = useView(sidesOf);
   const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
-  const whole = useMemo(
-    () =>
-      size === null
-        ? null
-        : (extension?.arrange(members, { ...size, scale: palette.scale }) ??
-          layoutStage(members, clients, Math.max(1, size.width), Math.max(1, size.height), palette.scale, resource)),
-    [members, clients, size, palette.scale, resource, extension],
-  );
+  const isRegister = useRunState(subjectOf) === "raft";
+  const whole = useMemo(() => {
+    if (size === null) return null;
+    const box = { width: Math.max(1, size.width), height: Math.max(1, size.height), scale: palette.scale };
+    if (extension) return extension.arrange(members, box);
+    if (!compact) return layoutStage(members, clients, box.width, box.height, box.scale, resource);
+    return layoutRing(members, isRegister ? [] : [...clients, ...(resource === null ? [] : [resource])], box);
+  }, [members, clients, size, palette.scale, resource, extension, compact, isRegister]);
   const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
+
+  const isRing = layout?.compact === true;
+  // On the compact ring the resource is a tile, so the lock's marks must not draw its card.
+  const marked =
+    layout && isRing ? { ...layout, places: new Map([...layout.places].filter(([id]) => id !== resource)) } : layout;
 
   const [stroke, onPointer, swallowsClick] = usePointer(layout);
 
@@ -151,7 +161,8 @@ export function Stage({ onWrite }: Props) {
           <svg className={classes(css["layer"], css["actors"])} width={layout.width} height={layout.height}>
             {inLab ? (
               <Suspense fallback={null}>
-                <LabMarks layout={layout} />
+                <LabMarks layout={marked ?? layout} />
+                {isRing && resource !== null ? <Tile id={resource} name={messages.resource} layout={layout} /> : null}
               </Suspense>
             ) : (
               clients.map((id) => <Client key={id} id={id} layout={layout} onWrite={writeAnywhere} />)
@@ -176,15 +187,17 @@ export function Stage({ onWrite }: Props) {
           </svg>
         </>
       )}
-      <ClusterHeadline>
-        {inLab ? (
-          <Suspense fallback={null}>
-            <LockHeadline />
-          </Suspense>
-        ) : extension ? (
-          <extension.Headline />
-        ) : null}
-      </ClusterHeadline>
+      {compact ? null : (
+        <ClusterHeadline>
+          {inLab ? (
+            <Suspense fallback={null}>
+              <LockHeadline />
+            </Suspense>
+          ) : extension ? (
+            <extension.Headline />
+          ) : null}
+        </ClusterHeadline>
+      )}
       {stroke === null || stroke.meaning.is === "nothing" ? null : (
         <p className={css["meaning"]}>
           {stroke.meaning.is === "split"

@@ -1,22 +1,71 @@
 /** The two columns of the Raft view. The etcd and lock sandboxes show it when their cluster is expanded. */
-import { Stage } from "../cluster/stage.tsx";
+import { Suspense, use, useMemo } from "react";
+import { useMessages } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useRunState, useView } from "../../playback/live/use.ts";
+import { inPast, runsRaft, subjectOf } from "../../playback/store/selectors.ts";
+import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useMedia } from "../../shared/ui/use-media.ts";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
+import { headlineSelector } from "../cluster/headline.ts";
+import { headlineDetails } from "../cluster/labels.ts";
 import StageTools from "../cluster/stage-tools.tsx";
-import LogPanel from "../panels/log-panel.tsx";
-import { Card } from "../sandbox/parts.tsx";
+import { Stage } from "../cluster/stage.tsx";
+import { Card, Headline } from "../sandbox/parts.tsx";
+import { LogGrid } from "./log-grid.tsx";
+import { RAFT_MESSAGES } from "./messages.ts";
+import css from "./raft.module.css";
+import { raftTitle } from "./title.ts";
+import { VoteTally } from "./vote-tally.tsx";
+import { WriteButton } from "./write-button.tsx";
+
+const Unstarted = lazyPanel(() => import("../cluster/recovery/unstarted.tsx"));
 
 export function RaftControls() {
+  const messages = useMessages(RAFT_MESSAGES);
+  const show = use(ShowPanel);
+  const isRaft = useView(runsRaft);
+  const isRegister = useRunState(subjectOf) === "raft";
+  const isTouch = useMedia("(pointer: coarse)");
   return (
     <>
-      <Stage />
+      <RaftHeadline />
+      <div className={css["ring"]}>
+        <Stage compact onWrite={isRegister ? () => show("write") : undefined} />
+      </div>
+      {isRaft ? <VoteTally /> : null}
       <StageTools />
+      <p className={css["hint"]}>{isRaft ? messages[isTouch ? "touchHint" : "hint"] : messages.serverHint}</p>
     </>
   );
 }
 
-export function RaftSubject() {
+function RaftHeadline() {
+  const language = useLanguage();
+  const head = useView(useMemo(() => headlineSelector(), []));
+  const isPast = useRunState(inPast);
+  const title = useRunState(({ view, playing, speed }) =>
+    raftTitle(language, view, head.status, !playing || speed === "auto" || Number(speed) < 0.1),
+  );
+  const details = head.status.is === "starting" ? language.text("app.opening") : headlineDetails(language, head);
   return (
-    <Card title="Replicated log" panel="log">
-      <LogPanel />
+    <div className={css["headline"]}>
+      <Headline title={useThrottled(title)}>
+        {useThrottled(details)}
+        {isPast ? ` · ${language.text("head.past")}` : null}
+      </Headline>
+      <Suspense>{head.absent ? <Unstarted /> : null}</Suspense>
+    </div>
+  );
+}
+
+export function RaftSubject() {
+  const messages = useMessages(RAFT_MESSAGES);
+  const isRegister = useRunState(subjectOf) === "raft";
+  return (
+    <Card title={messages.log} panel="log" actions={isRegister ? <WriteButton /> : null}>
+      <LogGrid />
     </Card>
   );
 }

@@ -45,6 +45,7 @@ export const CLUSTER_NOTES = {
   "transfer-aborted": "news",
   "transfer-refused": "news",
   "transfer-dropped": "news",
+  "campaign-refused": "news",
   "timeout-now-received": "news",
   "read-index-waits": "news",
   "write-done": "news",

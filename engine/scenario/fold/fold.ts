@@ -13,6 +13,7 @@ import { memberIds } from "../../systems/contract/cluster.ts";
 import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import {
+  type Candidacy,
   type Delta,
   type LeadershipInterval,
   type LogCell,
@@ -22,6 +23,7 @@ import {
   type ViolationView,
 } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
+import { Candidacies } from "./candidacies.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
 import { Flights, type FlightState } from "./flights.ts";
@@ -49,6 +51,7 @@ export interface FoldState {
   readonly clients: ClientsState;
   readonly travelling: readonly FlightState[];
   readonly leaderships: readonly LeadershipInterval[];
+  readonly candidacies: readonly Candidacy[];
   readonly notes: NotesState;
   readonly sceneDetector: SceneDetectorState;
   readonly counts: Counts;
@@ -66,6 +69,7 @@ export class Fold {
   readonly #notes: Notes;
   readonly #sceneDetector: SceneDetector;
   readonly #leaderships: Leaderships;
+  readonly #candidacies: Candidacies;
   readonly #logs: Logs;
   readonly #clients: Clients;
   readonly #members: MemberViews;
@@ -84,6 +88,7 @@ export class Fold {
     this.#folds.at(-1)?.setSceneListener?.((scene) => this.#sceneDetector.addCandidate(scene));
     this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
     this.#leaderships = new Leaderships(state.leaderships);
+    this.#candidacies = new Candidacies(state.candidacies);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients);
     const seenBy = { logs: this.#logs, clients: this.#clients, leaderships: this.#leaderships, notes: this.#notes };
@@ -145,6 +150,7 @@ export class Fold {
     this.#notes.addCommandNote(traced);
     this.#sceneDetector.onEvent(traced);
     if (event.type === "disk") return this.#conditions.add(traced, event);
+    this.#candidacies.add(traced, member, event);
     if (event.type === "retired") return this.#members.retire(traced, process);
     member.liveness = LIVENESS[event.type] ?? member.liveness;
     this.#members.addRunState(traced, member, event);
@@ -169,6 +175,7 @@ export class Fold {
       flights,
       landed,
       leaderships,
+      candidacies: this.#candidacies.takeChanges(),
       notes,
       faults,
       landmarks,
@@ -199,6 +206,7 @@ export class Fold {
       ...this.#conditions.view,
       violation: this.#violation,
       leaderships: { from: 0, leaderships: this.#leaderships.all },
+      candidacies: this.#candidacies.all,
       ...this.#notes.state(),
       scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
@@ -216,6 +224,7 @@ export class Fold {
       clients: this.#clients.state(),
       travelling: this.#flights.state(),
       leaderships: this.#leaderships.all,
+      candidacies: this.#candidacies.all,
       notes: this.#notes.state(),
       sceneDetector: this.#sceneDetector.state(),
       counts: this.counts,
@@ -275,6 +284,7 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
     leaderships: [],
+    candidacies: [],
     notes: { notes: [], faults: [], landmarks: [] },
     sceneDetector: { scenes: [], reported: [] },
     counts: { messages: 0, roles: 0 },

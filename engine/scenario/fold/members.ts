@@ -244,6 +244,7 @@ export class MemberViews {
         const figures = { from: event.from, index: event.why.prev.index, ...reasonParams(event.why) };
         return notes.add(traced, "append-refused", figures);
       }
+      case "campaign-refused":
       case "proposal-dropped":
       case "conf-change-refused":
       case "transfer-dropped":

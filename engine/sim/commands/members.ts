@@ -1,13 +1,15 @@
 /** Commands addressed to members. The simulator only forwards them. */
 import { BROKEN_RULES } from "../command.ts";
 import { isUp } from "../sim-process.ts";
-import { each, machine, memberIsUp, namedOnce, valid } from "./checks.ts";
+import { each, machine, memberIsUp, namedOnce, unless, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
     /** Member `to` asks the leader to transfer leadership to it. */
     transfer: { to: ProcessId };
+    /** The member starts an election, as if its election timer had expired. */
+    "time-out": { process: ProcessId };
     /** The member takes a snapshot and compacts its log. */
     snapshot: { process: ProcessId };
     /** Changes the settings of all members. */
@@ -24,6 +26,12 @@ export const MEMBERS = {
   transfer: {
     check: ({ to }, sim) => memberIsUp(to, sim),
     execute: (command, { machines }) => machines.ask(command.to, command),
+  },
+  "time-out": {
+    check: ({ process }, sim) =>
+      memberIsUp(process, sim) ??
+      unless(sim.core.processOf(process).state !== "paused", { rule: "already-paused", process }),
+    execute: (command, { machines }) => machines.ask(command.process, command),
   },
   snapshot: {
     check: ({ process }, sim) => memberIsUp(process, sim),

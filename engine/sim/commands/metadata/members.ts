@@ -27,6 +27,11 @@ export const MEMBERS_METADATA = {
     },
     strings: { "command.transfer": ["Transfer leadership to it", "把领导权移交给它"] },
   },
+  "time-out": {
+    range: { process: processId() },
+    generators: "Clock faults and partitions already make election timers expire early.",
+    strings: { "command.time-out": ["Time out now", "立即超时"] },
+  },
   snapshot: {
     range: { process: processId() },
     generators: {

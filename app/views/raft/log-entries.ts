@@ -1,0 +1,61 @@
+/** Describes the entries of the log grid in sentences. */
+import {
+  LOG_WINDOW,
+  type LogView,
+  type MemberView,
+  type ProcessId,
+  type SimulationView,
+} from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { cellAt, counts, entryLabel } from "../../playback/store/entries.ts";
+
+type Logs = Pick<SimulationView, "members" | "logs" | "leaderships">;
+
+export function cellState(member: Pick<MemberView, "applied" | "commit" | "durable">, index: number) {
+  if (index <= member.applied) return "applied";
+  if (index <= member.commit) return "committed";
+  return index <= member.durable ? "durable" : "volatile";
+}
+
+/** Whether earlier entries are missing because of the view's window, rather than because of a snapshot. */
+export function isCutShort({ firstIndex, cells }: LogView): boolean {
+  return firstIndex > 1 && cells.length >= LOG_WINDOW;
+}
+
+/** Describes one member's entry in full. */
+export function describeEntry({ text }: Language, view: Logs, id: ProcessId, index: number): string {
+  const [member, log] = [view.members.get(id), view.logs.get(id)];
+  const cell = cellAt(log, index);
+  if (log !== undefined && index < log.firstIndex)
+    return text(isCutShort(log) ? "log.older" : "log.compacted", { member: id, index: log.firstIndex - 1 });
+  if (member === undefined || cell === undefined) return text("log.none", { member: id, index });
+  const what = cell.kind === "no-op" ? text("log.kind.no-op") : text(`log.kind.${cell.kind}`, { label: cell.label });
+  return text("log.entry", {
+    member: id,
+    index,
+    what,
+    term: cell.term,
+    state: text(`log.state.${cellState(member, index)}`),
+  });
+}
+
+/** Describes the first entry at these indexes that no member knows to be committed. Null if there is none. */
+export function describeUncommitted({ text }: Language, view: Logs, indexes: readonly number[]): string | null {
+  const ids = [...view.members.keys()];
+  for (const index of indexes) {
+    // The entries inside a snapshot are unknown here.
+    if (ids.some((id) => index < (view.logs.get(id)?.firstIndex ?? 1))) continue;
+    const copies = ids.flatMap((id) => {
+      const cell = cellAt(view.logs.get(id), index);
+      return cell === undefined ? [] : { cell, isCommitted: counts(view, id, index) };
+    });
+    const open = copies.find(({ isCommitted }) => !isCommitted)?.cell;
+    if (open === undefined) continue;
+    return text(copies.some(({ isCommitted }) => isCommitted) ? "log.lost" : "log.open", {
+      words: entryLabel(open, text("entry.leads")),
+      count: copies.filter(({ cell }) => cell.term === open.term).length,
+      all: ids.length,
+    });
+  }
+  return null;
+}

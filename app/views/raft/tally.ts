@@ -1,0 +1,76 @@
+/** Derives the vote tally of a candidacy: the state of each voter's slot, and the reason for each denial. */
+import type { Candidacy, Note, ProcessId, SimulationView } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { majority } from "../../playback/store/conf.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
+
+/** In display order, so that the granted votes fill the tally towards the majority line. */
+const STATES = ["self", "granted", "in-flight", "denied", "no-reply"] as const;
+type SlotState = (typeof STATES)[number];
+type Traffic = Pick<SimulationView, "flights" | "members">;
+
+/** The latest candidacy of each candidate in the latest election, with the most relevant first. */
+export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {
+  const last = all.at(-1);
+  const rivals = all.filter(({ term }) => term === last?.term);
+  const latest = new Map(rivals.map((one) => [one.candidate, one]));
+  const rank = ({ outcome, pre }: Candidacy): number => (outcome === "open" ? 2 : outcome === "won" && !pre ? 1 : 0);
+  return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || a.id - b.id);
+}
+
+function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId, view: Traffic): SlotState {
+  const vote = votes[id];
+  if (id === candidate) return vote?.counted === true || outcome !== "open" ? "self" : "in-flight";
+  if (vote?.answer === "denied") return "denied";
+  if (vote?.counted === true) return "granted";
+  for (const flight of view.flights.values()) {
+    if (flight.lost !== null || flight.term !== term) continue;
+    const isRequest = flight.kind.endsWith("vote-request") && flight.from === candidate && flight.to === id;
+    const isReply = flight.kind === "vote-granted" && flight.from === id && flight.to === candidate;
+    if (isRequest || isReply) return "in-flight";
+  }
+  if (vote?.answer !== "granted") return "no-reply";
+  // A winner stops counting at the majority. Until then, a voter replies only once its vote is on disk.
+  if (outcome === "won") return "granted";
+  return outcome === "open" && (view.members.get(id)?.fsyncs ?? 0) > 0 ? "in-flight" : "no-reply";
+}
+
+export function slotsOf(candidacy: Candidacy, voters: readonly ProcessId[], view: Traffic) {
+  return voters
+    .map((id) => ({ id, state: slotState(candidacy, id, view) }))
+    .toSorted((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
+}
+
+/** The fewest further votes that would win. One vote can count in both halves of a joint configuration. */
+export function votesMissing({ halves, votes }: Candidacy): number {
+  const isCounted = (id: ProcessId): boolean => votes[id]?.counted === true && votes[id].answer === "granted";
+  const missing = halves.map((half) => Math.max(0, majority(half.length) - half.filter(isCounted).length));
+  const shared = halves[0]?.filter((id) => !isCounted(id) && halves[1]?.includes(id) === true).length ?? 0;
+  return Math.max(0, ...missing, missing.reduce((a, b) => a + b, 0) - shared);
+}
+
+/** A sentence for each vote that was denied, ignored or lost. Voters with the same reason share a sentence. */
+export function explainVotes(language: Language, candidacy: Candidacy, view: Traffic): readonly string[] {
+  const messages = RAFT_MESSAGES[language.lang];
+  const voters = [...new Set(candidacy.halves.flat())];
+  const groups = new Map<string, { ids: string[]; sentence: (ids: string) => string }>();
+  for (const { id, state } of slotsOf(candidacy, voters, view)) {
+    const vote = candidacy.votes[id];
+    if (vote === undefined || (state !== "denied" && state !== "no-reply")) continue;
+    const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, vote.reason);
+    const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
+    const key = sentence("");
+    groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], sentence });
+  }
+  return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
+}
+
+function describeReason(language: Language, candidate: ProcessId, reason: Note["figures"]): string {
+  if (reason["rule"] !== "log-up-to-date") return language.translateText("rule", String(reason["rule"]), reason);
+  const { newerLog, lastEntry } = RAFT_MESSAGES[language.lang];
+  const entry = (name: string): string => {
+    const [term = "", index = ""] = String(reason[name]).split("/");
+    return lastEntry(term, index);
+  };
+  return newerLog(candidate, entry("ours"), entry("theirs"));
+}

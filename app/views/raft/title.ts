@@ -1,0 +1,40 @@
+import type { ProcessId } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { cellAt } from "../../playback/store/entries.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { type ClusterStatus, linked } from "../cluster/headline.ts";
+import { describeStatus, statusText } from "../cluster/labels.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
+import { votesMissing } from "./tally.ts";
+
+/**
+ * The Raft view's headline. An election that can succeed takes priority over a leader that has lost quorum.
+ * @param slow whether a console request lasts long enough for its text to be read
+ */
+export function raftTitle(language: Language, view: Mirror, status: ClusterStatus, slow: boolean): string {
+  const messages = RAFT_MESSAGES[language.lang];
+  const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
+  const isElecting = status.is === "campaign" || status.is === "pre-campaign" || status.is === "alone";
+  if (isElecting && open !== undefined && open.term >= status.term) {
+    const needs = open.pre ? messages.needsPreVotes : messages.needs;
+    return needs(open.candidate, votesMissing(open), open.term);
+  }
+  if (status.is !== "leads") return describeStatus(language, status) + messages.stop;
+  const news = statusText(language, view, status.leader, slow);
+  if (news === null && isRepairing(view, status.leader, status.term))
+    return messages.repairs(status.leader, status.term);
+  return (news ?? describeStatus(language, status)) + messages.stop;
+}
+
+/** Whether a reachable follower has a conflicting entry, or lacks one from before the leader's term. */
+function isRepairing({ members, logs, cuts }: Mirror, leader: ProcessId, term: number): boolean {
+  const log = logs.get(leader);
+  const conf = members.get(leader)?.conf;
+  return [...(conf?.voters ?? []), ...(conf?.learners ?? [])].some((id) => {
+    const member = members.get(id);
+    if (member?.liveness !== "running" || member.term > term || !linked(cuts, leader, id)) return false;
+    const [own, wanted] = [cellAt(logs.get(id), member.lastIndex), cellAt(log, member.lastIndex)];
+    const conflicts = own !== undefined && member.lastIndex >= (log?.firstIndex ?? 1) && own.term !== wanted?.term;
+    return conflicts || (cellAt(log, member.lastIndex + 1)?.term ?? term) < term;
+  });
+}

@@ -1,0 +1,54 @@
+/** The Raft view: the vote tally, the log grid, and the faults that its controls inject. */
+import { AxeBuilder } from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import { member, openCluster, pause } from "./cluster.ts";
+import { expect, test } from "./harness.ts";
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+async function choose(page: Page, id: string, entry: string): Promise<void> {
+  await member(page, id).click({ button: "right" });
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+test("one click writes, and the page explains why a member that missed the write is denied a vote", async ({
+  page,
+}) => {
+  await openCluster(page);
+  await member(page, "n1").click();
+  await expect(page.getByText("Goes to n5, the leader")).toBeVisible();
+  await press(page, "Write x=1");
+  await expect(page.locator("[data-is=committed]", { hasText: "x=1" })).toHaveCount(4);
+  await expect(page.locator("[data-row=n2] [data-progress]")).toHaveText(["2", "3"]);
+  await expect(page.getByRole("button", { name: "Write x=2" })).toBeVisible();
+
+  await pause(page);
+  await member(page, "n1").click();
+  await choose(page, "n1", "Time out now");
+  const reason = page
+    .getByRole("region", { name: "Votes" })
+    .getByText(/voted no: its log .* more up to date than n1’s/);
+  await expect(async () => {
+    await press(page, "Step forward: event");
+    expect(await reason.count()).toBe(1);
+  }).toPass({ intervals: [0] });
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test("Time out now elects a follower, and a second partition adds a third side", async ({ page }) => {
+  await openCluster(page);
+  await choose(page, "n2", "Time out now");
+  await expect(page.getByRole("heading", { name: "n2 leads term 2." })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Votes" })).toContainText("5 of 5 · elected");
+  await expect(member(page, "n3")).toContainText("voted n2");
+
+  await pause(page);
+  await press(page, "Partition…");
+  await press(page, "Partition");
+  const sides = page.getByRole("group", { name: /^n\d/ });
+  await expect(sides).toHaveCount(2);
+  await press(page, "Partition…");
+  await page.getByRole("dialog").getByLabel("n5").selectOption({ label: "New side" });
+  await press(page, "Partition");
+  await expect(sides).toHaveText(["1 of 5: no quorum", "2 of 5: no quorum", "2 of 5: no quorum"]);
+});
