@@ -1,7 +1,7 @@
 /** The Raft view: the vote tally, the log grid, and the faults that its controls inject. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { member, openCluster, pause } from "./cluster.ts";
+import { member, openCluster, openPanel, pause } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -11,9 +11,7 @@ async function choose(page: Page, id: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("one click writes, and the page explains why a member that missed the write is denied a vote", async ({
-  page,
-}) => {
+test("one click writes, and the page explains why a vote was denied", async ({ page }) => {
   await openCluster(page);
   await member(page, "n1").click();
   await expect(page.getByText("Goes to n5, the leader")).toBeVisible();
@@ -23,20 +21,25 @@ test("one click writes, and the page explains why a member that missed the write
   await expect(page.getByRole("button", { name: "Write x=2" })).toBeVisible();
 
   await pause(page);
-  await member(page, "n1").click();
-  await choose(page, "n1", "Time out now");
-  const reason = page
-    .getByRole("region", { name: "Votes" })
-    .getByText(/voted no: its log .* more up to date than n1’s/);
-  await expect(async () => {
-    await press(page, "Step forward: event");
-    expect(await reason.count()).toBe(1);
-  }).toPass({ intervals: [0] });
+  await choose(page, "n2", "Time out now");
+  await choose(page, "n3", "Time out now");
+  await page.getByLabel("Speed").selectOption("0.01");
+  await press(page, "Play");
+  const votes = page.getByRole("region", { name: "Votes" });
+  await expect(votes).toContainText("n3 voted no: already voted for n3 in this term");
+  await pause(page);
+  await votes.getByRole("button", { name: "n3" }).click();
+  await expect(votes).toContainText("Votes for n3, term 2");
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
 test("Time out now elects a follower, and a second partition adds a third side", async ({ page }) => {
   await openCluster(page);
+  // With CheckQuorum, the voters would ignore a request that comes while the leader is alive.
+  await openPanel(page, "Cluster");
+  const checkQuorum = page.getByRole("checkbox", { name: "CheckQuorum" });
+  await checkQuorum.click();
+  await expect(checkQuorum).not.toBeChecked();
   await choose(page, "n2", "Time out now");
   await expect(page.getByRole("heading", { name: "n2 leads term 2." })).toBeVisible();
   await expect(page.getByRole("region", { name: "Votes" })).toContainText("5 of 5 · elected");

@@ -36,8 +36,6 @@ export const enFirst = {
 
   "stage.label": "The cluster",
   "stage.canvas": "Messages in flight",
-  "stage.hint": "Click a server to crash it. Drag across links to cut them. Circle servers to partition them.",
-  "stage.hint.touch": "Tap a server to crash it. Hold it for more.",
 
   "member.label.running": "{id}: {role}, term {term}",
   "member.hint.crash": "Press to crash it, M for its menu",

@@ -70,8 +70,6 @@ const zhRaft = {
   "stage.crash-leader": "让领导者宕机",
   "stage.partition": "分区…",
   "stage.heal": "全部重连",
-  "stage.hint": "点击服务器，让它宕机。划过链路，将其切断。圈住几台，形成分区。",
-  "stage.hint.touch": "轻点服务器，让它宕机。长按有更多操作。",
   "stage.lasso": "将 {inside} 与 {outside} 隔开",
   "stage.cuts": { other: "切断 {count} 条链路" },
   "stage.mends": { other: "恢复 {count} 条链路" },

@@ -61,7 +61,7 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
   const word = liveness === "running" ? runs : language.text(`liveness.${liveness}`);
   const name = Math.max(13 * scale, disc * 0.43);
   const isCompact = layout.compact === true;
-  // Text on the compact ring never shrinks, so a small circle leaves out the term.
+  // Text on the compact ring never shrinks, so a small circle has one line: a follower's term, or else the role.
   const showsTerm = server === null && (!isCompact || disc >= 26 * scale);
   const small = isCompact
     ? 13 * scale
@@ -129,7 +129,9 @@ export const Member = memo(function Member({ id, layout, actions, caught }: Prop
         {id}
       </text>
       <text className={css["word"]} y={showsTerm ? disc * 0.08 : disc * 0.3} fontSize={small}>
-        {word}
+        {!showsTerm && server === null && word === language.text("role.follower")
+          ? language.text("member.term", { term })
+          : word}
       </text>
       {showsTerm ? (
         <text className={css["term"]} y={disc * 0.08 + small * 1.15} fontSize={small}>

@@ -78,7 +78,7 @@ function splitRing(whole: StageLayout, grounds: readonly PartitionArea[]): Stage
   const { disc, points } = largestFit(scale, (radius) =>
     grounds.flatMap(({ ids, x, y, width, height }) => {
       const outer = rimOf(radius, scale);
-      const label = (width < 140 * scale ? 40 : 24) * scale;
+      const label = (width < 165 * scale ? 40 : 24) * scale;
       const wide = Math.max(0, width - 2 * outer);
       const box = {
         x: x + (width - wide) / 2,

@@ -89,6 +89,7 @@ export function LogGrid() {
         className={css["grid"]}
         style={{ "--columns": columns }}
         data-dense={flag(ids.length > ROOMY_MAX)}
+        data-requests={flag(view.etcd !== null)}
         data-narrow={flag(width < 480)}
         role="application"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex

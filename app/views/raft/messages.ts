@@ -8,7 +8,7 @@ export const RAFT_MESSAGES = defineMessages({
     needsPreVotes: (id: string, count: number, term: number) =>
       `${id} needs ${count === 1 ? "one more pre-vote" : `${count} more pre-votes`} to run for term ${term}.`,
     repairs: (id: string, term: number) => `${id} leads term ${term} and repairs the logs.`,
-    hint: "Click a member to crash it; right-click for more. Its ring is its election timer.",
+    hint: "Click a member to crash it, or right-click it for more faults. Its ring is its election timer.",
     touchHint: "Tap a member to crash it; hold it for more. Its ring is its election timer.",
     serverHint: "Click a server to crash it. Circle servers to partition them.",
 
@@ -26,7 +26,9 @@ export const RAFT_MESSAGES = defineMessages({
     ignored: (ids: string, reason: string) => `${ids} ignored the request: ${reason}.`,
     uncounted: (ids: string) => `${ids} voted yes, but the vote was not counted.`,
     newerLog: (candidate: string, ours: string, theirs: string) =>
-      `its log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
+      `the voter’s log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
+    alreadyVoted: (id: string) => `already voted for ${id} in this term`,
+    leaderAlive: (id: string) => `the leader, ${id}, was heard from less than an election timeout ago (CheckQuorum)`,
     lastEntry: (term: string, index: string) => (index === "0" ? "empty" : `term ${term}, index ${index}`),
 
     log: "Replicated log",
@@ -49,9 +51,9 @@ export const RAFT_MESSAGES = defineMessages({
     needs: (id, count, term) => `${id} 还差 ${count} 票就能成为任期 ${term} 的领导者。`,
     needsPreVotes: (id, count, term) => `${id} 还差 ${count} 张预投票才能竞选任期 ${term}。`,
     repairs: (id, term) => `${id} 领导任期 ${term}，正在修复日志。`,
-    hint: "点击成员使其崩溃，右键查看更多操作。外圈是它的选举计时器。",
-    touchHint: "轻触成员使其崩溃，长按查看更多操作。外圈是它的选举计时器。",
-    serverHint: "点击服务器使其崩溃。圈住服务器可制造分区。",
+    hint: "点击成员使其宕机，右键查看更多操作。外圈是它的选举计时器。",
+    touchHint: "轻触成员使其宕机，长按查看更多操作。外圈是它的选举计时器。",
+    serverHint: "点击服务器使其宕机。圈住服务器可制造分区。",
 
     votes: "选票",
     noElection: "还没有选举。最先超时的成员会请求投票。",
@@ -66,7 +68,9 @@ export const RAFT_MESSAGES = defineMessages({
     denied: (ids, reason) => `${ids} 拒绝投票${reason === "" ? "" : `：${reason}`}。`,
     ignored: (ids, reason) => `${ids} 忽略了请求：${reason}。`,
     uncounted: (ids) => `${ids} 投了赞成票，但没有被计入。`,
-    newerLog: (candidate, ours, theirs) => `它的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
+    newerLog: (candidate, ours, theirs) => `投票者的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
+    alreadyVoted: (id) => `本任期已投给 ${id}`,
+    leaderAlive: (id) => `不到一个选举超时之前还收到过领导者 ${id} 的消息（CheckQuorum）`,
     lastEntry: (term, index) => (index === "0" ? "空" : `任期 ${term}，索引 ${index}`),
 
     log: "复制日志",

@@ -36,6 +36,7 @@ it("the tally stays after the election", async () => {
 
 it("a member with a stale log that times out is denied, with the reason", async () => {
   const { view, states, sentences } = await play(
+    { type: "settings", settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] } },
     { type: "crash", process: N1 },
     { type: "write", client: C1, member: N5, value: "x=1" },
     1_000,
@@ -45,7 +46,7 @@ it("a member with a stale log that times out is denied, with the reason", async 
   );
   expect(states).toEqual(["self", "denied", "denied", "denied", "denied"]);
   expect(sentences.join()).toMatch(
-    /voted no: its log \(term 1, index 2\) is more up to date than n1’s \(term 1, index 1\)/,
+    /voted no: the voter’s log \(term 1, index 2\) is more up to date than n1’s \(term 1, index 1\)/,
   );
   const kinds = raftLanes(view, view.at, languageOf("en")).map(({ bands }) => bands.map(({ kind }) => kind));
   expect([kinds[0], kinds[2]]).toEqual([["committed"], ["granted", "denied"]]);
@@ -55,7 +56,7 @@ it("a pre-vote that is ignored because of the leader's lease says so", async () 
   const settings = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] } as const;
   const { candidacy, sentences } = await play({ type: "settings", settings }, { type: "time-out", process: N1 }, 850);
   expect(candidacy).toMatchObject({ candidate: N1, term: 2, pre: true });
-  expect(sentences.join()).toContain("ignored the request: it heard from a leader, n5");
+  expect(sentences.join()).toContain("ignored the request: the leader, n5, was heard from");
 });
 
 it("a leader that is told to time out says why it does not", async () => {

@@ -66,8 +66,11 @@ export function explainVotes(language: Language, candidacy: Candidacy, view: Tra
 }
 
 function describeReason(language: Language, candidate: ProcessId, reason: Note["figures"]): string {
-  if (reason["rule"] !== "log-up-to-date") return language.translateText("rule", String(reason["rule"]), reason);
-  const { newerLog, lastEntry } = RAFT_MESSAGES[language.lang];
+  const { newerLog, lastEntry, alreadyVoted, leaderAlive } = RAFT_MESSAGES[language.lang];
+  const { rule, vote, leader } = reason;
+  if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);
+  if (rule === "leader-lease") return leaderAlive(String(leader));
+  if (rule !== "log-up-to-date") return language.translateText("rule", String(rule), reason);
   const entry = (name: string): string => {
     const [term = "", index = ""] = String(reason[name]).split("/");
     return lastEntry(term, index);
