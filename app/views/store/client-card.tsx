@@ -3,8 +3,9 @@ import type { ComponentProps, ReactNode } from "react";
 import type { EtcdView, ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
 import css from "./cards.module.css";
-import { clientLabel, faultOf } from "./clients.ts";
+import { faultOf } from "./clients.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 
 export interface MenuTarget {

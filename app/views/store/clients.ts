@@ -1,12 +1,8 @@
-/** Names the store's clients, and finds the faults that affect them. */
+/** Finds the faults that affect the store's clients. */
 import { type EtcdView, isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 
 export type ClientFault = "crashed" | "paused" | "isolated";
-
-export function clientLabel({ console, programs }: EtcdView, id: ProcessId): string {
-  return id === console?.id ? "etcdctl" : (programs?.get(id)?.name ?? id);
-}
 
 /** Whether the user can crash or pause this client. External clients are real processes, and the console is the user. */
 export function isSimulatedClient({ console, programs }: EtcdView, id: ProcessId): boolean {

@@ -10,7 +10,8 @@ import {
 import type { Language } from "../../i18n/language.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { everLed, leaderId } from "../../playback/store/selectors.ts";
-import { clientLabel, faultOf } from "./clients.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
+import { faultOf } from "./clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 

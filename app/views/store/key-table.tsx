@@ -4,6 +4,7 @@ import type { EtcdView, KeyView, ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { useSelectedKey } from "../panels/etcd/selected-key.ts";
 import { changeSpans, type RevisionAxis } from "./axis.ts";
 import type { MenuTarget } from "./client-card.tsx";
 import { Columns } from "./columns.tsx";
@@ -11,7 +12,6 @@ import { LeaseCard } from "./lease-card.tsx";
 import { nextToExpire } from "./leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import type { KeyGroup } from "./rows.ts";
-import { useSelectedKey } from "./selected-key.ts";
 import css from "./store.module.css";
 
 interface Props {

@@ -3,7 +3,7 @@ import type { LeaseSpan, Micros } from "../../../engine/index.ts";
 import type { Fill } from "../../shared/draw/lanes.ts";
 import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
 import { faultBands, type LaneSource } from "../timeline/live-lanes.ts";
-import { clientLabel } from "./clients.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
 import { STORE_MESSAGES, type StoreStrings } from "./messages.ts";
 
 /** A lease's remaining time, as a fraction. It stays full while no leader counts it down. */

@@ -4,8 +4,9 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useConsole } from "../panels/etcd/use-console.ts";
+import { keyCount } from "../panels/etcd/keyspace.ts";
 import { STORE_MESSAGES } from "./messages.ts";
-import { KEY_ROWS_MAX, keyCount, type KeyRows } from "./rows.ts";
+import { KEY_ROWS_MAX, type KeyRows } from "./rows.ts";
 import css from "./store.module.css";
 
 const LOOKUP_LIMIT = 20;

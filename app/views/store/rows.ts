@@ -1,6 +1,6 @@
 /** Chooses the rows that the store shows, and groups keys by their lease. */
 import type { EtcdView, KeyView, LeaseView, WatchView } from "../../../engine/index.ts";
-import { clientLabel } from "./clients.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
 
 export const KEY_ROWS_MAX = 40;
 /** The number of leases that are shown although none of their keys has a row. */
@@ -64,11 +64,6 @@ function deletingLease({ changes }: KeyView, { leases }: EtcdView): LeaseView | 
   const last = changes.at(-1);
   const lease = leases.get(changes.at(-2)?.lease ?? "");
   return last?.type === "delete" && lease?.endedAt === last.at ? lease : undefined;
-}
-
-/** The number of live keys. The view itself keeps only those that changed last. */
-export function keyCount({ members }: EtcdView): number {
-  return [...members.values()].sort((a, b) => b.revision - a.revision)[0]?.keys ?? 0;
 }
 
 /** One row for each watch. A client library resumes a broken watch as a new one, which continues the same row. */

@@ -8,11 +8,12 @@ import { SUBJECT_SPECS } from "../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../playback/store/mirror.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
 import { linksOf } from "../cluster/gesture.ts";
+import { keyCount } from "../panels/etcd/keyspace.ts";
 import { changeSpans, revisionAxis } from "./axis.ts";
 import { storeHeadline } from "./headline.ts";
 import { clientLanes } from "./lanes.ts";
 import { STORE_MESSAGES } from "./messages.ts";
-import { KEY_ROWS_MAX, keyCount, keyRows, watchRows } from "./rows.ts";
+import { KEY_ROWS_MAX, keyRows, watchRows } from "./rows.ts";
 import { type Suggestion, suggestionsFor } from "./suggestions.ts";
 
 const id = (name: string) => name as ProcessId;

@@ -1,7 +1,8 @@
 /** Derives the "Try next" actions from the store. Each kind keeps its position, so that the buttons do not move. */
 import { type Command, type EtcdView, isDown } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { clientLabel, isSimulatedClient } from "./clients.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
+import { isSimulatedClient } from "./clients.ts";
 import { expiringLeases } from "./leases.ts";
 import type { StoreStrings } from "./messages.ts";
 

@@ -4,11 +4,10 @@ import type { EtcdView, KeyChange, KeyView } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
-import { keyCount } from "../../store/rows.ts";
-import { useSelectedKey } from "../../store/selected-key.ts";
+import { useSelectedKey } from "./selected-key.ts";
 import { useThrottledView } from "../use-throttled-view.ts";
 import css from "./etcd.module.css";
-import { changeAt, keysInOrder } from "./keyspace.ts";
+import { changeAt, keyCount, keysInOrder } from "./keyspace.ts";
 
 export default function HistoryPanel() {
   const text = useText();

@@ -11,3 +11,8 @@ export function changeAt({ changes }: KeyView, revision: number): KeyChange | nu
 export function keysInOrder({ keys }: EtcdView): readonly KeyView[] {
   return [...keys.values()].toSorted((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
 }
+
+/** The number of live keys. The view itself keeps only those that changed last. */
+export function keyCount({ members }: EtcdView): number {
+  return [...members.values()].sort((a, b) => b.revision - a.revision)[0]?.keys ?? 0;
+}

@@ -4,7 +4,7 @@ import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { SpanRing } from "../../../shared/ui/span-ring.tsx";
-import { clientLabel } from "../../store/clients.ts";
+import { clientLabel } from "./client-label.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 

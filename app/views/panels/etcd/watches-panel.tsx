@@ -3,7 +3,7 @@ import { memo } from "react";
 import type { WatchView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
-import { clientLabel } from "../../store/clients.ts";
+import { clientLabel } from "./client-label.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
