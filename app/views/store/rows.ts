@@ -1,6 +1,6 @@
 /** Chooses the rows that the store shows, and groups keys by their lease. */
 import type { EtcdView, KeyView, LeaseView, WatchView } from "../../../engine/index.ts";
-import { clientLabel } from "./clients.ts";
+import { clientLabel } from "../panels/etcd/client-label.ts";
 
 export const KEY_ROWS_MAX = 40;
 /** The number of leases that are shown although none of their keys has a row. */
