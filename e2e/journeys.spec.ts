@@ -347,8 +347,8 @@ test("locks: a paused holder still believes it holds the lock, and its late writ
   await page.getByRole("link", { name: "Paused holder: Redis token" }).click();
   await expect(page.getByRole("heading", { name: /is the primary$/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await openPanel(page, "Lock");
-  await expect(page.getByRole("tabpanel").getByText(/^A and B both claimed the lock/)).toBeVisible();
-  await expect(page.getByRole("tabpanel").getByText("1 update was lost")).toBeVisible();
+  await openPanel(page, "History");
+  await expect(page.getByRole("complementary").getByText(/^A and B both claimed the lock/)).toBeVisible();
+  await expect(page.getByRole("complementary").getByText("1 update was lost")).toBeVisible();
   await page.screenshot({ path: ".tmp/shots/lock-overlap.png" });
 });

@@ -65,7 +65,7 @@ test("a story built by hand: a client is isolated and reconnected", async ({ pag
   await form.getByRole("combobox", { name: "Inject a fault" }).selectOption({ label: "wall clock jumps ahead" });
   await form.getByRole("button", { name: "Inject" }).click();
   await openPanel(page, "Events");
-  await expect(page.getByRole("tabpanel").getByText(/clock/i).first()).toBeVisible();
+  await expect(page.getByRole("complementary").getByText(/clock/i).first()).toBeVisible();
 });
 
 test("the form shows a story's parameter overrides; a new lab has none, and its link keeps its release", async ({
@@ -76,9 +76,10 @@ test("the form shows a story's parameter overrides; a new lab has none, and its 
   await openPanel(page, "Lab");
   const exceptions = page.getByRole("group", { name: "Overrides in this lab" });
   await expect(exceptions).toContainText("A · Time in critical section: 60 s");
-  await page.getByRole("slider", { name: "Time in critical section" }).fill("2");
+  await page.getByRole("spinbutton", { name: "Time in critical section" }).fill("2");
   await expect(exceptions).toHaveCount(0);
-  await page.getByRole("combobox", { name: "Lock" }).selectOption("zookeeper/mended");
+  await page.getByRole("combobox", { name: "Program", exact: true }).selectOption("mended");
+  await expect(page.getByRole("banner")).not.toContainText("waiter");
   await expect(page.getByRole("combobox", { name: "Release" })).toHaveValue("3.9.6");
   await page.getByRole("combobox", { name: "Release" }).selectOption("3.8.0");
   await page.getByRole("checkbox", { name: "A locks twice" }).check();
@@ -91,6 +92,6 @@ test("the form shows a story's parameter overrides; a new lab has none, and its 
   const link = await shareLink(page);
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByText("ZooKeeper 3.8.0")).toBeVisible();
+  await expect(other.getByRole("main").getByText("ZooKeeper 3.8.0")).toBeVisible();
   await expect(other.getByText("its second mutex waits")).toBeVisible();
 });

@@ -40,7 +40,6 @@ const SCREENSHOTS = {
     await page.locator("[data-liveness=crashed]").first().waitFor();
     await page.locator("[data-role=leader]").waitFor();
     await page.keyboard.press("Space");
-    await openPanel(page, "log", 1);
   },
   async console(page) {
     await openSandbox(page, "etcd");
@@ -56,10 +55,9 @@ const SCREENSHOTS = {
   },
   async locks(page) {
     await page.goto("/?sandbox&story=fair-lock&speed=1");
-    await page.locator("[data-standing=holds]").first().waitFor();
-    await page.locator("[data-standing=waits]").first().waitFor();
+    await page.locator("[data-belief=true]").first().waitFor();
+    await page.locator("[data-arrow]").first().waitFor();
     await page.keyboard.press("Space");
-    await openPanel(page, "code", 2);
   },
   async "space-time"(page) {
     await page.goto("/?story=pause-open-write&autoplay=0");
@@ -149,17 +147,4 @@ async function capture(site, screenshots) {
 async function openSandbox(page, subject) {
   await page.goto(`/?sandbox=${subject}&seed=7&speed=1`);
   await page.locator("[data-role=leader]").first().waitFor();
-}
-
-/**
- * @param {Page} page
- * @param {string} id the panel's id, as links store it
- * @param {number} tab the index of its tab
- */
-async function openPanel(page, id, tab) {
-  await page.getByRole("tab").nth(tab).click();
-  const panel = page.locator(`[data-panel=${id}]`);
-  await panel.waitFor();
-  const folded = panel.locator("> h2 > [aria-expanded=false]");
-  if (await folded.isVisible()) await folded.click();
 }

@@ -102,5 +102,5 @@ test("the page says who deleted a lock", async ({ page }) => {
     .locator("input[type=file]")
     .setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(report.runFile()) });
   await expect(page.getByText(`${lost[0]?.by} deleted the key of ${lost[0]?.client} for job.`).first()).toBeVisible();
-  await expect(page.locator("[data-mark=expiry]")).toHaveAttribute("title", "deleted");
+  await expect(page.getByRole("slider").getByTitle("deleted", { exact: true })).toHaveCount(1);
 });

@@ -7,6 +7,7 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import css from "./drawer.module.css";
 import { type Panel, setPanelOpen, toggleDrawer, usePanelState } from "./panel-state.ts";
+import { focusOnMount } from "../../shared/ui/focus.ts";
 
 export function Drawer({ panels }: { readonly panels: readonly Panel[] }) {
   const messages = useMessages(FRAME_MESSAGES);
@@ -21,7 +22,7 @@ export function Drawer({ panels }: { readonly panels: readonly Panel[] }) {
       <header>
         {messages[name]}
         <Button
-          autoFocus={navigator.userActivation.isActive}
+          ref={focusOnMount}
           look="quiet"
           square
           aria-label={messages.close}

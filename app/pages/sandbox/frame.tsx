@@ -20,6 +20,7 @@ import { usePageKeys } from "./page-keys.ts";
 import { type Panel, usePanelState } from "./panel-state.ts";
 import { usePanels } from "./use-panels.tsx";
 import { useShowPanel } from "./use-show-panel.ts";
+import { focusOnMount } from "../../shared/ui/focus.ts";
 
 const Problems = lazyPanel(() => import("../../views/cluster/panics.tsx"));
 const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
@@ -62,7 +63,7 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
           <div className={css["stage"]}>
             <div className={css["banner"]}>
               {isExpanded ? (
-                <Button autoFocus onClick={() => usePanelState.setState({ isClusterExpanded: false })}>
+                <Button ref={focusOnMount} onClick={() => usePanelState.setState({ isClusterExpanded: false })}>
                   ← {messages.collapse[kind]}
                 </Button>
               ) : null}

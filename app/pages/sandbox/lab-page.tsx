@@ -4,7 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { LockPageHeadline } from "../../views/cluster/lock-headline.tsx";
+import { LockPageHeadline } from "../../views/lock/headline.tsx";
 import { Debugger } from "../../views/debugger/debugger.tsx";
 import { lockLanes } from "../../views/lock/lanes.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";

@@ -12,7 +12,6 @@ import { readRunState } from "../../playback/store/run-state.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { type LockSummary, lockSummarySelector } from "./lock-summary.ts";
 import css from "./stage.module.css";
-import { Headline } from "../sandbox/parts.tsx";
 
 /** A story in which two holders both write to the resource, and the same story with fencing. */
 const LOST_UPDATE_STORY = "pause-open-write";
@@ -34,22 +33,7 @@ export default function LockHeadline() {
   );
 }
 
-/** The headline of the lock sandbox. */
-export function LockPageHeadline() {
-  const verdict = useVerdict();
-  return (
-    verdict && (
-      <>
-        <div role="status">
-          <Headline title={verdict.title}>{verdict.detail}</Headline>
-        </div>
-        {verdict.next}
-      </>
-    )
-  );
-}
-
-function useVerdict() {
+export function useVerdict() {
   const language = useLanguage();
   const player = usePlayer();
   const summary = useRunState(useMemo(() => lockSummarySelector(), []));

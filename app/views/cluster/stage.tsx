@@ -7,7 +7,6 @@ import {
   type ReactNode,
   Suspense,
   useCallback,
-  useContext,
   useEffect,
   useId,
   useMemo,
@@ -28,7 +27,6 @@ import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { Canvases } from "./canvases.tsx";
 import { Client, Tile } from "./client.tsx";
-import { StageExtension } from "./extension.ts";
 import { layoutRing, layoutStage, type StageLayout } from "./geometry.ts";
 import type { Gesture } from "./gesture.ts";
 import { headlineSelector } from "./headline.ts";
@@ -86,17 +84,15 @@ export function Stage({ onWrite, compact = false }: Props) {
   const opened = useInteraction((interaction) => interaction.opened);
   const interaction = interactionOf(runId);
 
-  const extension = useContext(StageExtension);
   const sides = useView(sidesOf);
   const typed = useView(({ etcd }) => (etcd?.console ?? null) !== null);
   const isRegister = useRunState(subjectOf) === "raft";
   const whole = useMemo(() => {
     if (size === null) return null;
     const box = { width: Math.max(1, size.width), height: Math.max(1, size.height), scale: palette.scale };
-    if (extension) return extension.arrange(members, box);
     if (!compact) return layoutStage(members, clients, box.width, box.height, box.scale, resource);
     return layoutRing(members, isRegister ? [] : [...clients, ...(resource === null ? [] : [resource])], box);
-  }, [members, clients, size, palette.scale, resource, extension, compact, isRegister]);
+  }, [members, clients, size, palette.scale, resource, compact, isRegister]);
   const layout = useMoving(useMemo(() => whole && layoutSplit(whole, sides), [whole, sides]));
 
   const isRing = layout?.compact === true;
@@ -150,7 +146,6 @@ export function Stage({ onWrite, compact = false }: Props) {
       {layout === null ? null : (
         <>
           <Suspense fallback={null}>{layout.grounds.length === 0 ? null : <PartitionAreas layout={layout} />}</Suspense>
-          {extension && <extension.Layer layout={layout} />}
           <svg className={css["layer"]} width={layout.width} height={layout.height} aria-hidden>
             {members.map((id) => (
               <Track key={id} id={id} layout={layout} />
@@ -193,8 +188,6 @@ export function Stage({ onWrite, compact = false }: Props) {
             <Suspense fallback={null}>
               <LockHeadline />
             </Suspense>
-          ) : extension ? (
-            <extension.Headline />
           ) : null}
         </ClusterHeadline>
       )}

@@ -13,17 +13,19 @@ import { useSelectedClient } from "../debugger/selection.ts";
 import { cardText, type ClientRow, statusText } from "./card-text.ts";
 import css from "./clients.module.css";
 import { LOCK_MESSAGES } from "./messages.ts";
+import { Lease } from "./queue.tsx";
 
 const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 
 interface CardProps {
   readonly lab: LabView;
   readonly row: ClientRow;
+  readonly terms: { readonly order: string; readonly lease: string };
   /** False if the client also has a tile, which then carries its status for screen readers. */
   readonly isNamed: boolean;
 }
 
-export function ClientCard({ lab, row, isNamed }: CardProps) {
+export function ClientCard({ lab, row, terms, isNamed }: CardProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
@@ -72,6 +74,12 @@ export function ClientCard({ lab, row, isNamed }: CardProps) {
       <p className={css["truth"]} title={truth}>
         {truth}
       </p>
+      {row.place === null ? null : (
+        <div className={css["entry"]}>
+          <span>{row.place.order === null ? null : `${terms.order} ${row.place.order}`}</span>
+          <Lease label={terms.lease} place={row.place} />
+        </div>
+      )}
       <div className={css["faults"]}>
         {isDown(liveness) ? (
           action(language.text("lab.restart"), { type: "restart", process: id })

@@ -23,9 +23,22 @@ export const lockLanes: LaneSource = (run, end, language) => {
   const writes = (lab.resource?.writes ?? []).flatMap(({ client, at, taken, lostUpdate }) =>
     taken && !lostUpdate
       ? []
-      : { client, band: { kind: taken ? "lost" : "refused", from: at, to: at + 1, label: "" } satisfies StoryBand },
+      : {
+          client,
+          band: {
+            kind: taken ? "lost" : "refused",
+            from: at,
+            to: at + 1,
+            label: taken ? messages.staleWrite : messages.refusedWrite,
+          } satisfies StoryBand,
+        },
   );
-  const bands = [...holds, ...writes];
+  const expiries = lab.held.flatMap(({ client, to, expired }) =>
+    expired === true && to !== null
+      ? { client, band: { kind: "refused", from: to, to: to + 1, label: messages.expired } satisfies StoryBand }
+      : [],
+  );
+  const bands = [...holds, ...expiries, ...writes];
   const lane = (
     name: string,
     keep: (one: (typeof bands)[number]) => boolean,

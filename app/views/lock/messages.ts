@@ -66,6 +66,9 @@ const EN = {
   holdsLock: "holds the lock",
   stale: "stale holder",
   staleLane: "stale",
+  expired: "expired",
+  staleWrite: "stale write",
+  refusedWrite: "write refused",
 };
 
 const ZH: typeof EN = {
@@ -122,6 +125,9 @@ const ZH: typeof EN = {
   holdsLock: "持有锁",
   stale: "过期的持有者",
   staleLane: "过期",
+  expired: "已过期",
+  staleWrite: "过期写入",
+  refusedWrite: "写入被拒绝",
 };
 
 export const LOCK_MESSAGES = defineMessages({ en: EN, zh: ZH });

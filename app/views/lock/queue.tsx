@@ -20,9 +20,11 @@ interface Props {
   /** The number of entries after those that are shown. */
   readonly hidden: number;
   readonly columns: number;
+  /** The rows that have a client card. On a phone, the card shows their entry. */
+  readonly carded: readonly LockRow[];
 }
 
-export function Queue({ lab, system, shown, hidden, columns }: Props) {
+export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   const messages = useMessages(LOCK_MESSAGES);
   const isListing = goalOf(lab) === "listing";
   if (lab.row !== undefined)
@@ -41,6 +43,7 @@ export function Queue({ lab, system, shown, hidden, columns }: Props) {
             {...{ row, system }}
             place={row.place}
             lock={lab.lock}
+            isOnCard={carded.includes(row)}
             rank={isListing ? messages.listed : row.holds === true ? messages.holder : messages.place(i + 1)}
             watchesPrevious={row.place.watches === shown[i - 1]?.place?.identity}
           />
@@ -58,6 +61,7 @@ interface EntryProps {
   readonly lock: string;
   readonly rank: string;
   readonly watchesPrevious: boolean;
+  readonly isOnCard: boolean;
 }
 
 /** In these systems each client has a key of its own. In the others, one object names its owner. */
@@ -65,7 +69,7 @@ const HAS_OWN_KEYS: ReadonlySet<System> = new Set(["etcd", "zookeeper"]);
 /** These describe the entry rather than its client, so the client's card does not show them. */
 const REMARKABLE: ReadonlySet<LockRow["lockStatus"]> = new Set(["left", "by-hand", "second"]);
 
-const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious }: EntryProps) {
+const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevious, isOnCard }: EntryProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const terms = messages.systems[system];
@@ -78,6 +82,7 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
     <li
       className={css["entry"]}
       data-holds={row.holds === true ? "" : undefined}
+      data-on-card={isOnCard ? "" : undefined}
       data-arrow={watchesPrevious ? "" : undefined}
     >
       <p>
@@ -106,7 +111,7 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
 });
 
 /** The time left, as text and as a bar. Both are written on each frame, outside React. */
-function Lease({ label, place }: { readonly label: string; readonly place: QueuePlace }) {
+export function Lease({ label, place }: { readonly label: string; readonly place: QueuePlace }) {
   const { seconds } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();

@@ -83,13 +83,13 @@ function Layers({ lab, config, room }: LayersProps) {
         subtitle={<span className={css["subtitle"]}>{find(`lock.ordered.${lab.lab}`)}</span>}
         actions={<MiniCluster />}
       >
-        <Queue {...{ lab, system, shown, columns }} hidden={entries.length - shown.length} />
+        <Queue {...{ lab, system, shown, columns }} carded={cards} hidden={entries.length - shown.length} />
         <ServerState lab={lab} release={serversLabel(config)} />
       </Card>
       <Wires wires={wires} columns={columns} />
       <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
         {cards.map((row) => (
-          <ClientCard key={row.client.id} lab={lab} row={row} isNamed={!isCrowd} />
+          <ClientCard key={row.client.id} lab={lab} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
         ))}
         {isCrowd ? <ClientTiles rows={clients} selected={focus} /> : null}
       </div>

@@ -22,9 +22,6 @@ export const clientLanes: LaneSource = (run, end, language) => {
   const { etcd } = run;
   if (etcd === null) return [];
   const spans = [...etcd.leaseSpans.values()];
-  // Only a member's restart is among the faults. A client's is a scene.
-  const restarts = run.scenes.filter(({ what }) => what === "restarted");
-  const faults = [...run.faults, ...restarts].sort((a, b) => a.event - b.event);
   return [...run.clients.keys()].sort().flatMap((id): StoryLane[] => {
     if (etcd.programs?.has(id) === true) return [];
     const leases = leaseBands(
@@ -32,7 +29,7 @@ export const clientLanes: LaneSource = (run, end, language) => {
       end,
       STORE_MESSAGES[language.lang],
     );
-    const bands = [...leases, ...faultBands({ ...run, faults }, id, end, language)];
+    const bands = [...leases, ...faultBands(run, id, end, language)];
     return bands.length === 0 ? [] : [{ name: clientLabel(etcd, id), bands, main: false }];
   });
 };

@@ -36,7 +36,11 @@ function changeBy({ what, process, figures }: Note, id: ProcessId): Partial<Reco
 }
 
 /** The spans in which a process was down, paused, or cut off from the majority. */
-export function faultBands({ faults }: Mirror, id: ProcessId, end: Micros, { find, lang }: Language): StoryBand[] {
+export function faultBands(run: Mirror, id: ProcessId, end: Micros, { find, lang }: Language): StoryBand[] {
+  // A client's restart is a scene, and is not among the faults.
+  const restarts = run.members.has(id) ? [] : run.scenes.filter(({ what }) => what === "restarted");
+  const faults = [...run.faults, ...restarts].toSorted((a, b) => a.event - b.event);
+  const liveness = (run.lab?.clients.find((client) => client.id === id) ?? run.clients.get(id))?.liveness;
   return (["split", "frozen", "down"] as const).flatMap((kind) => {
     const bands: StoryBand[] = [];
     let start: Note | null = null;
@@ -49,7 +53,8 @@ export function faultBands({ faults }: Mirror, id: ProcessId, end: Micros, { fin
       if (isOn === false && start !== null) close(start, note.at);
       if (isOn !== undefined) start = isOn ? (start ?? note) : null;
     }
-    if (start !== null) close(start, end);
+    // If the restart has dropped out of the scenes, only the crash is marked.
+    if (start !== null) close(start, kind === "down" && liveness === "running" ? 0 : end);
     return bands;
   });
 }
@@ -70,7 +75,7 @@ export function networkLanes({ faults }: Mirror, end: Micros, { find, lang }: La
   return bands.length === 0 ? [] : [{ name: FRAME_MESSAGES[lang].network, bands, main: false }];
 }
 
-/** One lane for all servers: which one leads or is the primary, and a cross at each crash. */
+/** One lane for all servers: which one leads or is the primary, and a cross at each crash or deleted lock. */
 export function clusterLane(run: Mirror, end: Micros, language: Language): StoryLane {
   const { leadsNamed, primary } = FRAME_MESSAGES[language.lang];
   const spans =
@@ -81,6 +86,10 @@ export function clusterLane(run: Mirror, end: Micros, language: Language): Story
     .flatMap((id) => faultBands(run, id, end, language))
     .flatMap((band) => (band.kind === "down" ? { ...band, to: band.from + 1, label: "" } : []));
   const leading = spans.map(({ from, to, label }): StoryBand => ({ kind: "leads", from, to: to ?? end, label }));
+  const marks = run.landmarks.flatMap(({ what, at }): StoryBand[] => {
+    const label = language.find(`timeline.${what}`);
+    return label === null ? [] : [{ kind: "refused", from: at, to: at + 1, label }];
+  });
   const [first = "", ...others] = run.memberIds;
-  return { name: [first, ...others.slice(-1)].join("–"), bands: [...leading, ...crashes], main: false };
+  return { name: [first, ...others.slice(-1)].join("–"), bands: [...leading, ...crashes, ...marks], main: false };
 }

@@ -92,7 +92,6 @@ async function frames(
   const { page, cdp } = await newPage();
   await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
   await play(page, site, speed, run);
-  await page.getByRole("tab", { name: "State" }).click();
   await page.waitForTimeout(2_000);
   const before = await taskSeconds(cdp);
   const intervals = await frameIntervals(page, FRAMES_MS);

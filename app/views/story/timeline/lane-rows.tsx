@@ -22,6 +22,7 @@ export function LaneRows({ lanes, axis }: { readonly lanes: readonly StoryLane[]
               key={`${band.kind} ${band.from} ${band.label}`}
               className={css["band"]}
               data-kind={band.kind}
+              title={band.label}
               style={{ left: `${x}%`, width: `${width}%` }}
             >
               {fill === null ? null : (
