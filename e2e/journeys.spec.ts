@@ -343,7 +343,7 @@ test("locks: a paused holder still believes it holds the lock, and its late writ
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
   await openPanel(page, "Stories");
-  await page.getByText("Redis: SET NX PX with a token").click();
+  await page.getByRole("complementary").getByText("Redis: SET NX PX with a token").click();
   await page.getByRole("link", { name: "Paused holder: Redis token" }).click();
   await expect(page.getByRole("heading", { name: /is the primary$/ })).toBeVisible();
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });

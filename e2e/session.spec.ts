@@ -98,6 +98,7 @@ test("a story keeps its scene on reload, and Back returns to it after Take over"
   await page.reload();
   await expect(scene).toHaveText(text, { useInnerText: true });
   await button(page, "Take over").click();
+  await expect(button(page, "Reset")).toBeVisible();
   await crashN1(page);
   await page.goBack();
   await expect(scene).toHaveText(text, { useInnerText: true });

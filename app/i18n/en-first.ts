@@ -34,6 +34,7 @@ export const enFirst = {
   "head.committed": "committed up to {index}",
   "head.nothing-committed": "nothing committed yet",
 
+  "log.table": "Log indexes",
   "stage.label": "The cluster",
   "stage.canvas": "Messages in flight",
 

@@ -509,7 +509,6 @@ export const enRest = {
   "log.state.committed": "committed",
   "log.state.durable": "on disk, not committed",
   "log.state.volatile": "not yet on disk",
-  "log.table": "Log indexes",
   "log.column.member": "Member",
   "log.column.last": "Last index",
   "log.column.durable": "On disk",

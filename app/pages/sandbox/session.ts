@@ -8,7 +8,7 @@ import type { LivePlayback } from "../../playback/live/controls.ts";
 import { startRun } from "../../playback/live/start.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 import { type SandboxKind, subjectOf } from "../../playback/store/selectors.ts";
-import { currentEntry, updateEntry } from "../../shared/url/history.ts";
+import { currentEntry, onHistoryMove, pushUrl, updateEntry } from "../../shared/url/history.ts";
 import { parseParams, replaceUrl, runUrl } from "../../shared/url/location.ts";
 import { usePanelState } from "./panel-state.ts";
 import { loadRun, mayHavePasswords, saveRun } from "./saved-runs.ts";
@@ -38,8 +38,7 @@ export class Session {
     });
     addEventListener("pagehide", () => this.#save());
     document.addEventListener("visibilitychange", () => this.#save());
-    // Entering the same link again fires `popstate`, but not `hashchange`.
-    addEventListener("popstate", () => void this.#onHistoryMove());
+    onHistoryMove((changesDepth) => void this.#onHistoryMove(changesDepth));
   }
 
   get #state() {
@@ -65,7 +64,7 @@ export class Session {
     const { spec } = this.#state;
     if (kind === subjectOf(this.#state)) return;
     this.#save();
-    history.pushState(null, "", runUrl({ sandbox: URL_NAMES[kind] }));
+    pushUrl(runUrl({ sandbox: URL_NAMES[kind] }));
     usePanelState.setState({ isClusterExpanded: false });
     const request = this.#player.latestRequest;
     await this.openEntry();
@@ -84,12 +83,13 @@ export class Session {
     await startRun(this.#player, { search: location.search, hash: location.hash });
   }
 
-  async #onHistoryMove(): Promise<void> {
+  async #onHistoryMove(changesDepth: boolean): Promise<void> {
     const { sandbox, runKey } = currentEntry();
+    const isSameRun = runKey === this.#key && sandbox === subjectOf(this.#state);
     // Entries for full-screen views share their run with the entry before them.
-    if (runKey === this.#key && sandbox === subjectOf(this.#state)) return;
+    if (isSameRun && (changesDepth || location.hash === "")) return;
     this.#save();
-    if (runKey !== undefined || location.hash === "") return await this.openEntry();
+    if (!isSameRun && (runKey !== undefined || location.hash === "")) return await this.openEntry();
     const { redirectToRelease, isLink } = await import("../../shared/link/releases.ts");
     if (!isLink(location.hash) || (await redirectToRelease())) return;
     this.#nextKey = newKey();

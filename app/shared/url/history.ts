@@ -18,6 +18,24 @@ export function updateEntry(fields: HistoryEntry): void {
   history.replaceState({ ...currentEntry(), ...fields }, "");
 }
 
+/** The depth of the entry that the page last showed. */
+let shownDepth = 0;
+
+/** Calls the listener when the user moves in the history, or enters the current link again, which changes nothing. */
+export function onHistoryMove(listener: (changesDepth: boolean) => void): void {
+  shownDepth = currentEntry().depth ?? 0;
+  addEventListener("popstate", () => {
+    const before = shownDepth;
+    shownDepth = currentEntry().depth ?? 0;
+    listener(shownDepth !== before);
+  });
+}
+
+export function pushUrl(url: string): void {
+  history.pushState(null, "", url);
+  shownDepth = 0;
+}
+
 /**
  * Adds an entry for a full-screen view, so that Back closes it. A frame shares its host's history, so it adds none.
  * @returns a function that removes the entry, for when the view is closed in another way
@@ -27,6 +45,7 @@ export function pushView(close: () => void): () => void {
   const depth = (currentEntry().depth ?? 0) + 1;
   const onMove = (): void => void ((currentEntry().depth ?? 0) < depth && close());
   history.pushState({ ...currentEntry(), depth }, "");
+  shownDepth = depth;
   addEventListener("popstate", onMove);
   return () => {
     removeEventListener("popstate", onMove);

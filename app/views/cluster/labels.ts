@@ -82,7 +82,8 @@ export function carriedLabel(
  * A headline that takes priority over naming the leader: a partition, or the user's request in progress.
  * @param slow whether a request lasts long enough for its text to be read
  */
-export function statusText({ text }: Language, view: Mirror, leader: string, slow: boolean): string | null {
+export function statusText(language: Language, view: Mirror, leader: string, slow: boolean): string | null {
+  const { text } = language;
   const sides = sidesOf(view);
   if (sides.length === 2) {
     const rival = sides
@@ -90,6 +91,11 @@ export function statusText({ text }: Language, view: Mirror, leader: string, slo
       ?.find((id) => view.members.get(id)?.role === "leader");
     return rival === undefined ? text("head.sides", { leader }) : text("head.rivals", { leader, rival });
   }
+  return requestText(language, view, slow);
+}
+
+/** The progress of the user's request, if it is `slow` enough to read. */
+export function requestText({ text }: Language, view: Mirror, slow: boolean): string | null {
   const scenesOfRequest = slow ? requestScenes(view.scenes) : [];
   const last = scenesOfRequest.at(-1);
   if (last === undefined || isOver(scenesOfRequest)) return null;

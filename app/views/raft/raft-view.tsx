@@ -10,7 +10,6 @@ import { useMedia } from "../../shared/ui/use-media.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../cluster/headline.ts";
 import { headlineDetails } from "../cluster/labels.ts";
-import StageTools from "../cluster/stage-tools.tsx";
 import { Stage } from "../cluster/stage.tsx";
 import { Card, Headline } from "../sandbox/parts.tsx";
 import { LogGrid } from "./log-grid.tsx";
@@ -19,6 +18,8 @@ import css from "./raft.module.css";
 import { raftTitle } from "./title.ts";
 import { VoteTally } from "./vote-tally.tsx";
 import { WriteButton } from "./write-button.tsx";
+
+const StageTools = lazyPanel(() => import("../cluster/stage-tools.tsx"));
 
 const Unstarted = lazyPanel(() => import("../cluster/recovery/unstarted.tsx"));
 
@@ -35,7 +36,11 @@ export function RaftControls() {
         <Stage compact onWrite={isRegister ? () => show("write") : undefined} />
       </div>
       {isRaft ? <VoteTally /> : null}
-      <StageTools />
+      <div className={css["tools"]}>
+        <Suspense>
+          <StageTools />
+        </Suspense>
+      </div>
       <p className={css["hint"]}>{isRaft ? messages[isTouch ? "touchHint" : "hint"] : messages.serverHint}</p>
     </>
   );

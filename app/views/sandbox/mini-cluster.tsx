@@ -3,7 +3,7 @@ import { type KeyboardEvent, type MouseEvent, Suspense, use, useId, useMemo, use
 import { isDown, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { usePlayer, useView } from "../../playback/live/use.ts";
+import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
 import { crashLeader } from "../../playback/playback.ts";
 import {
   confPlaceOf,
@@ -18,7 +18,7 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../cluster/headline.ts";
-import { describeStatus, headlineDetails, memberName } from "../cluster/labels.ts";
+import { describeStatus, headlineDetails, memberName, requestText } from "../cluster/labels.ts";
 import StageSummary from "../cluster/stage-summary.tsx";
 import { FRAME_MESSAGES } from "./messages.ts";
 import css from "./sandbox.module.css";
@@ -40,12 +40,17 @@ export function MiniCluster() {
   const hints = useId();
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const head = useView(useMemo(() => headlineSelector(), []));
+  const news = useRunState(({ view, playing, speed }) =>
+    head.status.is === "leads"
+      ? requestText(language, view, !playing || speed === "auto" || Number(speed) < 0.1)
+      : null,
+  );
   const kind = useView(leaderKind);
   const hasLeader = useView(leaderOrPrimary) !== null;
   return (
     <>
       <h2 className={css["status"]} data-status={head.status.is}>
-        {describeStatus(language, head.status)}
+        {news ?? describeStatus(language, head.status)}
       </h2>
       <p className="sr-only">{headlineDetails(language, head)}</p>
       <div className={css["members"]}>

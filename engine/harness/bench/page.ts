@@ -96,6 +96,7 @@ async function frames(
   const before = await taskSeconds(cdp);
   const intervals = await frameIntervals(page, FRAMES_MS);
   const busy = (await taskSeconds(cdp)) - before;
+  await page.locator("[data-drawer=details]").click();
   const flights = await page.getByRole("button", { name: /^Messages/ }).innerText();
   const alerts = await page.getByRole("alert").allInnerTexts();
   const late = intervals.filter((ms) => ms > 20).length;

@@ -90,14 +90,23 @@ function Logs() {
       <table className={css["logs"]}>
         <thead>
           <tr>
-            <th colSpan={2}>{strings.logs}</th>
+            <th>{strings.logs}</th>
+            <th>
+              <div className={css["indexes"]} style={{ gridTemplateColumns: `repeat(${places}, minmax(0, 1fr))` }}>
+                {Array.from({ length: places }, (_, i) => (
+                  <span key={i}>{skipped + i + 1}</span>
+                ))}
+              </div>
+            </th>
             <th>{strings.applied}</th>
           </tr>
         </thead>
         <tbody>
           {servers.map((server) => (
             <tr key={server.id}>
-              <th scope="row">{isDown(server.liveness) ? <s>{server.id}</s> : server.id}</th>
+              <th scope="row">
+                {isDown(server.liveness) ? <s>{server.id}</s> : server.id} <small>{strings.term(server.term)}</small>
+              </th>
               <td>
                 <Log
                   cells={logOf(server, replay, at).slice(skipped)}
