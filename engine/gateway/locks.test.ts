@@ -18,17 +18,13 @@ const watch = (test: Test, n: number, key: string) =>
 
 describe("how a lock ends", () => {
   const ENDINGS: Record<string, readonly [(test: Test) => Promise<unknown>, string, note: string]> = {
-    "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "finished"],
+    "its holder unlocks it": [(t) => t.ask(1, "Lock/Unlock", { key: "job/1" }), "A released job", "over"],
     "its holder deletes its prefix": [
       (t) => t.ask(1, "KV/DeleteRange", { key: "job/", rangeEnd: "job0" }),
       "A released job",
-      "finished",
+      "over",
     ],
-    "its holder revokes the lease": [
-      (t) => t.ask(1, "Lease/LeaseRevoke", { id: lease(1) }),
-      "A released job",
-      "finished",
-    ],
+    "its holder revokes the lease": [(t) => t.ask(1, "Lease/LeaseRevoke", { id: lease(1) }), "A released job", "over"],
     "the lease expires": [(t) => t.pass(4_000), "A expired job", "lost"],
     "another client revokes the lease": [
       (t) => t.ask(2, "Lease/LeaseRevoke", { id: lease(1) }),

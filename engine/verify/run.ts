@@ -61,7 +61,7 @@ export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, sour
   });
   const checkers: Checker[] = properties.map((property) => createChecker(property, scenario, simulation, lab));
   const listening = checkers.filter((checker) => "add" in checker);
-  const observing = checkers.filter((checker) => "observe" in checker);
+  const observing = checkers.filter((checker) => checker.onStateChange !== undefined);
   let isOver = false;
   function observe(): void {
     for (const checker of observing) if (checker.onStateChange?.(simulation.now) === true) isOver = true;

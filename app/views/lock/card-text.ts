@@ -25,7 +25,7 @@ export function cardText({ lang }: Language, lab: LabView, row: ClientRow): Card
   const holder = holderOf(lab)?.client ?? null;
   const stillHolds = holder === client.id && goal !== "listing" ? own.stillHolds : "";
   if (isDown(client.liveness)) return { belief: strings.lab.crashed, truth: stillHolds };
-  if (client.state === "not-started") return { belief: strings.says.nothing, truth: own.notStarted };
+  if (client.state === "not-started") return { belief: strings.says.nothing, truth: "" };
   const observed = DECLARED.find(({ id }) => id === client.program)?.observedVariable;
   if (observed !== undefined) return { belief: strings.lab.sees(valueOf(observed)), truth: "" };
   if (goal === "version" || goal === "listing") {
