@@ -126,11 +126,11 @@ export const forbidden = [
     to: { path: "^app/playback/.*/(live-player|replay-player|presentation)\\.ts$" },
   },
   {
-    name: "feature on one playback mode",
-    comment: "a feature works in stories and sandboxes alike, so it knows only the Playback interface",
+    name: "stage components take a view model",
+    comment: "stories, sandboxes, embeds and the gateway's page share these, so they know neither kind of playback",
     severity: "error",
-    from: { path: "^app/features/", pathNot: TESTS },
-    to: { path: "^app/playback/(live|replay|store)/" },
+    from: { path: "^app/views/stage/", pathNot: TESTS },
+    to: { path: "^app/(playback|views)/", pathNot: "^app/views/stage/" },
   },
   {
     name: "gateway without stories",
