@@ -1,11 +1,9 @@
 /** The animated servers, small inside the lock's capsule or filling the stage. A click crashes or restarts one. */
 import type { ProcessId } from "../../../../engine/index.ts";
 import {
-  clampedRatio,
   majorityOf,
   partitionsOf,
   reachableFrom,
-  type ReplayMessage,
   serversAt,
   type ServerSnapshot,
   targetOf,
@@ -14,9 +12,10 @@ import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.
 import { useSize } from "../../../shared/ui/use-size.ts";
 import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
+import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
-import { displayStateOf, entryIn, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
+import { displayStateOf, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
 import sidesCss from "./cluster/sides.module.css";
 
 /** With more messages than this, labels would overlap. */
@@ -49,7 +48,7 @@ export function Servers({ open }: { readonly open: boolean }) {
           {open ? <Sides ring={ring} /> : null}
           <Links ring={ring} servers={servers} />
           {messages.map((sent) => (
-            <Message key={replay.messages.indexOf(sent)} trip={sent} ring={ring} />
+            <Message key={replay.messages.indexOf(sent)} message={sent} ring={ring} />
           ))}
           {servers.map((server) => (
             <ServerButton key={server.id} server={server} ring={ring} />
@@ -98,26 +97,6 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
           )),
       )}
     </svg>
-  );
-}
-
-function Message({ trip: sent, ring }: { readonly trip: ReplayMessage; readonly ring: Ring }) {
-  const says: Readonly<Record<string, string>> = useStoryStrings().trips;
-  const { at, replay } = useReplayFrame();
-  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
-  if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
-    return null;
-  const entry = entryIn(sent, replay);
-  return (
-    <span
-      className={css["message"]}
-      data-kind={entry === undefined ? sent.kind : "entry"}
-      style={{ translate: `${point.x}px ${point.y}px` }}
-      aria-hidden
-    >
-      <i style={{ rotate: `${point.angle}rad` }} />
-      <b>{entry ?? says[sent.kind]}</b>
-    </span>
   );
 }
 

@@ -1,0 +1,27 @@
+/** A message in flight between two servers, with its label. */
+import { clampedRatio, type ReplayMessage } from "../../../../engine/replay.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
+import { useStoryStrings } from "../messages.ts";
+import css from "./message.module.css";
+import type { Ring } from "./ring.ts";
+import { entryIn } from "./server-state.ts";
+
+export function Message({ message: sent, ring }: { readonly message: ReplayMessage; readonly ring: Ring }) {
+  const labels: Readonly<Record<string, string>> = useStoryStrings().trips;
+  const { at, replay } = useReplayFrame();
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
+  if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
+    return null;
+  const entry = entryIn(sent, replay);
+  return (
+    <span
+      className={css["message"]}
+      data-kind={entry === undefined ? sent.kind : "entry"}
+      style={{ translate: `${point.x}px ${point.y}px` }}
+      aria-hidden
+    >
+      <i style={{ rotate: `${point.angle}rad` }} />
+      <b>{entry ?? labels[sent.kind]}</b>
+    </span>
+  );
+}
