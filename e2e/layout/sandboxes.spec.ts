@@ -1,0 +1,118 @@
+/** Checks the layout of each sandbox at a few eventful moments, and with each of its menus and panels open. */
+import type { Locator, Page } from "@playwright/test";
+import { leader, member, openCluster, openMenu, pause } from "../cluster.ts";
+import { expect, test } from "../harness.ts";
+import { atEachSize, expectCleanLayout } from "./check.ts";
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+const SIZES = [
+  { width: 1366, height: 700 },
+  { width: 360, height: 740 },
+  // A laptop at 200% zoom.
+  { width: 683, height: 350 },
+];
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const setSpeed = (page: Page, speed: string) => page.getByRole("combobox", { name: "Speed" }).selectOption(speed);
+
+async function choose(page: Page, id: string, entry: string): Promise<void> {
+  await member(page, id).click({ button: "right" });
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+/** Each journey calls `check` whenever it has paused at a moment of interest. */
+const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => Promise<void>) => Promise<void>>> = {
+  async raft(page, check) {
+    await openCluster(page);
+    await member(page, "n1").click();
+    await press(page, "Write x=1");
+    await expect(page.getByRole("button", { name: "Write x=2" })).toBeVisible();
+    await pause(page);
+    await check("after a write");
+    await choose(page, "n2", "Time out now");
+    await choose(page, "n3", "Time out now");
+    await setSpeed(page, "0.01");
+    await press(page, "Play");
+    await expect(page.getByText("n3 voted no")).toBeVisible();
+    await pause(page);
+    await check("during an election");
+    await press(page, "Partition…");
+    await press(page, "Partition");
+    await check("partitioned");
+  },
+  async etcd(page, check) {
+    await page.goto("/?sandbox=etcd&speed=10");
+    await expect(page.getByText("deleted at revision").first()).toBeVisible();
+    await pause(page);
+    await check("after a lease expired");
+    await press(page, "Crash api-2");
+    await leader(page).click();
+    await check("without a leader");
+  },
+  async locks(page, check) {
+    await page.goto("/?sandbox=locks");
+    await press(page, "Pause A just before its write");
+    await expect(page.getByText("A is paused before its write.")).toBeVisible();
+    await setSpeed(page, "10");
+    await expect(page.getByRole("button", { name: "Let A write" })).toBeEnabled();
+    await check("with a stale holder");
+    await press(page, "Let A write");
+    await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+    await check("after a stale write");
+  },
+};
+
+for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
+  test(`${sandbox} sandbox: clean layout while paused, and in every menu`, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width: 1366, height: 700 });
+    await journey(page, async (moment) => {
+      const pauseButton = page.getByRole("region", { name: "Playback" }).getByRole("button", { name: "Pause" });
+      if (await pauseButton.isVisible()) await pauseButton.click();
+      await atEachSize(page, SIZES, () => expectCleanLayout(page, `${sandbox} ${moment}`));
+    });
+    await atEachSize(page, SIZES, async () => {
+      for (const opener of await page.locator("main [aria-haspopup=menu]").filter({ visible: true }).all())
+        await checkMenu(page, opener, sandbox);
+    });
+  });
+
+  for (const lang of ["en", "zh-CN"])
+    test(`${sandbox} sandbox: clean layout in every panel and dialog (${lang})`, { tag: "@long" }, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width: 1366, height: 700 });
+      await journey(page, async () => undefined);
+      if (lang !== "en") await page.getByRole("button", { name: /^中文/ }).click();
+      await expect(page.locator("html")).toHaveAttribute("lang", lang);
+      await atEachSize(page, SIZES, () => checkPanels(page, `${sandbox} ${lang}`));
+    });
+}
+
+async function checkMenu(page: Page, opener: Locator, sandbox: string): Promise<void> {
+  const menu = page.getByRole("menu");
+  await opener.click({ button: "right" });
+  await expect(menu).toBeVisible();
+  await expectCleanLayout(page, `${sandbox} menu ${await menu.getAttribute("aria-label")}`);
+  await page.keyboard.press("Escape");
+  await expect(menu).toBeHidden();
+}
+
+async function checkPanels(page: Page, name: string): Promise<void> {
+  const folded = page.locator("[data-panel] > h2 > [aria-expanded=false]");
+  await openMenu(page);
+  await expectCleanLayout(page, `${name} header`);
+  for (const drawer of await page.locator("[data-drawer]").all()) {
+    await drawer.click();
+    while ((await folded.count()) > 0) await folded.first().press("Enter");
+    await expect(page.getByText(/^(Loading|加载中)…$/)).toHaveCount(0);
+    await expectCleanLayout(page, `${name} ${await drawer.getAttribute("data-drawer")}`);
+    await page.getByRole("complementary").locator("> header button").click();
+  }
+  for (const dialog of [/^(Share|分享)$/, /^(Help|帮助)/]) {
+    await page.getByRole("banner").getByRole("button", { name: dialog }).click();
+    await expect(page.getByRole("dialog")).toBeVisible();
+    await expectCleanLayout(page, `${name} ${await page.getByRole("dialog").getByRole("heading").first().innerText()}`);
+    await page.keyboard.press("Escape");
+  }
+}
