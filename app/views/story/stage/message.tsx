@@ -6,10 +6,14 @@ import css from "./message.module.css";
 import type { Ring } from "./ring.ts";
 import { entryIn } from "./server-state.ts";
 
+/** Loaded with the first message, to keep it out of the first page's scripts. */
+let placer: Promise<typeof import("./label-placement.ts")> | undefined;
+
 export function Message({ message: sent, ring }: { readonly message: ReplayMessage; readonly ring: Ring }) {
   const labels: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
+  const pointAt = (progress: number) => ring.between(sent.from, sent.to, progress);
+  const point = pointAt(clampedRatio(at - sent.at, sent.duration));
   if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
   const entry = entryIn(sent, replay);
@@ -17,11 +21,20 @@ export function Message({ message: sent, ring }: { readonly message: ReplayMessa
     <span
       className={css["message"]}
       data-kind={entry === undefined ? sent.kind : "entry"}
-      style={{ translate: `${point.x}px ${point.y}px` }}
+      style={{ left: point.x, top: point.y }}
       aria-hidden
     >
       <i style={{ rotate: `${point.angle}rad` }} />
-      <b>{entry ?? labels[sent.kind]}</b>
+      <b
+        ref={(label) =>
+          void (placer ??= import("./label-placement.ts")).then(
+            ({ placeLabel }) => placeLabel(label, point, pointAt),
+            () => null,
+          )
+        }
+      >
+        {entry ?? labels[sent.kind]}
+      </b>
     </span>
   );
 }
