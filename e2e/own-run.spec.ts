@@ -27,7 +27,7 @@ test("a crash is narrated and announced; a scene seeks to its time; a disabled r
   );
 
   await openPanel(page, "Raft");
-  await page.getByRole("checkbox", { name: "wait until a majority has it" }).click();
+  await page.getByRole("checkbox", { name: "wait until quorum(acks)" }).click();
   await expect(page.getByRole("note")).toContainText("Commit without a quorum");
 });
 

@@ -22,4 +22,4 @@ export type ParamValue = string | number;
 export type TextParams<Key extends TextKey> = { readonly [Name in ParamNames<Key>]: ParamValue };
 
 /** A parameters argument is required if the string has placeholders, and forbidden otherwise. */
-export type ParamArgs<Key extends TextKey> = [ParamNames<Key>] extends [never] ? [] : [figures: TextParams<Key>];
+export type ParamArgs<Key extends TextKey> = [ParamNames<Key>] extends [never] ? [] : [params: TextParams<Key>];

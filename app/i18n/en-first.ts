@@ -89,9 +89,9 @@ export const enFirst = {
   "transport.speed.max": "Max",
   "transport.time": "Virtual time",
 
-  "why.label": "What just happened",
-  "why.quiet": "No events yet.",
-  "why.nothing": "All servers start as followers. The first to time out asks for votes.",
+  "latest.label": "What just happened",
+  "latest.none": "No events yet.",
+  "latest.raft-start": "All servers start as followers. The first to time out asks for votes.",
   "note.became-candidate": "{process} becomes a candidate in term {term}, votes for itself and requests votes.",
   "note.became-leader": "{process} has the votes of a majority and leads term {term}.",
   "note.voted": "{process} votes for {for} in term {term}. Candidate's last entry: {last}; voter's: {ours}.",

@@ -5,12 +5,10 @@ import { pickLang } from "./lang.ts";
 import { joinParts, type Language, languageOf, loadLang } from "./language.ts";
 import { zh } from "./zh.ts";
 
-const forms = (phrase: DictionaryEntry): readonly string[] =>
-  typeof phrase === "string" ? [phrase] : Object.values(phrase);
-const names = (phrase: DictionaryEntry): readonly string[] =>
-  [
-    ...new Set(forms(phrase).flatMap((form) => [...form.matchAll(/\{(\w+)\}/gu)].map((match) => match[1] ?? ""))),
-  ].sort();
+const forms = (entry: DictionaryEntry): readonly string[] =>
+  typeof entry === "string" ? [entry] : Object.values(entry);
+const names = (entry: DictionaryEntry): readonly string[] =>
+  [...new Set(forms(entry).flatMap((form) => [...form.matchAll(/\{(\w+)\}/gu)].map((match) => match[1] ?? "")))].sort();
 
 describe("the dictionaries", () => {
   it("have the same keys", () => {
@@ -33,9 +31,9 @@ describe("the dictionaries", () => {
     // Names that both languages share.
     const shared =
       /^(?:app\.(?:name|subject\.(?:raft|etcd))|member\.fsync|requests\.revision|lock\.order\..*|cluster\.timing\.etcd|key\.(?:shift|alt|enter|tab))$/u;
-    // Figures, and the names of a server's settings, are no words.
-    const wordless = (phrase: DictionaryEntry): boolean =>
-      !/[a-z]/iu.test((forms(phrase)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));
+    // Numbers and the names of server settings need no translation.
+    const wordless = (entry: DictionaryEntry): boolean =>
+      !/[a-z]/iu.test((forms(entry)[0] ?? "").replaceAll(/\{\w+\}|\w+_\w+/gu, ""));
     for (const key of Object.keys(en) as TextKey[]) {
       if (shared.test(key) || wordless(en[key])) continue;
       expect.soft([key, forms(zh[key])[0]]).not.toEqual([key, forms(en[key])[0]]);

@@ -9,13 +9,13 @@ import type { Lang } from "./lang.ts";
 
 /** The dictionaries loaded so far. The first part of English is always present. */
 const dictionaries = new Map<Lang, Partial<Dictionary>>([["en", enFirst]]);
-const whole = new Set<Lang>();
+const complete = new Set<Lang>();
 const listeners = new Set<() => void>();
 
 export async function loadLang(lang: Lang): Promise<void> {
-  if (whole.has(lang)) return;
+  if (complete.has(lang)) return;
   dictionaries.set(lang, lang === "en" ? (await import("./en.ts")).en : (await import("./zh.ts")).zh);
-  whole.add(lang);
+  complete.add(lang);
   languages.delete(lang);
   for (const listener of listeners) listener();
 }
@@ -50,10 +50,10 @@ export interface Language {
   readonly list: (items: readonly string[]) => string;
 }
 
-function sentenceOf(phrase: DictionaryEntry, rules: Intl.PluralRules, count: ParamValue | null | undefined): string {
-  if (typeof phrase === "string") return phrase;
+function pluralForm(entry: DictionaryEntry, rules: Intl.PluralRules, count: ParamValue | null | undefined): string {
+  if (typeof entry === "string") return entry;
   const category = rules.select(typeof count === "number" ? count : Number.NaN);
-  return (category === "one" ? phrase.one : undefined) ?? phrase.other;
+  return (category === "one" ? entry.one : undefined) ?? entry.other;
 }
 
 /** Splits a string at its placeholders and fills them. Returns null if a value is missing. */
@@ -88,7 +88,7 @@ function createLanguage(lang: Lang): Language {
     return format.format(value);
   };
 
-  const phrase = (key: string): DictionaryEntry | undefined => {
+  const entry = (key: string): DictionaryEntry | undefined => {
     if (Object.hasOwn(dictionary, key)) return dictionary[key as TextKey];
     void loadLang(lang);
     return undefined;
@@ -96,9 +96,9 @@ function createLanguage(lang: Lang): Language {
 
   const text = <Key extends TextKey>(key: Key, ...args: ParamArgs<Key>): string => {
     const params: Readonly<Record<string, ParamValue>> = args[0] ?? {};
-    const known = phrase(key);
+    const known = entry(key);
     if (known === undefined) return ""; // the dictionary is still loading
-    return joinParts(fill(sentenceOf(known, rules, params["count"]), (name) => String(params[name] ?? "")) ?? []);
+    return joinParts(fill(pluralForm(known, rules, params["count"]), (name) => String(params[name] ?? "")) ?? []);
   };
 
   const translate = (prefix: KeyPrefix, name: string, params: UntypedParams): readonly SentencePart[] => {
@@ -106,27 +106,27 @@ function createLanguage(lang: Lang): Language {
       const raw = params[paramName];
       if (raw === null || raw === undefined || raw === "") return null;
       if (paramName === "rule") return translateText("rule", String(raw), params);
-      if (paramName === "role") return sentenceOf(phrase(`role.${raw}`) ?? String(raw), rules, null);
+      if (paramName === "role") return pluralForm(entry(`role.${raw}`) ?? String(raw), rules, null);
       // The engine sends a log position as "term/index", which each language spells out.
-      const place = typeof raw === "string" ? /^(\d+)\/(\d+)$/u.exec(raw) : null;
-      if (place?.[2] === "0") return text("entry.none");
-      if (place?.[1] === "0") return text("entry.missing");
-      if (place !== null) return text("entry.place", { term: place[1] ?? "", index: place[2] ?? "" });
+      const position = typeof raw === "string" ? /^(\d+)\/(\d+)$/u.exec(raw) : null;
+      if (position?.[2] === "0") return text("entry.none");
+      if (position?.[1] === "0") return text("entry.missing");
+      if (position !== null) return text("entry.place", { term: position[1] ?? "", index: position[2] ?? "" });
       return String(raw);
     };
     for (const key of [`${prefix}.${name}`, `${prefix}.${name}.plain`]) {
-      const known = phrase(key);
-      const parts = known === undefined ? null : fill(sentenceOf(known, rules, params["count"]), value);
+      const known = entry(key);
+      const parts = known === undefined ? null : fill(pluralForm(known, rules, params["count"]), value);
       if (parts !== null) return parts;
     }
-    if (!whole.has(lang)) return []; // the dictionary is still loading
+    if (!complete.has(lang)) return []; // the dictionary is still loading
     // No form has all its parameters, so show the string with gaps, or else the name itself.
-    const known = phrase(`${prefix}.${name}.plain`) ?? phrase(`${prefix}.${name}`);
+    const known = entry(`${prefix}.${name}.plain`) ?? entry(`${prefix}.${name}`);
     if (known !== undefined)
-      return fill(sentenceOf(known, rules, params["count"]), (paramName) => value(paramName) ?? "–") ?? [name];
+      return fill(pluralForm(known, rules, params["count"]), (paramName) => value(paramName) ?? "–") ?? [name];
     const bare = { what: name, rule: name, process: params["process"] ?? null };
-    const fallback = bare.process === null ? phrase(`${prefix}.unknown.plain`) : undefined;
-    const sentence = sentenceOf(fallback ?? phrase(`${prefix}.unknown`) ?? name, rules, null);
+    const fallback = bare.process === null ? entry(`${prefix}.unknown.plain`) : undefined;
+    const sentence = pluralForm(fallback ?? entry(`${prefix}.unknown`) ?? name, rules, null);
     return fill(sentence, (paramName) => String(bare[paramName as keyof typeof bare] ?? "–")) ?? [name];
   };
   const translateText = (prefix: KeyPrefix, name: string, params: UntypedParams): string =>
@@ -138,8 +138,8 @@ function createLanguage(lang: Lang): Language {
     translate,
     translateText,
     find: (key) => {
-      const known = phrase(key);
-      return known === undefined ? null : sentenceOf(known, rules, null);
+      const known = entry(key);
+      return known === undefined ? null : pluralForm(known, rules, null);
     },
     number,
     seconds: (micros, digits = 3) => `${number(micros / 1_000_000, digits)} s`,
@@ -154,7 +154,7 @@ const languages = new Map<Lang, Language>();
 export function languageOf(lang: Lang): Language {
   const known = languages.get(lang);
   if (known !== undefined) return known;
-  const made = createLanguage(lang);
-  languages.set(lang, made);
-  return made;
+  const language = createLanguage(lang);
+  languages.set(lang, language);
+  return language;
 }

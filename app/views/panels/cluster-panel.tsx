@@ -28,7 +28,7 @@ function describeTiming(
   { text, millis }: Language,
   { tick, electionTicks, electionSpreadTicks, heartbeatTicks }: Timing,
 ): string {
-  return text("cluster.timing.figures", {
+  return text("cluster.timing.summary", {
     from: millis(tick * electionTicks),
     to: millis(tick * (electionTicks + electionSpreadTicks)),
     heartbeat: millis(tick * heartbeatTicks),
@@ -39,7 +39,7 @@ function describeTiming(
 export default function ClusterPanel() {
   const spec = useRunState((state) => state.spec);
   return (
-    <div className={css["pad"]}>
+    <div className={css["panel"]}>
       <MembersSection />
       <LiveSettings />
       {/* The key resets the form for each new run. */}
@@ -56,7 +56,7 @@ function LiveSettings() {
   const set = (part: Partial<RaftSettings>): void =>
     void player.dispatch({ type: "settings", settings: { ...settings, ...part } });
   return (
-    <section className={css["part"]} aria-label={text("settings.heading")}>
+    <section className={css["section"]} aria-label={text("settings.heading")}>
       <h3>{text("settings.heading")}</h3>
       <Check
         label={text("cluster.pre-vote")}
@@ -114,11 +114,11 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
     if (!ready) return;
     void player
       .restart({ seed: Number(seed), config: { ...config, preVote, checkQuorum } })
-      .then((stands) => (stands ? player.play() : undefined));
+      .then((started) => (started ? player.play() : undefined));
   };
 
   return (
-    <form className={css["part"]} onSubmit={start}>
+    <form className={css["section"]} onSubmit={start}>
       <h3>{text("cluster.heading")}</h3>
       <div className={css["sliders"]}>
         <Range

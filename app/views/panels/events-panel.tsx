@@ -15,7 +15,7 @@ export default function EventsPanel() {
   const notes = useView((view) => view.notes);
   const listed = notes.slice(-LISTED).reverse();
   return (
-    <div className={css["pad"]}>
+    <div className={css["panel"]}>
       {listed.length === 0 ? <p className={css["quiet"]}>{text("events.none")}</p> : null}
       <ol className={css["events"]}>
         {listed.map((note) => (

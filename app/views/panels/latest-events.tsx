@@ -34,8 +34,8 @@ export default function LatestEvents() {
   const note = highlight ?? latestNotes(notes, 1, inLab)[0];
   return (
     <section
-      className={css["why"]}
-      aria-label={text("why.label")}
+      className={css["latest"]}
+      aria-label={text("latest.label")}
       aria-live={playing ? "off" : "polite"}
       data-broken={shown === null ? undefined : ""}
     >
@@ -47,7 +47,7 @@ export default function LatestEvents() {
           </Suspense>
         </p>
       ) : note === undefined ? (
-        <p>{text(isRaftStarting ? "why.nothing" : "why.quiet")}</p>
+        <p>{text(isRaftStarting ? "latest.raft-start" : "latest.none")}</p>
       ) : (
         <p>
           <time>{number((note.at - origin) / SECOND, 3)}</time>

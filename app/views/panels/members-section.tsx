@@ -6,7 +6,7 @@ import { usePlayer, useView } from "../../playback/live/use.ts";
 import { confOf, confPlaceOf, leaderId, memberIds, placeIn } from "../../playback/store/selectors.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
-import { change, nextMachine, stepsTo, type Wish, WISHES, wishOf } from "./membership.ts";
+import { membershipCommand, nextMemberId, stepsTo, type TargetRole, TARGET_ROLES, targetRoleOf } from "./membership.ts";
 import css from "./panels.module.css";
 
 /** The cluster's membership and the controls that change it. Every change goes through the leader. */
@@ -17,44 +17,47 @@ export function MembersSection() {
   const conf = useView(confOf);
   const leader = useView(leaderId);
   const members = useView(memberIds);
-  const next = nextMachine(members);
+  const next = nextMemberId(members);
   const joint = conf !== null && conf.votersOutgoing.length > 0;
 
   const add = async (operation: "add-voter" | "add-learner"): Promise<void> => {
     if (next === null || leader === null) return;
     const refused = await player.dispatch({ type: "spawn", process: next });
-    if (refused === null) await player.dispatch(change(leader, [{ operation, id: next }]));
+    if (refused === null) await player.dispatch(membershipCommand(leader, [{ operation, id: next }]));
   };
-  const hindered = leader === null ? text("membership.no-leader") : next === null ? text("membership.full") : null;
+  const disabledReason =
+    leader === null ? text("membership.no-leader") : next === null ? text("membership.full") : null;
   return (
-    <section className={css["part"]} aria-label={text("membership.heading")}>
+    <section className={css["section"]} aria-label={text("membership.heading")}>
       <h3>{text("membership.heading")}</h3>
       <p>{describeConf(language, conf, members)}</p>
       <div className={css["buttons"]}>
-        <Button disabled={hindered !== null} onClick={() => void add("add-learner")}>
+        <Button disabled={disabledReason !== null} onClick={() => void add("add-learner")}>
           {text("membership.add-learner", { id: next ?? "" })}
         </Button>
-        <Button disabled={hindered !== null} onClick={() => void add("add-voter")}>
+        <Button disabled={disabledReason !== null} onClick={() => void add("add-voter")}>
           {text("membership.add-voter", { id: next ?? "" })}
         </Button>
         {joint ? (
           <Button
             look="solid"
             disabled={leader === null}
-            onClick={() => (leader === null ? undefined : void player.dispatch(change(leader, [], "explicit")))}
+            onClick={() =>
+              leader === null ? undefined : void player.dispatch(membershipCommand(leader, [], "explicit"))
+            }
           >
             {text("membership.leave-joint")}
           </Button>
         ) : null}
       </div>
-      {hindered === null ? null : (
+      {disabledReason === null ? null : (
         <p className={css["quiet"]} role="status">
-          {hindered}
+          {disabledReason}
         </p>
       )}
       <details className={css["more"]}>
         <summary>{text("membership.several")}</summary>
-        <Several conf={conf} leader={leader} members={members} />
+        <JointChangeForm conf={conf} leader={leader} members={members} />
       </details>
     </section>
   );
@@ -69,49 +72,49 @@ function describeConf({ text }: Language, conf: ConfView | null, members: readon
   return learners === "" ? first : `${first} ${text("membership.learners", { learners })}`;
 }
 
-interface SeveralProps {
+interface JointChangeProps {
   readonly conf: ConfView | null;
   readonly leader: ProcessId | null;
   readonly members: readonly ProcessId[];
 }
 
-/** A form that sets each machine's role, and submits them as one membership change. */
-function Several({ conf, leader, members }: SeveralProps) {
+/** A form that sets each server's role, and submits them as one membership change. */
+function JointChangeForm({ conf, leader, members }: JointChangeProps) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const [wishes, setWishes] = useState<ReadonlyMap<ProcessId, Wish>>(new Map());
-  const [byHand, setByHand] = useState(false);
-  const steps = stepsTo(conf, wishes);
-  const next = nextMachine(members);
+  const [roles, setRoles] = useState<ReadonlyMap<ProcessId, TargetRole>>(new Map());
+  const [isExplicit, setExplicit] = useState(false);
+  const steps = stepsTo(conf, roles);
+  const next = nextMemberId(members);
   const propose = async (to: ProcessId): Promise<void> => {
-    const refused = await player.dispatch(change(to, steps, byHand ? "explicit" : "auto"));
-    if (refused === null) setWishes(new Map());
+    const refused = await player.dispatch(membershipCommand(to, steps, isExplicit ? "explicit" : "auto"));
+    if (refused === null) setRoles(new Map());
   };
   return (
-    <div className={css["part"]}>
+    <div className={css["section"]}>
       <p className={css["quiet"]}>{text("membership.several.what")}</p>
       <div className={css["sliders"]}>
         {members.map((id) => (
           <Select
             key={id}
             label={id}
-            value={wishes.get(id) ?? wishOf(placeIn(conf, id))}
-            options={WISHES.map((wish) => ({ value: wish, text: text(`membership.wish.${wish}`) }))}
+            value={roles.get(id) ?? targetRoleOf(placeIn(conf, id))}
+            options={TARGET_ROLES.map((role) => ({ value: role, text: text(`membership.role.${role}`) }))}
             onChange={(value) => {
-              const wish = WISHES.find((known) => known === value);
-              if (wish !== undefined) setWishes(new Map([...wishes, [id, wish]]));
+              const role = TARGET_ROLES.find((known) => known === value);
+              if (role !== undefined) setRoles(new Map([...roles, [id, role]]));
             }}
           />
         ))}
       </div>
       <Select
         label={text("membership.transition")}
-        value={byHand ? "explicit" : "auto"}
+        value={isExplicit ? "explicit" : "auto"}
         options={[
           { value: "auto", text: text("membership.transition.auto") },
           { value: "explicit", text: text("membership.transition.explicit") },
         ]}
-        onChange={(value) => setByHand(value === "explicit")}
+        onChange={(value) => setExplicit(value === "explicit")}
       />
       <div className={css["buttons"]}>
         <Button
@@ -128,16 +131,16 @@ function Several({ conf, leader, members }: SeveralProps) {
           {text("membership.spawn", { id: next ?? "" })}
         </Button>
       </div>
-      <ul className={css["places"]}>
+      <ul className={css["roles"]}>
         {members.map((id) => (
-          <Place key={id} id={id} />
+          <CurrentRole key={id} id={id} />
         ))}
       </ul>
     </div>
   );
 }
 
-function Place({ id }: { readonly id: ProcessId }) {
+function CurrentRole({ id }: { readonly id: ProcessId }) {
   const { text } = useLanguage();
   const place = useView(confPlaceOf(id));
   return (

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ConfView, ProcessId } from "../../../engine/index.ts";
 import { placeIn } from "../../playback/store/selectors.ts";
-import { change, nextMachine, stepsTo, type Wish } from "./membership.ts";
+import { membershipCommand, nextMemberId, stepsTo, type TargetRole } from "./membership.ts";
 
 const ids = (text: string): readonly ProcessId[] => text.split(" ").filter(Boolean) as readonly string[] as ProcessId[];
 const conf = (voters: string, outgoing = "", learners = "", next = ""): ConfView => ({
@@ -10,8 +10,8 @@ const conf = (voters: string, outgoing = "", learners = "", next = ""): ConfView
   learners: ids(learners),
   learnersNext: ids(next),
 });
-const wishes = (...pairs: readonly (readonly [string, Wish])[]): ReadonlyMap<ProcessId, Wish> =>
-  new Map(pairs.map(([id, wish]) => [id as ProcessId, wish]));
+const roles = (...pairs: readonly (readonly [string, TargetRole])[]): ReadonlyMap<ProcessId, TargetRole> =>
+  new Map(pairs.map(([id, role]) => [id as ProcessId, role]));
 
 describe("a member's role in a configuration", () => {
   it("is a voter before any configuration is known", () => {
@@ -27,18 +27,23 @@ describe("a member's role in a configuration", () => {
 });
 
 describe("a change of membership", () => {
-  it("takes the first machine that is free", () => {
-    expect(nextMachine(ids("n1 n2 n4"))).toBe("n3");
-    expect(nextMachine(ids("n1 n2 n3 n4 n5 n6 n7 n8 n9"))).toBeNull();
+  it("uses the first free member id", () => {
+    expect(nextMemberId(ids("n1 n2 n4"))).toBe("n3");
+    expect(nextMemberId(ids("n1 n2 n3 n4 n5 n6 n7 n8 n9"))).toBeNull();
   });
   it("lists only the members whose role changes", () => {
-    const steps = stepsTo(conf("n1 n2 n3", "", "n4"), wishes(["n1", "voter"], ["n3", "outside"], ["n4", "voter"]));
+    const steps = stepsTo(conf("n1 n2 n3", "", "n4"), roles(["n1", "voter"], ["n3", "outside"], ["n4", "voter"]));
     expect(steps).toEqual([
       { operation: "remove", id: "n3" },
       { operation: "add-voter", id: "n4" },
     ]);
   });
   it("goes through the leader; without steps it leaves a joint configuration", () => {
-    expect(change("n2" as ProcessId, [])).toEqual({ type: "membership", member: "n2", transition: "auto", steps: [] });
+    expect(membershipCommand("n2" as ProcessId, [])).toEqual({
+      type: "membership",
+      member: "n2",
+      transition: "auto",
+      steps: [],
+    });
   });
 });

@@ -11,12 +11,12 @@ import { Select } from "../../shared/ui/select.tsx";
 import css from "./panels.module.css";
 
 /** Debounces the sliders, so that one drag is one command. */
-const REST_MS = 180;
+const DEBOUNCE_MS = 180;
 /** In milliseconds. */
 const LATENCY = { min: 1, max: 300, step: 1 };
 /** In millionths. */
-const CHANCE = { min: 0, max: 500_000, step: 5_000 };
-const CHANCES = [
+const PROBABILITY = { min: 0, max: 500_000, step: 5_000 };
+const PROBABILITIES = [
   ["lossPerMillion", "network.loss"],
   ["duplicatePerMillion", "network.duplicate"],
   ["reorderPerMillion", "network.reorder"],
@@ -40,10 +40,10 @@ export default function NetworkPanel() {
     window.clearTimeout(timer.current);
     timer.current = window.setTimeout(() => {
       void player.dispatch({ type: "network", quality: next }).finally(() => setDraft(null));
-    }, REST_MS);
+    }, DEBOUNCE_MS);
   };
   return (
-    <div className={css["pad"]}>
+    <div className={css["panel"]}>
       <div className={css["sliders"]}>
         <Range
           label={text("network.latency-min")}
@@ -59,11 +59,11 @@ export default function NetworkPanel() {
           valueText={language.millis(quality.latencyMax)}
           onChange={(ms) => change({ latencyMax: ms * MS, latencyMin: Math.min(ms * MS, quality.latencyMin) })}
         />
-        {CHANCES.map(([name, label]) => (
+        {PROBABILITIES.map(([name, label]) => (
           <Range
             key={name}
             label={text(label)}
-            {...CHANCE}
+            {...PROBABILITY}
             value={quality[name]}
             valueText={language.percent(quality[name])}
             onChange={(value) => change({ [name]: value })}
@@ -73,7 +73,7 @@ export default function NetworkPanel() {
       <p className={css["quiet"]}>{text("network.live")}</p>
       <SlowSection />
       <h3>{text("network.links")}</h3>
-      {cuts.size === 0 ? <p className={css["quiet"]}>{text("network.whole")}</p> : null}
+      {cuts.size === 0 ? <p className={css["quiet"]}>{text("network.no-cuts")}</p> : null}
       <ul className={css["cuts"]}>
         {[...cuts].map((key) => {
           const [from = "", to = ""] = key.split(">");
@@ -84,12 +84,12 @@ export default function NetworkPanel() {
               </span>
               <Button
                 look="quiet"
-                aria-label={text("network.mend.label", { from, to })}
+                aria-label={text("network.reconnect.label", { from, to })}
                 onClick={() =>
                   void player.dispatch({ type: "mend", links: [{ from: from as ProcessId, to: to as ProcessId }] })
                 }
               >
-                {text("network.mend")}
+                {text("network.reconnect")}
               </Button>
             </li>
           );
@@ -117,7 +117,7 @@ function SlowSection() {
 function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const usual = useRunState(({ spec }) => spec.config.disk);
+  const defaults = useRunState(({ spec }) => spec.config.disk);
   const disks = useView(({ slow }) => slow.disks);
   const [chosen, setChosen] = useState<string | null>(null);
   const id = members.find((member) => member === (chosen ?? disks[0]?.id)) ?? members[0];
@@ -125,13 +125,13 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
   return (
     <div className={css["sliders"]}>
       <Select label={text("slow.disk")} value={id} options={members.map(option)} onChange={setChosen} />
-      <Takes
-        label={text("slow.disk.takes")}
-        offered={FSYNCS_MS.filter((ms) => ms * MS > usual.fsyncMax)}
-        takes={disks.find((disk) => disk.id === id)?.takes ?? null}
-        onChange={(takes) => {
+      <LatencySelect
+        label={text("slow.disk.latency")}
+        choicesMs={FSYNCS_MS.filter((ms) => ms * MS > defaults.fsyncMax)}
+        latency={disks.find((disk) => disk.id === id)?.takes ?? null}
+        onChange={(latency) => {
           setChosen(id);
-          void player.dispatch(slowDiskCommand(takes, id, usual));
+          void player.dispatch(slowDiskCommand(latency, id, defaults));
         }}
       />
     </div>
@@ -141,7 +141,7 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
 function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
   const { text } = useLanguage();
   const player = usePlayer();
-  const usual = useView((view) => view.network);
+  const defaults = useView((view) => view.network);
   const links = useView(({ slow }) => slow.links);
   const [chosen, setChosen] = useState("");
   const pairs = members.flatMap((from, i) => members.slice(i + 1).map((to) => ({ from, to, name: `${from} – ${to}` })));
@@ -155,36 +155,35 @@ function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
         options={pairs.map(({ name }) => option(name))}
         onChange={setChosen}
       />
-      <Takes
-        label={text("slow.link.takes")}
-        offered={LATENCIES_MS.filter((ms) => ms * MS > usual.latencyMax)}
-        takes={links.find((link) => joins(link, pair.from, pair.to))?.takes ?? null}
-        onChange={(takes) => {
-          for (const command of slowLinkCommands(takes, pair, usual)) void player.dispatch(command);
+      <LatencySelect
+        label={text("slow.link.latency")}
+        choicesMs={LATENCIES_MS.filter((ms) => ms * MS > defaults.latencyMax)}
+        latency={links.find((link) => joins(link, pair.from, pair.to))?.takes ?? null}
+        onChange={(latency) => {
+          for (const command of slowLinkCommands(latency, pair, defaults)) void player.dispatch(command);
         }}
       />
     </div>
   );
 }
 
-interface TakesProps {
+interface LatencySelectProps {
   readonly label: string;
-  /** In milliseconds. */
-  readonly offered: readonly number[];
+  readonly choicesMs: readonly number[];
   /** Null means the default. A story or link may have set a value that is not in the list. */
-  readonly takes: Micros | null;
-  readonly onChange: (takes: Micros | null) => void;
+  readonly latency: Micros | null;
+  readonly onChange: (latency: Micros | null) => void;
 }
 
-function Takes({ label, offered, takes, onChange }: TakesProps) {
+function LatencySelect({ label, choicesMs, latency, onChange }: LatencySelectProps) {
   const language = useLanguage();
-  const spans = new Set([0, takes ?? 0, ...offered.map((ms) => ms * MS)].toSorted((a, b) => a - b));
+  const spans = new Set([0, latency ?? 0, ...choicesMs.map((ms) => ms * MS)].toSorted((a, b) => a - b));
   const options = Array.from(spans, (span) => ({
     value: String(span),
-    text: span === 0 ? language.text("slow.usual") : formatSpan(language, span),
+    text: span === 0 ? language.text("slow.default") : formatSpan(language, span),
   }));
   return (
-    <Select {...{ label, options }} value={String(takes ?? 0)} onChange={(span) => onChange(Number(span) || null)} />
+    <Select {...{ label, options }} value={String(latency ?? 0)} onChange={(span) => onChange(Number(span) || null)} />
   );
 }
 

@@ -5,7 +5,7 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { useView, useRunId } from "../../playback/live/use.ts";
 import { readRunState } from "../../playback/store/run-state.ts";
 
-const NAMES: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
+const BOLD_PARAMS: ReadonlySet<string> = new Set(["process", "for", "from", "to", "leader", "member", "value"]);
 
 /** A process's display name. Lock clients are named by letters. */
 export function processName(id: string, inLab: boolean): string {
@@ -20,7 +20,7 @@ function noteParts(language: Language, note: Note, inLab: boolean) {
 /** One event note as a sentence, with its reason. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {
   const inLab = useView((view) => view.lab !== null);
-  return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useRunId()), inLab)} strong={NAMES} />;
+  return <Sentence parts={noteParts(useLanguage(), withProgramNames(note, useRunId()), inLab)} strong={BOLD_PARAMS} />;
 });
 
 /** The latest notable events, newest first. Lock runs leave out Raft's commits. */
@@ -57,6 +57,9 @@ export function withProgramNames<Some extends Note>(note: Some, runId: RunId): S
   const programs = readRunState(runId).furthest.etcd?.programs;
   if (programs === undefined) return note;
   const named = <Id,>(id: Id) => programs.get(id as ProcessId)?.name ?? id;
-  const ends = Object.entries(note.figures).map(([key, id]) => [key, key === "from" || key === "to" ? named(id) : id]);
-  return { ...note, process: named(note.process), figures: Object.fromEntries(ends) as Note["figures"] };
+  const params = Object.entries(note.figures).map(([key, id]) => [
+    key,
+    key === "from" || key === "to" ? named(id) : id,
+  ]);
+  return { ...note, process: named(note.process), figures: Object.fromEntries(params) as Note["figures"] };
 }

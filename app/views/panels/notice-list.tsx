@@ -12,7 +12,7 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { describeFileProblem } from "./messages.ts";
 import { processName } from "./note-line.tsx";
 import css from "./panels.module.css";
-import skippedCss from "./retold-words.module.css";
+import skippedCss from "./skipped-commands.module.css";
 import { SiteLink } from "./site-link.tsx";
 
 const SHOWN_MS = 8_000;
@@ -36,11 +36,11 @@ function ReplayNotice({ goal }: { readonly goal: Goal }) {
   const origin = useRunState(originOf);
   const player = usePlayer();
   const { n, at } = useView((view) => view);
-  const words = text("replay.to", { time: seconds(goal.at - origin, 0) });
+  const message = text("replay.to", { time: seconds(goal.at - origin, 0) });
   return (
     <p className={css["notice"]} data-late="">
-      <span>{words}</span>
-      <progress aria-label={words} max={goal.n} value={n} />
+      <span>{message}</span>
+      <progress aria-label={message} max={goal.n} value={n} />
       <Button onClick={() => void player.seek(at)}>{text("replay.stay")}</Button>
     </p>
   );
@@ -75,10 +75,10 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
           )}
         </Notice>
       );
-    const words = describeProblem(language, problem);
+    const message = describeProblem(language, problem);
     return (
-      <Notice key={words} danger onClose={() => player.dismissProblem(problem)}>
-        {words}{" "}
+      <Notice key={message} danger onClose={() => player.dismissProblem(problem)}>
+        {message}{" "}
         {HAS_SITE && problem.kind === "parameter" && problem.name in MISSING ? (
           <SiteLink to="stories/">{language.text("app.stories")}</SiteLink>
         ) : null}
@@ -154,7 +154,9 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
   const language = useLanguage();
   const origin = useRunState(originOf);
   const inLab = useView(({ lab }) => lab !== null);
-  const lines = new Set(faults.map((skipped) => lineOf(language, { ...skipped, at: skipped.at - origin }, inLab)));
+  const lines = new Set(
+    faults.map((skipped) => skippedFaultLine(language, { ...skipped, at: skipped.at - origin }, inLab)),
+  );
   return (
     <>
       {language.text("problem.left-out")}
@@ -167,7 +169,11 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
   );
 }
 
-function lineOf({ text, translateText, seconds }: Language, { at, fault, why }: SkippedFault, inLab: boolean): string {
+function skippedFaultLine(
+  { text, translateText, seconds }: Language,
+  { at, fault, why }: SkippedFault,
+  inLab: boolean,
+): string {
   const { type, process: id = null } = mainCommand(fault.action);
   const process = id === null ? null : processName(id, inLab);
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
@@ -195,16 +201,19 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
     <>
       {language.text(`problem.retold.${by}`)}
       {leftOut.length === 0 ? null : (
-        <details className={skippedCss["leftOut"]}>
+        <details className={skippedCss["skipped"]}>
           <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
-          {leftOut.map((skipped) => skippedLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
+          {leftOut.map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
         </details>
       )}
     </>
   );
 }
 
-function skippedLine({ text, translateText, seconds }: Language, { at, command, mark, why }: SkippedCommand): string {
+function skippedCommandLine(
+  { text, translateText, seconds }: Language,
+  { at, command, mark, why }: SkippedCommand,
+): string {
   const title = text(`command.${command.type}`);
   return text("problem.retold.line", {
     time: seconds(at),

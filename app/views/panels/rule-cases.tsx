@@ -23,11 +23,11 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
   const { text } = useLanguage();
   const player = usePlayer();
   const title = text(`story.${story.id}`);
-  const isOpen = useRunState((state) => state.story === story.id);
+  const isCurrent = useRunState((state) => state.story === story.id);
   const shown = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
-    if (isOpen) shown.current?.scrollIntoView({ block: "nearest" });
-  }, [isOpen]);
+    if (isCurrent) shown.current?.scrollIntoView({ block: "nearest" });
+  }, [isCurrent]);
   const variantButton = (variant: StoryVariant) => {
     const how = text(story.rule === null ? `stories.${variant}.settings` : `stories.${variant}`);
     return (
@@ -40,13 +40,13 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
     );
   };
   return (
-    <details ref={shown} className={css["story"]} open={isOpen}>
+    <details ref={shown} className={css["story"]} open={isCurrent}>
       <summary>
         {title}
         {story.rule === null ? null : <small>{text(`broken.${story.rule}`)}</small>}
       </summary>
       <p>{text(`story.${story.id}.about`)}</p>
-      <div className={css["tellings"]}>
+      <div className={css["variants"]}>
         {variantButton("broken")}
         {variantButton("kept")}
       </div>

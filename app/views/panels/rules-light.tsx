@@ -10,7 +10,7 @@ export function RulesLight() {
   const broken = useView(({ violation }) => (violation === null ? undefined : ""));
   const off = useView(({ settings }) => settings.broken.length);
   return (
-    <span className={css["light"]} data-broken={broken}>
+    <span className={css["status"]} data-broken={broken}>
       <i className={css["dot"]} data-broken={broken} aria-hidden />
       {broken === undefined ? text("rules.hold", { count }) : text("rules.one-broken")}{" "}
       {off === 0 ? null : <span className={css["offChip"]}>{text("rules.off-count", { count: off })}</span>}

@@ -16,12 +16,12 @@ export default function RulesPanel() {
   const { text } = language;
   const violation = useView((view) => view.violation);
   const config = useRunState(({ spec }) => spec.config);
-  const kept = invariantsOf(config).filter((name) => name !== violation?.rule);
+  const holding = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
     <section className={css["rules"]} aria-label={text("rules.heading")}>
-      {violation === null ? null : <Broken key={violation.event} violation={violation} />}
-      <ul className={css["lights"]}>
-        {kept.map((name) => (
+      {violation === null ? null : <Violation key={violation.event} violation={violation} />}
+      <ul className={css["invariants"]}>
+        {holding.map((name) => (
           <li key={name}>
             <i className={css["dot"]} aria-hidden />
             <span>
@@ -35,7 +35,7 @@ export default function RulesPanel() {
   );
 }
 
-/** Translates the words in the engine's source references. */
+/** Translates a reference to the Raft paper or thesis. */
 function sectionLabel({ text }: Language, section: string): string {
   return section
     .replace("thesis", text("rules.thesis"))
@@ -43,17 +43,16 @@ function sectionLabel({ text }: Language, section: string): string {
     .replace(/Figure (\d+)/u, (_, figure: string) => text("rules.figure", { figure }));
 }
 
-function Broken({ violation }: { readonly violation: ViolationView }) {
+function Violation({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   const { text } = language;
   const shown = useRef<HTMLDivElement>(null);
-  // Scroll the violation into view.
   useEffect(() => {
     shown.current?.scrollIntoView({ block: "nearest" });
   }, []);
   const section = NAMES.find((name) => name === violation.rule);
   return (
-    <div ref={shown} className={css["broken"]} role="status">
+    <div ref={shown} className={css["violation"]} role="status">
       <p>
         <i className={css["dot"]} data-broken="" aria-hidden />
         <b>{section === undefined ? violation.rule : text(`check.${section}`)}</b>{" "}

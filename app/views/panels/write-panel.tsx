@@ -21,7 +21,7 @@ const hasNoRequests = (view: Mirror): boolean => {
   return true;
 };
 
-const severalLead = ({ members }: Mirror): boolean =>
+const hasSeveralLeaders = ({ members }: Mirror): boolean =>
   [...members.values()].filter(({ role }) => role === "leader").length > 1;
 
 /** The form that writes or reads the register through a client, with each request's progress below. */
@@ -34,23 +34,23 @@ export default function WritePanel() {
   const interaction = interactionOf(runId);
   const through = useInteraction((state) => state.writeThrough);
   const leader = useView(leaderId);
-  const rivals = useView(severalLead);
+  const leadersConflict = useView(hasSeveralLeaders);
   // Without a leader, the client picks any member.
   const member = through ?? leader;
-  const asked = useInteraction((state) => state.writeFocusCount);
+  const focusRequests = useInteraction((state) => state.writeFocusCount);
   const [value, setValue] = useState("");
   const [chosen, setChosen] = useState<ProcessId | null>(null);
   const [serializable, setSerializable] = useState(false);
-  const none = useView(hasNoRequests);
+  const isEmpty = useView(hasNoRequests);
   const [problem, setProblem] = useState<string | null>(null);
   const field = useRef<HTMLInputElement>(null);
   const client = clients.find((id) => id === chosen) ?? clients[0] ?? null;
 
   useEffect(() => {
-    if (asked === 0) return;
+    if (focusRequests === 0) return;
     field.current?.focus();
     interaction.setState({ writeFocusCount: 0 });
-  }, [asked, interaction]);
+  }, [focusRequests, interaction]);
 
   const write = async (by: ProcessId, typed: string): Promise<void> => {
     const refused = await player.dispatch({ type: "write", client: by, member, value: typed });
@@ -67,7 +67,7 @@ export default function WritePanel() {
   };
 
   return (
-    <section className={css["pad"]} aria-label={text("write.heading")}>
+    <section className={css["panel"]} aria-label={text("write.heading")}>
       <form className={css["write"]} onSubmit={submit}>
         <TextField
           ref={field}
@@ -84,7 +84,10 @@ export default function WritePanel() {
           label={text("write.through")}
           value={through ?? ANY}
           options={[
-            { value: ANY, text: rivals && leader !== null ? text("write.newest", { leader }) : text("write.any") },
+            {
+              value: ANY,
+              text: leadersConflict && leader !== null ? text("write.newest", { leader }) : text("write.any"),
+            },
             ...members.map((id) => ({ value: id, text: id })),
           ]}
           onChange={(id) => interaction.setState({ writeThrough: members.find((known) => known === id) ?? null })}
@@ -123,7 +126,7 @@ export default function WritePanel() {
           {text("read.send")}
         </Button>
       </form>
-      <Suspense fallback={null}>{none ? null : <WriteResults clients={clients} members={members} />}</Suspense>
+      <Suspense fallback={null}>{isEmpty ? null : <WriteResults clients={clients} members={members} />}</Suspense>
     </section>
   );
 }

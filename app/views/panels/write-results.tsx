@@ -30,13 +30,13 @@ function Reads({ clients }: Pick<WritesProps, "clients">) {
   return (
     <ul className={css["reads"]} aria-label={text("read.list")}>
       {clients.map((id) => (
-        <ClientReads key={id} id={id} named={clients.length > 1} />
+        <ClientReads key={id} id={id} showsClient={clients.length > 1} />
       ))}
     </ul>
   );
 }
 
-function ClientReads({ id, named }: { readonly id: ProcessId; readonly named: boolean }) {
+function ClientReads({ id, showsClient }: { readonly id: ProcessId; readonly showsClient: boolean }) {
   const language = useLanguage();
   const { text } = language;
   const client = useView((view) => view.clients.get(id) ?? null);
@@ -47,7 +47,7 @@ function ClientReads({ id, named }: { readonly id: ProcessId; readonly named: bo
       <li key={read.request}>
         <b>{describeRead(language, read)}</b>
         <small data-outcome={read.outcome}>
-          {named ? `${id}, ` : null}
+          {showsClient ? `${id}, ` : null}
           {read.member === null ? null : `${text("client.at", { member: read.member })}, `}
           {text(read.serializable ? "read.serializable" : "read.linearizable")}, {text(`write.outcome.${read.outcome}`)}
           {read.why === null || read.outcome === "done" ? null : `: ${language.translateText("rule", read.why, {})}`}
@@ -77,7 +77,7 @@ function Writes({ clients, members }: WritesProps) {
         </tr>
       </thead>
       {clients.map((id) => (
-        <ClientWrites key={id} id={id} members={members} named={clients.length > 1} />
+        <ClientWrites key={id} id={id} members={members} showsClient={clients.length > 1} />
       ))}
     </table>
   );
@@ -86,11 +86,11 @@ function Writes({ clients, members }: WritesProps) {
 function ClientWrites({
   id,
   members,
-  named,
+  showsClient,
 }: {
   readonly id: ProcessId;
   readonly members: readonly ProcessId[];
-  readonly named: boolean;
+  readonly showsClient: boolean;
 }) {
   const language = useLanguage();
   const { text } = language;
@@ -101,7 +101,7 @@ function ClientWrites({
       {writes.map((write) => (
         <tr key={write.request}>
           <th scope="row">
-            <span className={css["written"]}>{named ? `${id} ${write.value}` : write.value}</span>
+            <span className={css["written"]}>{showsClient ? `${id} ${write.value}` : write.value}</span>
             <small data-outcome={write.outcome}>
               {text(`write.outcome.${write.outcome}`)}
               {write.why === null || write.outcome === "done"
@@ -111,7 +111,7 @@ function ClientWrites({
           </th>
           {members.map((member) => (
             <td key={member}>
-              <Mark member={member} entry={write.entry} />
+              <ProgressMark member={member} entry={write.entry} />
             </td>
           ))}
         </tr>
@@ -120,16 +120,16 @@ function ClientWrites({
   );
 }
 
-function Mark({ member, entry }: { readonly member: ProcessId; readonly entry: WriteView["entry"] }) {
+function ProgressMark({ member, entry }: { readonly member: ProcessId; readonly entry: WriteView["entry"] }) {
   const { text } = useLanguage();
   const stage = useView((view) => {
-    const facts = view.members.get(member) ?? null;
-    return facts === null ? "none" : writeStage(entry, facts, view.logs.get(member) ?? null);
+    const state = view.members.get(member) ?? null;
+    return state === null ? "none" : writeStage(entry, state, view.logs.get(member) ?? null);
   });
-  const words = text("write.at", { member, stage: text(`write.stage.${stage}`) });
+  const label = text("write.at", { member, stage: text(`write.stage.${stage}`) });
   return (
-    <span className={css["mark"]} data-term="" data-stage={stage} style={{ "--term": entry?.term ?? 0 }} title={words}>
-      <span className="sr-only">{words}</span>
+    <span className={css["mark"]} data-term="" data-stage={stage} style={{ "--term": entry?.term ?? 0 }} title={label}>
+      <span className="sr-only">{label}</span>
     </span>
   );
 }
@@ -145,8 +145,8 @@ export function writeStage(
   if (entry === null) return "none";
   const compacted = log !== null && entry.index < log.firstIndex;
   const cell = compacted ? undefined : log?.cells[entry.index - log.firstIndex];
-  const holds = compacted ? entry.index <= member.applied : cell?.term === entry.term;
-  if (!holds) return cell === undefined ? "none" : "lost";
+  const hasEntry = compacted ? entry.index <= member.applied : cell?.term === entry.term;
+  if (!hasEntry) return cell === undefined ? "none" : "lost";
   if (entry.index <= member.applied) return "applied";
   return entry.index <= member.commit ? "committed" : "appended";
 }

@@ -41,7 +41,7 @@ interface Props {
 }
 
 export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, onBreakpoint }: Props) {
-  const words = useMessages(MESSAGES);
+  const messages = useMessages(MESSAGES);
   const tokens = useMemo(
     () => highlightLines(lines.map((line) => line.text.trimStart()).join("\n"), language),
     [lines, language],
@@ -59,7 +59,7 @@ export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, 
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [current, lines, showsNotes]);
   return (
-    <ol ref={list} className={css["code"]} data-language={language} aria-label={words.program}>
+    <ol ref={list} className={css["code"]} data-language={language} aria-label={messages.program}>
       {lines.map((line, i) => (
         <Line
           // Two lines may have the same text.
@@ -70,7 +70,7 @@ export function CodePane({ lines, language, markers, showsNotes, hasBreakpoint, 
           tokens={tokens[i] ?? []}
           here={markers.flatMap((marker) => (marker.line === i ? `${marker.name}:${marker.kind}` : [])).join(" ")}
           showsNotes={showsNotes}
-          stops={hasBreakpoint(i)}
+          isBreakpoint={hasBreakpoint(i)}
           onBreakpoint={onBreakpoint}
         />
       ))}
@@ -90,7 +90,7 @@ interface LineProps extends Pick<Props, "showsNotes" | "onBreakpoint"> {
   readonly tokens: readonly CodeToken[];
   /** The markers at this line, as space-separated `name:kind`. A string lets `memo` skip unchanged lines. */
   readonly here: string;
-  readonly stops: boolean;
+  readonly isBreakpoint: boolean;
 }
 
 const indentOf = (text: string): number => text.length - text.trimStart().length;
@@ -101,8 +101,8 @@ const BREAKS = /(?=\.[A-Za-z])|(?<=\()/u;
 /** Further markers on a line are shown as a count. */
 const SHOWN = 2;
 
-const Line = memo(function Line({ index, line, tokens, here, showsNotes, stops, onBreakpoint }: LineProps) {
-  const words = useMessages(MESSAGES);
+const Line = memo(function Line({ index, line, tokens, here, showsNotes, isBreakpoint, onBreakpoint }: LineProps) {
+  const messages = useMessages(MESSAGES);
   const markers = here === "" ? [] : here.split(" ").map((each) => each.split(":"));
   const names = markers.map(([name]) => name).join(", ");
   const shown = markers.slice(0, markers.length > SHOWN ? 1 : SHOWN);
@@ -118,8 +118,8 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, stops, 
         <button
           type="button"
           className={css["number"]}
-          aria-pressed={stops}
-          aria-label={words.breakpoint(index + 1)}
+          aria-pressed={isBreakpoint}
+          aria-label={messages.breakpoint(index + 1)}
           title={showsNotes ? undefined : line.notes.join("\n")}
           onClick={() => onBreakpoint(index)}
         >
@@ -153,7 +153,7 @@ const Line = memo(function Line({ index, line, tokens, here, showsNotes, stops, 
           </span>
         ))}
       </code>
-      {names === "" ? null : <span className="sr-only">{words.here(names)}</span>}
+      {names === "" ? null : <span className="sr-only">{messages.here(names)}</span>}
       {showsNotes
         ? line.notes.map((note) => (
             <small key={note} className={css["note"]}>

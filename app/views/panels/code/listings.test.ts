@@ -1,4 +1,4 @@
-/** A cursor has a line in every language, and every program has its text. */
+/** Every program has a listing, and each of its steps maps to a line in every language. */
 import { describe, expect, it } from "vitest";
 import { PROGRAMS, programNamed } from "../../../../engine/labs/systems.ts";
 import { FILE_NAMES, variantsIn } from "../../../../engine/labs/listings/listings.ts";

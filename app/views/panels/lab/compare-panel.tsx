@@ -9,19 +9,19 @@ export default function ComparePanel() {
   const { text, find, lang } = useLanguage();
   const currentStory = useRunState(({ story }) => story ?? "");
   const lock = useView(({ lab }) => lab?.lab);
-  const ofCase = COMPARISONS.filter(({ stories }) => stories.includes(currentStory));
-  const ofLock = COMPARISONS.filter(({ stories }) =>
+  const forCase = COMPARISONS.filter(({ stories }) => stories.includes(currentStory));
+  const forLock = COMPARISONS.filter(({ stories }) =>
     LAB_STORIES.some(({ id, lab }) => lab.system === lock && stories.includes(id)),
   );
-  const ways = [
+  const links = [
     ["", text("lab.compare.all")],
-    ...(ofCase.length > 0 ? ofCase : ofLock).map(({ id }) => [`${id}/`, find(`lab.compare.${id}`) ?? id]),
+    ...(forCase.length > 0 ? forCase : forLock).map(({ id }) => [`${id}/`, find(`lab.compare.${id}`) ?? id]),
   ];
   return (
     <div className={css["stories"]}>
       <p className={css["quiet"]}>{text("lab.compare.about")}</p>
       <ul>
-        {ways.map(([path, name]) => (
+        {links.map(([path, name]) => (
           <li key={path}>
             <a href={`compare/${path}?lang=${lang}&theme=${currentTheme()}`} target="_blank" rel="noreferrer">
               {name}

@@ -51,27 +51,27 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
     }
   };
   const isPossible = kind === "cut-off" ? !links.every(isCut) : kind === "reconnect" ? links.some(isCut) : true;
-  const act = (event: FormEvent): void => {
+  const inject = (event: FormEvent): void => {
     event.preventDefault();
     if (isPossible) void player.dispatch(command());
   };
   return (
-    <form className={css["setup"]} aria-label={text("lab.disturb")} onSubmit={act}>
+    <form className={css["setup"]} aria-label={text("lab.fault")} onSubmit={inject}>
       <Select
-        label={text("lab.disturb.whom")}
+        label={text("lab.fault.process")}
         value={process}
         options={all.map((id) => ({ value: id, text: letterOf(id) }))}
         onChange={(id) => setChosen(id as ProcessId)}
       />
       <Select
-        label={text("lab.disturb")}
+        label={text("lab.fault")}
         value={kind}
-        options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.disturb.${id}`) }))}
+        options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.fault.${id}`) }))}
         onChange={(id) => setKind(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}
       />
       {kind === "clock-ahead" || kind === "clock-back" ? (
         <Range
-          label={text("lab.disturb.by")}
+          label={text("lab.fault.by")}
           value={seconds}
           min={0.5}
           max={120}
@@ -82,7 +82,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
       ) : null}
       {kind === "clock-rate" ? (
         <Range
-          label={text("lab.disturb.rate")}
+          label={text("lab.fault.rate")}
           value={percent}
           min={50}
           max={200}
@@ -93,7 +93,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
       ) : null}
       <div>
         <Button type="submit" disabled={!isPossible}>
-          {text("lab.disturb.do")}
+          {text("lab.fault.inject")}
         </Button>
       </div>
     </form>

@@ -27,15 +27,15 @@ interface Props {
   readonly onChange: (part: Partial<Params>) => void;
 }
 
-export function Field({ field, label: own, params, onChange }: Props) {
+export function Field({ field, label: customLabel, params, onChange }: Props) {
   const language = useLanguage();
-  const label = own ?? language.text(`lab.field.${field}`);
+  const label = customLabel ?? language.text(`lab.field.${field}`);
   if (field === "renews") {
     const renew = (on: boolean): void => onChange({ beatFirst: on ? Math.min(SECOND, params.beatEvery) : null });
     return <Check label={label} checked={params.beatFirst !== null} onChange={renew} />;
   }
   if (field === "ownDeadline" || field === "twice") {
-    const more = own === undefined && { what: language.text(`lab.field.${field}.what`) };
+    const more = customLabel === undefined && { what: language.text(`lab.field.${field}.what`) };
     return (
       <Check label={label} {...more} checked={params[field] === true} onChange={(on) => onChange({ [field]: on })} />
     );
@@ -94,7 +94,7 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
     const [label, what] = [optionName(language, name), language.find(`lab.option.${name}.what`)];
     const value = values?.[name] ?? option.usual;
     const set = (to: OptionValue): void => onChange({ [name]: to });
-    const labelOf = (one: OptionValue): string => optionValue(language, name, option, one);
+    const labelOf = (choice: OptionValue): string => optionValue(language, name, option, choice);
     if (option.kind === "switch")
       return (
         <Check key={name} label={label} {...(what !== null && { what })} checked={value === true} onChange={set} />
@@ -105,7 +105,7 @@ export function OptionFields({ options, values, onChange }: OptionFieldsProps) {
           <Select
             label={label}
             value={String(value)}
-            options={option.of.map((word) => ({ value: word, text: labelOf(word) }))}
+            options={option.of.map((choice) => ({ value: choice, text: labelOf(choice) }))}
             onChange={set}
           />
         ) : option.kind === "time" ? (

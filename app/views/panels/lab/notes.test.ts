@@ -1,4 +1,4 @@
-/** Every note in a listing has its sentence, short enough to stand under the line. */
+/** Every annotation in a listing has a text that is short enough to show under its line. */
 import { describe, expect, it } from "vitest";
 import { LANGUAGES, variantsIn } from "../../../../engine/labs/listings/listings.ts";
 import { en } from "../../../i18n/en.ts";

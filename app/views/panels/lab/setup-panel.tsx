@@ -49,17 +49,17 @@ export default function SetupPanel() {
   );
 }
 
-function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: number }) {
+function Form({ lab: initial, seed }: { readonly lab: LabConfig; readonly seed: number }) {
   const language = useLanguage();
   const { text } = language;
   const player = usePlayer();
-  const [lab, setLab] = useState(present);
-  const bad = useMemo(() => checkLab(lab), [lab]);
+  const [lab, setLab] = useState(initial);
+  const problem = useMemo(() => checkLab(lab), [lab]);
   const start = (event: FormEvent): void => {
     event.preventDefault();
-    if (bad !== null) return;
+    if (problem !== null) return;
     player.setSpeed(1);
-    void player.restart({ seed, config: labRunConfig(lab) }).then((stands) => (stands ? player.play() : undefined));
+    void player.restart({ seed, config: labRunConfig(lab) }).then((started) => (started ? player.play() : undefined));
   };
   return (
     <form className={css["setup"]} onSubmit={start}>
@@ -78,14 +78,14 @@ function Form({ lab: present, seed }: { readonly lab: LabConfig; readonly seed: 
         onChange={(fenced) => setLab({ ...lab, fenced })}
       />
       <ClientForm lab={lab} onChange={setLab} />
-      <Exceptions lab={lab} onChange={setLab} />
-      {bad === null ? null : (
+      <Overrides lab={lab} onChange={setLab} />
+      {problem === null ? null : (
         <p className={css["danger"]} role="alert">
-          {problemOf(language, bad)}
+          {describeProblem(language, problem)}
         </p>
       )}
       <div>
-        <Button type="submit" look="solid" disabled={bad !== null}>
+        <Button type="submit" look="solid" disabled={problem !== null}>
           {text("lab.start")}
         </Button>
       </div>
@@ -135,13 +135,13 @@ function Servers({ lab, onChange }: Props) {
         options={releases.map((value) => ({ value, text: `${name} ${value}` }))}
         onChange={(release) => setUp({ release })}
       />
-      {switches.map((one) => (
+      {switches.map((setting) => (
         <Check
-          key={one}
-          label={text(`lab.${one}`)}
-          what={text(`lab.${one}.what`)}
-          checked={lab.setup?.[one] ?? false}
-          onChange={(on) => setUp({ [one]: on })}
+          key={setting}
+          label={text(`lab.${setting}`)}
+          what={text(`lab.${setting}.what`)}
+          checked={lab.setup?.[setting] ?? false}
+          onChange={(on) => setUp({ [setting]: on })}
         />
       ))}
       <OptionFields
@@ -167,12 +167,12 @@ function ParamFields({ lab, onChange }: Props) {
   });
 }
 
-function problemOf({ text }: Language, bad: LabProblem): string {
+function describeProblem({ text }: Language, problem: LabProblem): string {
   // These need no translation, because neither the form nor a valid link can cause them.
-  if ("option" in bad || "path" in bad) return labProblem(bad);
-  if ("program" in bad) return text("lab.no-program", { program: bad.program });
-  if ("release" in bad) return text("lab.no-release", { release: bad.release });
-  const { field, given, min, max, unit } = bad;
+  if ("option" in problem || "path" in problem) return labProblem(problem);
+  if ("program" in problem) return text("lab.no-program", { program: problem.program });
+  if ("release" in problem) return text("lab.no-release", { release: problem.release });
+  const { field, given, min, max, unit } = problem;
   return text("lab.out-of-range", {
     field,
     given: formatValue(given, unit),
@@ -181,15 +181,10 @@ function problemOf({ text }: Language, bad: LabProblem): string {
   });
 }
 
-const OWN = ["work", "limit", "twice"] as const;
-
-interface ClientFormProps {
-  readonly lab: LabConfig;
-  readonly onChange: (lab: LabConfig) => void;
-}
+const CLIENT_FIELDS = ["work", "limit", "twice"] as const;
 
 /** One lock client's overrides: its start time, work time, wait limit and whether it locks twice. */
-function ClientForm({ lab, onChange }: ClientFormProps) {
+function ClientForm({ lab, onChange }: Props) {
   const language = useLanguage();
   const { text } = language;
   const [chosen, setChosen] = useState(0);
@@ -198,26 +193,26 @@ function ClientForm({ lab, onChange }: ClientFormProps) {
   const name = letterOf(`c${at + 1}`);
   const change = (part: Partial<LabClientSpec>): void =>
     onChange({ ...lab, clients: lab.clients.with(at, { ...client, ...part }) });
-  const heeded = fieldsOf({ ...lab, clients: [client] });
+  const usedFields = fieldsOf({ ...lab, clients: [client] });
   return (
-    <fieldset className={css["one"]}>
-      <legend>{text("lab.one")}</legend>
+    <fieldset className={css["group"]}>
+      <legend>{text("lab.client")}</legend>
       <Select
-        label={text("lab.one.which")}
+        label={text("lab.client.which")}
         value={String(at)}
         options={lab.clients.map((_, i) => ({ value: String(i), text: letterOf(`c${i + 1}`) }))}
         onChange={(value) => setChosen(Number(value))}
       />
       <DurationField
-        label={text("lab.one.starts", { id: name })}
+        label={text("lab.client.starts", { id: name })}
         value={client.startAt}
         onChange={(startAt) => change({ startAt: startAt ?? 0 })}
       />
-      {OWN.filter((field) => heeded.includes(field)).map((field) => (
+      {CLIENT_FIELDS.filter((field) => usedFields.includes(field)).map((field) => (
         <Field
           key={field}
           field={field}
-          label={text(`lab.one.${field}`, { id: name })}
+          label={text(`lab.client.${field}`, { id: name })}
           params={{ ...lab.params, ...client.params }}
           onChange={(part) => change({ params: { ...client.params, ...part } })}
         />
@@ -226,27 +221,25 @@ function ClientForm({ lab, onChange }: ClientFormProps) {
   );
 }
 
-interface ExceptionsProps {
-  readonly lab: LabConfig;
-  readonly onChange: (lab: LabConfig) => void;
-}
-
 /** Lists the lock run's overrides that the main form does not show, each with a button to remove it. */
-function Exceptions({ lab, onChange }: ExceptionsProps) {
+function Overrides({ lab, onChange }: Props) {
   const language = useLanguage();
   const { text } = language;
-  const exceptions = overridesOf(lab);
-  if (exceptions.length === 0) return null;
+  const overrides = overridesOf(lab);
+  if (overrides.length === 0) return null;
   return (
-    <fieldset className={css["one"]}>
-      <legend>{text("lab.exceptions")}</legend>
-      {exceptions.map((one) => {
-        const what = sentenceOf(language, lab, one);
+    <fieldset className={css["group"]}>
+      <legend>{text("lab.overrides")}</legend>
+      {overrides.map((override) => {
+        const what = describeOverride(language, lab, override);
         return (
-          <p key={what} className={css["exception"]}>
+          <p key={what} className={css["override"]}>
             {what}
-            <Button aria-label={text("lab.exception.drop.label", { what })} onClick={() => onChange(without(lab, one))}>
-              {text("lab.exception.drop")}
+            <Button
+              aria-label={text("lab.override.remove.label", { what })}
+              onClick={() => onChange(without(lab, override))}
+            >
+              {text("lab.override.remove")}
             </Button>
           </p>
         );
@@ -255,23 +248,27 @@ function Exceptions({ lab, onChange }: ExceptionsProps) {
   );
 }
 
-function sentenceOf(language: Language, lab: LabConfig, one: LabOverride): string {
+function describeOverride(language: Language, lab: LabConfig, override: LabOverride): string {
   const { text, list } = language;
   const who =
-    one.clients.length === 0 ? text("lab.exception.all") : list(one.clients.map((i) => letterOf(`c${i + 1}`)));
-  if (one.name === "options") {
-    const own = Object.entries(one.value as OptionValues);
-    const values = own.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));
-    return text("lab.exception", {
+    override.clients.length === 0 ? text("lab.override.all") : list(override.clients.map((i) => letterOf(`c${i + 1}`)));
+  if (override.name === "options") {
+    const options = Object.entries(override.value as OptionValues);
+    const values = options.map(([name, value]) => optionValue(language, name, optionsOf(lab)[name], value));
+    return text("lab.override", {
       who,
-      name: list(own.map(([name]) => optionName(language, name))),
+      name: list(options.map(([name]) => optionName(language, name))),
       value: list(values),
     });
   }
-  return text("lab.exception", { who, name: text(`lab.field.${one.name}`), value: valueOf(language, one) });
+  return text("lab.override", {
+    who,
+    name: text(`lab.field.${override.name}`),
+    value: formatOverride(language, override),
+  });
 }
 
-function valueOf(language: Language, { name, value }: LabOverride): string {
+function formatOverride(language: Language, { name, value }: LabOverride): string {
   const { text, list } = language;
   if (name === "server") return `n${Number(value) + 1}`;
   if (name === "program") {

@@ -7,7 +7,7 @@ import { replaceUrl, runUrl } from "../../../shared/url/location.ts";
 import css from "./lab.module.css";
 
 /** The normal case, then failures and their fixes. */
-const TO_BEGIN_WITH = [
+const RECOMMENDED = [
   "three-clients-mended",
   "pause-open-write",
   "pause-fenced-write",
@@ -28,7 +28,7 @@ export default function StoriesPanel() {
   return (
     <div className={css["stories"]}>
       <p className={css["quiet"]}>{text("lab.stories.about")}</p>
-      <Stories ids={TO_BEGIN_WITH} />
+      <Stories ids={RECOMMENDED} />
       <section aria-label={text("lab.stories.all")}>
         <h3>{text("lab.stories.all")}</h3>
         {GROUPS.map(({ system, ids }) => (
@@ -53,7 +53,7 @@ function Stories({ ids }: { readonly ids: readonly string[] }) {
   const open = (event: MouseEvent, id: string): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void player.openStory(id).then((stands) => stands && replaceUrl(runUrl({ sandbox: "locks", story: id })));
+    void player.openStory(id).then((started) => started && replaceUrl(runUrl({ sandbox: "locks", story: id })));
   };
   return (
     <ul>

@@ -1,4 +1,4 @@
-/** Every story and comparison has its words in both languages; and what a story is made of may stand in a link. */
+/** Every story and comparison has strings in both languages, and every story can be stored in a link. */
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { COMPARISONS, LAB_STORIES, labRunConfig } from "../../../../engine/lab-stories.ts";

@@ -15,7 +15,7 @@ export default function HistoryPanel() {
   return (
     <div className={css["panel"]}>
       <StoryDescription />
-      <Past overlaps={lab.overlaps} />
+      <PastOverlaps overlaps={lab.overlaps} />
       {lab.resource === null ? null : <Writes resource={lab.resource} />}
       <Totals lab={lab} />
     </div>
@@ -36,7 +36,7 @@ function StoryDescription() {
 }
 
 /** The last finished overlap for each cause, because a story is often viewed from its end. */
-const Past = memo(function Past({ overlaps }: Pick<LabView, "overlaps">) {
+const PastOverlaps = memo(function PastOverlaps({ overlaps }: Pick<LabView, "overlaps">) {
   const { text, seconds, find } = useLanguage();
   const byReason = new Map(overlaps.map((overlap) => [overlap.why, overlap]));
   return [...byReason.values()].map((last) =>

@@ -22,13 +22,9 @@ export default function RaftCode() {
           {lines.map((line) => {
             const here = view.memberIds.filter((id) => last.get(id) === line);
             return (
-              <div key={line.code[0]} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
+              <div key={line.code} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
                 <b title={here.join(" ")}>{here.length > 2 ? `${here[0]} +${here.length - 1}` : here.join(" ")}</b>
-                {line.rule === undefined ? (
-                  <code>{localize(line.code, lang)}</code>
-                ) : (
-                  <Rule code={localize(line.code, lang)} rule={line.rule} />
-                )}
+                {line.rule === undefined ? <code>{line.code}</code> : <Rule code={line.code} rule={line.rule} />}
               </div>
             );
           })}

@@ -4,7 +4,7 @@ import { useScenes, useSceneText } from "./use-scenes.ts";
 /** Roughly the time that a screen reader needs for one scene. */
 const SPOKEN_MS = 2_500;
 
-/** Announces each new scene to screen readers, whichever tab is open. */
+/** Announces each new scene to screen readers, whichever panel is open. */
 export default function Announcer() {
   const describeScene = useSceneText();
   const scene = useThrottled(useScenes().shown.at(-1), SPOKEN_MS);

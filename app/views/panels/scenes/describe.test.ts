@@ -18,12 +18,12 @@ const id = (name: string) => name as ProcessId;
 const ids = (names: string) => names.split(" ").map(id);
 const RAFT: RunSpec = { seed: 7, config: DEFAULT_CONFIG };
 
-function plot(spec: RunSpec, endsAt: number, ...deeds: readonly (readonly [number, Command])[]): Plot {
+function plot(spec: RunSpec, endsAt: number, ...commands: readonly (readonly [number, Command])[]): Plot {
   return {
     spec,
     startsAt: 0,
     endsAt,
-    steps: deeds.map(([at, command]) => ({ when: { at }, action: { do: "command", command } })),
+    steps: commands.map(([at, command]) => ({ when: { at }, action: { do: "command", command } })),
   };
 }
 const story = (name: string) => ALL_STORIES.find((one) => one.id === name) as Plot;
@@ -39,9 +39,10 @@ function endOf(run: Plot): Mirror {
   while (live.replayOne(commands, { n: ALL, at: endsAt, commands: ALL }));
   return applyDelta(EMPTY_MIRROR, live.fold.keyframe());
 }
-const told = (scene: RunScene, run: Plot, own = true) =>
-  describeScene(scene, languageOf("en"), own, run.spec.config.lab !== undefined);
-const titles = (run: Plot, own = true): string[] => endOf(run).scenes.map((scene) => told(scene, run, own).title);
+const describeInEnglish = (scene: RunScene, run: Plot, byUser = true) =>
+  describeScene(scene, languageOf("en"), byUser, run.spec.config.lab !== undefined);
+const titles = (run: Plot, byUser = true): string[] =>
+  endOf(run).scenes.map((scene) => describeInEnglish(scene, run, byUser).title);
 
 const RUNS = {
   crash: plot(RAFT, 2, [1, crash("n5")], [1.5, { type: "restart", process: id("n5") }]),
@@ -72,12 +73,12 @@ describe("narration of an unscripted run", () => {
     const { scenes } = endOf(run);
     expect(scenes.length).toBeGreaterThan(3);
     for (const [i, scene] of scenes.entries()) {
-      const { title, words, claims = [], like = [] } = told(scene, run);
+      const { title, body, claims = [], related = [] } = describeInEnglish(scene, run);
       const chinese = describeScene(scene, languageOf("zh-CN"), false, false);
       expect(chinese.title).toMatch(/\p{Script=Han}/u);
-      expect(title + words + chinese.title + chinese.words).not.toMatch(/undefined|null|NaN|–|\{/);
-      expect(NARRATED_STORIES.map((one) => one.id)).toEqual(expect.arrayContaining([...like]));
-      // A film has one picture of an instant: after the last deed in it.
+      expect(title + body + chinese.title + chinese.body).not.toMatch(/undefined|null|NaN|–|\{/);
+      expect(NARRATED_STORIES.map((one) => one.id)).toEqual(expect.arrayContaining([...related]));
+      // A replay has one frame per instant, which shows the state after all of its actions.
       if (scenes.slice(i + 1).some(({ at, means }) => at === scene.at && means !== "news")) continue;
       expect([title, claims.filter((fact) => !holdsAt(fact, replay, scene.at - run.startsAt))]).toEqual([title, []]);
     }
@@ -94,7 +95,7 @@ describe("narration of an unscripted run", () => {
         "You restarted n5.",
       ]
     `);
-    expect(told(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).words).toMatchInlineSnapshot(
+    expect(describeInEnglish(endOf(RUNS.crash).scenes[3] as RunScene, RUNS.crash).body).toMatchInlineSnapshot(
       `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5."`,
     );
   });
@@ -118,7 +119,7 @@ describe("narration of an unscripted run", () => {
         "n5 asks for votes.",
         "n2 refuses to vote for n5.",
         "n4 asks for votes.",
-        "n5 asks again.",
+        "n5 starts another election.",
         "n2 asks for votes.",
         "n2 leads.",
         "n1 drops an entry.",
@@ -132,7 +133,7 @@ describe("narration of an unscripted run", () => {
       [
         "You ask n3: put a=1",
         "n3 forwards it to n2, the leader.",
-        "3 disks have it: committed.",
+        "The entry is on 3 disks, and is committed.",
         "n3 answers: OK.",
       ]
     `));
@@ -171,10 +172,10 @@ describe("narration of an unscripted run", () => {
   });
 
   it("knows which branch of a transaction ran, and when the console's lease ends", () => {
-    const own = [...(endOf(RUNS.txn).etcd?.requests.values() ?? [])].filter(
+    const requests = [...(endOf(RUNS.txn).etcd?.requests.values() ?? [])].filter(
       ({ client, method }) => client === "c2" && method === "KV/Txn",
     );
-    expect(own.map(({ otherwise }) => otherwise)).toEqual([undefined, true]);
+    expect(requests.map(({ otherwise }) => otherwise)).toEqual([undefined, true]);
     expect(titles(RUNS.txn).filter((title) => /FAILURE|Your lease/.test(title))).toHaveLength(2);
   });
 
@@ -191,9 +192,9 @@ describe("narration of an unscripted run", () => {
 
   it("maps each running member to its current line of the Raft pseudocode", () => {
     const lines = lastLines(endOf(plot(RAFT, 1.5, [1, crash("n5")])));
-    expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code[0])).toEqual([
-      "apply what is committed",
-      "commit it and all before; apply",
+    expect(ids("n1 n2 n5").map((member) => lines.get(member)?.code)).toEqual([
+      "apply(log[:commit_index])",
+      "commit(entry.index); apply()",
       undefined,
     ]);
   });

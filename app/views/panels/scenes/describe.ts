@@ -3,10 +3,10 @@ import type { ProcessId, RunScene } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { processName } from "../note-line.tsx";
 import { MESSAGES, type SceneMessages } from "./messages.ts";
-import { OF_CALLS } from "./of-calls.ts";
-import { OF_ACTIONS } from "./of-actions.ts";
-import { OF_LOCKS } from "./of-locks.ts";
-import { OF_RAFT } from "./of-raft.ts";
+import { REQUEST_SCENES } from "./describe-requests.ts";
+import { FAULT_SCENES } from "./describe-faults.ts";
+import { LOCK_SCENES } from "./describe-locks.ts";
+import { RAFT_SCENES } from "./describe-raft.ts";
 import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
 const explained = ({ sentence }: SceneContext, { why }: SceneMessages): SceneText => ({
@@ -16,11 +16,11 @@ const explained = ({ sentence }: SceneContext, { why }: SceneMessages): SceneTex
 
 const loss = (scene: SceneContext, messages: SceneMessages): SceneText => ({
   ...explained(scene, messages),
-  words: messages.locks.externalLoss,
+  body: messages.locks.externalLoss,
 });
 
 /** Scenes for external clients, which connect through the gateway. */
-const OF_PROGRAMS: SceneDescribers = {
+const EXTERNAL_CLIENT_SCENES: SceneDescribers = {
   "outside-holds": ({ sentence }, { why }) => ({
     title: sentence(),
     why: why.plain,
@@ -35,20 +35,26 @@ const OF_PROGRAMS: SceneDescribers = {
   "outside-write": explained,
 };
 
-const DESCRIBERS: SceneDescribers = { ...OF_ACTIONS, ...OF_RAFT, ...OF_CALLS, ...OF_LOCKS, ...OF_PROGRAMS };
+const DESCRIBERS: SceneDescribers = {
+  ...FAULT_SCENES,
+  ...RAFT_SCENES,
+  ...REQUEST_SCENES,
+  ...LOCK_SCENES,
+  ...EXTERNAL_CLIENT_SCENES,
+};
 
-export type DescribedScene = SceneText & { readonly words: string };
+export type DescribedScene = SceneText & { readonly body: string };
 
-export function describeScene(scene: RunScene, language: Language, own: boolean, inLab: boolean): DescribedScene {
+export function describeScene(scene: RunScene, language: Language, byUser: boolean, inLab: boolean): DescribedScene {
   const { what, figures, process } = scene;
   const name = processName(process ?? "", inLab);
   const sentence = (): string => language.translateText("note", what, { ...figures, process: name });
   const reason = (): string => language.translateText("rule", String(figures["rule"]), figures);
-  const subject = { ...scene, who: process as ProcessId, name, own, sentence, reason, language };
+  const context = { ...scene, who: process as ProcessId, name, byUser, sentence, reason, language };
   const messages = MESSAGES[language.lang];
-  const sceneText: SceneText = DESCRIBERS[what]?.(subject, messages) ?? {
+  const sceneText: SceneText = DESCRIBERS[what]?.(context, messages) ?? {
     title: sentence(),
-    ...(own && { whatIf: messages.why.without }),
+    ...(byUser && { whatIf: messages.why.without }),
   };
-  return { ...sceneText, words: sceneText.words ?? "" };
+  return { ...sceneText, body: sceneText.body ?? "" };
 }

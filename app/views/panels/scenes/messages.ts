@@ -1,4 +1,4 @@
-/** The strings of the sandbox's Story tab, which narrates the user's own run. */
+/** The strings of the sandbox's “What happened” panel, which narrates the user's own run. */
 import type { RunScene } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 
@@ -15,7 +15,7 @@ const EN = {
     slowMotion: "Watch it in slow motion",
   },
   next: {
-    heading: "Your turn",
+    heading: "Try next",
     otherLock: "Try another lock",
     write: "Write a value",
     put: "Put a key",
@@ -31,22 +31,22 @@ const EN = {
     without: "What if it had not happened?",
   },
   faults: {
-    crashed: (name: string, own: boolean) => (own ? `You crashed ${name}.` : `${name} crashes.`),
+    crashed: (name: string, byUser: boolean) => (byUser ? `You crashed ${name}.` : `${name} crashes.`),
     memoryLost: "It loses everything that it had in memory.",
     noCrash: (name: string) => `What if ${name} had not crashed?`,
-    paused: (name: string, own: boolean) => (own ? `You paused ${name}.` : `${name} is paused.`),
+    paused: (name: string, byUser: boolean) => (byUser ? `You paused ${name}.` : `${name} is paused.`),
     timePasses: "It runs no code and notices nothing. Time passes for the others.",
     noPause: (name: string) => `What if ${name} had not paused?`,
-    restarted: (name: string, own: boolean) => (own ? `You restarted ${name}.` : `${name} restarts.`),
-    resumed: (name: string, own: boolean) => (own ? `You resumed ${name}.` : `${name} resumes.`),
+    restarted: (name: string, byUser: boolean) => (byUser ? `You restarted ${name}.` : `${name} restarts.`),
+    resumed: (name: string, byUser: boolean) => (byUser ? `You resumed ${name}.` : `${name} resumes.`),
     continues: "It continues where it stopped.",
-    isolated: (name: string, own: boolean) => (own ? `You isolated ${name}.` : `${name} is isolated.`),
+    isolated: (name: string, byUser: boolean) => (byUser ? `You isolated ${name}.` : `${name} is isolated.`),
     noIsolation: (name: string) => `What if ${name} had stayed connected?`,
-    reconnected: (name: string, own: boolean) => (own ? `You reconnected ${name}.` : `${name} is reconnected.`),
+    reconnected: (name: string, byUser: boolean) => (byUser ? `You reconnected ${name}.` : `${name} is reconnected.`),
     youPartitioned: (groups: Value) => `You partitioned the cluster: ${groups}.`,
     noPartition: "What if there were no partition?",
-    healed: (own: boolean): string => (own ? "You healed the partition." : "The partition heals."),
-    youChangedRules: "You changed the rules.",
+    healed: (byUser: boolean): string => (byUser ? "You healed the partition." : "The partition heals."),
+    youChangedRules: "You changed Raft's settings.",
     settings: (preVote: boolean, checkQuorum: boolean) =>
       `PreVote is ${preVote ? "on" : "off"}. CheckQuorum is ${checkQuorum ? "on" : "off"}.`,
     bugs: (list: string) => `The servers now have these bugs: ${list}.`,
@@ -60,7 +60,7 @@ const EN = {
   raft: {
     asks: (name: string) => `${name} asks for votes.`,
     preVote: (name: string) => `${name} asks for pre-votes.`,
-    asksAgain: (name: string) => `${name} asks again.`,
+    asksAgain: (name: string) => `${name} starts another election.`,
     lastFailed: "Its last election won no majority.",
     noQuorum: (name: string) => `${name} cannot reach a quorum.`,
     tooFewVotes: (needed: Value, reachable: Value) =>
@@ -79,19 +79,19 @@ const EN = {
     preVotesWon: "A majority granted its pre-vote.",
     needs: (cause: string, needed: number, all: number) => `${cause} It needs ${needed} votes of ${all}.`,
   },
-  calls: {
-    writes: (name: string, value: Value, own: boolean) => `${own ? "You write" : `${name} writes`} “${value}”.`,
+  requests: {
+    writes: (name: string, value: Value, byUser: boolean) => `${byUser ? "You write" : `${name} writes`} “${value}”.`,
     awaitsCommit: "The client waits until it is committed.",
     committed: (value: Value) => `“${value}” is committed.`,
     acknowledged: (name: string) => `The leader has committed it and acknowledged it to ${name}.`,
     unanswered: (value: Value) => `No answer for “${value}”.`,
     outcomeUnknown: "The outcome is unknown: the request may still take effect.",
-    youRead: "You read.",
+    youRead: "You send a read.",
     sent: (member: Value, label: Value) => `You ask ${member}: ${label}`,
     appended: (leader: string) => `${leader} appends it to the log.`,
     forwarded: (member: Value, leader: string) => `${member} forwards it to ${leader}, the leader.`,
     uncommitted: (leader: string, index: Value) => `${leader} leads. Entry ${index} is not committed yet.`,
-    onDisks: (count: number) => `${count === 1 ? "1 disk has" : `${count} disks have`} it: committed.`,
+    onDisks: (count: number) => `The entry is on ${count === 1 ? "1 disk" : `${count} disks`}, and is committed.`,
     copies: (members: readonly string[]) => `It is stored on ${new Intl.ListFormat("en").format(members)}.`,
     confirmed: (name: string) => `${name} confirms that it is up to date.`,
     noEntry: "A read needs no log entry.",
@@ -138,7 +138,7 @@ const ZH: typeof EN = {
     slowMotion: "慢放一遍",
   },
   next: {
-    heading: "轮到你了",
+    heading: "接下来试试",
     otherLock: "换一种锁试试",
     write: "写入一个值",
     put: "写入一个键",
@@ -154,22 +154,22 @@ const ZH: typeof EN = {
     without: "如果没发生这件事呢？",
   },
   faults: {
-    crashed: (name, own) => `${own ? "你让 " : ""}${name} 宕机了。`,
+    crashed: (name, byUser) => `${byUser ? "你让 " : ""}${name} 宕机了。`,
     memoryLost: "它内存里的一切都丢失了。",
     noCrash: (name) => `如果 ${name} 没宕机呢？`,
-    paused: (name, own) => `${own ? "你让 " : ""}${name} 停顿了。`,
+    paused: (name, byUser) => `${byUser ? "你让 " : ""}${name} 停顿了。`,
     timePasses: "它什么都不做，也毫无察觉。外面的时间照常流逝。",
     noPause: (name) => `如果 ${name} 没停顿呢？`,
-    restarted: (name, own) => (own ? `你重启了 ${name}。` : `${name} 重启了。`),
-    resumed: (name, own) => `${own ? "你让 " : ""}${name} 恢复了。`,
+    restarted: (name, byUser) => (byUser ? `你重启了 ${name}。` : `${name} 重启了。`),
+    resumed: (name, byUser) => `${byUser ? "你让 " : ""}${name} 恢复了。`,
     continues: "它从停下的地方继续执行。",
-    isolated: (name, own) => (own ? `你隔离了 ${name}。` : `${name} 被隔离了。`),
+    isolated: (name, byUser) => (byUser ? `你隔离了 ${name}。` : `${name} 被隔离了。`),
     noIsolation: (name) => `如果 ${name} 没被隔离呢？`,
-    reconnected: (name, own) => (own ? `你恢复了 ${name} 的连接。` : `${name} 恢复了连接。`),
+    reconnected: (name, byUser) => (byUser ? `你恢复了 ${name} 的连接。` : `${name} 恢复了连接。`),
     youPartitioned: (groups) => `你制造了分区：${groups}。`,
     noPartition: "如果没有分区呢？",
-    healed: (own) => (own ? "你恢复了网络。" : "网络恢复了。"),
-    youChangedRules: "你修改了规则。",
+    healed: (byUser) => (byUser ? "你恢复了网络。" : "网络恢复了。"),
+    youChangedRules: "你修改了 Raft 的设置。",
     settings: (preVote, checkQuorum) =>
       `PreVote ${preVote ? "已开启" : "已关闭"}，CheckQuorum ${checkQuorum ? "已开启" : "已关闭"}。`,
     bugs: (list) => `从现在起，服务器会犯这些错：${list}。`,
@@ -180,7 +180,7 @@ const ZH: typeof EN = {
   raft: {
     asks: (name) => `${name} 开始拉票。`,
     preVote: (name) => `${name} 发起预投票。`,
-    asksAgain: (name) => `${name} 再次拉票。`,
+    asksAgain: (name) => `${name} 再次发起选举。`,
     lastFailed: "上一次它没有得到多数票。",
     noQuorum: (name) => `${name} 联系不上多数派。`,
     tooFewVotes: (needed, reachable) => `它需要 ${needed} 票，却最多只能得到 ${reachable} 票。它会一直重试。`,
@@ -198,8 +198,8 @@ const ZH: typeof EN = {
     preVotesWon: "多数派同意了它的预投票。",
     needs: (cause, needed, all) => `${cause}${all} 票中它需要 ${needed} 票。`,
   },
-  calls: {
-    writes: (name, value, own) => `${own ? "你" : `${name} `}写入“${value}”。`,
+  requests: {
+    writes: (name, value, byUser) => `${byUser ? "你" : `${name} `}写入“${value}”。`,
     awaitsCommit: "客户端要等到它提交为止。",
     committed: (value) => `“${value}”已提交。`,
     acknowledged: (name) => `领导者已提交，${name} 收到了确认。`,

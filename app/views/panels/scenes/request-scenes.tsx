@@ -1,4 +1,4 @@
-/** The scenes of the console's latest request, numbered as in the Story tab, on the stage and on the timeline. */
+/** The scenes of the console's latest request, numbered as in the “What happened” panel, on the stage and on the timeline. */
 import type { Micros } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
@@ -18,15 +18,15 @@ export function RequestScenes() {
   const { panel } = useMessages(MESSAGES);
   const player = usePlayer();
   const { shown, all } = useScenes();
-  const life = requestScenes(shown, all);
-  const [first, last] = [life[0], life.at(-1)];
+  const scenes = requestScenes(shown, all);
+  const [first, last] = [scenes[0], scenes.at(-1)];
   if (first === undefined || last === undefined) return null;
   return (
-    <div className={css["life"]}>
-      <SceneList label={panel.lastRequest} scenes={life} present={requestScenes(shown).at(-1)?.n} />
-      {isOver(life) && last.at - first.at < SLOWED_MAX ? (
+    <div className={css["request"]}>
+      <SceneList label={panel.lastRequest} scenes={scenes} current={requestScenes(shown).at(-1)?.n} />
+      {isOver(scenes) && last.at - first.at < SLOWED_MAX ? (
         <div className={css["links"]}>
-          <button type="button" onClick={() => void watchSlowly(player, first.at, last.at)}>
+          <button type="button" onClick={() => void replayInSlowMotion(player, first.at, last.at)}>
             {panel.slowMotion}
           </button>
         </div>
@@ -36,7 +36,7 @@ export function RequestScenes() {
 }
 
 /** Replays an interval in slow motion, then restores the speed unless the user has changed it. */
-async function watchSlowly(player: LivePlayback, from: Micros, to: Micros): Promise<void> {
+async function replayInSlowMotion(player: LivePlayback, from: Micros, to: Micros): Promise<void> {
   const { speed, spec } = readRunState(player.runId);
   player.pause();
   await player.seek(from);

@@ -10,13 +10,13 @@ interface Props {
   readonly label: string;
   readonly scenes: readonly RunScene[];
   /** The number of the expanded scene. */
-  readonly present: number | undefined;
+  readonly current: number | undefined;
   /** Shown under the expanded scene's text. */
   readonly children?: ReactNode;
 }
 
 /** A list of scenes, each of which seeks to its time. It is one tab stop, and the arrow keys move within it. */
-export function SceneList({ label, scenes, present, children }: Props) {
+export function SceneList({ label, scenes, current, children }: Props) {
   const { seconds } = useLanguage();
   const pauseAt = usePauseAt();
   const origin = useRunState(originOf);
@@ -25,20 +25,20 @@ export function SceneList({ label, scenes, present, children }: Props) {
     <ol className={css["scenes"]} aria-label={label}>
       {scenes.map((scene) => {
         const { n, at } = scene;
-        const { title, words } = describeScene(scene);
+        const { title, body } = describeScene(scene);
         return (
-          <li key={n} data-ahead={n > (present ?? 0) ? "" : undefined}>
+          <li key={n} data-ahead={n > (current ?? 0) ? "" : undefined}>
             <button
               type="button"
-              aria-current={n === present ? "step" : undefined}
-              tabIndex={n === (present ?? scenes[0]?.n) ? 0 : -1}
+              aria-current={n === current ? "step" : undefined}
+              tabIndex={n === (current ?? scenes[0]?.n) ? 0 : -1}
               onClick={() => pauseAt(at)}
-              onKeyDown={toNeighbour}
+              onKeyDown={focusNeighbour}
             >
-              <span className={css["disc"]}>{n}</span> <span>{title}</span> <time>{seconds(at - origin)}</time>
+              <span className={css["number"]}>{n}</span> <span>{title}</span> <time>{seconds(at - origin)}</time>
             </button>
-            {n === present && words !== "" ? <p>{words}</p> : null}
-            {n === present ? children : null}
+            {n === current && body !== "" ? <p>{body}</p> : null}
+            {n === current ? children : null}
           </li>
         );
       })}
@@ -46,7 +46,7 @@ export function SceneList({ label, scenes, present, children }: Props) {
   );
 }
 
-function toNeighbour(event: KeyboardEvent<HTMLElement>): void {
+function focusNeighbour(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== "ArrowUp" && event.key !== "ArrowDown") return;
   event.preventDefault();
   const item = event.currentTarget.parentElement;

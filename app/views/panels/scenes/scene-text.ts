@@ -6,11 +6,11 @@ import type { SceneMessages } from "./messages.ts";
 /** The text for one scene of the user's own run, in the page's language. */
 export interface SceneText {
   readonly title: string;
-  readonly words?: string | undefined;
+  readonly body?: string | undefined;
   /** The facts that the text states. Tests check each against a replay of the same run. */
   readonly claims?: readonly Fact[];
   /** Ids of related stories. */
-  readonly like?: readonly string[];
+  readonly related?: readonly string[];
   /** Label of the button that explains the scene's causes. */
   readonly why?: string;
   /** Label of the button that branches the run without this fault. */
@@ -21,9 +21,10 @@ export interface SceneContext extends RunScene {
   readonly who: ProcessId;
   readonly name: string;
   /** True if this user caused the scene, rather than a story or the author of a shared link. */
-  readonly own: boolean;
-  /** The dictionary's sentence for the scene's note, and only the reason that the note gives. */
+  readonly byUser: boolean;
+  /** The dictionary's sentence for the scene's note. */
   readonly sentence: () => string;
+  /** The part of that sentence that gives the reason. */
   readonly reason: () => string;
   readonly language: Language;
 }

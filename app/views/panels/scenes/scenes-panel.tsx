@@ -1,4 +1,4 @@
-/** The Story tab, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
+/** The “What happened” panel, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { TOPICS } from "virtual:stories/topics";
 import { useContext, useState } from "react";
 import { clientName, type Command, type RunScene } from "../../../../engine/index.ts";
@@ -20,35 +20,40 @@ import { useScenes, useSceneText } from "./use-scenes.ts";
 /** The number of scenes in the collapsed list, and how many of those may be after the playhead. */
 const LISTED = 7;
 const AHEAD = 3;
-const LIKE_MAX = 3;
+const RELATED_MAX = 3;
 
 export default function ScenesPanel() {
   const { panel } = useMessages(MESSAGES);
   const { shown, all } = useScenes();
-  const [whole, setWhole] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   // With external clients, their requests replace the suggested actions.
-  const offers = useView(({ etcd }) => etcd?.programs === undefined);
-  const listed = whole ? all : all.slice(0, Math.max(LISTED, shown.length + AHEAD)).slice(-LISTED);
+  const showsSuggestions = useView(({ etcd }) => etcd?.programs === undefined);
+  const listed = isExpanded ? all : all.slice(0, Math.max(LISTED, shown.length + AHEAD)).slice(-LISTED);
   return (
     <>
-      <div className={css["part"]}>
+      <div className={css["section"]}>
         {all.length > LISTED ? (
-          <button type="button" className={css["more"]} aria-expanded={whole} onClick={() => setWhole(!whole)}>
-            {whole ? panel.fewer : panel.more}
+          <button
+            type="button"
+            className={css["more"]}
+            aria-expanded={isExpanded}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            {isExpanded ? panel.fewer : panel.more}
           </button>
         ) : null}
         {all.length === 0 ? <p>{panel.empty}</p> : null}
-        <SceneList label={panel.thisRun} scenes={listed} present={shown.at(-1)?.n}>
+        <SceneList label={panel.thisRun} scenes={listed} current={shown.at(-1)?.n}>
           <Questions scenes={shown} />
         </SceneList>
       </div>
-      {offers ? <NextActions /> : null}
-      {offers ? <Like scenes={shown} /> : null}
+      {showsSuggestions ? <NextActions /> : null}
+      {showsSuggestions ? <RelatedStories scenes={shown} /> : null}
     </>
   );
 }
 
-function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
+function RelatedStories({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const lang = useLang();
   const { panel } = MESSAGES[lang];
   const describeScene = useSceneText();
@@ -56,11 +61,11 @@ function Like({ scenes }: { readonly scenes: readonly RunScene[] }) {
     scenes
       .slice(-LISTED)
       .reverse()
-      .flatMap((scene) => describeScene(scene).like ?? []),
+      .flatMap((scene) => describeScene(scene).related ?? []),
   );
-  const stories = [...ids].flatMap((id) => TOPICS.find((story) => story.id === id) ?? []).slice(0, LIKE_MAX);
+  const stories = [...ids].flatMap((id) => TOPICS.find((story) => story.id === id) ?? []).slice(0, RELATED_MAX);
   return stories.length === 0 ? null : (
-    <div className={css["part"]}>
+    <div className={css["section"]}>
       <h2>{panel.related}</h2>
       <div className={css["links"]}>
         {stories.map(({ id, topic, title }) => (
@@ -99,7 +104,7 @@ function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
 }
 
 /** The action is a command, or the id of a panel to open. */
-type Offer = readonly [label: string, action: Command | string];
+type Suggestion = readonly [label: string, action: Command | string];
 type Labels = SceneMessages["next"];
 
 /** Suggests actions to try next, based on the run's state. */
@@ -108,40 +113,40 @@ function NextActions() {
   const player = usePlayer();
   const show = useContext(ShowPanel);
   const view = useThrottledView();
-  const act = async (action: Offer[1]): Promise<void> => {
+  const act = async (action: Suggestion[1]): Promise<void> => {
     if (typeof action === "string") show(action);
     else if ((await player.dispatch(action)) === null) player.play();
   };
-  const offer = (one: Offer | null) =>
-    one && (
-      <button type="button" onClick={() => void act(one[1])}>
-        {one[0]}
+  const suggestionButton = (suggestion: Suggestion | null) =>
+    suggestion && (
+      <button type="button" onClick={() => void act(suggestion[1])}>
+        {suggestion[0]}
       </button>
     );
   return (
-    <div className={css["part"]}>
+    <div className={css["section"]}>
       <h2>{labels.heading}</h2>
       <div className={css["links"]}>
-        {offer(request(view, labels))}
-        {offer(repair(view, labels) ?? fault(view, labels))}
+        {suggestionButton(request(view, labels))}
+        {suggestionButton(repair(view, labels) ?? fault(view, labels))}
       </div>
     </div>
   );
 }
 
-function request({ lab, etcd }: Mirror, labels: Labels): Offer {
+function request({ lab, etcd }: Mirror, labels: Labels): Suggestion {
   if (lab !== null) return [labels.otherLock, "setup"];
   return etcd === null ? [labels.write, "write"] : [labels.put, "console"];
 }
 
-function repair({ members, clients, cuts, lab }: Mirror, labels: Labels): Offer | null {
-  const still = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
-  if (still === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
-  const name = processName(still.id, lab !== null);
-  return [labels.bringBack(name), { type: still.liveness === "paused" ? "resume" : "restart", process: still.id }];
+function repair({ members, clients, cuts, lab }: Mirror, labels: Labels): Suggestion | null {
+  const stopped = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
+  if (stopped === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
+  const name = processName(stopped.id, lab !== null);
+  return [labels.bringBack(name), { type: stopped.liveness === "paused" ? "resume" : "restart", process: stopped.id }];
 }
 
-function fault(view: Mirror, labels: Labels): Offer | null {
+function fault(view: Mirror, labels: Labels): Suggestion | null {
   const holder = view.lab?.clients.find(({ believes }) => believes)?.id;
   if (holder !== undefined) return [labels.pauseHolder(clientName(holder)), { type: "pause", process: holder }];
   const leader = leaderId(view);

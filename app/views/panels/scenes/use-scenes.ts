@@ -14,8 +14,8 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
   const shown = useView(({ scenes }) => scenes);
   const known = useRunState(({ furthest }) => furthest.scenes);
   const scenes = useMemo(() => {
-    const present = shown.at(-1)?.n ?? 0;
-    return { shown, all: [...shown, ...known.filter(({ n }) => n > present)] };
+    const current = shown.at(-1)?.n ?? 0;
+    return { shown, all: [...shown, ...known.filter(({ n }) => n > current)] };
   }, [shown, known]);
   return useThrottled(scenes, READABLE_MS);
 }
@@ -23,10 +23,10 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
 export function useSceneText(): (scene: RunScene) => DescribedScene {
   const language = useLanguage();
   const runId = useRunId();
-  const acted = useRunState((state) => state.actionTimes);
+  const actionTimes = useRunState((state) => state.actionTimes);
   const inLab = useView(({ lab }) => lab !== null);
   return useCallback(
-    (scene) => describeScene(withProgramNames(scene, runId), language, acted.includes(scene.at), inLab),
-    [runId, language, acted, inLab],
+    (scene) => describeScene(withProgramNames(scene, runId), language, actionTimes.includes(scene.at), inLab),
+    [runId, language, actionTimes, inLab],
   );
 }

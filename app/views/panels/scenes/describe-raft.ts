@@ -1,7 +1,8 @@
+/** Scenes for elections and log repair. */
 import type { SceneMessages } from "./messages.ts";
 import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
-export const OF_RAFT: SceneDescribers = {
+export const RAFT_SCENES: SceneDescribers = {
   "election-started": (scene, messages) => ({
     ...campaign(scene, messages),
     title: messages.raft.asks(scene.name),
@@ -9,57 +10,57 @@ export const OF_RAFT: SceneDescribers = {
   "pre-election-started": (scene, messages) => ({
     ...campaign(scene, messages),
     title: messages.raft.preVote(scene.name),
-    like: ["pre-vote", "first-election"],
+    related: ["pre-vote", "first-election"],
   }),
   "asks-again": ({ name, who }, { raft, why }) => ({
     title: raft.asksAgain(name),
-    words: raft.lastFailed,
+    body: raft.lastFailed,
     claims: [{ is: "asks", who }],
-    like: ["split-vote", "vote-refused"],
+    related: ["split-vote", "vote-refused"],
     why: why.plain,
   }),
   "asks-in-vain": ({ name, who, quorum }, { raft, why }) => ({
     title: raft.noQuorum(name),
-    words: raft.tooFewVotes(quorum?.needs, quorum?.together),
+    body: raft.tooFewVotes(quorum?.needs, quorum?.together),
     claims: [{ is: "asks", who }],
-    like: ["minority", "pre-vote"],
+    related: ["minority", "pre-vote"],
     why: why.plain,
   }),
   "vote-refused": ({ name, who, figures }, { raft, why }) => ({
     title: raft.refuses(name, figures["for"]),
-    words: raft.logBehind(figures["for"]),
+    body: raft.logBehind(figures["for"]),
     claims: [{ is: "refuses-vote", who, rule: "log-up-to-date" }],
-    like: ["vote-refused"],
+    related: ["vote-refused"],
     why: why.plain,
   }),
   "became-leader": ({ name, who, figures: { term } }, { raft, why }) => ({
     title: raft.leads(name),
-    words: raft.elected(term),
+    body: raft.elected(term),
     claims: [{ is: "leads", who, term: Number(term) }],
-    like: [term === 1 ? "first-election" : "crash-the-leader"],
+    related: [term === 1 ? "first-election" : "crash-the-leader"],
     why: why.who(name),
   }),
   "stepped-down": ({ name, who, reason, figures: { rule } }, { raft, why }) => ({
     title: raft.stepsDown(name),
-    words: rule === "quorum-inactive" ? raft.quorumInactive : raft.reason(reason()),
+    body: rule === "quorum-inactive" ? raft.quorumInactive : raft.reason(reason()),
     claims: [{ is: "not", fact: { is: "leads", who } }],
-    like: ["minority"],
+    related: ["minority"],
     why: why.plain,
   }),
   "higher-term": ({ name, who, figures: { from, term } }, { raft, why }) => ({
     title: raft.stepsDown(name),
-    words: raft.higherTerm(term, from),
+    body: raft.higherTerm(term, from),
     claims: [{ is: "not", fact: { is: "leads", who } }],
-    like: ["pre-vote", "minority"],
+    related: ["pre-vote", "minority"],
     why: why.plain,
   }),
   truncated: ({ name, figures: { count, index } }, { raft, why }) => ({
     title: raft.truncates(name, count),
-    words: raft.conflict(index),
-    like: ["log-repair", "figure-8"],
+    body: raft.conflict(index),
+    related: ["log-repair", "figure-8"],
     why: why.plain,
   }),
-  "snapshot-installed": ({ sentence }, { why }) => ({ title: sentence(), like: ["log-repair"], why: why.plain }),
+  "snapshot-installed": ({ sentence }, { why }) => ({ title: sentence(), related: ["log-repair"], why: why.plain }),
 };
 
 function campaign(
@@ -73,9 +74,9 @@ function campaign(
         ? raft.preVotesWon
         : raft.reason(reason());
   return {
-    words: quorum === null || quorum.all === 1 ? cause : raft.needs(cause, quorum.needs, quorum.all),
+    body: quorum === null || quorum.all === 1 ? cause : raft.needs(cause, quorum.needs, quorum.all),
     claims: [{ is: "asks", who }],
-    like: ["first-election", "split-vote", "vote-refused"],
+    related: ["first-election", "split-vote", "vote-refused"],
     why: why.who(name),
   };
 }

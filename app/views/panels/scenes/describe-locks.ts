@@ -3,15 +3,15 @@ import { clientName } from "../../../../engine/index.ts";
 import type { SceneMessages } from "./messages.ts";
 import type { SceneContext, SceneDescribers, SceneText } from "./scene-text.ts";
 
-export const OF_LOCKS: SceneDescribers = {
+export const LOCK_SCENES: SceneDescribers = {
   "lock-taken": ({ name, who, figures: { token } }, { locks, why }) => ({
     title: locks.taken(name),
-    words: token === null ? undefined : locks.token(token),
+    body: token === null ? undefined : locks.token(token),
     claims: [
       { is: "holds", who },
       { is: "believes", who },
     ],
-    like: ["fair-lock", "pause-open-write"],
+    related: ["fair-lock", "pause-open-write"],
     why: why.who(name),
   }),
   "lock-believed": ({ name, who }, { locks, why }) => ({
@@ -23,9 +23,9 @@ export const OF_LOCKS: SceneDescribers = {
     const other = clientName(String(figures["first"]));
     return {
       title: locks.overlap(name, other),
-      words: language.find(`lock.why.${figures["why"]}`) ?? undefined,
+      body: language.find(`lock.why.${figures["why"]}`) ?? undefined,
       claims: [{ is: "overlap" }, { is: "believes", who }],
-      like: ["pause-open-write", "fencing-token"],
+      related: ["pause-open-write", "fencing-token"],
       why: why.cause,
     };
   },
@@ -47,21 +47,21 @@ export const OF_LOCKS: SceneDescribers = {
   }),
   "update-lost": ({ name, who }, { locks, why }) => ({
     title: locks.updateLost(name),
-    words: locks.overwrites,
+    body: locks.overwrites,
     claims: [{ is: "wrote", who }, { is: "lost-update" }],
-    like: ["fencing-token", "pause-open-write"],
+    related: ["fencing-token", "pause-open-write"],
     why: why.cause,
   }),
   "resource-refuses": ({ name, who, figures: { token, greatest } }, { locks, why }) => ({
     title: locks.refused(name),
-    words: token === null || greatest === null ? undefined : locks.staleToken(name, token, greatest),
+    body: token === null || greatest === null ? undefined : locks.staleToken(name, token, greatest),
     claims: [{ is: "refused", who }],
-    like: ["fencing-token"],
+    related: ["fencing-token"],
     why: why.cause,
   }),
   "became-primary": ({ name }, { locks }) => ({
     title: locks.primary(name),
-    like: ["redis-lock"],
+    related: ["redis-lock"],
   }),
 };
 
@@ -69,10 +69,10 @@ function loss(
   { name, who, figures: { believes } }: SceneContext,
   locks: SceneMessages["locks"],
 ): Omit<SceneText, "title"> {
-  if (believes === 0) return { words: locks.notRenewed, like: ["lease"] };
+  if (believes === 0) return { body: locks.notRenewed, related: ["lease"] };
   return {
-    words: locks.stillBelieves(name),
+    body: locks.stillBelieves(name),
     claims: [{ is: "believes", who }],
-    like: ["pause-open-write", "lease"],
+    related: ["pause-open-write", "lease"],
   };
 }

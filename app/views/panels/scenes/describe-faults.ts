@@ -7,49 +7,51 @@ type Faults = SceneMessages["faults"];
 
 const isServer = ({ who }: SceneContext): boolean => who.startsWith("n");
 
-export const OF_ACTIONS: SceneDescribers = {
+export const FAULT_SCENES: SceneDescribers = {
   crashed: (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: faults.crashed(scene.name, scene.own),
-      words: faults.memoryLost,
+      title: faults.crashed(scene.name, scene.byUser),
+      body: faults.memoryLost,
       claims: [{ is: "down", who: scene.who }],
-      like: isServer(scene) ? ["crash-the-leader"] : ["lease"],
+      related: isServer(scene) ? ["crash-the-leader"] : ["lease"],
       whatIf: faults.noCrash(scene.name),
     }),
   paused: (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: faults.paused(scene.name, scene.own),
-      words: faults.timePasses,
+      title: faults.paused(scene.name, scene.byUser),
+      body: faults.timePasses,
       claims: [{ is: "frozen", who: scene.who }],
-      like: isServer(scene) ? ["stale-read"] : ["pause-open-write"],
+      related: isServer(scene) ? ["stale-read"] : ["pause-open-write"],
       whatIf: faults.noPause(scene.name),
     }),
   restarted: (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: faults.restarted(scene.name, scene.own),
+      title: faults.restarted(scene.name, scene.byUser),
       claims: [{ is: "runs", who: scene.who }],
     }),
   resumed: (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: faults.resumed(scene.name, scene.own),
-      words: faults.continues,
+      title: faults.resumed(scene.name, scene.byUser),
+      body: faults.continues,
       claims: [{ is: "runs", who: scene.who }],
     }),
   "cut-off": (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: faults.isolated(scene.name, scene.own),
-      like: isServer(scene) ? ["minority", "pre-vote"] : ["lease"],
+      title: faults.isolated(scene.name, scene.byUser),
+      related: isServer(scene) ? ["minority", "pre-vote"] : ["lease"],
       whatIf: faults.noIsolation(scene.name),
     }),
-  "mended-off": (scene, { faults }) => withQuorum(scene, faults, { title: faults.reconnected(scene.name, scene.own) }),
+  "mended-off": (scene, { faults }) =>
+    withQuorum(scene, faults, { title: faults.reconnected(scene.name, scene.byUser) }),
   partitioned: (scene, { faults }) =>
     withQuorum(scene, faults, {
-      title: scene.own ? faults.youPartitioned(scene.figures["groups"]) : scene.sentence(),
-      like: ["minority", "stale-read"],
+      title: scene.byUser ? faults.youPartitioned(scene.figures["groups"]) : scene.sentence(),
+      related: ["minority", "stale-read"],
       whatIf: faults.noPartition,
     }),
-  healed: (scene, { faults }) => withQuorum(scene, faults, { title: faults.healed(scene.own), like: ["log-repair"] }),
-  "settings-changed"({ own, figures, language: { find, list }, sentence }, { faults, why }) {
+  healed: (scene, { faults }) =>
+    withQuorum(scene, faults, { title: faults.healed(scene.byUser), related: ["log-repair"] }),
+  "settings-changed"({ byUser, figures, language: { find, list }, sentence }, { faults, why }) {
     const { broken, preVote, checkQuorum } = figures;
     const bugs = list(
       String(broken)
@@ -57,16 +59,16 @@ export const OF_ACTIONS: SceneDescribers = {
         .flatMap((rule) => find(`broken.${rule}`) ?? []),
     );
     return {
-      title: own ? faults.youChangedRules : sentence(),
-      words: bugs === "" ? faults.settings(preVote === "true", checkQuorum === "true") : faults.bugs(bugs),
+      title: byUser ? faults.youChangedRules : sentence(),
+      body: bugs === "" ? faults.settings(preVote === "true", checkQuorum === "true") : faults.bugs(bugs),
       whatIf: why.without,
     };
   },
 };
 
 function withQuorum(scene: SceneContext, faults: Faults, sceneText: SceneText): SceneText {
-  const [words, ...facts] = quorumStatus(scene, faults) ?? [sceneText.words];
-  return { ...sceneText, words, claims: [...(sceneText.claims ?? []), ...facts] };
+  const [body, ...facts] = quorumStatus(scene, faults) ?? [sceneText.body];
+  return { ...sceneText, body, claims: [...(sceneText.claims ?? []), ...facts] };
 }
 
 function quorumStatus({ quorum }: SceneContext, faults: Faults): readonly [string, ...Fact[]] | null {
