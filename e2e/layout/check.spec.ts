@@ -12,7 +12,7 @@ const STYLE = `<!doctype html><style>
 test("the layout check reports each kind of defect", async ({ page }) => {
   await page.setContent(`${STYLE}
     <div style="overflow: hidden">Too wide for its box</div>
-    <div style="overflow: hidden; height: 9px">Too tall</div>
+    <div class="ellipsis" title="Too tall" style="height: 9px">Too tall</div>
     <div style="overflow: hidden; height: 18px">First row<br>Lost row</div>
     <div class="ellipsis">An ellipsis without a title</div>
     <div style="overflow: auto"><b style="left: -20px">Unreachable</b></div>
@@ -42,6 +42,7 @@ test("the layout check accepts text that is hidden on purpose", async ({ page })
     <div style="overflow: hidden; width: 1px; height: 1px">For screen readers</div>
     <div style="overflow: hidden"><b style="top: 50px">Left out</b></div>
     <div>Under a veil<b style="width: 30px; height: 30px; background: #fff9"></b></div>
+    <a style="position: absolute; top: -50px">Skip link</a>
     <div>Visible<b style="opacity: 0">Transparent</b></div>
     <div style="line-height: 0.9">Tightly<br>set lines</div>
     <div>On a card<b style="z-index: -1; width: 30px; height: 30px; background: white"></b></div>

@@ -119,6 +119,9 @@ export function linesIn(root: Element): Line[] {
 /** Applies each clipping ancestor. Text is not clipped if scrolling reveals it, or a title completes its ellipsis. */
 export function visiblePart({ element, text, box: whole }: Line): { box: Box; isClipped: boolean } {
   const hasTitle = element.closest("[title]")?.getAttribute("title")?.includes(text) === true;
+  // A skip link waits above the page until it has the focus.
+  if (whole.bottom < -scrollY && element.matches("a, button") && getComputedStyle(element).position === "absolute")
+    return { box: intersection(whole, windowBox()), isClipped: false };
   let [box, isClipped] = [whole, false];
   for (const { port, reach, hasEllipsis, content } of clipsOf(element)) {
     // Text for screen readers is hidden in a box of one pixel.
@@ -126,7 +129,8 @@ export function visiblePart({ element, text, box: whole }: Line): { box: Box; is
     const reachable = intersection(box, reach);
     // A box that is too small for its label may leave the label out entirely.
     const isLeftOut = !hasArea(reachable) && content === text;
-    isClipped ||= isCut(box, reachable) && !(hasEllipsis && hasTitle) && !isLeftOut;
+    const isAbridged = hasEllipsis && hasTitle && !isCut(box, { ...reachable, right: box.right });
+    isClipped ||= isCut(box, reachable) && !isAbridged && !isLeftOut;
     box = intersection(box, port);
     if (!hasArea(box)) break;
   }
@@ -154,7 +158,7 @@ export function clipsOf(element: Element): Clip[] {
       ...(scrolls(style.overflowX) && { left: left - ancestor.scrollLeft, right: Infinity }),
       ...(scrolls(style.overflowY) && { top: top - ancestor.scrollTop, bottom: Infinity }),
     };
-    const hasEllipsis = style.textOverflow === "ellipsis" || style.webkitLineClamp !== "none";
+    const hasEllipsis = style.textOverflow === "ellipsis";
     clips.push({ port, reach, hasEllipsis, content: ancestor.textContent.trim() });
   }
   const port = windowBox();

@@ -14,6 +14,7 @@ const SIZES = [
 ];
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const playback = (page: Page) => page.getByRole("region", { name: "Playback" });
 const setSpeed = (page: Page, speed: string) => page.getByRole("combobox", { name: "Speed" }).selectOption(speed);
 
 async function choose(page: Page, id: string, entry: string): Promise<void> {
@@ -56,9 +57,11 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await expect(page.getByText("A is paused before its write.")).toBeVisible();
     await setSpeed(page, "10");
     await expect(page.getByRole("button", { name: "Let A write" })).toBeEnabled();
+    await expect(playback(page).getByRole("button", { name: "Play" })).toBeVisible();
     await check("with a stale holder");
     await press(page, "Let A write");
-    await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
+    await playback(page).getByRole("button", { name: "Pause" }).click();
     await check("after a stale write");
   },
 };
@@ -68,8 +71,6 @@ for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
     test.slow();
     await page.setViewportSize({ width: 1366, height: 700 });
     await journey(page, async (moment) => {
-      const pauseButton = page.getByRole("region", { name: "Playback" }).getByRole("button", { name: "Pause" });
-      if (await pauseButton.isVisible()) await pauseButton.click();
       await atEachSize(page, SIZES, () => expectCleanLayout(page, `${sandbox} ${moment}`));
     });
     await atEachSize(page, SIZES, async () => {
@@ -91,7 +92,9 @@ for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
 
 async function checkMenu(page: Page, opener: Locator, sandbox: string): Promise<void> {
   const menu = page.getByRole("menu");
-  await opener.click({ button: "right" });
+  // A left click on a server would crash it.
+  const isServer = /^n\d/.test((await opener.getAttribute("aria-label")) ?? "");
+  await opener.click({ button: isServer ? "right" : "left" });
   await expect(menu).toBeVisible();
   await expectCleanLayout(page, `${sandbox} menu ${await menu.getAttribute("aria-label")}`);
   await page.keyboard.press("Escape");
