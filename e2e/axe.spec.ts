@@ -23,12 +23,15 @@ for (const page_ of ["", "embed.html"]) {
   }
 }
 
-/** Each subject in one look; the others are left to the long run. */
+// The full tier checks each sandbox in one theme and language. The long tier checks the other combinations.
 for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
   for (const [j, { theme, lang }] of LOOKS.entries()) {
     const tag = (i + 2) % LOOKS.length === j ? [] : ["@long"];
-    test(`axe finds no violations in any panel: ${subject}, ${theme}, ${lang}`, { tag }, async ({ page }) => {
+    const reducedMotion = (theme === "dark") === (lang === "en") ? "reduce" : "no-preference";
+    const name = `${subject}, ${theme}, ${lang}${reducedMotion === "reduce" ? ", reduced motion" : ""}`;
+    test(`axe finds no violations in any panel: ${name}`, { tag }, async ({ page }) => {
       test.slow();
+      await page.emulateMedia({ reducedMotion });
       await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
       await page.goto(`/?sandbox=${subject}&speed=1&theme=${theme}&lang=${lang}`);
       await expect(page.locator("[data-member][data-role=leader]")).toBeVisible();
