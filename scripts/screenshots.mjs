@@ -37,8 +37,8 @@ const SCREENSHOTS = {
   async sandbox(page) {
     await openSandbox(page, "raft");
     await page.keyboard.press("l");
-    await page.locator("[data-liveness=crashed]").first().waitFor();
-    await page.locator("[data-member][data-role=leader]").waitFor();
+    await page.locator("[data-look=down]").first().waitFor();
+    await page.locator("[data-member][data-look=leader]").waitFor();
     await page.keyboard.press("Space");
   },
   async console(page) {
@@ -146,5 +146,5 @@ async function capture(site, screenshots) {
  */
 async function openSandbox(page, subject) {
   await page.goto(`/?sandbox=${subject}&seed=7&speed=1`);
-  await page.locator("[data-member][data-role=leader]").first().waitFor();
+  await page.locator("[data-member][data-look=leader]").first().waitFor();
 }

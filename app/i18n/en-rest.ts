@@ -161,7 +161,6 @@ export const enRest = {
   "help.pointer.cut": "Drag across links to cut them, or to reconnect cut ones.",
   "help.pointer.lasso": "Circle members to partition them from the rest.",
   "help.mark.ring": "time left on the election timer",
-  "help.mark.beat": "the leader's heartbeat timer",
   "help.mark.volatile": "uncommitted entry",
   "help.mark.committed": "committed entry",
   "help.mark.term": "one colour per term",

@@ -332,7 +332,6 @@ const zhRaft = {
   "help.pointer.cut": "划过链路：切断；已切断的则恢复。",
   "help.pointer.lasso": "圈住成员：将其隔离。",
   "help.mark.ring": "选举计时器：剩余时间",
-  "help.mark.beat": "领导者的心跳计时器",
   "help.mark.volatile": "未提交的条目",
   "help.mark.committed": "已提交的条目",
   "help.mark.term": "每个任期一种颜色",

@@ -6,6 +6,7 @@ import { mayNeedRecovery, runsRaft, subjectOf } from "../../playback/store/selec
 import { Button } from "../../shared/ui/button.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { OpenMenu } from "../../views/cluster/open-menu.tsx";
 import LatestEvents from "../../views/panels/latest-events.tsx";
 import { Notices } from "../../views/panels/notices.tsx";
 import { raftLanes } from "../../views/raft/lanes.ts";
@@ -92,6 +93,7 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
           </div>
           <Suspense>{started ? <Announcer /> : null}</Suspense>
         </main>
+        <OpenMenu onWrite={kind === "raft" ? () => show("write") : undefined} />
         <Drawer panels={panels} />
         <Suspense>{help ? <HelpDialog keys={keys} onKeys={setKeys} onClose={() => setHelp(false)} /> : null}</Suspense>
       </div>

@@ -22,7 +22,7 @@ const KINDS: readonly FlightKind[] = [
   "request",
   "response",
 ];
-const MARKS = ["ring", "beat", "term", "volatile", "committed"] as const;
+const MARKS = ["ring", "term", "volatile", "committed"] as const;
 
 interface Props {
   readonly keys: boolean;

@@ -59,8 +59,6 @@ export const confPlaceOf =
   (view: Mirror): ConfPlace =>
     placeIn(confOf(view), id);
 
-export const votersCount = (view: Mirror): number => confOf(view)?.voters.length ?? view.memberIds.length;
-
 /** The running leader with the highest term. */
 export const leaderId = (view: Mirror): ProcessId | null => {
   let leader: MemberView | null = null;

@@ -1,5 +1,3 @@
-import { useEffect, useMemo, useState } from "react";
-
 /** Faster updates of text are unreadable, and each one costs a layout. */
 export const READABLE_MS = 200;
 
@@ -44,12 +42,3 @@ export function throttle<Args extends readonly unknown[]>(
 
 /** How long to wait for another call before running the trailing one. */
 const LATE_MS = 120;
-
-/** Follows `value`, but changes at most once every `ms`. */
-export function useThrottled<T>(value: T, ms = READABLE_MS): T {
-  const [shown, setShown] = useState(value);
-  const write = useMemo(() => throttle(ms, (latest: T) => setShown(() => latest)), [ms]);
-  useEffect(() => write.call(value), [write, value]);
-  useEffect(() => write.cancel, [write]);
-  return shown;
-}

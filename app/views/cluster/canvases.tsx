@@ -2,18 +2,16 @@ import { Suspense, useEffect, useMemo, useRef } from "react";
 import type { Flight } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useView, useRunId } from "../../playback/live/use.ts";
-import { everLed, memberIds } from "../../playback/store/selectors.ts";
+import { memberIds } from "../../playback/store/selectors.ts";
 import { prepareCanvas } from "../../shared/ui/canvas.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import type { StageLayout } from "./geometry.ts";
 import { interactionOf, useInteraction } from "./interaction.ts";
-import { carriedLabel, cellLabel, flightLabel } from "./labels.ts";
+import { carriedLabel, flightLabel } from "./labels.ts";
 import { clientFlights, drawClientMotion, drawMotion, type Drawn, looksTheSame, ringBox } from "./motion.ts";
 import css from "./stage.module.css";
 
-/** Loaded on demand, because logs are empty until the first election. */
-const loadTails = () => import("./tails.ts");
 const FlightTip = lazyPanel(() => import("./flight-tip.tsx"));
 
 /** How long the canvas for client messages stays visible after the last one. */
@@ -26,11 +24,9 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
   const player = usePlayer();
   const palette = usePalette();
   const members = useView(memberIds);
-  const logged = useView(everLed);
   const box = useMemo(() => ringBox(layout, members), [layout, members]);
   const traffic = useRef<HTMLCanvasElement>(null);
   const motion = useRef<HTMLCanvasElement>(null);
-  const tails = useRef<HTMLCanvasElement>(null);
   const pointedAt = useInteraction((interaction) => (interaction.opened === null ? interaction.pointedAt : null));
 
   useEffect(() => {
@@ -46,7 +42,7 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
     const off = player.onFrame((view, now) => {
       const { pointedAt } = interaction.getState();
       if (looksTheSame(drawn, view, now, pointedAt, layout)) return;
-      drawn = { flights: view.flights, members: view.members, now, pointedAt };
+      drawn = { flights: view.flights, now, pointedAt };
       const label = (flight: Flight, broken: boolean): string | null => flightLabel(language, flight, broken);
       const input = {
         view,
@@ -74,33 +70,10 @@ export function Canvases({ layout }: { readonly layout: StageLayout }) {
     };
   }, [layout, box, palette, language, player, runId]);
 
-  useEffect(() => {
-    if (tails.current === null || !logged) return undefined;
-    const context = prepareCanvas(tails.current, layout.width, layout.height);
-    if (context === null) return undefined;
-    let drawn: readonly unknown[] = [];
-    let off: (() => void) | null = null;
-    let left = false;
-    void loadTails().then(({ drawTails, tailFacts }) => {
-      if (left) return;
-      off = player.onFrame((view) => {
-        const facts = tailFacts(view);
-        if (facts.length === drawn.length && facts.every((fact, i) => fact === drawn[i])) return;
-        drawn = facts;
-        drawTails(context, { view, layout, palette, words: (cell) => cellLabel(language, cell) });
-      });
-    });
-    return () => {
-      left = true;
-      off?.();
-    };
-  }, [layout, palette, player, logged, language]);
-
   const whole = { width: layout.width, height: layout.height };
   const part = { left: box.x, top: box.y, width: box.width, height: box.height };
   return (
     <>
-      <canvas ref={tails} className={css["layer"]} style={whole} hidden={!logged} aria-hidden />
       <canvas ref={traffic} className={css["layer"]} style={whole} hidden aria-hidden />
       <canvas
         ref={motion}

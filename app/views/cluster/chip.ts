@@ -1,57 +1,35 @@
-/** Draws a log entry as a labelled chip on a canvas, both under a member and as a message in flight. */
+/** Draws a log entry in flight as a labelled chip on a canvas. */
 import type { Palette } from "../../shared/ui/palette.ts";
 import { shorten } from "./labels.ts";
 
-export interface Chip {
-  readonly label: string;
-  readonly width: number;
-  readonly height: number;
-}
-
+const HEIGHT = 20;
+const WIDTH_MAX = 110;
 const LETTERS_MAX = 16;
 
-/** Sets the context's font and shortens the label to fit. A put keeps its key and value, and an id keeps its end. */
-export function fitChip(
-  context: CanvasRenderingContext2D,
-  summary: string,
-  height: number,
-  room: number,
-  palette: Palette,
-): Chip {
-  context.font = `600 ${height * 0.66}px ${palette.font}`;
+/** The chip is centred on the context's origin. */
+export function drawChip(context: CanvasRenderingContext2D, summary: string, palette: Palette): void {
+  context.font = `600 13px ${palette.font}`;
+  const { label, width } = fit(context, summary);
+  context.beginPath();
+  context.roundRect(-width / 2, -HEIGHT / 2, width, HEIGHT, HEIGHT / 5);
+  context.fillStyle = palette.raised;
+  context.fill();
+  context.setLineDash([]);
+  context.lineWidth = 1.25;
+  context.strokeStyle = palette["leading-ink"];
+  context.stroke();
+  context.textAlign = "center";
+  context.textBaseline = "middle";
+  context.fillStyle = palette.ink;
+  context.fillText(label, 0, 0.5);
+}
+
+/** Shortens the label to fit. A put keeps its key and value, and an id keeps its end. */
+function fit(context: CanvasRenderingContext2D, summary: string): { readonly label: string; readonly width: number } {
   const gist = summary.replace(/^put (?=.*=)/, "").replaceAll(/[\da-f]{12}(?=[\da-f]{4})/g, "…");
   for (let letters = LETTERS_MAX; ; letters -= 1) {
     const label = shorten(gist, letters);
-    const width = Math.max(height, context.measureText(label).width + height / 2);
-    if (width <= room || letters === 2) return { label, width, height };
+    const width = Math.max(HEIGHT, context.measureText(label).width + HEIGHT / 2);
+    if (width <= WIDTH_MAX || letters === 2) return { label, width };
   }
-}
-
-export interface ChipStyle {
-  readonly fill: string;
-  readonly ink: string;
-  readonly line: string;
-  readonly dashed?: boolean;
-}
-
-export function drawChip(
-  context: CanvasRenderingContext2D,
-  { label, width, height }: Chip,
-  x: number,
-  y: number,
-  look: ChipStyle,
-): void {
-  context.beginPath();
-  context.roundRect(x, y, width, height, height / 5);
-  context.fillStyle = look.fill;
-  context.fill();
-  context.setLineDash(look.dashed === true ? [3, 2.5] : []);
-  context.lineWidth = 1.25;
-  context.strokeStyle = look.line;
-  context.stroke();
-  context.setLineDash([]);
-  context.textAlign = "center";
-  context.textBaseline = "middle";
-  context.fillStyle = look.ink;
-  context.fillText(label, x + width / 2, y + height / 2 + 0.5);
 }

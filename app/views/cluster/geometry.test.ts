@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { layoutStage, pairsOf, type Point } from "./geometry.ts";
+import { layoutRing, pairsOf, type Point, TILE } from "./geometry.ts";
 import { closedLoop, crossedLinks, insidePolygon, lassoGroups, segmentsCross } from "./paths.ts";
 
 const ids = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -9,7 +9,10 @@ const circle = (x: number, y: number, r: number, turns = 1): Point[] =>
     at(x + r * Math.cos((i / 39) * turns * 2 * Math.PI), y + r * Math.sin((i / 39) * turns * 2 * Math.PI)),
   );
 
-describe("the stage's layout", () => {
+const layoutOf = (members: string[], tiles: string[], width: number, height: number, scale = 1) =>
+  layoutRing(members, tiles, { width, height, scale });
+
+describe("the ring's layout", () => {
   const sizes = [
     [900, 560],
     [360, 330],
@@ -19,7 +22,7 @@ describe("the stage's layout", () => {
   for (const [width, height] of sizes) {
     for (let count = 1; count <= 9; count += 1) {
       it(`keeps ${count} members inside ${width} by ${height}, apart from each other`, () => {
-        const layout = layoutStage(ids(count), ["c1"], width, height);
+        const layout = layoutOf(ids(count), ["c1"], width, height);
         const places = ids(count).map((id) => layout.places.get(id) ?? at(Number.NaN, Number.NaN));
         for (const { x, y } of places) {
           expect(x - layout.disc).toBeGreaterThanOrEqual(0);
@@ -42,71 +45,41 @@ describe("the stage's layout", () => {
   ] as const) {
     it(`fits 50 clients inside ${width} by ${height} without overlap`, () => {
       const crowd = Array.from({ length: 50 }, (_, i) => `c${i + 1}`);
-      const layout = layoutStage(ids(3), crowd, width, height, 1, "r1");
+      const layout = layoutOf(ids(3), [...crowd, "r1"], width, height);
       const places = crowd.map((id) => layout.places.get(id) ?? at(Number.NaN, Number.NaN));
       for (const { x, y } of places) {
-        expect(x - layout.clientBox.width / 2).toBeGreaterThanOrEqual(0);
-        expect(x + layout.clientBox.width / 2).toBeLessThanOrEqual(width);
-        expect(y - layout.clientBox.height / 2).toBeGreaterThanOrEqual(0);
-        expect(y + layout.clientBox.height / 2).toBeLessThanOrEqual(height);
+        expect(x - TILE / 2).toBeGreaterThanOrEqual(0);
+        expect(x + TILE / 2).toBeLessThanOrEqual(width);
+        expect(y - TILE / 2).toBeGreaterThanOrEqual(0);
+        expect(y + TILE / 2).toBeLessThanOrEqual(height);
       }
       places.forEach((p, i) => {
         for (const q of places.slice(i + 1))
-          expect(Math.max(Math.abs(p.x - q.x), Math.abs(p.y - q.y))).toBeGreaterThan(layout.clientBox.width);
+          expect(Math.max(Math.abs(p.x - q.x), Math.abs(p.y - q.y))).toBeGreaterThan(TILE);
       });
     });
   }
 
-  it("shows more detail per client when there are fewer clients", () => {
-    const look = (count: number): string =>
-      layoutStage(
-        ids(3),
-        Array.from({ length: count }, (_, i) => `c${i + 1}`),
-        900,
-        560,
-        1,
-        "r1",
-      ).clientLayout;
-    expect([look(3), look(6), look(20)]).toEqual(["card", "line", "square"]);
-  });
-
-  it("in presenter mode, enlarges lock clients and keeps them below the headline, also at projector size", () => {
-    const crowd = ["c1", "c2", "c3"];
-    for (const [width, height] of [
-      [1280, 390],
-      [1920, 760],
-    ] as const) {
-      const layout = layoutStage(ids(3), crowd, width, height, 1.5, "r1");
-      expect(layout.clientScale).toBeGreaterThan(1.8);
-      for (const id of crowd) {
-        const { y } = layout.places.get(id) ?? at(0, Number.NaN);
-        expect(y - layout.clientBox.height / 2).toBeGreaterThan(110);
-        expect(y + layout.clientBox.height / 2).toBeLessThanOrEqual(height);
-      }
-    }
-  });
-
   it("centres a single member", () => {
-    const layout = layoutStage(["n1"], [], 900, 560);
+    const layout = layoutOf(["n1"], [], 900, 560);
     expect(layout.places.get("n1")).toMatchObject({ x: 450 });
-    expect(layout.ring).toBe(0);
   });
 
   it("still places the clients after the last member is removed", () => {
     for (const [width, height] of sizes)
-      for (const { x, y } of layoutStage([], ["c1", "c2"], width, height).places.values())
+      for (const { x, y } of layoutOf([], ["c1", "c2"], width, height).places.values())
         expect([Number.isFinite(x), Number.isFinite(y)]).toEqual([true, true]);
   });
 
   it("draws everything larger at presenter size", () => {
-    const small = layoutStage(ids(5), [], 1400, 900, 1);
-    const large = layoutStage(ids(5), [], 1400, 900, 1.5);
+    const small = layoutOf(ids(5), [], 1400, 900, 1);
+    const large = layoutOf(ids(5), [], 1400, 900, 1.5);
     expect(large.disc).toBeGreaterThan(small.disc);
   });
 });
 
 describe("a path on the stage", () => {
-  const layout = layoutStage(ids(5), [], 900, 560);
+  const layout = layoutOf(ids(5), [], 900, 560);
   const place = (id: string): Point => layout.places.get(id) ?? at(0, 0);
 
   it("is closed when it returns to its start or crosses itself", () => {

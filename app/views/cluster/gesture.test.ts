@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
-import { layoutStage, type Point } from "./geometry.ts";
+import { layoutRing, type Point } from "./geometry.ts";
 import { commandOf, linksOf, gestureOf } from "./gesture.ts";
 
 const members = ["n1", "n2", "n3"] as ProcessId[];
-const { places } = layoutStage(members, [], 900, 560);
+const { places } = layoutRing(members, [], { width: 900, height: 560, scale: 1 });
 const place = (id: string): Point => places.get(id) ?? { x: 0, y: 0 };
 
 function across(a: string, b: string): Point[] {

@@ -54,15 +54,23 @@ export function reachGroups(ids: readonly ProcessId[], cuts: ReadonlySet<string>
   return groupsOf(ids, (a, b) => linked(cuts, a, b)).toSorted((a, b) => b.length - a.length);
 }
 
+/** Whether this member and the running peers that it is directly connected to form a quorum. */
+function reachesQuorum(id: ProcessId, conf: ConfView, cuts: Facts["cuts"], runs: (id: ProcessId) => boolean): boolean {
+  return isQuorum(conf, (other) => runs(other) && (other === id || linked(cuts, id, other)));
+}
+
+export function hasQuorum({ members, cuts }: Facts, id: ProcessId): boolean {
+  const conf = currentConf(members) ?? everybody(members);
+  return reachesQuorum(id, conf, cuts, (other) => members.get(other)?.liveness === "running");
+}
+
 function clusterStatusOf(all: readonly MemberView[], conf: ConfView, cuts: ReadonlySet<string>): ClusterStatus {
   if (all.length === 0) return { is: "starting" };
   const members = conf.voters.length;
   const needed = majority(members);
   const running = all.filter((member) => member.liveness === "running");
   const runs = (id: ProcessId): boolean => running.some((member) => member.id === id);
-  /** Whether this member and its directly connected peers form a quorum. */
-  const reachesMajority = ({ id }: MemberView): boolean =>
-    isQuorum(conf, (other) => runs(other) && (other === id || linked(cuts, id, other)));
+  const reachesMajority = ({ id }: MemberView): boolean => reachesQuorum(id, conf, cuts, runs);
   const latest = (a: MemberView, b: MemberView): number => b.term - a.term;
   const leader = all.filter((member) => isUp(member) && member.role === "leader").sort(latest)[0];
   if (leader !== undefined) {

@@ -17,7 +17,7 @@ const downList = (view: Mirror): string =>
 
 /** Each client's member, as "c1>n2". */
 const connections = (view: Mirror): string =>
-  view.clientIds
+  [...view.clients.keys()]
     .flatMap((id) => {
       const member = view.clients.get(id)?.member ?? null;
       return member === null ? [] : [`${id}>${member}`];

@@ -17,22 +17,6 @@ import css from "./stage.module.css";
 const LOST_UPDATE_STORY = "pause-open-write";
 const FENCE_STORY = "pause-fenced-write";
 
-/** The headline on the cluster's stage, in an embed or an expanded cluster. */
-export default function LockHeadline() {
-  const verdict = useVerdict();
-  return (
-    verdict && (
-      <>
-        <div role="status" className={css["verdict"]} data-verdict={verdict.is}>
-          <h2>{verdict.title}</h2>
-          <p>{verdict.detail}</p>
-        </div>
-        {verdict.next}
-      </>
-    )
-  );
-}
-
 export function useVerdict() {
   const language = useLanguage();
   const player = usePlayer();
@@ -108,7 +92,7 @@ function Next({ hadOverlap, fenced }: { readonly hadOverlap: boolean; readonly f
   };
   const saved = hadOverlap && !fenced;
   return (
-    <div className={css["next"]}>
+    <div className={css["tools"]}>
       <Button look="solid" onClick={() => void again()}>
         {text("lock.next.again")}
       </Button>

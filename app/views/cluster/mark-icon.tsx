@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import "../../shared/ui/css.ts";
 import css from "./stage.module.css";
 
-type Mark = "ring" | "beat" | "term" | "volatile" | "committed";
+type Mark = "ring" | "term" | "volatile" | "committed";
 
 const DRAWN: Readonly<Record<Mark, ReactNode>> = {
   ring: (
@@ -13,18 +13,6 @@ const DRAWN: Readonly<Record<Mark, ReactNode>> = {
         fill="none"
         stroke="var(--following)"
         strokeWidth="3"
-        strokeLinecap="round"
-      />
-    </>
-  ),
-  beat: (
-    <>
-      <circle r="7.5" fill="none" stroke="var(--line)" strokeWidth="3" />
-      <path
-        d="M0-7.5a7.5 7.5 0 1 1-7.5 7.5"
-        fill="none"
-        stroke="var(--leading)"
-        strokeWidth="1.8"
         strokeLinecap="round"
       />
     </>

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { layoutStage } from "./geometry.ts";
-import { looksTheSame, timerLeft } from "./motion.ts";
+import { layoutRing } from "./geometry.ts";
+import { timerLeft } from "./member.tsx";
+import { looksTheSame } from "./motion.ts";
 
 describe("a timer's remaining fraction", () => {
   it("falls from 1 to 0", () => {
@@ -13,8 +14,8 @@ describe("a timer's remaining fraction", () => {
 });
 
 describe("redrawing", () => {
-  const layout = layoutStage(["n1", "n2", "n3"], [], 900, 560);
-  const view = { flights: new Map(), members: new Map() };
+  const layout = layoutRing(["n1", "n2", "n3"], [], { width: 900, height: 560, scale: 1 });
+  const view = { flights: new Map() };
   const drawn = { ...view, now: 0, pointedAt: null };
   it("is skipped only when the frame would look the same", () => {
     expect(looksTheSame(null, view, 0, null, layout)).toBe(false);

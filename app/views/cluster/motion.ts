@@ -1,9 +1,9 @@
-/** Draws messages in flight and members' timers on a canvas. It keeps no state between frames. */
-import type { Flight, MemberView, MessageId, SimulationView } from "../../../engine/index.ts";
+/** Draws messages in flight on a canvas. It keeps no state between frames. */
+import type { Flight, MessageId, SimulationView } from "../../../engine/index.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
-import { drawChip, fitChip } from "./chip.ts";
+import { drawChip } from "./chip.ts";
 import { flightPoint } from "./flight-point.ts";
-import { type Point, type StageBox, type StageLayout, TRACK_GAP, TRACK_WIDTH } from "./geometry.ts";
+import { type Point, type StageBox, type StageLayout } from "./geometry.ts";
 import { drawEntries, drawGlyph, GLYPHS, LOST, RESPONSE_REFUSED } from "./glyphs.ts";
 
 export interface MotionInput {
@@ -20,20 +20,18 @@ export interface MotionInput {
 
 const TAU = Math.PI * 2;
 /** With more messages in flight than this, labels are left out. */
-const LABELLED_MAX = 24;
-/** The limit is lower with many clients, whose tiles the labels would cover. */
-const LABELLED_IN_CROWD_MAX = 6;
+const LABELLED_MAX = 6;
 /** With more messages than this, icons would be unreadable and slow, so plain squares are drawn. */
 const SHAPED_MAX = 220;
 
-/** The area that members' messages and timers can cover. A canvas of this size costs half as much as a full one. */
+/** The area that members' messages can cover. A canvas of this size costs half as much as a full one. */
 export function ringBox(
   { places, disc, scale, width, height, moving }: StageLayout,
   members: Iterable<string>,
 ): StageBox {
   // A resized canvas is blank for a frame, so use the full stage while members move.
   if (moving) return { x: 0, y: 0, width, height };
-  const reach = disc + (TRACK_GAP + TRACK_WIDTH + 6) * scale;
+  const reach = disc + 15 * scale;
   let [left, top, right, bottom] = [width, height, 0, 0];
   for (const id of members) {
     const place = places.get(id);
@@ -56,13 +54,12 @@ export function ringBox(
 /** Space to the right of the ring for message labels. */
 const LABEL_ROOM = 44;
 
-/** Messages between members, and their timers. The context's origin is the stage's. */
+/** Draws the messages between members. The context's origin is the stage's. */
 export function drawMotion(context: CanvasRenderingContext2D, box: StageBox, input: MotionInput): void {
   const { members, flights } = input.view;
   context.clearRect(box.x, box.y, box.width, box.height);
   const between = [...flights.values()].filter(({ from, to }) => members.has(from) && members.has(to));
   drawFlights(context, between, box.x + box.width, input);
-  for (const member of members.values()) drawTimer(context, member, input);
 }
 
 /** Draws messages between clients and members. They have their own canvas, because they are rare. */
@@ -78,50 +75,30 @@ export function clientFlights({ flights, members }: Pick<SimulationView, "flight
   return found;
 }
 
-export interface Drawn extends Pick<SimulationView, "flights" | "members"> {
+export interface Drawn extends Pick<SimulationView, "flights"> {
   readonly now: number;
   readonly pointedAt: MessageId | null;
 }
 
-/** Redraw when a message, or the end of a timer's arc, has moved this many CSS pixels. */
+/** Redraw when a message has moved this many CSS pixels. */
 const FLIGHT_STEP = 0.75;
-const TIMER_STEP = 8;
-/** A heartbeat timer moves too fast for finer steps to be visible. */
-const HEARTBEAT_STEP = 26;
 
-/**
- * Whether a frame can be skipped because nothing has visibly changed. An idle cluster in slow motion is then drawn
- * about twenty times a second instead of sixty.
- */
+/** Whether a frame can be skipped because nothing has visibly changed. */
 export function looksTheSame(
   drawn: Drawn | null,
-  view: Pick<SimulationView, "flights" | "members">,
+  view: Pick<SimulationView, "flights">,
   now: number,
   pointedAt: MessageId | null,
   layout: StageLayout,
 ): boolean {
   if (drawn === null || drawn.pointedAt !== pointedAt || drawn.flights !== view.flights) return false;
   const passed = Math.abs(now - drawn.now);
-  const reach = layout.ring * 2;
+  const reach = Math.min(layout.width, layout.height);
   for (const flight of view.flights.values()) {
     if (flight.arrivesAt === null || flight.heldAt !== null) continue;
     if ((passed * reach) / Math.max(1, flight.arrivesAt - flight.sentAt) >= FLIGHT_STEP) return false;
   }
-  const round = TAU * (layout.disc + TRACK_GAP * layout.scale);
-  for (const [id, member] of view.members) {
-    const { timer } = member;
-    const before = drawn.members.get(id);
-    if (before === member) {
-      if (timer === null) continue;
-      const step = timer.kind === "heartbeat" ? HEARTBEAT_STEP : TIMER_STEP;
-      if ((passed * round) / Math.max(1, timer.firesAt - timer.setAt) >= step) return false;
-      continue;
-    }
-    // Only the timer, role and liveness affect this canvas.
-    if (before === undefined || before.timer !== timer) return false;
-    if (before.role !== member.role || before.liveness !== member.liveness) return false;
-  }
-  return view.members.size === drawn.members.size;
+  return true;
 }
 
 function drawFlights(
@@ -132,7 +109,7 @@ function drawFlights(
 ): void {
   const { now, layout, palette, pointedAt, label } = input;
   const many = flights.length > SHAPED_MAX;
-  const unlabelled = flights.length > (layout.clientLayout === "square" ? LABELLED_IN_CROWD_MAX : LABELLED_MAX);
+  const unlabelled = flights.length > LABELLED_MAX;
   const labelled = new Set<string>();
   const written: Point[] = [];
   const size = glyphScale(layout);
@@ -185,12 +162,7 @@ function drawFlights(
 /** An append is drawn as the entry that it carries. */
 function drawCarried(context: CanvasRenderingContext2D, label: string, zoom: number, palette: Palette): void {
   context.scale(zoom, zoom);
-  const chip = fitChip(context, label, 20, 110, palette);
-  drawChip(context, chip, -chip.width / 2, -chip.height / 2, {
-    fill: palette.raised,
-    ink: palette.ink,
-    line: palette["leading-ink"],
-  });
+  drawChip(context, label, palette);
 }
 
 /** A vote request is drawn larger, and points at its recipient. */
@@ -258,26 +230,4 @@ function drawLabel(
   context.strokeText(label, at, y);
   context.fillStyle = palette["ink-2"];
   context.fillText(label, at, y);
-}
-
-export function timerLeft(timer: { readonly setAt: number; readonly firesAt: number }, now: number): number {
-  const span = timer.firesAt - timer.setAt;
-  return span <= 0 ? 0 : Math.min(1, Math.max(0, (timer.firesAt - now) / span));
-}
-
-function drawTimer(context: CanvasRenderingContext2D, member: MemberView, input: MotionInput): void {
-  const { layout, palette, now } = input;
-  const { timer, role } = member;
-  const place = layout.places.get(member.id);
-  const left = timer === null ? 0 : timerLeft(timer, now);
-  if (timer === null || place === undefined || left <= 0) return;
-  const heartbeat = timer.kind === "heartbeat";
-  const asking = role === "candidate" || role === "pre-candidate";
-  context.setLineDash([]);
-  context.lineCap = "round";
-  context.lineWidth = TRACK_WIDTH * layout.scale * (heartbeat ? 0.6 : 1);
-  context.strokeStyle = heartbeat ? palette.leading : asking ? palette.asking : palette.following;
-  context.beginPath();
-  context.arc(place.x, place.y, layout.disc + TRACK_GAP * layout.scale, -TAU / 4, -TAU / 4 + TAU * left);
-  context.stroke();
 }

@@ -1,33 +1,15 @@
-/** Draws the sides of a partition. Each says whether it has a quorum, and the Heal button sits between them. */
+/** Draws the sides of a partition. Each says whether it has a quorum. */
 import type { ProcessId } from "../../../engine/index.ts";
 import { useText } from "../../i18n/use-text.ts";
-import { usePlayer, useView } from "../../playback/live/use.ts";
+import { useView } from "../../playback/live/use.ts";
 import { isQuorum } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { confOf } from "../../playback/store/selectors.ts";
-import { Button } from "../../shared/ui/button.tsx";
 import type { PartitionArea, StageLayout } from "./geometry.ts";
 import css from "./grounds.module.css";
 
-export default function PartitionAreas({ layout: { grounds, clientsBelow, scale } }: { readonly layout: StageLayout }) {
-  const text = useText();
-  const player = usePlayer();
-  const [first, second] = grounds;
-  if (first === undefined || second === undefined) return null;
-  const gap = {
-    left: (first.x + first.width + second.x) / 2,
-    top: first.y + 68 * scale,
-  };
-  return (
-    <div data-narrow={clientsBelow ? "" : undefined}>
-      {grounds.map((ground) => (
-        <Side key={ground.ids.join()} ground={ground} />
-      ))}
-      <span className={css["gap"]} style={gap}>
-        <Button onClick={() => void player.dispatch({ type: "heal" })}>{text("member.menu.reconnect")}</Button>
-      </span>
-    </div>
-  );
+export default function PartitionAreas({ layout }: { readonly layout: StageLayout }) {
+  return layout.grounds.map((ground) => <Side key={ground.ids.join()} ground={ground} />);
 }
 
 function Side({ ground: { ids, x, y, width, height } }: { readonly ground: PartitionArea }) {

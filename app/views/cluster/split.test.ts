@@ -7,7 +7,7 @@ import { describeUncommitted } from "../raft/log-entries.ts";
 import { raftLanes } from "../raft/lanes.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
 import { sidesOf } from "../../playback/store/sides.ts";
-import { closest, layoutRing, layoutStage } from "./geometry.ts";
+import { closest, layoutRing } from "./geometry.ts";
 import { quorumOf } from "./partition-areas.tsx";
 import { layoutSplit } from "./split-layout.ts";
 
@@ -60,18 +60,15 @@ describe("a partition", () => {
       n5: ["leader, term 1", "partitioned"],
     });
   });
-  it.each([[[2, 3]], [[3, 3, 3]], [[1, 8]], [[1, 1, 1, 2]]])(
-    "keeps the members of sides %j apart on the compact ring",
-    (sizes) => {
-      const sides = sizes.map((size, side) => Array.from({ length: size }, (_, i) => `n${side}${i}`));
-      const { grounds, places, disc } = layoutSplit(
-        layoutRing(sides.flat(), [], { width: 400, height: 320, scale: 1 }),
-        sides,
-      );
-      expect(grounds.map((ground) => ground.ids)).toEqual(sides);
-      expect(closest([...places.values()])).toBeGreaterThan(2 * disc + 16);
-    },
-  );
+  it.each([[[2, 3]], [[3, 3, 3]], [[1, 8]], [[1, 1, 1, 2]]])("keeps the members of sides %j apart", (sizes) => {
+    const sides = sizes.map((size, side) => Array.from({ length: size }, (_, i) => `n${side}${i}`));
+    const { grounds, places, disc } = layoutSplit(
+      layoutRing(sides.flat(), [], { width: 400, height: 320, scale: 1 }),
+      sides,
+    );
+    expect(grounds.map((ground) => ground.ids)).toEqual(sides);
+    expect(closest([...places.values()])).toBeGreaterThan(2 * disc + 16);
+  });
   it.each([
     [860, 500, 9],
     [320, 340, 5],
@@ -79,7 +76,7 @@ describe("a partition", () => {
     for (let count = 2; count <= most; count += 1)
       for (let few = 1; few <= count / 2; few += 1) {
         const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-        const { grounds, places, disc } = layoutSplit(layoutStage(all, ["c1"], width, height), [
+        const { grounds, places, disc } = layoutSplit(layoutRing(all, ["c1"], { width, height, scale: 1 }), [
           all.slice(0, few),
           all.slice(few),
         ]);

@@ -8,11 +8,8 @@ import { flightName } from "./flight-labels.ts";
 const EVERY_MS = 3_000;
 const LISTED = 6;
 
-/**
- * Describes the canvas layers for screen readers, at intervals rather than on each frame.
- * @param restartHint the id for the description of a crashed member, whose text loads after the first page
- */
-export default function StageSummary({ restartHint }: { readonly restartHint: string }) {
+/** Describes the messages and logs for screen readers, at intervals rather than on each frame. */
+export default function StageSummary() {
   const language = useLanguage();
   const { text, list } = language;
   const runId = useRunId();
@@ -66,9 +63,6 @@ export default function StageSummary({ restartHint }: { readonly restartHint: st
       {summary.split("\n").map((line) => (
         <p key={line}>{line}</p>
       ))}
-      <p id={restartHint} hidden>
-        {text("member.hint.restart")}
-      </p>
     </div>
   );
 }

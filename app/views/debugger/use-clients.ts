@@ -1,6 +1,6 @@
 import type { LabClientView } from "../../../engine/index.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
-import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { type Position, positionOf } from "./position.ts";
 import { useSession } from "./session.ts";
 

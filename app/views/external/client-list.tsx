@@ -1,6 +1,6 @@
 /** The external clients' cards above the store, or the connect hint while there are none. */
 import { useRunState } from "../../playback/live/use.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { Card, ExternalIcon } from "./card.tsx";
 import { externalClientsOf } from "./clients.ts";
 import css from "./external.module.css";

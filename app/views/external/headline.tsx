@@ -3,7 +3,7 @@ import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { leaderId } from "../../playback/store/selectors.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { Headline } from "../sandbox/parts.tsx";
 import { storeHeadline } from "../store/headline.ts";
 import { type ClaimStatus, type ExternalClient, externalClientsOf } from "./clients.ts";

@@ -3,7 +3,7 @@ import { Fragment } from "react";
 import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { externalClientsOf } from "./clients.ts";
 import { ExternalIcon } from "./card.tsx";
 import css from "./external.module.css";

@@ -5,7 +5,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
 import { rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
-import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
@@ -22,14 +22,9 @@ import css from "./stage.module.css";
 const COLUMN = 205;
 const STACKED_BELOW = 430;
 const COLUMNS_MAX = 4;
-/** With many clients the view changes on almost every frame. */
-const UPDATE_MS = 100;
 
 export function LockStage() {
-  const lab = useThrottled(
-    useView((view) => view.lab),
-    UPDATE_MS,
-  );
+  const lab = useThrottled(useView((view) => view.lab));
   const config = useRunState(({ spec }) => spec.config.lab);
   const [measure, size] = useSize();
   const { scale } = usePalette();

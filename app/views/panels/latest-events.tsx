@@ -3,14 +3,11 @@ import { SECOND } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { originOf, playingOf } from "../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../playback/live/use.ts";
-import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { WhyButton } from "../why-button/why-button.tsx";
 import { latestNotes, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
-
-/** Faster updates are unreadable. */
-const READABLE_MS = 150;
 
 /** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
@@ -19,10 +16,7 @@ const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));
 export default function LatestEvents() {
   const { text, number } = useLanguage();
   const origin = useRunState(originOf);
-  const notes = useThrottled(
-    useView((view) => view.notes),
-    READABLE_MS,
-  );
+  const notes = useThrottled(useView((view) => view.notes));
   const playing = useRunState(playingOf);
   const violation = useView((view) => view.violation);
   // During playback the line shows new events instead. The invariants indicator stays red.

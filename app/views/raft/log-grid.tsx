@@ -13,7 +13,7 @@ import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { roleLabel } from "../cluster/labels.ts";
 import { RulesLight } from "../panels/rules-light.tsx";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
 import { describeEntry, describeUncommitted, isCutShort } from "./log-entries.ts";
 import { LogTable } from "./log-table.tsx";

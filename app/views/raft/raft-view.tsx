@@ -1,16 +1,15 @@
 /** The two columns of the Raft view. The etcd and lock sandboxes show it when their cluster is expanded. */
-import { Suspense, use, useMemo } from "react";
+import { Suspense, useMemo } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
 import { inPast, runsRaft, subjectOf } from "../../playback/store/selectors.ts";
-import { ShowPanel } from "../../shared/ui/show-panel.ts";
-import { useThrottled } from "../../shared/ui/throttle.ts";
+import { useThrottled } from "../../playback/live/use-throttled.ts";
 import { useMedia } from "../../shared/ui/use-media.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../cluster/headline.ts";
 import { headlineDetails } from "../cluster/labels.ts";
-import { Stage } from "../cluster/stage.tsx";
+import { Ring } from "../cluster/ring.tsx";
 import { Card, Headline } from "../sandbox/parts.tsx";
 import { LogGrid } from "./log-grid.tsx";
 import { RAFT_MESSAGES } from "./messages.ts";
@@ -25,15 +24,13 @@ const Unstarted = lazyPanel(() => import("../cluster/recovery/unstarted.tsx"));
 
 export function RaftControls() {
   const messages = useMessages(RAFT_MESSAGES);
-  const show = use(ShowPanel);
   const isRaft = useView(runsRaft);
-  const isRegister = useRunState(subjectOf) === "raft";
   const isTouch = useMedia("(pointer: coarse)");
   return (
     <>
       <RaftHeadline />
       <div className={css["ring"]}>
-        <Stage compact onWrite={isRegister ? () => show("write") : undefined} />
+        <Ring />
       </div>
       {isRaft ? <VoteTally /> : null}
       <div className={css["tools"]}>
@@ -46,7 +43,7 @@ export function RaftControls() {
   );
 }
 
-function RaftHeadline() {
+export function RaftHeadline() {
   const language = useLanguage();
   const head = useView(useMemo(() => headlineSelector(), []));
   const isPast = useRunState(inPast);

@@ -4,7 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { majority } from "../../playback/store/conf.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import css from "./raft.module.css";
 import { explainVotes, latestElection, slotsOf } from "./tally.ts";

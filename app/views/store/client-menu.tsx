@@ -9,7 +9,7 @@ import { MenuAt, type MenuEntry } from "../../shared/ui/menu.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import type { MenuTarget } from "./client-card.tsx";
 import { isIsolated, isSimulatedClient } from "./clients.ts";
 import { STORE_MESSAGES } from "./messages.ts";

@@ -7,7 +7,7 @@ import { usePalette } from "../../shared/ui/palette.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import Unstarted from "../cluster/recovery/unstarted.tsx";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
 import { AxisBackground, AxisHeader } from "./axis-header.tsx";

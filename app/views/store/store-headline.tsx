@@ -1,5 +1,5 @@
 import { useLanguage } from "../../i18n/use-text.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { Headline } from "../sandbox/parts.tsx";
 import css from "./controls.module.css";
 import { storeHeadline } from "./headline.ts";

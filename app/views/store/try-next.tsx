@@ -3,7 +3,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useConsole } from "../panels/etcd/use-console.ts";
-import { useThrottledView } from "../panels/use-throttled-view.ts";
+import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import css from "./controls.module.css";
 import { STORE_MESSAGES } from "./messages.ts";
 import { suggestionsFor } from "./suggestions.ts";

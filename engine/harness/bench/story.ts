@@ -21,9 +21,9 @@ const WATCH = `{
     if (found === null) until(selector, then);
     else requestAnimationFrame(() => then(found, performance.now()));
   });
-  until('[data-stand="leader"]', (leader, picture) => {
+  until('[data-look="leader"]', (leader, picture) => {
     leader.click();
-    until('[data-stand="down"]', (_, down) => { globalThis.seen = { picture, answer: down - picture }; });
+    until('[data-look="down"]', (_, down) => { globalThis.seen = { picture, answer: down - picture }; });
   });
 }`;
 

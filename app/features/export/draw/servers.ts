@@ -9,11 +9,11 @@ import {
 import { circle, cross, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { type Ring, ringOf } from "../../../views/story/stage/ring.ts";
 import {
-  displayStateOf,
   entryIn,
   isVisible,
   linkBetween,
   type ReplayFrame,
+  memberModel,
   timerLeft,
   visibleMessages,
 } from "../../../views/story/stage/server-state.ts";
@@ -75,14 +75,14 @@ const DISCS: Readonly<
   Record<string, readonly [edge: ColorToken, wash: ColorToken, word: ColorToken, dashes?: string]>
 > = {
   leader: ["leading", "leading-wash", "leading-ink"],
-  asks: ["asking", "asking-wash", "asking"],
-  unheard: ["danger", "danger-wash", "danger", "5 3"],
+  candidate: ["asking", "asking-wash", "asking"],
+  isolated: ["danger", "danger-wash", "danger", "5 3"],
   down: ["mark", "paper", "ink-2", "3 4"],
   paused: ["mark", "paper", "ink-2", "3 4"],
 };
 
 function drawServer(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment: ReplayFrame): Shapes {
-  const { displayState, look, remark } = displayStateOf(server, moment, style.strings);
+  const { look, role, note } = memberModel(server, moment, style.strings);
   const [edge, wash, word, dashes] = DISCS[look] ?? ["following", "raised", "ink-2"];
   const { x, y } = ring.placeOf(server.id);
   const r = ring.radius * ([4, 5].includes(moment.replay.servers.length) ? 1.2 : 1);
@@ -94,12 +94,12 @@ function drawServer(style: DrawStyle, server: ServerSnapshot, ring: Ring, moment
       ...stroke(style[edge], 2.5, `${Math.round(2 * Math.PI * r * left)} 999`),
       transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(-90)`,
     }),
-    circle(x, y, r - 3.5, look === "unheard" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
+    circle(x, y, r - 3.5, look === "isolated" ? HATCHING : style[wash], stroke(style[edge], 1.2, dashes)),
     text(server.id, x, y - r * 0.4, { ...type, size: r * 0.44, fill: style.ink, bold: true }),
-    text(style.strings.roles[displayState], x, y + r * 0.05, { ...type, bold: true }),
+    text(role, x, y + r * 0.05, { ...type, bold: true }),
     text(style.strings.term(server.term), x, y + r * 0.42, { ...type, size: r * 0.28 }),
     look === "down" && cross(x + r * 0.8, y - r * 0.8, 5, style.danger),
-    remark !== null && drawPill(remark, x, y + r + 3, style[word], style.paper),
+    note !== null && drawPill(note, x, y + r + 3, style[word], style.paper),
   ];
 }
 

@@ -5,7 +5,7 @@ import { useText } from "../../../i18n/use-text.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
 import { useSelectedKey } from "./selected-key.ts";
-import { useThrottledView } from "../use-throttled-view.ts";
+import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import css from "./etcd.module.css";
 import { changeAt, keyCount, keysInOrder } from "./keyspace.ts";
 

@@ -5,7 +5,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
 import { letterOf } from "../../../playback/store/lock-facts.ts";
 import { writtenStory } from "../../../playback/store/selectors.ts";
-import { useThrottled } from "../../../shared/ui/throttle.ts";
+import { useThrottled } from "../../../playback/live/use-throttled.ts";
 import css from "./lock.module.css";
 import { Writes } from "./writes.tsx";
 

@@ -4,7 +4,7 @@ import { localize } from "../../../i18n/messages.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
-import { useThrottledView } from "../use-throttled-view.ts";
+import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { lastLines, LISTING } from "./listing.ts";
 import css from "./raft-code.module.css";
 

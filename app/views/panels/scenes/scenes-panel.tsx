@@ -11,7 +11,7 @@ import { ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { SiteLink } from "../site-link.tsx";
 import { processName } from "../note-line.tsx";
-import { useThrottledView } from "../use-throttled-view.ts";
+import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { SceneList } from "./scene-list.tsx";
 import { MESSAGES, type SceneMessages } from "./messages.ts";
 import css from "./scenes.module.css";

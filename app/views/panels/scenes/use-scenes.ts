@@ -2,12 +2,9 @@ import { useCallback, useMemo } from "react";
 import type { RunScene } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState, useRunId } from "../../../playback/live/use.ts";
-import { useThrottled } from "../../../shared/ui/throttle.ts";
+import { useThrottled } from "../../../playback/live/use-throttled.ts";
 import { withProgramNames } from "../note-line.tsx";
 import { type DescribedScene, describeScene } from "./describe.ts";
-
-/** Faster updates are unreadable. */
-const READABLE_MS = 150;
 
 /** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {
@@ -17,7 +14,7 @@ export function useScenes(): { readonly shown: readonly RunScene[]; readonly all
     const present = shown.at(-1)?.n ?? 0;
     return { shown, all: [...shown, ...known.filter(({ n }) => n > present)] };
   }, [shown, known]);
-  return useThrottled(scenes, READABLE_MS);
+  return useThrottled(scenes);
 }
 
 export function useSceneText(): (scene: RunScene) => DescribedScene {

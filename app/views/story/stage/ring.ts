@@ -1,10 +1,6 @@
 /** Positions the servers in a box, in pixels: on a ring with the first at the top, or in a row if the box is flat. */
 import type { Size } from "../../../shared/ui/use-size.ts";
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import { normalize, type Point, ringPoints } from "../../stage/cluster/ring.ts";
 
 export interface Ring {
   readonly radius: number;
@@ -23,15 +19,16 @@ const FLAT = 110;
 export function ringOf(ids: readonly string[], { width, height }: Size, large: boolean): Ring {
   const isRow = height < 4 * RADIUS_MIN;
   const radius = Math.max(RADIUS_MIN, Math.min(width, height) * (large ? (ids.length > 3 ? 0.135 : 0.175) : 0.21));
-  const turns = ids.map((_, i) => (2 * Math.PI * i) / ids.length);
-  const xs = normalize(isRow && !(large && ids.length === 3) ? turns : turns.map((turn) => -Math.sin(turn)));
-  const ys = normalize(turns.map((turn) => (isRow ? 0 : -Math.cos(turn))));
+  const points =
+    isRow && !(large && ids.length === 3)
+      ? normalize([...ids.keys()]).map((x) => ({ x, y: 0 }))
+      : ringPoints(ids.length);
   const tall = height - 2 * radius;
   const wide = Math.min(width - 2 * radius, isRow || (large && tall < FLAT) ? width : tall * ASPECT_MAX);
   const placeOf = (id: string): Point => {
-    const i = ids.indexOf(id);
-    if (i < 0) return { x: width + 1.5 * radius, y: 0 };
-    return { x: width / 2 + (xs[i] ?? 0) * wide, y: height / 2 + (ys[i] ?? 0) * tall };
+    const point = points[ids.indexOf(id)];
+    if (point === undefined) return { x: width + 1.5 * radius, y: 0 };
+    return { x: width / 2 + point.x * wide, y: height / 2 + (isRow ? 0 : point.y) * tall };
   };
   return {
     radius,
@@ -45,10 +42,4 @@ export function ringOf(ids: readonly string[], { width, height }: Size, large: b
       return { x: a.x + far * Math.cos(angle), y: a.y + far * Math.sin(angle), angle };
     },
   };
-}
-
-/** Normalises the values to the range -0.5 to 0.5. */
-function normalize(values: readonly number[]): number[] {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
-  return values.map((value) => (most === least ? 0 : (value - least) / (most - least) - 0.5));
 }

@@ -4,7 +4,6 @@ import {
   activeLeader,
   clampedRatio,
   entryAt,
-  isCampaigning,
   type Replay,
   type ReplayMessage,
   segmentAt,
@@ -12,6 +11,7 @@ import {
   type TimeScale,
   valueAt,
 } from "../../../../engine/replay.ts";
+import { memberLook, type MemberModel } from "../../stage/cluster/model.ts";
 import type { EN } from "../en.ts";
 
 export interface ReplayFrame {
@@ -53,15 +53,19 @@ export function linkBetween(
   return isDown(a.liveness) || isDown(b.liveness) ? "down" : undefined;
 }
 
-export function displayStateOf(server: ServerSnapshot, { replay, at }: ReplayFrame, strings: typeof EN) {
-  const { id, liveness, role, votes } = server;
-  const displayState = liveness === "running" ? role : liveness;
-  const unheard = displayState === "leader" && activeLeader(replay, at)?.id !== id;
-  const counted = displayState === "candidate" && votes > 0 ? strings.votes(votes, replay.servers.length) : null;
+export function memberModel(server: ServerSnapshot, { replay, at }: ReplayFrame, strings: typeof EN): MemberModel {
+  const { id, liveness, votes } = server;
+  const state = liveness === "running" ? server.role : liveness;
+  const look = memberLook(server.role, liveness, activeLeader(replay, at)?.id === id);
+  const [role, term] = [strings.roles[state], strings.term(server.term)];
+  const tally = state === "candidate" && votes > 0 ? strings.votes(votes, replay.servers.length) : null;
   return {
-    displayState,
-    look: unheard ? "unheard" : isCampaigning(server) ? "asks" : isDown(liveness) ? "down" : displayState,
-    remark: unheard ? strings.unheard : counted,
+    id,
+    look,
+    role,
+    term,
+    note: look === "isolated" ? strings.unheard : tally,
+    label: `${id}: ${role}, ${term}`,
   };
 }
 

@@ -10,12 +10,13 @@ import {
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
+import { MemberButton } from "../../stage/cluster/member.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { toggleCommand } from "./actions.ts";
 import { Message } from "./message.tsx";
 import css from "./servers.module.css";
 import { type Ring, ringOf } from "./ring.ts";
-import { displayStateOf, isVisible, linkBetween, timerLeft, visibleMessages } from "./server-state.ts";
+import { isVisible, linkBetween, memberModel, timerLeft, visibleMessages } from "./server-state.ts";
 import sidesCss from "./cluster/sides.module.css";
 
 /** With more messages than this, labels would overlap. */
@@ -51,7 +52,7 @@ export function Servers({ open }: { readonly open: boolean }) {
             <Message key={replay.messages.indexOf(sent)} message={sent} ring={ring} />
           ))}
           {servers.map((server) => (
-            <ServerButton key={server.id} server={server} ring={ring} />
+            <Server key={server.id} server={server} ring={ring} small={!open} />
           ))}
         </>
       )}
@@ -100,37 +101,34 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
   );
 }
 
-function ServerButton({ server, ring }: { readonly server: ServerSnapshot; readonly ring: Ring }) {
+function Server({
+  server,
+  ring,
+  small,
+}: {
+  readonly server: ServerSnapshot;
+  readonly ring: Ring;
+  readonly small: boolean;
+}) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const moment = useReplayFrame();
   const { at, pending } = moment;
-  const { id, liveness, term } = server;
+  const { id } = server;
   const { x, y } = ring.placeOf(id);
-  const runs = liveness === "running";
-  const { displayState, look, remark } = displayStateOf(server, moment, strings);
   return (
-    <button
-      type="button"
-      className={css["server"]}
-      data-stand={look}
+    <MemberButton
+      member={memberModel(server, moment, strings)}
+      timer={timerLeft(server, moment)}
+      small={small}
       data-low={y > ring.middle ? "" : undefined}
-      aria-label={`${id}: ${strings.roles[displayState]}, ${strings.term(term)}`}
-      title={runs ? strings.crash(id) : strings.bringBack(id)}
+      title={server.liveness === "running" ? strings.crash(id) : strings.bringBack(id)}
       aria-busy={
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
       style={{ left: x, top: y, width: 2 * ring.radius }}
       onClick={() => void player.dispatch(toggleCommand(server))}
-    >
-      <svg viewBox="-50 -50 100 100" aria-hidden>
-        <circle className={css["track"]} r="47" />
-        <circle className={css["timer"]} r="47" pathLength="1" strokeDasharray={`${timerLeft(server, moment)} 1`} />
-        <circle className={css["body"]} r="40" />
-      </svg>
-      <b>{id}</b> <span>{strings.roles[displayState]}</span> <small>{strings.term(term)}</small>
-      {remark === null ? null : <em>{remark}</em>}
-    </button>
+    />
   );
 }
 

@@ -1,0 +1,44 @@
+/**
+ * Limits how often text changes during playback. All throttled values are refreshed together, so that two parts of the
+ * page never describe different moments. While the run is paused nothing is delayed.
+ */
+import { useLayoutEffect, useRef, useState } from "react";
+import { READABLE_MS } from "../../shared/ui/throttle.ts";
+import type { Mirror } from "../store/mirror.ts";
+import { readRunState } from "../store/run-state.ts";
+import { useRunId, useRunState } from "./use.ts";
+
+const listeners = new Set<() => void>();
+let timer: number | undefined;
+
+/** Calls the listener now and at each refresh. @returns a function that unsubscribes */
+function onRefresh(listener: () => void): () => void {
+  if (listeners.size === 0) timer = window.setInterval(() => listeners.forEach((each) => each()), READABLE_MS);
+  listeners.add(listener);
+  listener();
+  return () => {
+    listeners.delete(listener);
+    if (listeners.size === 0) window.clearInterval(timer);
+  };
+}
+
+export function useThrottled<T>(value: T): T {
+  const playing = useRunState((state) => state.playing);
+  const [shown, setShown] = useState(value);
+  const latest = useRef(value);
+  useLayoutEffect(() => {
+    latest.current = value;
+  });
+  useLayoutEffect(() => (playing ? onRefresh(() => setShown(() => latest.current)) : undefined), [playing]);
+  return playing ? shown : value;
+}
+
+/** The whole view, for a component that reads much of it. During playback it renders only at each refresh. */
+export function useThrottledView(): Mirror {
+  const runId = useRunId();
+  const paused = useRunState(({ playing, view }) => (playing ? null : view));
+  const [shown, setShown] = useState(() => readRunState(runId).view);
+  const playing = paused === null;
+  useLayoutEffect(() => (playing ? onRefresh(() => setShown(readRunState(runId).view)) : undefined), [playing, runId]);
+  return paused ?? shown;
+}

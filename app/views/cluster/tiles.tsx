@@ -1,0 +1,38 @@
+/** The clients and the shared resource below the ring, drawn only as end points for their messages. */
+import { clientName, type ProcessId } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useView } from "../../playback/live/use.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { type StageLayout, TILE, tileWidth } from "./geometry.ts";
+import { CLUSTER_MESSAGES } from "./messages.ts";
+import css from "./stage.module.css";
+
+export function Tile({ id, layout }: { readonly id: ProcessId; readonly layout: StageLayout }) {
+  const language = useLanguage();
+  const isLockClient = useView(({ lab }) => lab?.clients.some((client) => client.id === id) === true);
+  const believes = useView(({ lab }) => lab?.clients.find((client) => client.id === id)?.believes === true);
+  const label = useView((view) => describe(language, view, id));
+  const place = layout.places.get(id);
+  if (place === undefined) return null;
+  const [width, height] = [tileWidth(id) * layout.scale, TILE * layout.scale];
+  return (
+    <g
+      className={css["tile"]}
+      data-believes={believes ? "" : undefined}
+      transform={`translate(${place.x} ${place.y})`}
+      role="img"
+      aria-label={label}
+    >
+      <title>{label}</title>
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 4} />
+      <text fontSize={13 * layout.scale}>{isLockClient ? clientName(id) : id}</text>
+    </g>
+  );
+}
+
+function describe({ lang }: Language, { clients, lab }: Mirror, id: ProcessId): string {
+  if (lab?.resource?.id === id) return CLUSTER_MESSAGES[lang].resource;
+  const name = lab?.clients.some((client) => client.id === id) === true ? clientName(id) : id;
+  return CLUSTER_MESSAGES[lang].client(name, clients.get(id)?.member ?? null);
+}
