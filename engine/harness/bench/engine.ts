@@ -72,7 +72,7 @@ async function bundle(): Promise<string> {
 }
 
 /** Records a run for a page benchmark to open. */
-export async function recordingOf(name: "crowded" | "busy" | "contending"): Promise<RecordedRun> {
+export async function recordingOf(name: "crowded" | "busy" | "contending" | "keys"): Promise<RecordedRun> {
   return (await runInNode(["recording", name])) as RecordedRun;
 }
 

@@ -49,6 +49,7 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
     [{ name: "frame-time-story", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfStory],
     [{ name: "frame-time", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTime],
     [{ name: "frame-time-locks", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfLocks],
+    [{ name: "frame-time-keys", unit: "ms, p95", budget: 16.8, better: "lower" }, frameTimeOfKeys],
     [{ name: "frame-time-diagram", unit: "ms, p95", budget: 16.8, better: "lower" }, diagramFrames],
     [{ name: "why", unit: "ms, p95", budget: 50, better: "lower" }, diagramAnswers],
     [{ name: "main-thread-idle", unit: "% busy", budget: 10, better: "lower" }, mainThread],
@@ -76,8 +77,11 @@ const frameTime = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
 const frameTimeOfLocks = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
   frames(fixture, log, { recording: "contending", speed: 1 });
 
+const frameTimeOfKeys = (fixture: BrowserFixture, log: Log): Promise<Measurement> =>
+  frames(fixture, log, { recording: "keys", speed: 1 });
+
 interface PlayingPage {
-  readonly recording: "crowded" | "contending";
+  readonly recording: "crowded" | "contending" | "keys";
   readonly speed: number;
 }
 

@@ -22,6 +22,7 @@ export async function makeRecording(name: string): Promise<RecordedRun> {
   if (name === "crowded") return await crowded();
   if (name === "busy") return await busy();
   if (name === "contending") return await contending();
+  if (name === "keys") return await manyKeys();
   throw new Error(`Unknown recording: ${name}`);
 }
 
@@ -89,6 +90,33 @@ async function contending(): Promise<RecordedRun> {
   const { n, at } = run.position;
   const note = `${lab.clients.length} clients of one ${lab.system} lock, from ${LEAD / MS} ms before the first comes`;
   return { spec, commands, n, at, hash: run.hash, note };
+}
+
+const KEYS = 10_000;
+const KEYS_PER_LINE = 20;
+/** Long enough for the console to finish a line. */
+const LINE_TAKES = 2 * SECOND;
+
+/** The etcd sandbox with 10,000 keys. After its position, the console adds ten more keys a second. */
+async function manyKeys(): Promise<RecordedRun> {
+  const etcd = { console: true, services: true };
+  const config: RunConfig = { ...DEFAULT_CONFIG, system: "etcd", members: 3, timing: "etcd", clients: 0, etcd };
+  const run = new Run({ seed: 7, config }, [], undefined, ALL_SYSTEMS);
+  await run.advance(5 * SECOND);
+  const putKeys = async (from: number, to: number): Promise<void> => {
+    for (let first = from; first < to; first += KEYS_PER_LINE) {
+      const text = Array.from({ length: KEYS_PER_LINE }, (_, i) => `etcdctl put /load/${first + i} v`).join("; ");
+      const refusal = run.command({ type: "console", client: "c1", input: { do: "line", text } });
+      present(refusal === null ? text : null, "the console accepts the line");
+      // oxlint-disable-next-line no-await-in-loop
+      await run.advance(run.position.at + LINE_TAKES);
+    }
+  };
+  await putKeys(0, KEYS);
+  const { n, at } = run.position;
+  const { hash } = run;
+  await putKeys(KEYS, KEYS + 400);
+  return { spec: run.spec, commands: run.commands, n, at, hash, note: `${KEYS} keys, and more being written` };
 }
 
 /** All writes of a burst share one timestamp, so the link compresses well. */

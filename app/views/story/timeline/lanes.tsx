@@ -1,4 +1,5 @@
 import { useMemo } from "react";
+import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../messages.ts";
@@ -10,6 +11,15 @@ export function Lanes() {
   const strings = useStoryStrings();
   const replay = useReplayState((state) => state.replay);
   const timeScale = useReplayState((state) => state.timeScale);
-  const lanes = useMemo(() => lanesOf(replay, strings), [replay, strings]);
+  // While the story waits for the reader, the rest of the replay is not what will happen.
+  const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
+  const lanes = useMemo(
+    () =>
+      lanesOf(replay, strings).map((lane) => ({
+        ...lane,
+        bands: lane.bands.flatMap((band) => (band.from > end ? [] : { ...band, to: Math.min(band.to, end) })),
+      })),
+    [replay, strings, end],
+  );
   return <LaneRows lanes={lanes} axis={playbackAxis(timeScale, 0, 100)} />;
 }

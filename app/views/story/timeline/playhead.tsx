@@ -32,7 +32,7 @@ export function Playhead({ waits = false }: { readonly waits?: boolean }) {
   return (
     <div className={css["window"]} aria-hidden>
       <div className={css["ahead"]} data-waits={waits ? "" : undefined} style={{ translate: `${100 * passed}%` }}>
-        {waits ? strings.upToYou : null}
+        {waits ? <span style={{ width: `${100 - 100 * passed}%` }}>{strings.upToYou}</span> : null}
       </div>
     </div>
   );
