@@ -2,11 +2,9 @@
  * Keeps the labels of messages clear of the servers, of other text and of each other. A label slides along its
  * message's link to the nearest free place, and is hidden if the link has none.
  */
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { ReplayMessage } from "../../../../engine/replay.ts";
+import type { Point } from "../../stage/cluster/ring.ts";
+import type { Ring } from "./ring.ts";
 
 /** A rounded rectangle in the window's pixels. A circle has no width or height, only a radius. */
 interface Shape extends Point {
@@ -17,7 +15,8 @@ interface Shape extends Point {
 
 interface Request {
   readonly point: Point;
-  readonly pointAt: (progress: number) => Point | null;
+  readonly message: ReplayMessage;
+  readonly ring: Ring;
 }
 
 /** The places are fixed, so a label that waits for its message to leave a server stands still. */
@@ -32,10 +31,10 @@ const requests = new Map<HTMLElement, Request>();
  * @param label a child of the message, whose own parent contains the servers
  * @param point the message's position in that parent
  */
-export function placeLabel(label: HTMLElement | null, point: Point, pointAt: Request["pointAt"]): void {
+export function placeLabel(label: HTMLElement | null, point: Point, message: ReplayMessage, ring: Ring): void {
   if (label === null) return;
   if (requests.size === 0) queueMicrotask(placeAll);
-  requests.set(label, { point, pointAt });
+  requests.set(label, { point, message, ring });
 }
 
 function placeAll(): void {
@@ -73,8 +72,8 @@ function placeAll(): void {
  *
  * @param lift the default place's height above the message
  */
-function movesFor({ point, pointAt }: Request, lift: number): Point[] {
-  const along = [point, ...PLACES.flatMap((progress) => pointAt(progress) ?? [])]
+function movesFor({ point, message, ring }: Request, lift: number): Point[] {
+  const along = [point, ...PLACES.flatMap((progress) => ring.between(message.from, message.to, progress) ?? [])]
     .map(({ x, y }) => ({ x: x - point.x, y: y - point.y }))
     .sort((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
   return [0, 2 * lift, lift].flatMap((drop) => along.map(({ x, y }) => ({ x, y: y + drop })));

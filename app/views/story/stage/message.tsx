@@ -12,8 +12,7 @@ let placer: Promise<typeof import("./label-placement.ts")> | undefined;
 export function Message({ message: sent, ring }: { readonly message: ReplayMessage; readonly ring: Ring }) {
   const labels: Readonly<Record<string, string>> = useStoryStrings().trips;
   const { at, replay } = useReplayFrame();
-  const pointAt = (progress: number) => ring.between(sent.from, sent.to, progress);
-  const point = pointAt(clampedRatio(at - sent.at, sent.duration));
+  const point = ring.between(sent.from, sent.to, clampedRatio(at - sent.at, sent.duration));
   if (point === null || (replay.programs.length > 0 && (sent.kind === "request" || sent.kind === "response")))
     return null;
   const entry = entryIn(sent, replay);
@@ -28,7 +27,7 @@ export function Message({ message: sent, ring }: { readonly message: ReplayMessa
       <b
         ref={(label) =>
           void (placer ??= import("./label-placement.ts")).then(
-            ({ placeLabel }) => placeLabel(label, point, pointAt),
+            (loaded) => loaded.placeLabel(label, point, sent, ring),
             () => null,
           )
         }
