@@ -8,6 +8,7 @@ import { FRAME_MESSAGES } from "../../views/sandbox/messages.ts";
 import css from "./drawer.module.css";
 import { type Panel, setPanelOpen, toggleDrawer, usePanelState } from "./panel-state.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
+import { WhileLoading } from "../../views/boundary/lazy-panel.tsx";
 
 export function Drawer({ panels }: { readonly panels: readonly Panel[] }) {
   const messages = useMessages(FRAME_MESSAGES);
@@ -57,9 +58,9 @@ function PanelSection({ panel }: { readonly panel: Panel }) {
           {panel.title}
         </button>
       </h2>
-      <Suspense fallback={<p className={css["coming"]}>{text("tab.coming")}</p>}>
+      <WhileLoading value={<p className={css["coming"]}>{text("tab.coming")}</p>}>
         {isOpen ? panel.content : null}
-      </Suspense>
+      </WhileLoading>
     </div>
   );
 }

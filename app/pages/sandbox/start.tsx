@@ -9,7 +9,7 @@ import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { lazyPanel, WhileLoading } from "../../views/boundary/lazy-panel.tsx";
 import { PlaybackProvider } from "../playback-provider.tsx";
 import { RaftPage } from "./raft-page.tsx";
 import { Session, SessionContext } from "./session.ts";
@@ -53,9 +53,10 @@ const noLanes = () => [];
 /** Chooses the page for the current run. An empty frame stands in while a page loads. */
 function SubjectPage() {
   const subject = useRunState(subjectOf);
+  if (subject === "raft") return <RaftPage />;
   return (
-    <Suspense fallback={<Frame controls={null} subject={null} lanes={noLanes} panels={[]} />}>
-      {subject === "raft" ? <RaftPage /> : subject === "labs" ? <LabPage /> : <EtcdPage />}
-    </Suspense>
+    <WhileLoading value={<Frame controls={null} subject={null} lanes={noLanes} panels={[]} />}>
+      {subject === "labs" ? <LabPage /> : <EtcdPage />}
+    </WhileLoading>
   );
 }

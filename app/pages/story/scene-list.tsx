@@ -5,7 +5,7 @@ import { isAsking, isOver } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import css from "../../views/story/page.module.css";
-import { SceneNumber } from "../../views/story/scene-number.tsx";
+import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 
 export function SceneList() {

@@ -4,7 +4,7 @@ import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
-import { SceneNumber } from "../../views/story/scene-number.tsx";
+import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../views/story/messages.ts";
 import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";

@@ -1,4 +1,5 @@
-import { type ComponentType, lazy, useState } from "react";
+import { type ComponentType, createContext, type ReactNode, use, useLayoutEffect, useState } from "react";
+import { create } from "zustand";
 import { loadLang } from "../../i18n/language.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { currentLang, useMessages } from "../../i18n/store.ts";
@@ -11,25 +12,37 @@ const MESSAGES = defineMessages({
 
 type Load<Props> = () => Promise<{ readonly default: ComponentType<Props> }>;
 
+/** What a lazy panel shows until it has loaded. It does not apply to the panels inside that one. */
+export const WhileLoading = createContext<ReactNode>(null);
+
 /**
- * React's `lazy` for a part of the sandbox. It also waits for the dictionary, so that no control appears without its
- * label, and it contains a failure to load or render within that part.
+ * Loads a part of the sandbox on its first render. It also waits for the dictionary, so that no control appears without
+ * its label, and it contains a failure to load or render within that part.
+ *
+ * It does not use Suspense, because React retries a suspended tree at a low priority. On a slow device, the updates of
+ * a playing run would postpone that forever.
  */
 export function lazyPanel<Props extends object>(load: Load<Props>): ComponentType<Props> {
-  return lazy(async () => {
+  const usePanel = create<{ readonly Panel: ComponentType<Props> | null }>(() => ({ Panel: null }));
+  let loading: Promise<void> | undefined;
+  const loadOnce = async (): Promise<void> => {
     try {
       const [{ default: Panel }] = await Promise.all([load(), loadLang(currentLang())]);
-      return {
-        default: (props: Props) => (
-          <ErrorBoundary>
-            <Panel {...props} />
-          </ErrorBoundary>
-        ),
-      };
+      usePanel.setState({ Panel });
     } catch {
-      return { default: (props: Props) => <LoadFailed load={load} props={props} /> };
+      usePanel.setState({ Panel: (props: Props) => <LoadFailed load={load} props={props} /> });
     }
-  });
+  };
+  return function LazyPanel(props: Props) {
+    const { Panel } = usePanel();
+    const placeholder = use(WhileLoading);
+    useLayoutEffect(() => void (loading ??= loadOnce()), []);
+    return (
+      <WhileLoading value={null}>
+        <ErrorBoundary>{Panel === null ? placeholder : <Panel {...props} />}</ErrorBoundary>
+      </WhileLoading>
+    );
+  };
 }
 
 function LoadFailed<Props extends object>({ load, props }: { readonly load: Load<Props>; readonly props: Props }) {

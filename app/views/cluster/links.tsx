@@ -1,10 +1,11 @@
-import { lazy, memo, Suspense } from "react";
+import { memo, Suspense } from "react";
 import { isDown, linkKey, type ProcessId } from "../../../engine/index.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { memberIds } from "../../playback/store/selectors.ts";
 import { useView } from "../../playback/live/use.ts";
 import { lane, type NodePosition, type Pair, pairsOf, type StageLayout } from "./geometry.ts";
 import css from "./stage.module.css";
+import { lazyPanel } from "../boundary/lazy-panel.tsx";
 
 /** The ids of the members that are down, as a string so that the selector's result is stable. */
 const downList = (view: Mirror): string =>
@@ -25,8 +26,8 @@ const connections = (view: Mirror): string =>
     .join(" ");
 
 /** Loaded on demand, because a run starts with healthy links. */
-const CutLink = lazy(() => import("./cut-link.tsx"));
-const SlowMarks = lazy(() => import("./slow-marks.tsx"));
+const CutLink = lazyPanel(() => import("./cut-link.tsx"));
+const SlowMarks = lazyPanel(() => import("./slow-marks.tsx"));
 
 const CROSSED_MAX = 12;
 

@@ -25,6 +25,7 @@ import { LaneRows } from "../story/timeline/lane-rows.tsx";
 import type { LaneSource } from "./live-lanes.ts";
 import css from "./timeline.module.css";
 import { onePerPixel, spanFor, ticksFor } from "./scale.ts";
+import { SceneNumber } from "../stage/timeline/scene-number.tsx";
 
 /** Open bands are drawn this fraction of the span ahead, so that they need not be redrawn on every frame. */
 const AHEAD = 1 / 25;
@@ -90,7 +91,8 @@ export default function Timeline({ lanes, Branches }: Props) {
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.type === "pointerdown") {
       if (event.button !== 0) return;
-      const scene = event.target instanceof HTMLElement ? event.target.dataset["at"] : undefined;
+      const scene =
+        event.target instanceof HTMLElement ? event.target.closest<HTMLElement>("[data-at]")?.dataset["at"] : undefined;
       if (scene !== undefined) return seek(Number(scene));
       event.currentTarget.setPointerCapture(event.pointerId);
     } else if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
@@ -205,11 +207,10 @@ function TimelineScenes({ x, scale }: { readonly x: (at: number) => number; read
       key={scene.n}
       className={css["scene"]}
       data-at={scene.at}
-      data-now={scene === shown.at(-1) ? "" : undefined}
       title={textOf(scene).title}
       style={{ left: x(scene.at) }}
     >
-      {scene.n}
+      <SceneNumber n={scene.n} present={scene === shown.at(-1)} />
     </span>
   ));
 }

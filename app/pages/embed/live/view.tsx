@@ -1,4 +1,4 @@
-import { lazy, Suspense } from "react";
+import { Suspense } from "react";
 import { dataUrlOf } from "../../../features/export/canvas.ts";
 import { lanesOfCase } from "../../../features/export/case.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
@@ -13,12 +13,15 @@ import { useEmbedStrings } from "../messages.ts";
 import type { EmbedContent } from "../content.ts";
 import { useFrame, useShows } from "../state.ts";
 import { describeRun, type EmbedRun } from "./run.ts";
+import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 
 // These load lazily, so that a poster does not unpack them.
-const Running = lazy(() => import("./running.tsx"));
-const Transport = lazy(async () => ({ default: (await import("../../../views/timeline/transport.tsx")).Transport }));
-const RulesOff = lazy(() => import("../../../views/panels/rules-off.tsx"));
-const Why = lazy(() => import("../../../views/panels/latest-events.tsx"));
+const Running = lazyPanel(() => import("./running.tsx"));
+const Transport = lazyPanel(async () => ({
+  default: (await import("../../../views/timeline/transport.tsx")).Transport,
+}));
+const RulesOff = lazyPanel(() => import("../../../views/panels/rules-off.tsx"));
+const Why = lazyPanel(() => import("../../../views/panels/latest-events.tsx"));
 
 interface Props {
   readonly player: LivePlayback;

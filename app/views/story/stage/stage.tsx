@@ -3,7 +3,7 @@ import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../messages.ts";
 import page from "../page.module.css";
-import { SceneNumber } from "../scene-number.tsx";
+import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { buttonsAt, showsServers } from "./actions.ts";
 import { LockQueueTable } from "./lists.tsx";
 import { LockStatusBadge, Queue, SharedFile } from "./lock-status.tsx";

@@ -7,7 +7,7 @@ import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import WhySuggestion from "../../why-button/suggestion.tsx";
 import { formatInstant, formatSpan, useStoryStrings } from "../messages.ts";
-import { SceneNumber } from "../scene-number.tsx";
+import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { Lanes } from "./lanes.tsx";
 import { Playhead, Slider } from "./playhead.tsx";
 import css from "./timeline.module.css";
