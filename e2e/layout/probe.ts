@@ -27,8 +27,10 @@ interface Clip {
   readonly content: string;
 }
 
-/** Glyphs may lose or share this many pixels, which allows for rounding and for a line that crosses a label. */
+/** Glyphs may share this many pixels with something else, so a thin line may cross a label. */
 export const TOLERANCE = 2.5;
+/** Glyphs may lose this many pixels, because their measured bounds are rounded outwards. */
+export const CUT_MAX = 1.5;
 export const POPUPS = "dialog[open], [role=dialog], [role=menu], [role=listbox], [role=tooltip], :popover-open";
 
 /** @returns one sentence for each defect */
@@ -129,7 +131,7 @@ export function visiblePart({ element, text, box: whole }: Line): { box: Box; is
     const reachable = intersection(box, reach);
     // A box that is too small for its label may leave the label out entirely.
     const isLeftOut = !hasArea(reachable) && content === text;
-    const isAbridged = hasEllipsis && hasTitle && !isCut(box, { ...reachable, right: box.right });
+    const isAbridged = hasEllipsis && hasTitle && !isCut(box, { ...reachable, left: box.left, right: box.right });
     isClipped ||= isCut(box, reachable) && !isAbridged && !isLeftOut;
     box = intersection(box, port);
     if (!hasArea(box)) break;
@@ -148,7 +150,9 @@ export function clipsOf(element: Element): Clip[] {
     if (style.display === "contents" || (isEscaped && !containsFixed)) continue;
     ({ position } = style);
     if (style.overflow === "visible" || (style.display === "inline" && !(ancestor instanceof SVGSVGElement))) continue;
-    const { left, top, right, bottom } = ancestor.getBoundingClientRect();
+    const outer = ancestor.getBoundingClientRect();
+    const [left, top] = [outer.left + ancestor.clientLeft, outer.top + ancestor.clientTop];
+    const [right, bottom] = [outer.right - ancestor.clientLeft, outer.bottom - ancestor.clientTop];
     const port = {
       ...(style.overflowX === "visible" ? { left: -Infinity, right: Infinity } : { left, right }),
       ...(style.overflowY === "visible" ? { top: -Infinity, bottom: Infinity } : { top, bottom }),
@@ -228,7 +232,7 @@ export function hasArea({ left, top, right, bottom }: Box): boolean {
 }
 
 export function isCut(whole: Box, part: Box): boolean {
-  return (["left", "top", "right", "bottom"] as const).some((side) => Math.abs(whole[side] - part[side]) > TOLERANCE);
+  return (["left", "top", "right", "bottom"] as const).some((side) => Math.abs(whole[side] - part[side]) > CUT_MAX);
 }
 
 export function describe(element: Element): string {

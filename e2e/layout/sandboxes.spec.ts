@@ -1,6 +1,6 @@
 /** Checks the layout of each sandbox at a few eventful moments, and with each of its menus and panels open. */
 import type { Locator, Page } from "@playwright/test";
-import { leader, member, openCluster, openMenu, pause } from "../cluster.ts";
+import { leader, member, openCluster, openMenu } from "../cluster.ts";
 import { expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 
@@ -14,8 +14,14 @@ const SIZES = [
 ];
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-const playback = (page: Page) => page.getByRole("region", { name: "Playback" });
 const setSpeed = (page: Page, speed: string) => page.getByRole("combobox", { name: "Speed" }).selectOption(speed);
+
+/** The lock's clients have Pause buttons too. */
+async function pause(page: Page): Promise<void> {
+  const playback = page.getByRole("region", { name: "Playback" });
+  await playback.getByRole("button", { name: "Pause" }).click();
+  await expect(playback.getByRole("button", { name: "Play" })).toBeVisible();
+}
 
 async function choose(page: Page, id: string, entry: string): Promise<void> {
   await member(page, id).click({ button: "right" });
@@ -57,11 +63,12 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await expect(page.getByText("A is paused before its write.")).toBeVisible();
     await setSpeed(page, "10");
     await expect(page.getByRole("button", { name: "Let A write" })).toBeEnabled();
-    await expect(playback(page).getByRole("button", { name: "Play" })).toBeVisible();
+    await pause(page);
     await check("with a stale holder");
     await press(page, "Let A write");
     await expect(page.getByRole("heading", { name: "Two clients claimed the lock at once" })).toBeVisible();
-    await playback(page).getByRole("button", { name: "Pause" }).click();
+    // The story pauses at its end.
+    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     await check("after a stale write");
   },
 };
