@@ -1,37 +1,16 @@
-/**
- * A run from Chromium goes on in Firefox, where `FIREFOX_PATH` names one.
- *
- * Nothing drives that Firefox: while it is automated, making workers inside a worker hangs now and then, which was not
- * seen without. Instead a script that is served with the page does what a person would, and tells what it saw.
- */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { extname, join } from "node:path";
+/** The sandboxes in the Firefox that `FIREFOX_PATH` names. */
 import { env } from "node:process";
-import { hashIn, leader, member, openCluster, pause, shareLink, currentLeader, write } from "./cluster.ts";
+import { currentLeader, hashIn, leader, member, openCluster, pause, SEED, shareLink, write } from "./cluster.ts";
+import { runInFirefox } from "./firefox/driver.ts";
+import type { Step } from "./firefox/steps.ts";
 import { expect, test } from "./harness.ts";
-import { SITE } from "./site.ts";
 
-const FIREFOX = env["FIREFOX_PATH"];
-/** A cold start on a busy machine takes ten seconds. */
-const PATIENCE_MS = 40_000;
-const TYPES: Readonly<Record<string, string>> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
+const FIREFOX = env["FIREFOX_PATH"] ?? "";
 
-interface Seen {
-  /** The link that Firefox gives for the moment at which the run was opened. */
-  readonly link: string;
-  /** Who led then, and who after that one was crashed. */
-  readonly leaders: readonly string[];
-  /** Exceptions, and what the page's policy blocked. */
-  readonly faults: readonly string[];
-}
+test.skip(FIREFOX === "", "FIREFOX_PATH is not set");
+test.slow();
 
 test("a run shared from Chromium is identical in Firefox, and continues there", async ({ page }) => {
-  test.skip(FIREFOX === undefined, "FIREFOX_PATH names no Firefox");
   await openCluster(page);
   await member(page, (await currentLeader(page)).id).click();
   await expect(leader(page)).toHaveCount(1);
@@ -40,81 +19,80 @@ test("a run shared from Chromium is identical in Firefox, and continues there", 
   const link = await shareLink(page);
   const { id, term } = await currentLeader(page);
 
-  const seen = await inFirefox(FIREFOX ?? "", new URL(link));
-  expect(seen.faults).toStrictEqual([]);
-  expect(hashIn(seen.link)).toBe(hashIn(link));
-  const [first, second] = seen.leaders;
-  expect(first).toBe(`${id}: leader, term ${term}`);
-  expect(Number(/term (\d+)$/.exec(second ?? "")?.[1])).toBeGreaterThan(term);
+  const { search, hash } = new URL(link);
+  const { errors, values } = await runInFirefox(FIREFOX, `/${search}${hash}`, [
+    { see: `${id}: leader, term ${term}\\b` },
+    { click: "Share" },
+    { read: "Link" },
+    { click: "Close" },
+    { click: "Play" },
+    { click: `${id}: leader` },
+    { see: `: leader, term (?!${term}\\b)` },
+  ]);
+  expect(errors).toStrictEqual([]);
+  expect(values.map(hashIn)).toStrictEqual([hashIn(link)]);
 });
 
-/** Opens the address in a Firefox with a profile of its own, and waits for what `journey` tells. */
-async function inFirefox(program: string, { search, hash }: URL): Promise<Seen> {
-  const server = createServer(({ url = "/" }, response) => {
-    const { pathname } = new URL(url, "http://localhost");
-    const file = pathname === "/" ? "index.html" : pathname.slice(1);
-    response.setHeader("content-type", TYPES[extname(file)] ?? "image/png");
-    void servedAs(file).then((body) => response.end(body));
-  });
-  const reported = new Promise<Seen>((resolve) => {
-    server.on("request", ({ url = "/" }) => {
-      const seen = new URL(url, "http://localhost").searchParams.get("seen");
-      if (seen !== null) resolve(JSON.parse(seen) as Seen);
-    });
-  });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/${search}${hash}`;
-  const profile = await mkdtemp(join(tmpdir(), "lockstep-firefox-"));
-  const args = ["--headless", "--no-remote", "--profile", profile, address];
-  const firefox = spawn(program, args, { stdio: "ignore", timeout: PATIENCE_MS });
-  const ended = once(firefox, "exit");
-  const silent = ended.then(() => Promise.reject(new Error("Firefox ended, and had told nothing")));
-  try {
-    return await Promise.race([reported, silent]);
-  } finally {
-    firefox.kill();
-    await ended;
-    server.close();
-    await rm(profile, { recursive: true, force: true, maxRetries: 5 });
-  }
-}
+const VOTE_DENIED: readonly Step[] = [
+  { see: "n5: leader" },
+  { click: "Write x=1" },
+  { see: "Write x=2" },
+  { select: "Speed", value: "0.01" },
+  { click: "Pause" },
+  { rightClick: "n2: " },
+  { click: "Time out now" },
+  { rightClick: "n3: " },
+  { click: "Time out now" },
+  { click: "Play" },
+  { see: "n3 voted no: already voted for n3 in this term" },
+];
 
-/** A file of the built site; the page has the journey's script put in. */
-async function servedAs(file: string): Promise<string | Buffer> {
-  if (file === "journey.js") return `(${journey.toString()})()`;
-  const body = await readFile(join(SITE, file)).catch(() => Buffer.of());
-  return file === "index.html" ? body.toString().replace("</head>", '<script src="journey.js"></script></head>') : body;
-}
+const RELOAD_KEEPS_THE_RUN: readonly Step[] = [
+  { click: "Pause" },
+  { click: "n1: " },
+  { see: "n1: crashed" },
+  { reload: true },
+  { see: "n1: crashed" },
+];
 
-/** Runs in the page, and so uses nothing from outside. It tells by asking for a picture, which the page's policy allows. */
-async function journey(): Promise<void> {
-  const faults: string[] = [];
-  addEventListener("error", (event) => faults.push(event.message));
-  addEventListener("unhandledrejection", (event) => faults.push(String(event.reason)));
-  addEventListener("securitypolicyviolation", (event) =>
-    faults.push(`${event.violatedDirective}: ${event.blockedURI}`),
-  );
-  const find = async (selector: string, matches: (element: Element) => boolean): Promise<Element> => {
-    for (;;) {
-      const found = [...document.querySelectorAll(selector)].find(matches);
-      if (found !== undefined) return found;
-      // oxlint-disable-next-line no-await-in-loop
-      await new Promise((resolve) => void setTimeout(resolve, 50));
-    }
-  };
-  const click = (element: Element) => element.dispatchEvent(new MouseEvent("click", { bubbles: true }));
-  const name = (element: Element) => element.getAttribute("aria-label") ?? element.textContent;
-  const leads = (element: Element) => name(element).includes(": leader, term ");
+const LEASE_EXPIRES: readonly Step[] = [
+  { open: "/?sandbox=etcd" },
+  { click: "Crash api-2" },
+  { select: "Speed", value: "10" },
+  { see: "/services/api-2[^/]*deleted at revision \\d" },
+];
 
-  const first = await find("[role=button]", leads);
-  const leaders = [name(first)];
-  click(await find("button", (button) => name(button) === "Share"));
-  const field = await find("dialog textarea", (area) => (area as HTMLTextAreaElement).value !== "");
-  const link = (field as HTMLTextAreaElement).value;
-  click(await find("dialog button", (button) => name(button) === "Close"));
-  click(await find("button", (button) => name(button) === "Play"));
-  click(first);
-  leaders.push(name(await find("[role=button]", (element) => leads(element) && name(element) !== leaders[0])));
-  new Image().src = `seen.png?seen=${encodeURIComponent(JSON.stringify({ link, leaders, faults }))}`;
-}
+const runLines = (client: string): Step[] =>
+  [1, 2, 3, 4, 5, 6, 7, 8].map((line) => ({ click: `Step ${client} run line ${line}` }));
+
+const C_BEFORE_A: readonly Step[] = [
+  { open: "/?sandbox=locks" },
+  { see: "A: holds the lock" },
+  { click: "Restart and step" },
+  { see: "No client has run a line yet" },
+  { click: "Step C " },
+  ...runLines("C"),
+  { see: "C checked whether it is first in the queue: yes" },
+  ...runLines("A"),
+  { see: "A checked whether it is first in the queue: no. The queue is now C, A" },
+];
+
+const STALE_WRITE_THEN_FENCING: readonly Step[] = [
+  { click: "Reset" },
+  { see: "A: holds the lock" },
+  { click: "Pause A just before its write" },
+  { see: "A is paused before its write" },
+  { select: "Speed", value: "10" },
+  { click: "Let A write" },
+  { see: "Invariant violated: 1 stale write" },
+  { click: "Go back and turn fencing on" },
+  { see: "The file refused A’s write: token 2 is lower than \\d" },
+  { see: "Invariant holds" },
+];
+
+// The journeys share one Firefox, because it takes up to ten seconds to start.
+test("the main journeys work in Firefox", async () => {
+  const steps = [...VOTE_DENIED, ...RELOAD_KEEPS_THE_RUN, ...LEASE_EXPIRES, ...C_BEFORE_A, ...STALE_WRITE_THEN_FENCING];
+  const report = await runInFirefox(FIREFOX, `/?seed=${SEED}&speed=1`, steps);
+  expect(report).toStrictEqual({ done: steps.length, values: [], errors: [] });
+});
