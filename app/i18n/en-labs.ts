@@ -172,6 +172,7 @@ export const enLabs = {
   "lab.field.ownDeadline": "Track a local deadline",
   "lab.field.ownDeadline.what": "Measured from when the last acknowledged renewal was sent. Checked before each write.",
   "lab.fault": "Inject a fault",
+  "lab.fault.kind": "Fault",
   "lab.fault.process": "Process",
   "lab.fault.cut-off": "isolate",
   "lab.fault.reconnect": "reconnect",

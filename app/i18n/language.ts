@@ -31,7 +31,7 @@ export type SentencePart = string | { readonly name: string; readonly value: str
 export type UntypedParams = Readonly<Record<string, string | number | null | undefined>>;
 
 /** The kinds of name that the engine sends: events, reasons, refused commands and invariant violations. */
-export type KeyPrefix = "note" | "rule" | "refusal" | "breach";
+export type KeyPrefix = "note" | "rule" | "refusal" | "violation";
 
 export interface Language {
   readonly lang: Lang;

@@ -172,6 +172,7 @@ export const zhLabs = {
   "lab.field.ownDeadline": "自己计算期限",
   "lab.field.ownDeadline.what": "从上次得到回复的续约发出时算起；每次写入前检查。",
   "lab.fault": "注入故障",
+  "lab.fault.kind": "故障",
   "lab.fault.process": "进程",
   "lab.fault.cut-off": "与其他所有进程隔离",
   "lab.fault.reconnect": "重新连上",

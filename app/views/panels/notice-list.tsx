@@ -159,7 +159,7 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
   );
   return (
     <>
-      {language.text("problem.left-out")}
+      {language.text("problem.skipped")}
       <ul>
         {Array.from(lines, (line) => (
           <li key={line}>{line}</li>
@@ -177,8 +177,8 @@ function skippedFaultLine(
   const { type, process: id = null } = mainCommand(fault.action);
   const process = id === null ? null : processName(id, inLab);
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
-  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.left-out.no-cue", { command });
-  return text("problem.retold.line", {
+  if (why.rule === "no-trigger" || why.rule === "no-message") return text("problem.skipped.no-trigger", { command });
+  return text("problem.rerun.line", {
     time: seconds(at, at % SECOND === 0 ? 0 : 3),
     command,
     why: translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
@@ -199,10 +199,10 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
   const origin = useRunState(originOf);
   return (
     <>
-      {language.text(`problem.retold.${by}`)}
+      {language.text(`problem.rerun.${by}`)}
       {leftOut.length === 0 ? null : (
         <details className={skippedCss["skipped"]}>
-          <summary>{language.text("problem.retold.left-out", { count: leftOut.length })}</summary>
+          <summary>{language.text("problem.rerun.skipped", { count: leftOut.length })}</summary>
           {leftOut.map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
         </details>
       )}
@@ -215,9 +215,9 @@ function skippedCommandLine(
   { at, command, mark, why }: SkippedCommand,
 ): string {
   const title = text(`command.${command.type}`);
-  return text("problem.retold.line", {
+  return text("problem.rerun.line", {
     time: seconds(at),
     command: mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
-    why: why === null ? text("problem.retold.not-found") : translateText("refusal", why.rule, { ...why }),
+    why: why === null ? text("problem.rerun.not-found") : translateText("refusal", why.rule, { ...why }),
   });
 }

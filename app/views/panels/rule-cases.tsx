@@ -41,10 +41,8 @@ function StoryRow({ story }: { readonly story: RuleStory & { readonly id: StoryI
   };
   return (
     <details ref={shown} className={css["story"]} open={isCurrent}>
-      <summary>
-        {title}
-        {story.rule === null ? null : <small>{text(`broken.${story.rule}`)}</small>}
-      </summary>
+      <summary>{title}</summary>
+      {story.rule === null ? null : <p>{text("stories.bug", { bug: text(`broken.${story.rule}`) })}</p>}
       <p>{text(`story.${story.id}.about`)}</p>
       <div className={css["variants"]}>
         {variantButton("broken")}

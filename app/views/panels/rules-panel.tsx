@@ -18,7 +18,7 @@ export default function RulesPanel() {
   const config = useRunState(({ spec }) => spec.config);
   const holding = invariantsOf(config).filter((name) => name !== violation?.rule);
   return (
-    <section className={css["rules"]} aria-label={text("rules.heading")}>
+    <section className={css["rules"]} aria-label={text("invariants.heading")}>
       {violation === null ? null : <Violation key={violation.event} violation={violation} />}
       <ul className={css["invariants"]}>
         {holding.map((name) => (
@@ -27,7 +27,7 @@ export default function RulesPanel() {
             <span>
               {text(`check.${name}`)} <small>{sectionLabel(language, RULES[name])}</small>
             </span>
-            <small>{text("rules.holds")}</small>
+            <small>{text("invariants.holds")}</small>
           </li>
         ))}
       </ul>
@@ -38,9 +38,9 @@ export default function RulesPanel() {
 /** Translates a reference to the Raft paper or thesis. */
 function sectionLabel({ text }: Language, section: string): string {
   return section
-    .replace("thesis", text("rules.thesis"))
-    .replace("persistent state", text("rules.persistent"))
-    .replace(/Figure (\d+)/u, (_, figure: string) => text("rules.figure", { figure }));
+    .replace("thesis", text("invariants.thesis"))
+    .replace("persistent state", text("invariants.persistent"))
+    .replace(/Figure (\d+)/u, (_, figure: string) => text("invariants.figure", { figure }));
 }
 
 function Violation({ violation }: { readonly violation: ViolationView }) {
@@ -57,7 +57,7 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
         <i className={css["dot"]} data-broken="" aria-hidden />
         <b>{section === undefined ? violation.rule : text(`check.${section}`)}</b>{" "}
         <small>{section === undefined ? null : sectionLabel(language, RULES[section])}</small>
-        <span className={css["state"]}>{text("rules.is-broken")}</span>
+        <span className={css["state"]}>{text("invariants.violated")}</span>
       </p>
       <p>{describeViolation(language, violation)}</p>
       <ViolationJump violation={violation} />
@@ -71,7 +71,7 @@ function ViolationJump({ violation }: { readonly violation: ViolationView }) {
   const pauseAt = usePauseAt();
   return (
     <Button onClick={() => pauseAt(violation.at)}>
-      {text("rules.jump", { event: violation.event, time: seconds(violation.at - origin) })}
+      {text("invariants.jump", { event: violation.event, time: seconds(violation.at - origin) })}
     </Button>
   );
 }

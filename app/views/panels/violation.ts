@@ -9,5 +9,5 @@ export function violationParams({ process, figures }: Pick<ViolationView, "proce
 }
 
 export function describeViolation(language: Language, violation: ViolationView): string {
-  return language.translateText("breach", violation.rule, violationParams(violation));
+  return language.translateText("violation", violation.rule, violationParams(violation));
 }

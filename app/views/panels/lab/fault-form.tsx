@@ -57,6 +57,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
   };
   return (
     <form className={css["setup"]} aria-label={text("lab.fault")} onSubmit={inject}>
+      <h3>{text("lab.fault")}</h3>
       <Select
         label={text("lab.fault.process")}
         value={process}
@@ -64,7 +65,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
         onChange={(id) => setChosen(id as ProcessId)}
       />
       <Select
-        label={text("lab.fault")}
+        label={text("lab.fault.kind")}
         value={kind}
         options={FAULT_KINDS.map((id) => ({ value: id, text: text(`lab.fault.${id}`) }))}
         onChange={(id) => setKind(FAULT_KINDS.find((known) => known === id) ?? "cut-off")}

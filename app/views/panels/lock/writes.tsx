@@ -49,7 +49,7 @@ const Write = memo(function Write({ write }: { readonly write: ResourceWrite }) 
       </button>
       <Badge id={client} small />
       <code>{value}</code>
-      <span>{token === null ? "" : `#${token}`}</span>
+      <span>{token === null ? "" : text("lock.token", { token })}</span>
       <small>{outcome}</small>
     </li>
   );

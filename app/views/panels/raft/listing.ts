@@ -28,7 +28,7 @@ export const LISTING: readonly { readonly when: Localized; readonly lines: reado
     lines: [
       { code: "if voted_for_other: reject()", notes: ["vote-refused one-vote-a-term"] },
       {
-        code: "if msg.last < log.last: reject()",
+        code: "if log_is_behind: reject()",
         rule: "vote-without-log-check",
         notes: ["vote-refused log-up-to-date"],
       },
@@ -49,7 +49,7 @@ export const LISTING: readonly { readonly when: Localized; readonly lines: reado
     when: ["On AppendEntries", "收到 AppendEntries"],
     lines: [
       { code: "follow(sender); reset_timer()", notes: ["leader-known"] },
-      { code: "if msg.prev not in log: reject()", rule: "append-without-matching", notes: ["append-refused"] },
+      { code: "if prev_mismatch: reject()", rule: "append-without-matching", notes: ["append-refused"] },
       { code: "log.truncate(first_conflict)", rule: "keep-conflicting-entries", notes: ["truncated"] },
       APPEND,
       APPLY,

@@ -23,7 +23,7 @@ export default function RaftCode() {
             const here = view.memberIds.filter((id) => last.get(id) === line);
             return (
               <div key={line.code} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
-                <b title={here.join(" ")}>{here.length > 2 ? `${here[0]} +${here.length - 1}` : here.join(" ")}</b>
+                <b title={here.join(" ")}>{here.length > 2 ? `${here[0]}+${here.length - 1}` : here.join(" ")}</b>
                 {line.rule === undefined ? <code>{line.code}</code> : <Rule code={line.code} rule={line.rule} />}
               </div>
             );
