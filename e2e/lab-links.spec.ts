@@ -59,10 +59,10 @@ test("a story built by hand: a client is isolated and reconnected", async ({ pag
   await form.getByRole("combobox", { name: "Process" }).selectOption({ label: "A" });
   await form.getByRole("button", { name: "Inject" }).click();
   await expect(form.getByRole("button", { name: "Inject" })).toBeDisabled();
-  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption({ label: "reconnect" });
+  await form.getByRole("combobox", { name: "Fault" }).selectOption({ label: "reconnect" });
   await form.getByRole("button", { name: "Inject" }).click();
   await expect(form.getByRole("button", { name: "Inject" })).toBeDisabled();
-  await form.getByRole("combobox", { name: "Inject a fault" }).selectOption({ label: "wall clock jumps ahead" });
+  await form.getByRole("combobox", { name: "Fault" }).selectOption({ label: "wall clock jumps ahead" });
   await form.getByRole("button", { name: "Inject" }).click();
   await openPanel(page, "Events");
   await expect(page.getByRole("complementary").getByText(/clock/i).first()).toBeVisible();
