@@ -1,5 +1,5 @@
 /** The Details and Settings drawers. Only expanded panels are rendered, and each loads when it is first opened. */
-import { type RefObject, Suspense, useEffect, useRef } from "react";
+import { type RefObject, useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { Button } from "../../shared/ui/button.tsx";

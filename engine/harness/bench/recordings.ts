@@ -106,7 +106,7 @@ async function manyKeys(): Promise<RecordedRun> {
   const putKeys = async (from: number, to: number): Promise<void> => {
     for (let first = from; first < to; first += KEYS_PER_LINE) {
       const text = Array.from({ length: KEYS_PER_LINE }, (_, i) => `etcdctl put /load/${first + i} v`).join("; ");
-      const refusal = run.command({ type: "console", client: "c1", input: { do: "line", text } });
+      const refusal = run.command({ type: "console", client: "c1" as ProcessId, input: { do: "line", text } });
       present(refusal === null ? text : null, "the console accepts the line");
       // oxlint-disable-next-line no-await-in-loop
       await run.advance(run.position.at + LINE_TAKES);
