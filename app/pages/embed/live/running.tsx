@@ -1,17 +1,16 @@
 /** A live run in an embed: the headline and the subject of its sandbox, without the controls beside them. */
 import { Suspense, useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
-import { useRunState, useView } from "../../../playback/live/use.ts";
-import { runsRaft, subjectOf } from "../../../playback/store/selectors.ts";
+import { useRunState } from "../../../playback/live/use.ts";
+import { subjectOf } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { focusOnMount } from "../../../shared/ui/focus.ts";
 import { ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../../views/cluster/open-menu.tsx";
-import { Ring } from "../../../views/cluster/ring.tsx";
 import { Notices } from "../../../views/panels/notices.tsx";
-import { RaftHeadline, RaftSubject } from "../../../views/raft/raft-view.tsx";
 import { FRAME_MESSAGES } from "../../../views/sandbox/messages.ts";
+import { ClusterSubject } from "./cluster-subject.tsx";
 import css from "./running.module.css";
 
 const StoreSubject = lazyPanel(() => import("./store-subject.tsx"));
@@ -20,26 +19,20 @@ const LockSubject = lazyPanel(() => import("./lock-subject.tsx"));
 export default function Running() {
   const messages = useMessages(FRAME_MESSAGES);
   const kind = useRunState(subjectOf);
-  const hasLog = useView(runsRaft);
   const [isExpanded, setExpanded] = useState(false);
   return (
     <ShowPanel value={(id) => id === "log" && setExpanded(true)}>
       <div className={css["running"]}>
         {kind === "raft" || isExpanded ? (
-          <div className={css["cluster"]}>
-            <div className={css["column"]}>
-              <RaftHeadline />
-              <div className={css["ring"]}>
-                <Ring />
-              </div>
-              {kind === "raft" ? null : (
+          <ClusterSubject
+            back={
+              kind === "raft" ? null : (
                 <Button ref={focusOnMount} onClick={() => setExpanded(false)}>
                   ← {messages.collapse[kind]}
                 </Button>
-              )}
-            </div>
-            <div className={css["subject"]}>{hasLog ? <RaftSubject /> : null}</div>
-          </div>
+              )
+            }
+          />
         ) : (
           <div className={css["column"]}>
             <Suspense>{kind === "etcd" ? <StoreSubject /> : <LockSubject />}</Suspense>

@@ -1,0 +1,37 @@
+import { type ReactNode, useState } from "react";
+import { useMessages } from "../../../i18n/store.ts";
+import { useView } from "../../../playback/live/use.ts";
+import { runsRaft } from "../../../playback/store/selectors.ts";
+import { Button } from "../../../shared/ui/button.tsx";
+import { Ring } from "../../../views/cluster/ring.tsx";
+import { RAFT_MESSAGES } from "../../../views/raft/messages.ts";
+import { RaftHeadline, RaftSubject } from "../../../views/raft/raft-view.tsx";
+import css from "./running.module.css";
+
+/** The ring beside the log. A narrow frame has room for one of them, and a button that switches. */
+export function ClusterSubject({ back }: { readonly back: ReactNode }) {
+  const messages = useMessages(RAFT_MESSAGES);
+  const hasLog = useView(runsRaft);
+  const [showsLog, setShowsLog] = useState(false);
+  return (
+    <div className={css["cluster"]} data-shows={hasLog ? (showsLog ? "log" : "ring") : undefined}>
+      <RaftHeadline />
+      <div className={css["ring"]}>
+        <Ring />
+      </div>
+      <div className={css["buttons"]}>
+        {back}
+        {hasLog ? (
+          <Button aria-pressed={showsLog} onClick={() => setShowsLog(!showsLog)}>
+            {messages.log}
+          </Button>
+        ) : null}
+      </div>
+      {hasLog ? (
+        <div className={css["subject"]}>
+          <RaftSubject />
+        </div>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+/** The etcd and lock pages keep their cluster in view, and embeds show the same views as the sandboxes. */
+import { currentLeader, leader, member } from "./cluster.ts";
+import { expect, openSandboxed, test } from "./harness.ts";
+
+const SUBJECTS = [
+  ["etcd", "Key-value store", "Back to the store"],
+  ["locks", "Lock queue", "Back to the lock"],
+] as const;
+
+for (const [sandbox, subject, back] of SUBJECTS) {
+  test(`${sandbox}: the cluster expands into the Raft view, and a crash terminates the member's worker`, async ({
+    page,
+    browser,
+  }) => {
+    await page.goto(`?sandbox=${sandbox}`);
+    await page.getByRole("button", { name: "Expand the cluster" }).click();
+    await expect(page.getByRole("region", { name: "Replicated log" })).toBeVisible();
+    const cdp = await browser.newBrowserCDPSession();
+    const processes = async () =>
+      (await cdp.send("Target.getTargets")).targetInfos.filter(({ title }) => title === "process").length;
+    await expect.poll(processes).toBeGreaterThanOrEqual(3);
+    await expect(leader(page)).toHaveCount(1);
+    const before = await processes();
+    await member(page, (await currentLeader(page)).id).click();
+    await expect.poll(processes).toBe(before - 1);
+    await page.getByRole("button", { name: back }).click();
+    await expect(page.getByRole("region", { name: subject, exact: true })).toBeVisible();
+  });
+
+  test(`${sandbox}: an embed shows the sandbox's subject and its cluster`, async ({ page }) => {
+    const frame = await openSandboxed(page, `?sandbox=${sandbox}&autoplay=1`, 760);
+    await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
+    await frame.getByRole("button", { name: "Expand the cluster" }).click();
+    await expect(frame.getByRole("region", { name: "Replicated log" })).toBeVisible();
+    await frame.getByRole("button", { name: back }).click();
+    await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
+  });
+}
