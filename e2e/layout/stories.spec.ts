@@ -10,22 +10,24 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 const LAPTOP = { width: 1366, height: 700 };
 const PHONE = { width: 390, height: 844 };
 const VARIANTS = [
-  { lang: "en", sizes: [LAPTOP, PHONE], tag: [] },
-  { lang: "zh-CN", sizes: [LAPTOP, PHONE], tag: ["@long"] },
+  { lang: "en", sizes: [LAPTOP, PHONE] },
+  { lang: "zh-CN", sizes: [LAPTOP, PHONE] },
   {
     lang: "en",
     sizes: [
       { width: 1920, height: 1080 },
       { width: 768, height: 1024 },
     ],
-    tag: ["@long"],
   },
 ];
 
-for (const { lang, sizes, tag } of VARIANTS)
+/** A story takes about 7 s of CPU time, so the full tier checks one for each kind of stage, in the first variant. */
+const SAMPLE = ["pause-open-write", "minority", "watch", "fair-lock", "postgres-pool"];
+
+for (const [i, { lang, sizes }] of VARIANTS.entries())
   for (const { id, script } of NARRATED_STORIES)
     test(`${id}: clean layout in every scene (${lang}, ${sizes.map(({ width }) => width).join(" and ")} px)`, {
-      tag,
+      tag: i === 0 && SAMPLE.includes(id) ? [] : ["@long"],
     }, async ({ page }) => {
       await page.setViewportSize(sizes[0] ?? LAPTOP);
       await page.goto(`/?story=${id}&lang=${lang}`);
