@@ -66,7 +66,7 @@ export const enFirst = {
   "tab.cases": "What Raft's rules prevent",
   "tab.raft": "Raft pseudo-code",
   "tab.coming": "Loading…",
-  "rules.hold": "All {count} invariants hold",
+  "invariants.all-hold": "All {count} invariants hold",
   "tab.messages": "Messages",
   "tab.events": "Events",
   "tab.network": "Network",

@@ -24,7 +24,7 @@ import { useShowPanel } from "./use-show-panel.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
 
 const Problems = lazyPanel(() => import("../../views/cluster/panics.tsx"));
-const RulesOff = lazyPanel(() => import("../../views/panels/rules-off.tsx"));
+const DisabledRulesBanner = lazyPanel(() => import("../../views/panels/disabled-rules-banner.tsx"));
 const Timeline = lazyPanel(() => import("../../views/timeline/timeline.tsx"));
 const Announcer = lazyPanel(() => import("../../views/panels/scenes/announcer.tsx"));
 const WhySuggestion = lazyPanel(() => import("../../views/why-button/suggestion.tsx"));
@@ -69,7 +69,7 @@ export function Frame({ controls, subject, lanes, panels: own }: Props) {
                 </Button>
               ) : null}
               <Suspense>
-                {hasDisabledRules ? <RulesOff /> : null}
+                {hasDisabledRules ? <DisabledRulesBanner /> : null}
                 {needsRecovery ? <Problems onTab={show} /> : null}
               </Suspense>
               <Suspense>{started ? <Branches /> : null}</Suspense>

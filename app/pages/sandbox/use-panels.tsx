@@ -4,7 +4,7 @@ import { useText } from "../../i18n/use-text.ts";
 import { runsRaft, subjectOf } from "../../playback/store/selectors.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { RulesLight } from "../../views/panels/rules-light.tsx";
+import { InvariantStatus } from "../../views/panels/invariant-status.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import type { Panel } from "./panel-state.ts";
@@ -16,7 +16,7 @@ const MessageList = lazyPanel(() => import("../../views/cluster/message-list.tsx
 const NetworkPanel = lazyPanel(() => import("../../views/panels/network-panel.tsx"));
 const RaftCode = lazyPanel(() => import("../../views/panels/raft/raft-code.tsx"));
 const RuleCases = lazyPanel(() => import("../../views/panels/rule-cases.tsx"));
-const RulesPanel = lazyPanel(() => import("../../views/panels/rules-panel.tsx"));
+const InvariantsPanel = lazyPanel(() => import("../../views/panels/invariants-panel.tsx"));
 const ScenesPanel = lazyPanel(() => import("../../views/panels/scenes/scenes-panel.tsx"));
 
 /** These panels are hidden if the servers do not run Raft. */
@@ -37,7 +37,7 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
     ...own,
     { id: "cases", drawer: "details", title: text("tab.cases"), content: <RuleCases /> },
     { id: "events", drawer: "details", title: text("tab.events"), content: <EventsPanel /> },
-    { id: "rules", drawer: "details", title: <RulesLight />, open: broken, content: <RulesPanel /> },
+    { id: "rules", drawer: "details", title: <InvariantStatus />, open: broken, content: <InvariantsPanel /> },
     { id: "messages", drawer: "details", title: messages, content: <MessageList /> },
     { id: "raft", drawer: "details", title: text("tab.raft"), content: <RaftCode /> },
     { id: "network", drawer: "settings", title: text("tab.network"), content: <NetworkPanel /> },

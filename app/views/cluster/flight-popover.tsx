@@ -56,7 +56,7 @@ function FlightFields({ flight }: { readonly flight: Flight }) {
     if (SHOWN_FIELDS.has(name)) continue;
     const place = /^(\d+)\/(\d+)$/u.exec(String(value));
     rows.push([
-      language.find(`figure.${name}`) ?? name,
+      language.find(`field.${name}`) ?? name,
       name === "rule"
         ? language.translateText("rule", String(value), flight.figures)
         : place === null

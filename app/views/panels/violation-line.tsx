@@ -6,7 +6,7 @@ export default function ViolationLine({ violation }: { readonly violation: Viola
   const language = useLanguage();
   return (
     <span>
-      {language.text("rules.one-broken")}: {describeViolation(language, violation)}
+      {language.text("invariants.one-violated")}: {describeViolation(language, violation)}
     </span>
   );
 }

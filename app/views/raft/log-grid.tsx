@@ -12,7 +12,7 @@ import { usePalette } from "../../shared/ui/palette.ts";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { roleLabel } from "../cluster/labels.ts";
-import { RulesLight } from "../panels/rules-light.tsx";
+import { InvariantStatus } from "../panels/invariant-status.tsx";
 import { useThrottledView } from "../../playback/live/use-throttled.ts";
 import { useAskWhy, WhyButton } from "../why-button/why-button.tsx";
 import { describeEntry, describeUncommitted, isCutShort } from "./log-entries.ts";
@@ -140,7 +140,7 @@ export function LogGrid() {
         <span data-key="open">{messages.uncommitted}</span>
         <span>{messages.noOp}</span>
         <Button look="quiet" onClick={() => showPanel("rules")}>
-          <RulesLight />
+          <InvariantStatus />
         </Button>
       </div>
     </div>

@@ -20,7 +20,7 @@ const Running = lazyPanel(() => import("./running.tsx"));
 const Transport = lazyPanel(async () => ({
   default: (await import("../../../views/timeline/transport.tsx")).Transport,
 }));
-const RulesOff = lazyPanel(() => import("../../../views/panels/rules-off.tsx"));
+const DisabledRulesBanner = lazyPanel(() => import("../../../views/panels/disabled-rules-banner.tsx"));
 const Why = lazyPanel(() => import("../../../views/panels/latest-events.tsx"));
 
 interface Props {
@@ -79,7 +79,7 @@ function Caption({ subject, show }: Omit<Props, "player">) {
   return (
     <div className={css["about"]}>
       <Suspense>
-        {hasDisabledRules ? <RulesOff /> : null}
+        {hasDisabledRules ? <DisabledRulesBanner /> : null}
         {narrated ? <Why /> : <p>{about}</p>}
       </Suspense>
       <Stopped why={why}>

@@ -4,7 +4,7 @@ import { useView, useRunState } from "../../playback/live/use.ts";
 import css from "./rules.module.css";
 
 /** A one-line indicator of whether all invariants hold, and how many rules are disabled. */
-export function RulesLight() {
+export function InvariantStatus() {
   const text = useText();
   const count = useRunState(({ spec }) => invariantsOf(spec.config).length);
   const broken = useView(({ violation }) => (violation === null ? undefined : ""));
@@ -12,7 +12,7 @@ export function RulesLight() {
   return (
     <span className={css["status"]} data-broken={broken}>
       <i className={css["dot"]} data-broken={broken} aria-hidden />
-      {broken === undefined ? text("rules.hold", { count }) : text("rules.one-broken")}{" "}
+      {broken === undefined ? text("invariants.all-hold", { count }) : text("invariants.one-violated")}{" "}
       {off === 0 ? null : <span className={css["offChip"]}>{text("rules.off-count", { count: off })}</span>}
     </span>
   );

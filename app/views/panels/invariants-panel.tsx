@@ -11,7 +11,7 @@ import { describeViolation } from "./violation.ts";
 const NAMES = Object.keys(RULES) as readonly InvariantName[];
 
 /** Lists the invariants, and whether each holds. */
-export default function RulesPanel() {
+export default function InvariantsPanel() {
   const language = useLanguage();
   const { text } = language;
   const violation = useView((view) => view.violation);

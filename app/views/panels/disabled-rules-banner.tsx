@@ -3,7 +3,7 @@ import { useView } from "../../playback/live/use.ts";
 import css from "./rules.module.css";
 
 /** A banner that warns that the run is not Raft while a rule is disabled. */
-export default function RulesOff() {
+export default function DisabledRulesBanner() {
   const { text, list } = useLanguage();
   const { broken } = useView((view) => view.settings);
   if (broken.length === 0) return null;
