@@ -102,6 +102,7 @@ export type {
   PrimarySpan,
   LabServerView,
   ThreadView,
+  Wait,
 } from "./trace/lab-view.ts";
 export type {
   BreakpointHit,

@@ -46,6 +46,25 @@ export interface LabClientView {
   readonly error: string | null;
   /** Number of watch events that woke the client while it waited. */
   readonly notifications: number;
+  /** The last list of the queue that the client received. */
+  readonly listed?: QueueListing;
+}
+
+/** The queue as a response listed it, which may be out of date. */
+export interface QueueListing {
+  /** The step of the main thread that received the response. */
+  readonly step: string | null;
+  /** The owners of the first `LISTED_SHOWN` entries. Null for an entry that no client of this lab made. */
+  readonly first: readonly (ProcessId | null)[];
+  readonly length: number;
+}
+
+/** An interval in which a client was acquiring the lock, or waiting for it. */
+export interface Wait {
+  readonly client: ProcessId;
+  readonly from: Micros;
+  /** Null while it lasts. */
+  readonly to: Micros | null;
 }
 
 /** One entry in the servers' wait queue. */
@@ -196,6 +215,8 @@ export interface LabView {
   /** The holds that clients believed in, and the actual holds. Each list has the last `HOLDS_SHOWN`, oldest first. */
   readonly believed: readonly Hold[];
   readonly held: readonly Hold[];
+  /** The last `WAITS_SHOWN` waits, oldest first. */
+  readonly waited: readonly Wait[];
   readonly overlaps: readonly Overlap[];
   readonly resource: ResourceView | null;
   /** Watch events delivered to waiting clients, all together. */
@@ -215,4 +236,6 @@ declare module "./part.ts" {
 
 export const LEASES_SHOWN = 64;
 export const HOLDS_SHOWN = 200;
+export const WAITS_SHOWN = 60;
+export const LISTED_SHOWN = 3;
 export const WRITES_SHOWN = 40;

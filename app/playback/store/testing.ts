@@ -38,6 +38,7 @@ export function labView(given: Partial<LabView> = {}): LabView {
     queue: [],
     believed: [],
     held: [],
+    waited: [],
     overlaps: [],
     resource: null,
     notifications: 0,

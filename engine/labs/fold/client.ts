@@ -52,6 +52,7 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
       return true;
     case "booted":
       Object.assign(now, newClient(id, now.program), { notifications: now.notifications });
+      delete now.listed;
       return true;
     case "paused":
     case "resumed":

@@ -18,10 +18,13 @@ import {
   type LabClientView,
   type LabServerView,
   type LabView,
+  LISTED_SHOWN,
   type Overlap,
   type PrimarySpan,
   type QueuePlace,
+  type QueueListing,
   type ResourceView,
+  type Wait,
   WRITES_SHOWN,
 } from "../../trace/lab-view.ts";
 import type { PartChange } from "../../trace/part.ts";
@@ -30,6 +33,7 @@ import { isLock, lockNamed } from "../catalog.ts";
 import { clientIds, consoleOf, type LabConfig, lockOf, programOf, RESOURCE, serverIds } from "../config.ts";
 import { labNote } from "../notes.ts";
 import { oracleOf, systemOf } from "../systems.ts";
+import { mainThreadOf } from "../threads.ts";
 import { changesOf } from "./changes.ts";
 import { applyClientEvent, clientFrom, isWanted, newClient, clientViewOf, type TrackedClient } from "./client.ts";
 import { withEnd, withRenewal } from "./leases.ts";
@@ -37,6 +41,7 @@ import { newResource, resourceAfter } from "./resource.ts";
 import { labScenes } from "./scenes.ts";
 import { primariesAfter, withServer } from "./servers.ts";
 import { withPrinted } from "./terminals.ts";
+import { waitsAfter } from "./waits.ts";
 
 /** Copied when it is saved or restored. Except for the maps, the values in it are immutable. */
 interface State {
@@ -49,6 +54,9 @@ interface State {
   readonly woken: Map<ProcessId, string>;
   /** The signal that each client last interpreted as acquiring the lock. */
   readonly acquireSignals: Map<ProcessId, string>;
+  /** The listing of the queue that is on its way to each client. */
+  listings: Readonly<Record<ProcessId, QueueListing | null>>;
+  waited: readonly Wait[];
   believed: readonly Hold[];
   held: readonly Hold[];
   overlaps: readonly Overlap[];
@@ -124,6 +132,8 @@ export class LabFold implements PartFold<LabView> {
       watches: new Map(),
       woken: new Map(),
       acquireSignals: new Map(),
+      listings: {},
+      waited: [],
       believed: [],
       held: [],
       overlaps: [],
@@ -149,7 +159,9 @@ export class LabFold implements PartFold<LabView> {
       this.#set({ terminals: withPrinted(this.#state.terminals, process, traced.id, event) });
     else if (process !== null) this.#onServerEvent(process, event);
     if (event.type !== "sent") return labNote(traced);
-    if (client === undefined ? this.#isToClient(process, event.to) : this.#servers.has(event.to)) this.#countMessage();
+    if (client === undefined ? !this.#isToClient(process, event.to) : !this.#servers.has(event.to)) return null;
+    this.#countMessage();
+    if (client === undefined && event.segment?.part === "data") this.#noteListing(event.to, event.segment.data);
     return null;
   }
 
@@ -199,6 +211,7 @@ export class LabFold implements PartFold<LabView> {
       ...(this.#oracle.row && { row: share(this.#lastView?.row, this.#oracle.row()) }),
       believed,
       held,
+      waited: rest.waited,
       overlaps: rest.overlaps,
       resource: rest.resource,
       notifications: rest.notifications,
@@ -283,7 +296,7 @@ export class LabFold implements PartFold<LabView> {
   }
 
   /** The client with this identity. A client that does not know of its queue entry is found through its session. */
-  #clientOf({ identity, owner }: QueueEntry): ProcessId | null {
+  #clientOf({ identity, owner }: Pick<QueueEntry, "identity" | "owner">): ProcessId | null {
     for (const { id, now } of this.#state.clients.values()) if (now.identity === identity) return id;
     return owner !== null && this.#state.clients.has(owner) ? owner : null;
   }
@@ -322,11 +335,15 @@ export class LabFold implements PartFold<LabView> {
   #onClientEvent(client: TrackedClient, event: AnyEvent, traced: TraceEvent): void {
     const { state, liveness } = client.now;
     if (applyClientEvent(client, traced)) this.#markChanged(client);
-    if (client.now.state !== state || client.now.liveness !== liveness) this.#isWanted = null;
+    if (client.now.state !== state || client.now.liveness !== liveness) {
+      this.#isWanted = null;
+      if (isLock(this.#config.system)) this.#set({ waited: waitsAfter(this.#state.waited, client.now, traced.at) });
+    }
     switch (event.type) {
       case "program-step":
-        if (event.thread === MAIN) this.#state.woken.delete(client.id);
-        return;
+        if (event.thread !== MAIN) return;
+        this.#state.woken.delete(client.id);
+        return this.#receiveListing(client, traced.id);
       case "lock-identity":
         return event.identity === null ? undefined : this.#nameHolder();
       case "lock-watches":
@@ -343,6 +360,27 @@ export class LabFold implements PartFold<LabView> {
         return this.#stopBelieving(client);
       default:
     }
+  }
+
+  #noteListing(to: ProcessId, body: unknown): void {
+    const identities = this.#oracle.listedIn?.(body) ?? null;
+    if (identities === null) return;
+    const queue = this.#oracle.queue(this.#state.at);
+    const first = identities.slice(0, LISTED_SHOWN).map((identity) => {
+      const owner = queue.find((entry) => entry.identity === identity)?.owner ?? null;
+      return this.#clientOf({ identity, owner });
+    });
+    const step = mainThreadOf(this.client(to))?.step ?? null;
+    this.#state.listings = { ...this.#state.listings, [to]: { step, first, length: identities.length } };
+  }
+
+  /** A client has seen a listing once its main thread leaves the step that asked for it. */
+  #receiveListing({ id, now }: TrackedClient, event: number): void {
+    const listed = this.#state.listings[id] ?? null;
+    const main = listed === null ? undefined : mainThreadOf(now);
+    if (listed === null || main?.arrival !== event) return;
+    if (main.previous === listed.step) now.listed = listed;
+    this.#state.listings = { ...this.#state.listings, [id]: null };
   }
 
   /** Caches the last look-up, because consecutive events often come from one process and this is faster than a map. */

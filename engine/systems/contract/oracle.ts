@@ -47,6 +47,8 @@ export interface Oracle {
   row?(): VersionedRow;
   /** For session-held locks: the sessions, which a connection pool may pass between clients. */
   sessions?(): readonly SessionView[];
+  /** For locks whose clients read the queue: the identities that a message to a client lists, in order, or null. */
+  listedIn?(body: unknown): readonly string[] | null;
   state(): unknown;
   restore(state: unknown): void;
 }

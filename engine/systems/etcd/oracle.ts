@@ -1,6 +1,7 @@
 /** The actual holder of a lab's etcd lock, and its queue. `ownership.ts` has the definition. */
 import { SECOND } from "../../base/units.ts";
 import type { LeaseId } from "./core/api/ids.ts";
+import type { ResponseOf, ServerFrame } from "./core/api/methods.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { clientOf, type Countdown, type LockLossReason, type QueueEntry, type Oracle } from "../contract/oracle.ts";
@@ -64,6 +65,12 @@ export class EtcdOracle implements Oracle {
         };
       });
     return this.#queue;
+  }
+
+  listedIn(body: unknown): readonly string[] | null {
+    const frame = body as ServerFrame | null;
+    if (this.#mode === "key" || frame?.type !== "answer" || !("kvs" in frame.body)) return null;
+    return (frame.body as ResponseOf<"KV/Range">).kvs.map(({ key }) => key);
   }
 
   /** The key that has exactly the lock's name. */

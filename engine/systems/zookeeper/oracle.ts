@@ -1,7 +1,7 @@
 /** The oracle for ZooKeeper locks, as of the highest zxid that any server has applied. */
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
-import type { SessionId } from "./core/api.ts";
+import type { SessionId, ToClient } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
 import type { Countdown, LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 
@@ -23,10 +23,13 @@ interface ZkFacts {
 export class ZooKeeperOracle implements Oracle {
   readonly #root: string;
   readonly #lock: string;
+  readonly #clientOrder: "serial" | "text";
   #queue: readonly QueueEntry[] | null = null;
   #facts: ZkFacts = { zxid: 0, nodes: new Map(), sessions: new Map(), owners: new Map(), gone: new Map() };
 
-  constructor(root: string, lock: string) {
+  /** @param clientOrder how the clients sort the nodes that they list */
+  constructor(root: string, lock: string, clientOrder: "serial" | "text" = "serial") {
+    this.#clientOrder = clientOrder;
     this.#root = root;
     this.#lock = lock;
   }
@@ -77,6 +80,14 @@ export class ZooKeeperOracle implements Oracle {
         };
       });
     return this.#queue;
+  }
+
+  listedIn(body: unknown): readonly string[] | null {
+    const message = body as ToClient | null;
+    const children = message?.type === "reply" && message.answer.err === "OK" && message.answer.result.children;
+    return children
+      ? lockQueue(children, this.#lock, this.#clientOrder).map(({ name }) => `${this.#root}/${name}`)
+      : null;
   }
 
   endsAt(): null {
