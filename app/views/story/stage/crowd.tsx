@@ -1,68 +1,53 @@
-/** Shows many clients as small tiles instead of cards. A tile lights up when its client is notified. */
-import { memo } from "react";
-import { clientName, isDown } from "../../../../engine/index.ts";
-import { hasBelieved, playbackTimeAt, type ProgramSample, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
+/** A story's crowd of clients, with its totals. A tile lights up when its client is notified. */
+import { hasBelieved, playbackTimeAt, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
+import { Tiles, tileStateOf } from "../../stage/lock/tiles.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { cardText } from "./card-text.ts";
 import css from "./crowd.module.css";
+
+const MESSAGES = defineMessages({
+  en: {
+    wakeUps: "wake-ups",
+    served: "have had the lock",
+    legend: "Under each name: how often it was woken.",
+  },
+  zh: {
+    wakeUps: "次唤醒",
+    served: "个拿到过锁",
+    legend: "名字下方是它被唤醒的次数。",
+  },
+});
 
 /** In playback time. Faster notifications merge into a steady light, so nothing flashes. */
 const LIT_SECONDS = 2.5;
 
 export function Crowd() {
   const strings = useStoryStrings();
+  const messages = useMessages(MESSAGES);
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
+  const tiles = replay.programs.map(({ id, samples, notifiedAt }) => {
+    const sample = valueAt(samples, at);
+    const last = notifiedAt.findLast((one) => one <= at);
+    const count = wakeUpsAt(replay, at, id);
+    const isLit = last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS;
+    const description = [...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ");
+    return { id, state: tileStateOf(sample, isLit), description, count };
+  });
   return (
     <div className={css["crowd"]}>
-      <ul aria-label={strings.lab.programs(replay.programs.length)}>
-        {replay.programs.map(({ id, samples, notifiedAt }) => {
-          const sample = valueAt(samples, at);
-          const last = notifiedAt.findLast((one) => one <= at);
-          const count = wakeUpsAt(replay, at, id);
-          return (
-            <Tile
-              key={id}
-              name={clientName(id)}
-              count={count}
-              displayState={displayStateOf(
-                sample,
-                last !== undefined && playbackTime - playbackTimeAt(timeScale, last) < LIT_SECONDS,
-              )}
-              description={[...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ")}
-            />
-          );
-        })}
-      </ul>
+      <Tiles tiles={tiles} label={strings.lab.programs(tiles.length)} className={css["tiles"]} />
       <p>
         <span>
-          <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {strings.lab.wakeUps}
+          <b>{wakeUpsAt(replay, at).toLocaleString("en")}</b> {messages.wakeUps}
         </span>
         <span>
-          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {strings.lab.served}
+          <b>{replay.programs.filter(({ id }) => hasBelieved(replay, id, at)).length}</b> {messages.served}
         </span>
-        <small>{strings.lab.crowdLegend}</small>
+        <small>{messages.legend}</small>
       </p>
     </div>
   );
 }
-
-function displayStateOf({ believes, place, state, liveness }: ProgramSample, isLit: boolean) {
-  if (isDown(liveness)) return "down";
-  if (believes) return place === 0 ? "holds" : "wrong";
-  if (state === "waiting" || state === "acquiring") return isLit ? "woken" : "waits";
-  return "away";
-}
-
-interface TileProps {
-  readonly name: string;
-  readonly count: number;
-  readonly displayState: ReturnType<typeof displayStateOf>;
-  readonly description: string;
-}
-
-const Tile = memo(({ name, count, displayState, description }: TileProps) => (
-  <li data-stand={displayState} title={description}>
-    <b>{name}</b> <small aria-hidden>{count}</small> <span className="sr-only">{description}</span>
-  </li>
-));

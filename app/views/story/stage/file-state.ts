@@ -1,15 +1,9 @@
 import type { Micros } from "../../../../engine/index.ts";
 import { clampedRatio, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
+import { fileAfter } from "../../stage/lock/model.ts";
 
-/** The shared file's last accepted write, the update that it overwrote, and any write refused since. */
 export function fileAt({ writes }: Replay, at: Micros) {
-  const writesSoFar = writes.filter((write) => write.at <= at);
-  const [last, before] = writesSoFar.filter(({ taken }) => taken).toReversed();
-  return {
-    last,
-    lost: last?.lostUpdate === true ? before : undefined,
-    refused: writesSoFar.at(-1) === last ? undefined : writesSoFar.at(-1),
-  };
+  return fileAfter(writes.filter((write) => write.at <= at));
 }
 
 /** The remaining fraction of the holder's lease, from 1 to 0. It is 0 for a client that does not hold the lock. */

@@ -2,6 +2,7 @@
 import { clientName } from "../../../../engine/index.ts";
 import { CARDS_MAX, programsAt, rowAt, valueAt } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
+import { SharedFile as File } from "../../stage/lock/shared-file.tsx";
 import { useStoryStrings } from "../messages.ts";
 import { holderNames, stringsFor } from "./card-text.ts";
 import { fileAt } from "./file-state.ts";
@@ -60,28 +61,15 @@ export function Queue() {
 /** The shared file that the lock protects. */
 export function SharedFile() {
   const strings = useStoryStrings();
-  const fenced = useReplayState(({ replay, at }) => valueAt(replay.fenced, at));
-  const last = useReplayState(({ replay, at }) => fileAt(replay, at).last);
-  const lost = useReplayState(({ replay, at }) => fileAt(replay, at).lost);
-  const token = last?.token ?? null;
+  const { replay, at } = useReplayFrame();
+  const file = fileAt(replay, at);
   return (
-    <div
+    <File
+      {...file}
+      isFenced={valueAt(replay.fenced, at)}
+      minToken={file.last?.token ?? null}
+      strings={strings}
       className={fileCss["file"]}
-      role="group"
-      aria-label={strings.file}
-      data-lost-update={lost === undefined ? undefined : ""}
-      data-fenced={fenced ? "" : undefined}
-    >
-      <small>{strings.file}</small>
-      <b>{last === undefined ? strings.empty : strings.update(clientName(last.client))}</b>
-      <span>
-        {lost === undefined ? null : (
-          <>
-            <s>{strings.update(clientName(lost.client))}</s> {strings.lost}
-          </>
-        )}
-        {fenced ? (token === null ? strings.checksNumbers : strings.takesFrom(token)) : null}
-      </span>
-    </div>
+    />
   );
 }

@@ -1,6 +1,6 @@
 /** One client's card: its belief, whether that is true, its current step, and its links to the lock and the file. */
 import "../../../shared/ui/css.ts";
-import { clientName, isDown } from "../../../../engine/index.ts";
+import { clientName } from "../../../../engine/index.ts";
 import {
   clampedRatio,
   hasFile,
@@ -11,8 +11,9 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { ClientCard } from "../../stage/lock/client-card.tsx";
 import { useStoryStrings } from "../messages.ts";
-import { cardText } from "./card-text.ts";
+import { cardAt } from "./card-text.ts";
 import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
@@ -27,8 +28,7 @@ export function ProgramCard({ program, side }: Props) {
   const { replay, at } = useReplayFrame();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
-  const [beliefText, verdict] = cardText(strings, { ...sample, id: program.id }, replay, at);
-  const belief = sample.believes ? (sample.place === 0 ? "true" : "false") : undefined;
+  const card = cardAt(strings, { ...sample, id: program.id }, replay, at);
   const token = valueAt(replay.fenced, at)
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
     : null;
@@ -37,21 +37,17 @@ export function ProgramCard({ program, side }: Props) {
   return (
     <div className={css["program"]} data-side={side}>
       <Wire program={program} />
-      <div
+      <ClientCard
+        card={card}
+        label={strings.program(name)}
+        badge={name}
         className={css["card"]}
-        role="group"
-        aria-label={strings.program(name)}
-        data-belief={belief}
-        data-down={isDown(sample.liveness) ? "" : undefined}
+        level={{ style: { "--level": leaseFraction(sample, at) } }}
+        position={<ProgramLines program={program} />}
       >
-        <div className={css["level"]} style={{ scale: `1 ${leaseFraction(sample, at)}` }} />
-        <b className={css["name"]}>{name}</b>
-        <ProgramLines program={program} />
-        <p className={css["says"]}>{beliefText}</p>
-        <p className={css["verdict"]}>{verdict}</p>
         {token === null ? null : <b className={css["token"]}>{strings.token(token)}</b>}
         {version === undefined ? null : <b className={css["token"]}>{strings.lab.version(version)}</b>}
-      </div>
+      </ClientCard>
       {hasFile(replay) ? <WritePath program={program} token={token} /> : null}
     </div>
   );

@@ -1,0 +1,59 @@
+/** Shows many clients as small tiles instead of cards. */
+import { memo } from "react";
+import { clientName, isDown, type ProcessId } from "../../../../engine/index.ts";
+import type { ClientFacts, TileModel } from "./model.ts";
+import css from "./tiles.module.css";
+
+export function tileStateOf(
+  { believes, place, state, liveness }: Pick<ClientFacts, "believes" | "place" | "state" | "liveness">,
+  wasJustNotified = false,
+): TileModel["state"] {
+  if (isDown(liveness)) return "down";
+  if (believes) return place === 0 ? "holds" : "wrong";
+  if (state === "waiting" || state === "acquiring") return wasJustNotified ? "woken" : "waits";
+  return "away";
+}
+
+interface Props {
+  readonly tiles: readonly TileModel[];
+  readonly label: string;
+  /** Sets the grid's columns and rows. */
+  readonly className: string | undefined;
+  readonly selected?: ProcessId | undefined;
+  /** Makes the tiles buttons. */
+  readonly onSelect?: (id: ProcessId) => void;
+}
+
+export function Tiles({ tiles, label, className, selected, onSelect }: Props) {
+  return (
+    <ul className={`${css["tiles"]} ${className}`} aria-label={label}>
+      {tiles.map((tile) => (
+        <Tile key={tile.id} {...tile} isSelected={tile.id === selected} onSelect={onSelect} />
+      ))}
+    </ul>
+  );
+}
+
+interface TileProps extends TileModel {
+  readonly isSelected: boolean;
+  readonly onSelect: Props["onSelect"];
+}
+
+const Tile = memo(({ id, state, description, count, isSelected, onSelect }: TileProps) => (
+  <li data-stand={state} title={description}>
+    {onSelect === undefined ? (
+      <>
+        <b>{clientName(id)}</b> <small aria-hidden>{count}</small> <span className="sr-only">{description}</span>
+      </>
+    ) : (
+      <button
+        type="button"
+        aria-label={`${clientName(id)}: ${description}`}
+        aria-pressed={isSelected}
+        onClick={() => onSelect(id)}
+      >
+        <b>{clientName(id)}</b>
+      </button>
+    )}
+  </li>
+));
