@@ -26,7 +26,14 @@ test("make C get the lock before A by stepping", async ({ page }) => {
   await stepButton(page, "C").click();
   await runLines(page, "C", [1, 2, 3, 4, 5, 6, 7, 8]);
   await expect(sentence(page)).toHaveText("C checked whether it is first in the queue: yes. The queue is now C.");
-  await runLines(page, "A", [1, 2, 3, 4, 5, 6, 7, 8]);
+  await runLines(page, "A", [1, 2, 3, 4, 5, 6, 7]);
+  await expect(page.getByRole("group", { name: "Client A" })).toContainText("“Am I first?”No. C holds it.");
+  await expect(
+    panel(page)
+      .getByRole("row", { name: /^queue/ })
+      .getByRole("cell"),
+  ).toHaveText(["[C,A]", "–", "[C]"]);
+  await runLines(page, "A", [8]);
   await expect(sentence(page)).toHaveText("A checked whether it is first in the queue: no. The queue is now C, A.");
   await runLines(page, "A", [9]);
   await expect(stepButton(page, "A")).toContainText("until it wakes");
@@ -52,6 +59,21 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
   }
   await panel(page).getByRole("combobox", { name: "Language" }).selectOption("go");
   await expect(currentLine(page)).toBeInViewport();
+});
+
+test("the playback controls step by line, including comparisons", async ({ page }) => {
+  await restart(page);
+  await runLines(page, "A", [1, 2, 3, 4, 5, 6]);
+  await page.getByRole("combobox", { name: "Step by" }).selectOption({ label: "line" });
+  const transport = page.getByRole("region", { name: "Playback" });
+  for (const line of [8, 10, 11]) {
+    // oxlint-disable-next-line no-await-in-loop
+    await transport.getByRole("button", { name: "Step forward: line" }).click();
+    // oxlint-disable-next-line no-await-in-loop
+    await expect(stepButton(page, "A")).toHaveText(`Step A run line ${line}`);
+  }
+  await transport.getByRole("button", { name: "Step back: line" }).click();
+  await expect(stepButton(page, "A")).toHaveText("Step A run line 10");
 });
 
 test("stepping a crashed client says why it cannot move", async ({ page }) => {

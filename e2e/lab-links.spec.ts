@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { hashIn, member, pause, SEED, shareLink, virtualTime, openPanel } from "./cluster.ts";
 import { EMBED_FILE, expect, openSandboxed, test } from "./harness.ts";
+import { pickLock } from "./lock-picker.ts";
 
 /** Tells a story until two believe, and stands there. */
 async function toOverlap(page: Page): Promise<void> {
@@ -78,7 +79,7 @@ test("the form shows a story's parameter overrides; a new lab has none, and its 
   await expect(exceptions).toContainText("A · Time in critical section: 60 s");
   await page.getByRole("spinbutton", { name: "Time in critical section" }).fill("2");
   await expect(exceptions).toHaveCount(0);
-  await page.getByRole("combobox", { name: "Program", exact: true }).selectOption("mended");
+  await pickLock(page, "fixed program");
   await expect(page.getByRole("banner")).not.toContainText("waiter");
   await expect(page.getByRole("combobox", { name: "Release" })).toHaveValue("3.9.6");
   await page.getByRole("combobox", { name: "Release" }).selectOption("3.8.0");

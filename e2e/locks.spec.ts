@@ -2,15 +2,16 @@
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { member, SEED, openPanel } from "./cluster.ts";
+import { pickLock } from "./lock-picker.ts";
 
 /** Opens the lock sandbox, and chooses a lock in its picker. */
 async function openLab(page: Page, lock: string): Promise<void> {
   await page.goto("/?sandbox=locks");
-  await page.getByRole("combobox", { name: "Lock", exact: true }).selectOption({ label: lock });
+  await pickLock(page, lock);
 }
 
 test("with Redis, one button crashes the primary", async ({ page }) => {
-  await openLab(page, "Redis: SET NX PX with a token");
+  await openLab(page, "SET NX PX");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Crash the leader" })).toHaveCount(0);
   await page.getByRole("button", { name: "Crash the primary" }).click();
@@ -19,7 +20,7 @@ test("with Redis, one button crashes the primary", async ({ page }) => {
 });
 
 test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
-  await openLab(page, "Redlock over five servers");
+  await openLab(page, "Redlock");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
@@ -75,8 +76,11 @@ test("on a phone the clients, the code and the Step buttons are on one page", as
   await page.goto("/?sandbox=locks");
   await expect(page.getByRole("button", { name: "A: holds the lock" })).toBeInViewport();
   await expect(member(page, "n1")).toBeInViewport();
-  await expect(page.getByRole("button", { name: /^Step C/ })).toBeVisible();
-  expect(await page.getByRole("main").evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  await expect(page.getByRole("button", { name: /^Step C/ })).toBeInViewport({ ratio: 1 });
+  const overflow = await page
+    .getByRole("main")
+    .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
+  expect(overflow).toEqual([0, 0]);
 });
 
 test("at its end a story lists each reason why two clients believed they held the lock", async ({ page }) => {
@@ -103,7 +107,7 @@ test("the user causes a stale write, and then prevents it with fencing", { tag: 
 });
 
 test("the settings accept OpenShift's election timing", async ({ page }) => {
-  await openLab(page, "Kubernetes: election by a Lease");
+  await openLab(page, "Kubernetes Lease");
   await expect(page.getByRole("region", { name: "Lease object" })).toContainText("holderIdentity");
   await openPanel(page, "Lab");
   await page.getByRole("spinbutton", { name: /^TTL/ }).fill("137");

@@ -1,14 +1,16 @@
 /** One's own set-up on PostgreSQL: broken from the form, and looked into at psql. */
 import { openPanel, SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { pickLock } from "./lock-picker.ts";
 
 test("a pool in transaction mode lets every client take the lock, and psql prints the server's messages", {
   tag: "@long",
 }, async ({ page }) => {
   await page.goto(`/?seed=${SEED}`);
   await page.getByRole("button", { name: "Locks", exact: true }).click();
-  await page.getByRole("combobox", { name: "Lock", exact: true }).selectOption("pg-advisory");
-  await page.getByRole("combobox", { name: "Program", exact: true }).first().selectOption("published");
+  await pickLock(page, "Advisory lock");
+  await expect(page.getByRole("button", { name: /^Lock .*Advisory/ })).toBeVisible();
+  await pickLock(page, "program from an article");
   await openPanel(page, "Lab");
   await page.getByRole("combobox", { name: "Pool" }).selectOption("transaction");
   await page.getByRole("button", { name: "Start this lab" }).click();

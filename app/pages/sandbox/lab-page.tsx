@@ -4,13 +4,14 @@ import { useMessages } from "../../i18n/store.ts";
 import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { LockPageHeadline } from "../../views/lock/headline.tsx";
+import { LockHeadline } from "../../views/lock/headline.tsx";
 import { Debugger } from "../../views/debugger/debugger.tsx";
 import { lockLanes } from "../../views/lock/lanes.ts";
 import { LOCK_MESSAGES } from "../../views/lock/messages.ts";
 import { LockPicker } from "../../views/lock/picker.tsx";
 import { LockStage } from "../../views/lock/stage.tsx";
 import { Frame } from "./frame.tsx";
+import css from "./frame.module.css";
 import type { Panel } from "./panel-state.ts";
 
 const HistoryPanel = lazyPanel(() => import("../../views/panels/lock/history-panel.tsx"));
@@ -35,8 +36,10 @@ export default function LabPage() {
   ];
   const controls = (
     <>
-      <LockPageHeadline />
-      <LockPicker />
+      <div className={css["lockHead"]}>
+        <LockHeadline />
+        <LockPicker />
+      </div>
       <Debugger />
     </>
   );

@@ -186,16 +186,25 @@ function hasEnded(client: LabClientView): boolean {
   return ENDED.has(client.state) || isDown(client.liveness);
 }
 
-const WANTS: ReadonlySet<LabClientView["state"]> = new Set(["acquiring", "waiting"]);
-
-/** The clients that wait, other than for their own grant. A restarted client can wait behind the lock that it left. */
-export function waitingCount(lab: LabView): number {
-  const holder = holderOf(lab);
-  const isHolder = (client: LabClientView): boolean =>
-    client.id === holder?.client && orphanKind(client, holder.identity) === null;
-  return lab.clients.filter((client) => !isHolder(client) && WANTS.has(client.state) && !isDown(client.liveness))
-    .length;
+export function wantsLock({ state, liveness }: LabClientView): boolean {
+  return (state === "acquiring" || state === "waiting") && !isDown(liveness);
 }
+
+/**
+ * The clients that wait, other than for their own grant, with those in the queue first. A restarted client can wait
+ * behind the lock that it left.
+ */
+export function waitersOf(lab: LabView): { readonly waiters: readonly ProcessId[]; readonly areQueued: boolean } {
+  const rows = rowsOf(lab).filter(
+    (row) => row.client !== null && wantsLock(row.client) && standsForClient(row) && row.holds !== true,
+  );
+  return {
+    waiters: rows.flatMap(({ client }) => client?.id ?? []),
+    areQueued: rows.every(({ place }) => place !== null),
+  };
+}
+
+export const waitingCount = (lab: LabView): number => waitersOf(lab).waiters.length;
 
 /** The remaining fraction of a lease, from 1 to 0. It is 1 if there is no expiry. */
 export function levelAt({ expiresAt, span }: Pick<QueuePlace, "expiresAt" | "span">, at: number): number {

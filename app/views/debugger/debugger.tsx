@@ -26,7 +26,9 @@ export function Debugger() {
   const { language: wanted, report } = useSession();
   const [notesChoice, setNotesChoice] = useState<boolean | null>(null);
   const [isExpanded, setExpanded] = useState(false);
-  const selected = clients.find(({ id }) => id === selectedId) ?? clients[0];
+  // Until the user chooses, the listing follows the holder, unless that would replace the Step buttons.
+  const holder = clients.length > CLIENTS_SHOWN ? undefined : clients.find(({ believes }) => believes);
+  const selected = clients.find(({ id }) => id === selectedId) ?? holder ?? clients[0];
   if (selected === undefined) return null;
 
   const { program } = selected;
@@ -62,8 +64,8 @@ export function Debugger() {
           >
             {words.notes}
           </button>
-          <button type="button" onClick={() => void stepBack(player, selected.id)}>
-            {words.stepBack}
+          <button type="button" aria-label={words.stepBack} onClick={() => void stepBack(player, selected.id)}>
+            {words.stepBackShort}
           </button>
           <button type="button" onClick={() => void restart(player)}>
             {words.restart}

@@ -74,3 +74,25 @@ export function positionOf(client: LabClientView, view: DebuggerView, hit: Break
   const running = main.waits === null || main.waits === "held" ? ready : main.waits;
   return { status: liveness === "paused" ? "paused" : running, line, stops, index, isDerived: index < last };
 }
+
+/** What a client finds out from a comparison: whether it is first, still queued, or granted the lock. */
+export type Question = "first" | "present" | "granted";
+
+/** By the name in a line's `=sentence` marker. */
+const QUESTIONS: Readonly<Record<string, Question>> = {
+  first: "first",
+  behind: "first",
+  ahead: "first",
+  missing: "present",
+  won: "granted",
+  returns: "granted",
+};
+
+/**
+ * The first comparison that a client's marker has yet to pass. The engine has already applied its result, because
+ * a program evaluates it when the response arrives.
+ */
+export function questionOf(program: string, language: ListingLanguage, { stops, index }: Position): Question | null {
+  const lines = linesOf(program, language);
+  return stops.slice(index, -1).flatMap((line) => QUESTIONS[lines[line]?.sentence ?? ""] ?? [])[0] ?? null;
+}

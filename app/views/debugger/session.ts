@@ -3,6 +3,7 @@ import { create } from "zustand";
 import type { DebugResult, LabClientView, ProcessId } from "../../../engine/index.ts";
 import { linesOfMove, type ListingLanguage, mainThreadOf, moveKey, movesOf } from "../../../engine/lab-stories.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
+import { registerLineSteps } from "../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../playback/store/run-state.ts";
 import { listingOf } from "../panels/code/listings.ts";
 import { breakpointKey, type DebuggerView, linesOf, type Position, positionOf } from "./position.ts";
@@ -103,6 +104,42 @@ export function stepClient(player: LivePlayback, id: ProcessId): Promise<void> {
   });
 }
 
+/** More than the steps that background threads take between two lines of any main thread. */
+const STEPS_MAX = 200;
+
+/** Runs everyone until some client has run one line. A comparison that a client has yet to pass comes first. */
+function stepAnyClient(player: LivePlayback): Promise<void> {
+  return act(player, async () => {
+    const { cursors, report, history, language } = useSession.getState();
+    const selected = useSelectedClient.getState();
+    const all = clientsOf(player)
+      .toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected))
+      .map((client) => ({ client, ...positionIn(player, client) }));
+    const hasMoved = ({ client, line, status }: (typeof all)[number]): boolean => {
+      const now = positionIn(player, clientIn(player, client.id) ?? client);
+      return now.line !== line && now.status !== "crashed" && status !== "crashed";
+    };
+    let mover = all.find(({ isDerived, status }) => isDerived && status !== "paused");
+    let position: Undo["position"];
+    if (mover === undefined) position = (await player.debug({ do: "release" }))?.from;
+    else moveCursor(mover.client, mover.index + 1);
+    for (let steps = 0; mover === undefined && steps < STEPS_MAX; steps += 1) {
+      const before = clientsOf(player);
+      // oxlint-disable-next-line no-await-in-loop -- each step starts where the previous one ended
+      await player.step("step:*");
+      mover = all.find(hasMoved);
+      if (clientsOf(player).every((client, i) => client === before[i])) break;
+    }
+    if (mover === undefined) return useSession.setState({ report: null, history: [] });
+    const { client, line } = mover;
+    useSelectedClient.setState(client.id, true);
+    useSession.setState({
+      report: reportOfLine(linesOf(client.program, language), line, client, readRunState(player.runId).view.lab),
+      history: [...history.slice(-HISTORY_MAX), { client: client.id, cursors, report, ...(position && { position }) }],
+    });
+  });
+}
+
 /** Undoes the last step. If the run has moved since, it goes back by one line of the selected client. */
 export function stepBack(player: LivePlayback, selected: ProcessId): Promise<void> {
   return act(player, async () => {
@@ -200,7 +237,14 @@ export function followRun(player: LivePlayback): () => void {
   useSession.setState({ cursors: {}, report: null, history: [] });
   void sendBreakpoints(player);
   let last = readRunState(player.runId);
-  return runsStore.subscribe(() => {
+  const unregister = registerLineSteps(player, {
+    forward: () => stepAnyClient(player),
+    back: async () => {
+      const client = clientIn(player, useSelectedClient.getState()) ?? clientsOf(player)[0];
+      if (client !== undefined) await stepBack(player, client.id);
+    },
+  });
+  const unsubscribe = runsStore.subscribe(() => {
     const [before, now] = [last, readRunState(player.runId)];
     last = now;
     if (isActing) return;
@@ -212,4 +256,8 @@ export function followRun(player: LivePlayback): () => void {
     const next = wentBack ? null : reportOfHit(player);
     if (next !== report || history.length > 0) useSession.setState({ report: next, history: [] });
   });
+  return () => {
+    unregister();
+    unsubscribe();
+  };
 }

@@ -1,7 +1,7 @@
 import type { LabClientView } from "../../../engine/index.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
 import { useThrottled } from "../../shared/ui/throttle.ts";
-import { type Position, positionOf } from "./position.ts";
+import { type Position, positionOf, type Question, questionOf } from "./position.ts";
 import { useSession } from "./session.ts";
 
 /** Throttles a value during playback only, so that a step shows at once. */
@@ -18,4 +18,12 @@ export function usePositionOf(): (client: LabClientView) => Position {
   const session = useSession();
   const hit = useRunState((state) => state.breakpointHit);
   return (client) => positionOf(client, session, hit);
+}
+
+/** During playback a running client passes its comparisons too quickly to show them. */
+export function useQuestion(client: LabClientView): Question | null {
+  const position = usePositionOf()(client);
+  const language = useSession((session) => session.language);
+  const isMoving = useRunState((state) => state.playing) && client.liveness === "running";
+  return isMoving ? null : questionOf(client.program, language, position);
 }

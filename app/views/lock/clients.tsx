@@ -1,6 +1,6 @@
-/** The lock's clients. A card's outline shows that its client claims the lock, and its fill the lease that it has. */
+/** The sandbox's clients: the shared card with a menu, a position and fault buttons, and the tiles of a crowd. */
 import { Suspense, useState } from "react";
-import { clientName, type Command, isDown, type LabView, linkKey } from "../../../engine/index.ts";
+import { clientName, type Command, isDown, type LabView, linkKey, type ProcessId } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useLevel } from "../../playback/live/use-level.ts";
@@ -10,7 +10,11 @@ import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import { linksOf } from "../cluster/gesture.ts";
 import { ClientPosition } from "../debugger/client-position.tsx";
 import { useSelectedClient } from "../debugger/selection.ts";
-import { cardText, type ClientRow, statusText } from "./card-text.ts";
+import { useQuestion } from "../debugger/use-clients.ts";
+import { ClientCard } from "../stage/lock/client-card.tsx";
+import { Tiles, tileStateOf } from "../stage/lock/tiles.tsx";
+import { STORY_MESSAGES } from "../story/messages.ts";
+import { cardModel, type ClientRow, factsOf, statusText } from "./card-model.ts";
 import css from "./clients.module.css";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { Lease } from "./queue.tsx";
@@ -20,12 +24,12 @@ const ProcessMenu = lazyPanel(() => import("../cluster/process-menu.tsx"));
 interface CardProps {
   readonly lab: LabView;
   readonly row: ClientRow;
-  readonly terms: { readonly order: string; readonly lease: string };
+  readonly terms: { readonly shortOrder: string; readonly lease: string };
   /** False if the client also has a tile, which then carries its status for screen readers. */
   readonly isNamed: boolean;
 }
 
-export function ClientCard({ lab, row, terms, isNamed }: CardProps) {
+export function Client({ lab, row, terms, isNamed }: CardProps) {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
@@ -41,45 +45,48 @@ export function ClientCard({ lab, row, terms, isNamed }: CardProps) {
   );
   const cuts = useView((view) => view.cuts);
   const cut = links.filter((link) => cuts.has(linkKey(link)));
-  const { belief, truth, isTrue } = cardText(language, lab, row);
+  const card = cardModel(language, lab, row, useQuestion(row.client));
+  const isPartitioned = cut.length === links.length;
   const action = (label: string, command: Command) => (
     <Button aria-label={`${label} ${name}`} onClick={() => void player.dispatch(command)}>
       {label}
     </Button>
   );
   const paused = liveness === "paused" ? "resume" : "pause";
+  const badge = (
+    <button
+      type="button"
+      data-client={id}
+      aria-label={isNamed ? `${name}: ${statusText(language, row)}` : language.text("member.menu.label", { id: name })}
+      aria-haspopup="menu"
+      onClick={({ currentTarget, detail }) => {
+        const { x, bottom } = currentTarget.getBoundingClientRect();
+        useSelectedClient.setState(id, true);
+        setMenuAt({ x, y: bottom, byKey: detail === 0 });
+      }}
+    >
+      {name}
+    </button>
+  );
+  const position = (
+    <p className={css["position"]}>
+      {isPartitioned ? <b>{messages.partitioned} · </b> : null}
+      <ClientPosition id={id} />
+    </p>
+  );
+  const fault = isPartitioned ? messages.partitioned : liveness === "paused" ? messages.paused : null;
+  const order = row.place?.order ?? null;
   return (
-    <div ref={level} className={css["card"]} data-belief={isTrue} data-down={isDown(liveness) ? "" : undefined}>
-      <button
-        type="button"
-        className={css["name"]}
-        data-client={id}
-        aria-label={
-          isNamed ? `${name}: ${statusText(language, row)}` : language.text("member.menu.label", { id: name })
-        }
-        aria-haspopup="menu"
-        onClick={({ currentTarget, detail }) => {
-          const { x, bottom } = currentTarget.getBoundingClientRect();
-          useSelectedClient.setState(id, true);
-          setMenuAt({ x, y: bottom, byKey: detail === 0 });
-        }}
-      >
-        {name}
-      </button>
-      <p className={css["position"]}>
-        {cut.length === links.length ? <b>{messages.partitioned} · </b> : null}
-        <ClientPosition id={id} />
-      </p>
-      <p className={css["belief"]}>{belief}</p>
-      <p className={css["truth"]} title={truth}>
-        {truth}
-      </p>
-      {row.place === null ? null : (
-        <div className={css["entry"]}>
-          <span>{row.place.order === null ? null : `${terms.order} ${row.place.order}`}</span>
-          <Lease label={terms.lease} place={row.place} />
-        </div>
-      )}
+    <ClientCard
+      {...{ card, badge, position }}
+      label={STORY_MESSAGES[language.lang].program(name)}
+      className={css["card"]}
+      level={{ ref: level }}
+    >
+      <div className={css["entry"]}>
+        {row.place === null ? null : <Lease label={terms.lease} place={row.place} isShort />}
+        {fault === null ? order !== null && `${terms.shortOrder} ${order}` : <b>{fault}</b>}
+      </div>
       <div className={css["faults"]}>
         {isDown(liveness) ? (
           action(language.text("lab.restart"), { type: "restart", process: id })
@@ -96,33 +103,34 @@ export function ClientCard({ lab, row, terms, isNamed }: CardProps) {
       <Suspense>
         {menuAt && <ProcessMenu id={id} {...menuAt} onClose={() => setMenuAt(null)} onWrite={null} />}
       </Suspense>
-    </div>
+    </ClientCard>
   );
 }
 
-/** A crowd of clients as small tiles. Choosing one shows its card. */
-export function ClientTiles({
-  rows,
-  selected,
-}: {
+interface CrowdProps {
+  readonly lab: LabView;
   readonly rows: readonly ClientRow[];
   readonly selected: ClientRow | undefined;
-}) {
+}
+
+/** Choosing a tile shows that client's card. */
+export function Crowd({ lab, rows, selected }: CrowdProps) {
   const language = useLanguage();
+  const { clients } = useMessages(LOCK_MESSAGES);
+  const tiles = rows.map((row) => ({
+    id: row.client.id,
+    state: tileStateOf(factsOf(lab, row)),
+    description: statusText(language, row),
+  }));
   return (
-    <div className={css["tiles"]}>
-      {rows.map((row) => (
-        <button
-          key={row.client.id}
-          type="button"
-          data-status={row.lockStatus}
-          aria-label={`${clientName(row.client.id)}: ${statusText(language, row)}`}
-          aria-pressed={row === selected}
-          onClick={() => useSelectedClient.setState(row.client.id, true)}
-        >
-          {clientName(row.client.id)}
-        </button>
-      ))}
-    </div>
+    <Tiles
+      tiles={tiles}
+      label={clients}
+      className={css["tiles"]}
+      selected={selected?.client.id}
+      onSelect={selectClient}
+    />
   );
 }
+
+const selectClient = (id: ProcessId): void => useSelectedClient.setState(id, true);

@@ -1,5 +1,5 @@
-/** The lock sandbox's timeline: when each client held the lock, and when it only thought so. */
-import { clientName, type Hold, type LabView, type Micros, type ProcessId } from "../../../engine/index.ts";
+/** The lock sandbox's timeline: when each client held the lock, when it only thought so, and when it waited. */
+import { clientName, type Hold, type LabView, type Micros, type ProcessId, type Wait } from "../../../engine/index.ts";
 import { levelAt } from "../../playback/store/lock-facts.ts";
 import type { Fill } from "../../shared/draw/lanes.ts";
 import type { StoryBand, StoryLane } from "../story/timeline/lane.ts";
@@ -38,7 +38,13 @@ export const lockLanes: LaneSource = (run, end, language) => {
       ? { client, band: { kind: "refused", from: to, to: to + 1, label: messages.expired } satisfies StoryBand }
       : [],
   );
-  const bands = [...holds, ...expiries, ...writes];
+  const waits = isCrowd
+    ? []
+    : waitsOf(lab, end).map(({ client, from, to, holder, isNext }) => {
+        const label = isNext && holder !== null ? messages.waitsForLane(clientName(holder)) : messages.queued;
+        return { client, band: { kind: "waits", from, to, label } satisfies StoryBand };
+      });
+  const bands = [...waits, ...holds, ...expiries, ...writes];
   const lane = (
     name: string,
     keep: (one: (typeof bands)[number]) => boolean,
@@ -70,6 +76,26 @@ export function leaseFill({ leases = [] }: Hold): Fill {
     levelAt: (at) => levelAt(leases.findLast(({ from }) => from <= at) ?? { expiresAt: null, span: null }, at),
     breaks: leases.flatMap(({ from, expiresAt }) => [from, expiresAt ?? from]),
   };
+}
+
+/** Splits each wait by the holder of the time. A waiter is not next if the servers' queue has another one before it. */
+export function waitsOf({ waited, held, queue }: Pick<LabView, "waited" | "held" | "queue">, end: Micros) {
+  const turnOf = ({ client, from, to }: Wait): number => {
+    const granted = held.find((hold) => hold.client === client && hold.from >= from && hold.from <= (to ?? end));
+    const place = to === null ? queue.findIndex((entry) => entry.client === client) : -1;
+    return granted?.from ?? (place < 0 ? Number.POSITIVE_INFINITY : end + place);
+  };
+  return held.flatMap((hold) => {
+    const parts = waited.flatMap((wait) => {
+      const [from, to] = [Math.max(wait.from, hold.from), Math.min(wait.to ?? end, hold.to ?? end)];
+      return to > from && turnOf(wait) !== hold.from ? { client: wait.client, from, to, turn: turnOf(wait) } : [];
+    });
+    return parts.map(({ turn, ...part }) => ({
+      ...part,
+      holder: hold.client,
+      isNext: hold.token === null || !parts.some((other) => other.turn < turn && other.to > part.from),
+    }));
+  });
 }
 
 type Holds = Pick<LabView, "believed" | "held">;

@@ -6,7 +6,8 @@ import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { holderOf, rowsOf, standsForClient } from "../../playback/store/lock-facts.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
-import { cardText, type ClientRow, goalOf } from "./card-text.ts";
+import { variablesOf } from "../debugger/client-variables.ts";
+import { cardModel, type ClientRow, goalOf } from "./card-model.ts";
 import { lockLanes } from "./lanes.ts";
 
 await loadLang("en");
@@ -28,8 +29,8 @@ it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, pro
       view = applyDelta(view, (await engine.advance("run", at, Number.POSITIVE_INFINITY)).delta);
       const lab = present(view.lab, "a lab");
       const rows = rowsOf(lab).filter((row): row is ClientRow => row.client !== null && standsForClient(row));
-      const cards = rows.map((row) => ({ id: row.client.id, ...cardText(EN, lab, row) }));
-      for (const { belief } of cards) beliefs.add(belief);
+      const cards = rows.map((row) => ({ id: row.client.id, ...cardModel(EN, lab, row, null) }));
+      for (const { text } of cards) beliefs.add(text[0]);
       const wrong = cards.filter(({ id, isTrue }) => isTrue === true && id !== holderOf(lab)?.client);
       expect(["lock", "lead"].includes(goalOf(lab)) ? wrong : []).toEqual([]);
       expect(JSON.stringify(cards)).not.toMatch(/undefined|null|NaN/);
@@ -42,3 +43,18 @@ it.each([...new Map(DECLARED.toReversed().map((program) => [program.lock.id, pro
     ).toEqual(["A", "B", "C"]);
   },
 );
+
+it.each(["etcd-fair-mended", "zookeeper-mended"])("%s: lanes and variables show the queue", async (id) => {
+  const engine = inPageCoordinator();
+  const program = present(
+    DECLARED.find((one) => one.id === id),
+    id,
+  );
+  const config = labRunConfig(withProgram(THREE, program));
+  let view = applyDelta(EMPTY_MIRROR, (await engine.open("run", { seed: 1, config }, [], null)).delta);
+  view = applyDelta(view, (await engine.advance("run", THREE.warmUp + 2 * SECOND, Number.POSITIVE_INFINITY)).delta);
+  const waits = lockLanes(view, view.at, EN).map(({ bands }) => bands.filter(({ kind }) => kind === "waits"));
+  expect(waits.slice(0, 3).map((bands) => bands.map(({ label }) => label))).toEqual([[], ["waits for A"], ["queued"]]);
+  const queues = view.lab?.clients.map((client) => variablesOf(client).find(({ name }) => name === "queue")?.value);
+  expect(queues).toEqual(["[A]", "[A,B]", "[A,B,C]"]);
+});

@@ -1,54 +1,118 @@
 /** Chooses the lock and its client program. A choice starts a new run with that program's defaults. */
+import { DropdownMenu as Menu } from "radix-ui";
+import { useState } from "react";
 import { DECLARED, labRunConfig, withProgram } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
-import { Select } from "../../shared/ui/select.tsx";
+import { portalContainer } from "../../shared/ui/landmark.ts";
 import { variantName } from "../panels/lab/names.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
-import css from "./stage.module.css";
+import css from "./picker.module.css";
 
 const LOCKS = [...new Map(DECLARED.map(({ lock }) => [lock.id, lock])).values()];
+
+type DeclaredProgram = (typeof DECLARED)[number];
+
+const programsOf = (id: string) => DECLARED.filter(({ lock }) => lock.id === id);
+
+/** A lock starts with a program that works, if it has one. */
+function defaultProgramOf(id: string): DeclaredProgram | undefined {
+  const programs = programsOf(id);
+  return (
+    programs.find(({ variant }) => variant === "mended") ??
+    programs.find(({ guarantees }) => guarantees?.includes("exclusion")) ??
+    programs.find(({ guarantees }) => guarantees?.includes("fairness")) ??
+    programs[0]
+  );
+}
 
 export function LockPicker() {
   const language = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
   const { seed, config } = useRunState((state) => state.spec);
+  // Opening renders this again, because the menu's container does not exist yet during the first render.
+  const [isOpen, setOpen] = useState(false);
   const { lab } = config;
   if (lab === undefined) return null;
-  const start = async (id: string, variant: string): Promise<void> => {
-    const programs = DECLARED.filter(({ lock }) => lock.id === id);
-    const program = programs.find((one) => one.variant === variant) ?? programs[0];
+  const start = async (program: DeclaredProgram | undefined): Promise<void> => {
     if (program === undefined) return;
+    const next = withProgram(lab, program);
     player.setSpeed(1);
-    if (await player.restart({ seed, config: labRunConfig(withProgram(lab, program)) })) player.play();
+    if (!(await player.restart({ seed, config: labRunConfig(next) }))) return;
+    // No client moves during the servers' warm-up.
+    await player.runTo(next.warmUp);
+    player.play();
   };
+  const { find } = language;
   const locks = LOCKS.map(({ id, system, excludes }) => ({
-    value: id,
-    text: language.find(`lab.system.${id}`) ?? id,
-    group: excludes === false ? messages.noLock : messages.systems[system].name,
-  })).toSorted((a, b) => Number(a.group === messages.noLock) - Number(b.group === messages.noLock));
-  const variants = DECLARED.filter(({ lock }) => lock.id === lab.system).map(({ variant }) => ({
-    value: variant,
-    text: variantName(language, lab.system, variant),
-  }));
+    id,
+    name: find(`lock.name.${id}`) ?? find(`lab.system.${id}`) ?? id,
+    hint: find(`lock.hint.${id}`) ?? find(`lock.ordered.${id}`),
+    system: messages.systems[system].name,
+    isLock: excludes !== false,
+  })).toSorted((a, b) => Number(b.isLock) - Number(a.isLock));
+  const groupOf = ({ isLock, system }: (typeof locks)[number]): string => (isLock ? system : messages.noLock);
+  const current = locks.find(({ id }) => id === lab.system);
   return (
-    <div className={css["picker"]}>
-      <Select
-        bare
-        label={messages.picker}
-        value={lab.system}
-        options={locks}
-        onChange={(id) => void start(id, lab.variant)}
-      />
-      <Select
-        bare
-        label={messages.variant}
-        value={lab.variant}
-        options={variants}
-        onChange={(variant) => void start(lab.system, variant)}
-      />
-    </div>
+    <Menu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
+      <Menu.Trigger className={css["trigger"]}>
+        <span className={css["label"]}>{messages.picker}</span>{" "}
+        <span className={css["choice"]}>
+          <b>
+            {current && (current.name.includes(current.system) ? current.name : `${current.system} · ${current.name}`)}
+          </b>{" "}
+          <span className={css["label"]}>{variantName(language, lab.system, lab.variant)}</span>
+        </span>
+      </Menu.Trigger>
+      <Menu.Portal container={portalContainer()}>
+        <Menu.Content className={css["menu"]} align="start" sideOffset={4} collisionPadding={8} loop>
+          <div>
+            {[...new Set(locks.map(groupOf))].map((group) => (
+              <Group
+                key={group}
+                title={group}
+                entries={locks.filter((lock) => groupOf(lock) === group)}
+                value={lab.system}
+                onChange={(id) => void start(defaultProgramOf(id))}
+              />
+            ))}
+          </div>
+          <Group
+            title={messages.variant}
+            entries={programsOf(lab.system).map(({ variant }) => ({
+              id: variant,
+              name: variantName(language, lab.system, variant),
+            }))}
+            value={lab.variant}
+            onChange={(variant) => void start(programsOf(lab.system).find((one) => one.variant === variant))}
+          />
+        </Menu.Content>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
+
+interface GroupProps {
+  readonly title: string;
+  readonly entries: readonly { readonly id: string; readonly name: string; readonly hint?: string | null }[];
+  readonly value: string;
+  /** It is not called for the current entry, because that would discard the run. */
+  readonly onChange: (id: string) => void;
+}
+
+function Group({ title, entries, value, onChange }: GroupProps) {
+  return (
+    <Menu.RadioGroup aria-label={title} value={value} onValueChange={(id) => id === value || onChange(id)}>
+      <Menu.Label className={css["group"]} aria-hidden>
+        {title}
+      </Menu.Label>
+      {entries.map(({ id, name, hint }) => (
+        <Menu.RadioItem key={id} value={id} className={css["entry"]}>
+          {hint === undefined ? name : <b>{name}</b>} {hint && <span>{hint}</span>}
+        </Menu.RadioItem>
+      ))}
+    </Menu.RadioGroup>
   );
 }

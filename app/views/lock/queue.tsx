@@ -7,7 +7,7 @@ import { usePlayer, useView } from "../../playback/live/use.ts";
 import { levelAt, type LockRow } from "../../playback/store/lock-facts.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../session-messages.ts";
-import { goalOf, statusText } from "./card-text.ts";
+import { goalOf, statusText } from "./card-model.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
 import css from "./queue.module.css";
 
@@ -110,24 +110,32 @@ const Entry = memo(function Entry({ row, place, system, lock, rank, watchesPrevi
   );
 });
 
+interface LeaseProps {
+  readonly label: string;
+  readonly place: QueuePlace;
+  readonly isShort?: boolean;
+}
+
 /** The time left, as text and as a bar. Both are written on each frame, outside React. */
-export function Lease({ label, place }: { readonly label: string; readonly place: QueuePlace }) {
+export function Lease({ label, place, isShort = false }: LeaseProps) {
   const { seconds } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const player = usePlayer();
+  // Independent servers each expire their own copy of the key.
+  const unknown = useView(({ lab }) => lab?.independent === true) ? messages.perServer : messages.noExpiry;
   const text = useRef<HTMLElement>(null);
   const bar = useRef<HTMLElement>(null);
   useEffect(() => {
     let shown = "";
     return player.onFrame((_view, now) => {
-      const left =
-        place.expiresAt === null ? messages.noExpiry : messages.left(seconds(Math.max(0, place.expiresAt - now), 1));
+      const time = place.expiresAt === null ? null : seconds(Math.max(0, place.expiresAt - now), 1);
+      const left = time === null ? unknown : isShort ? time : messages.left(time);
       if (left === shown || text.current === null) return;
       shown = left;
       writeText(text.current, left);
       bar.current?.style.setProperty("scale", `${levelAt(place, now)} 1`);
     });
-  }, [player, place, messages, seconds]);
+  }, [player, place, messages, seconds, isShort, unknown]);
   return (
     <p className={css["lease"]}>
       {label}

@@ -7,27 +7,25 @@ import { useText } from "../../i18n/use-text.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { ShowPanel } from "../../shared/ui/show-panel.ts";
+import { fileAfter } from "../stage/lock/model.ts";
+import { SharedFile } from "../stage/lock/shared-file.tsx";
 import { STORY_MESSAGES } from "../story/messages.ts";
 import { LOCK_MESSAGES } from "./messages.ts";
 import css from "./stage.module.css";
 import { fenceBefore, pauseBeforeWrite, type StaleWriteStep, staleWriteStep } from "./stale-write.ts";
 
 export function Resource({ resource }: { readonly resource: ResourceView }) {
-  const [messages, { empty }, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
+  const [messages, story, text] = [useMessages(LOCK_MESSAGES), useMessages(STORY_MESSAGES), useText()];
   const player = usePlayer();
   const { id, fenced, greatest, writes } = resource;
-  const last = writes.findLast(({ taken }) => taken);
   return (
-    <div
+    <SharedFile
+      {...fileAfter(writes)}
+      isFenced={fenced}
+      minToken={greatest}
+      strings={{ ...story, file: messages.file, checksNumbers: "" }}
       className={css["resource"]}
-      role="group"
-      aria-label={messages.file}
-      data-stale={last?.lostUpdate ? "" : undefined}
     >
-      <p>
-        {messages.file} <b>{last === undefined ? empty : messages.written(clientName(last.client), last.token)}</b>{" "}
-        {fenced && greatest !== null ? text("lock.fenced", { token: greatest }) : null}
-      </p>
       <button
         type="button"
         role="switch"
@@ -36,9 +34,10 @@ export function Resource({ resource }: { readonly resource: ResourceView }) {
         title={text("lab.fence.what")}
         onClick={() => void player.dispatch({ type: "fence", process: id, on: !fenced })}
       >
-        {messages.fencing} <b>{fenced ? messages.on : messages.off}</b>
+        <span data-long>{messages.fencing}</span>
+        <span data-short>{messages.shortFencing}</span> <b>{fenced ? messages.on : messages.off}</b>
       </button>
-    </div>
+    </SharedFile>
   );
 }
 
@@ -54,6 +53,7 @@ export function Invariant({ lab, config, resource }: InvariantProps) {
   const canPause = config.params.writes.length > 0 && (lab.queue[0]?.expiresAt ?? null) !== null;
   const step = staleWriteStep(lab, canPause);
   const { lostUpdates } = resource;
+  const verdict = lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds;
   return (
     <div className={css["footer"]}>
       {step && <Suggestion step={step} resource={resource} />}
@@ -61,9 +61,11 @@ export function Invariant({ lab, config, resource }: InvariantProps) {
         type="button"
         className={css["invariant"]}
         data-violated={lostUpdates > 0 ? "" : undefined}
+        aria-label={verdict}
         onClick={() => show("history")}
       >
-        {lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds}
+        <span data-long>{verdict}</span>
+        <span data-short>{messages.staleWrites(lostUpdates)}</span>
       </button>
     </div>
   );

@@ -1,5 +1,6 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
-import { type LabView, serversLabel } from "../../../engine/index.ts";
+import { Fragment } from "react";
+import { clientName, type LabView, serversLabel } from "../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../engine/lab-stories.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -11,8 +12,8 @@ import { usePalette } from "../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
-import type { ClientRow } from "./card-text.ts";
-import { ClientCard, ClientTiles } from "./clients.tsx";
+import { type ClientRow, hasLock } from "./card-model.ts";
+import { Client, Crowd } from "./clients.tsx";
 import { LOCK_MESSAGES } from "./messages.ts";
 import { Queue, ServerState } from "./queue.tsx";
 import { Invariant, Resource } from "./resource.tsx";
@@ -40,6 +41,7 @@ export function LockStage() {
         <Layers
           lab={lab}
           config={config}
+          isStacked={width < STACKED_BELOW}
           room={width < STACKED_BELOW ? 3 : Math.min(COLUMNS_MAX, Math.max(3, Math.floor(width / COLUMN)))}
         />
       )}
@@ -52,9 +54,11 @@ interface LayersProps {
   readonly config: LabConfig;
   /** How many entries or cards fit side by side. */
   readonly room: number;
+  /** Each client and its entry are one row of the queue. */
+  readonly isStacked: boolean;
 }
 
-function Layers({ lab, config, room }: LayersProps) {
+function Layers({ lab, config, room, isStacked }: LayersProps) {
   const { find } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
   const selected = useSelectedClient();
@@ -66,7 +70,9 @@ function Layers({ lab, config, room }: LayersProps) {
   );
   const isCrowd = clients.length > room;
   const columns = Math.min(room, Math.max(clients.length, entries.length, 2));
-  const shown = entries.length > columns ? entries.slice(0, columns - 1) : entries;
+  // Above a crowd's tiles, a phone has room only for the holder's entry.
+  const isBrief = isStacked && isCrowd;
+  const shown = entries.slice(0, isBrief ? 1 : entries.length > columns ? columns - 1 : columns);
   const focus =
     clients.find(({ client }) => client.id === selected) ?? clients.find(({ client }) => client.believes) ?? clients[0];
   const cards = isCrowd ? clients.filter((row) => row === focus) : clients;
@@ -75,25 +81,37 @@ function Layers({ lab, config, room }: LayersProps) {
     return to < 0 ? [] : [{ from, to, isSolid: entry.holds === true }];
   });
   const writers = cards.map(({ client }, i): Wire => ({ from: i, to: i, isSolid: client.believes }));
+  const ordered = isStacked ? cards.toSorted((a, b) => rows.indexOf(a) - rows.indexOf(b)) : cards;
+  const clientList = (
+    <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
+      {ordered.map((row, i) => (
+        <Fragment key={row.client.id}>
+          {isStacked && i > 0 ? <Watch row={row} above={ordered[i - 1]} /> : null}
+          <Client lab={lab} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
+        </Fragment>
+      ))}
+      {isCrowd ? <Crowd lab={lab} rows={clients} selected={focus} /> : null}
+    </div>
+  );
   return (
     <>
       <Card
-        title={messages.systems[system].title}
+        title={system === "etcd" && !hasLock(lab) ? messages.keys : messages.systems[system].title}
         panel="lock"
         subtitle={<span className={css["subtitle"]}>{find(`lock.ordered.${lab.lab}`)}</span>}
         actions={<MiniCluster />}
       >
-        <Queue {...{ lab, system, shown, columns }} carded={cards} hidden={entries.length - shown.length} />
+        <Queue
+          {...{ lab, system, shown, columns }}
+          carded={cards}
+          hidden={isBrief ? 0 : entries.length - shown.length}
+        />
+        {isStacked ? clientList : null}
         <ServerState lab={lab} release={serversLabel(config)} />
       </Card>
       <Wires wires={wires} columns={columns} />
-      <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
-        {cards.map((row) => (
-          <ClientCard key={row.client.id} lab={lab} row={row} terms={messages.systems[system]} isNamed={!isCrowd} />
-        ))}
-        {isCrowd ? <ClientTiles rows={clients} selected={focus} /> : null}
-      </div>
-      {lab.resource === null ? null : (
+      {isStacked ? null : clientList}
+      {lab.resource === null || (!hasLock(lab) && lab.resource.writes.length === 0) ? null : (
         <>
           <Wires wires={writers} columns={columns} />
           <Resource resource={lab.resource} />
@@ -101,6 +119,17 @@ function Layers({ lab, config, room }: LayersProps) {
         </>
       )}
     </>
+  );
+}
+
+/** The gap between two rows, with an arrow if the lower one watches the upper one. */
+function Watch({ row, above }: { readonly row: ClientRow; readonly above: ClientRow | undefined }) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const isWatching = above !== undefined && row.watches?.client === above.client.id;
+  return (
+    <p className={css["watch"]}>
+      {isWatching ? messages.watches(clientName(row.client.id), clientName(above.client.id)) : null}
+    </p>
   );
 }
 

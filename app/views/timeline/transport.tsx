@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { SECOND, type StepKind } from "../../../engine/index.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
+import { stepBy } from "../../playback/live/line-steps.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { inPast, originOf, playingOf, stepKey } from "../../playback/store/selectors.ts";
 import { type Speed, SPEEDS } from "../../shared/speed.ts";
@@ -43,7 +44,7 @@ export function Transport() {
         square
         disabled={!open}
         aria-label={text("transport.back", { kind: stepName(kind) })}
-        onClick={() => void player.stepBack(kind)}
+        onClick={() => void stepBy(player, kind, "back")}
       >
         <Icon name="back" />
       </Button>
@@ -51,7 +52,7 @@ export function Transport() {
         square
         disabled={!open}
         aria-label={text("transport.forward", { kind: stepName(kind) })}
-        onClick={() => void player.step(kind)}
+        onClick={() => void stepBy(player, kind, "forward")}
       >
         <Icon name="forward" />
       </Button>

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.etcd-election": "etcd’s Election API",
+  "lock.name.etcd-election": "Election API",
+  "lock.hint.etcd-election": "a queue of candidates",
   "lab.system.etcd-election.about": "The same queue, with a value for each candidate.",
   "lock.order.etcd-election": "rev",
   "lock.ordered.etcd-election": "ordered by create revision",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-election": "etcd 的 Election API",
+  "lock.name.etcd-election": "Election 接口",
+  "lock.hint.etcd-election": "候选者排队",
   "lab.system.etcd-election.about": "同样的队列，每个候选者带一个值。",
   "lock.order.etcd-election": "revision",
   "lock.ordered.etcd-election": "按 create revision 排队",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.etcd-fair": "etcd: a fair lock by revision",
+  "lock.name.etcd-fair": "Fair lock",
+  "lock.hint.etcd-fair": "ordered by revision",
   "lab.system.etcd-fair.about":
     "Each client puts a key with its lease. The lowest revision holds the lock, and each other client watches the key just before its own.",
   "lock.order.etcd-fair": "rev",

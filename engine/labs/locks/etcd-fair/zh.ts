@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-fair": "etcd：按 revision 排队的公平锁",
+  "lock.name.etcd-fair": "公平锁",
+  "lock.hint.etcd-fair": "按 revision 排队",
   "lab.system.etcd-fair.about": "每个客户端带租约写入一个键；revision 最小者持有，其余各自监听前一个键。",
   "lock.order.etcd-fair": "revision",
   "lock.ordered.etcd-fair": "按 revision 排队",

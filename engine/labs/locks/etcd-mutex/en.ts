@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.etcd-mutex": "etcd’s own Lock API",
+  "lock.name.etcd-mutex": "Lock API",
+  "lock.hint.etcd-mutex": "the built-in mutex",
   "lab.system.etcd-mutex.about": "Callers queue by create revision; each watches the key before its own.",
   "lock.order.etcd-mutex": "rev",
   "lock.ordered.etcd-mutex": "ordered by create revision",

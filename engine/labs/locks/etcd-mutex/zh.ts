@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-mutex": "etcd 自带的 Lock API",
+  "lock.name.etcd-mutex": "Lock 接口",
+  "lock.hint.etcd-mutex": "自带的互斥锁",
   "lab.system.etcd-mutex.about": "调用者按 create revision 排队，各自监听前一个键。",
   "lock.order.etcd-mutex": "revision",
   "lock.ordered.etcd-mutex": "按 create revision 排队",

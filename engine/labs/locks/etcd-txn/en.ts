@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.etcd-txn": "etcd: a lock by one transaction",
+  "lock.name.etcd-txn": "Transaction lock",
+  "lock.hint.etcd-txn": "first to create the key",
   "lab.system.etcd-txn.about": "The client that creates the key holds the lock.",
   "lock.order.etcd-txn": "rev",
   "lock.ordered.etcd-txn": "one key, one holder",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-txn": "etcd：用一个事务实现的锁",
+  "lock.name.etcd-txn": "事务锁",
+  "lock.hint.etcd-txn": "先创建键者持有",
   "lab.system.etcd-txn.about": "谁创建了键，谁就持有锁。",
   "lock.order.etcd-txn": "revision",
   "lock.ordered.etcd-txn": "一个键，一个所有者",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.etcd-uses": "etcd: services, configuration, monitoring",
+  "lock.name.etcd-uses": "Service discovery",
+  "lock.hint.etcd-uses": "etcd leases and watches",
   "lab.system.etcd-uses.about": "Uses of leases and watches other than locks.",
   "lock.none.etcd-uses": "No lock: these clients register, publish and watch",
   "lab.duty.etcd-uses": "renew, register again when the lease is gone",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.etcd-uses": "etcd：服务、配置、监控",
+  "lock.name.etcd-uses": "服务发现",
+  "lock.hint.etcd-uses": "etcd 的租约与监听",
   "lab.system.etcd-uses.about": "锁之外，租约与监听还有什么用。",
   "lock.none.etcd-uses": "没有锁：这些客户端只注册、发布、订阅",
   "lab.duty.etcd-uses": "续约，租约没了就重新注册",

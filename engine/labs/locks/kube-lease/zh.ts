@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.kube-lease": "Kubernetes：用 Lease 选主",
+  "lock.name.kube-lease": "Kubernetes Lease 选主",
+  "lock.hint.kube-lease": "候选者轮询",
   "lab.system.kube-lease.about":
     "client-go 的选主。租约时长即 LeaseDuration，重试间隔即 RetryPeriod。每台服务器上有一个 API server 和一个 etcd 成员。",
   "lock.ordered.kube-lease": "只有一个对象；候选者靠轮询",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.optimistic": "No lock: compare and set",
+  "lock.name.optimistic": "Optimistic write",
+  "lock.hint.optimistic": "compare-and-swap",
   "lab.system.optimistic.about": "Read a version, write only if it is unchanged, and otherwise read again.",
   "lock.ordered.optimistic": "no lock: compare and set",
   "lock.none.optimistic": "No lock: a write succeeds if its version is current",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.optimistic": "没有锁：比较并设置",
+  "lock.name.optimistic": "乐观写入",
+  "lock.hint.optimistic": "比较并交换",
   "lab.system.optimistic.about": "读出版本，未变才写，否则重读。",
   "lock.ordered.optimistic": "没有锁：比较并设置",
   "lock.none.optimistic": "没有锁：谁的版本仍然正确，谁就写入",

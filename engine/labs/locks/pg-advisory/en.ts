@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.pg-advisory": "PostgreSQL: advisory lock",
+  "lock.name.pg-advisory": "Advisory lock",
+  "lock.hint.pg-advisory": "session or transaction",
   "lab.system.pg-advisory.about":
     "A lock on a number, held by a session in the server’s memory until it unlocks or ends.",
   "lab.variant.pg-advisory.xact": "pg_advisory_xact_lock",

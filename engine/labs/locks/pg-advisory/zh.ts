@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.pg-advisory": "PostgreSQL：咨询锁",
+  "lock.name.pg-advisory": "咨询锁",
+  "lock.hint.pg-advisory": "会话级或事务级",
   "lab.system.pg-advisory.about": "会话在服务器内存中持有的一个数字，直到解锁或会话结束。",
   "lab.variant.pg-advisory.xact": "pg_advisory_xact_lock",
   "lab.take.pg-advisory": "本来就用 PostgreSQL，而任务没有对应的行。经过连接池时，请用 pg_advisory_xact_lock。",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.pg-row": "PostgreSQL: row lock",
+  "lock.name.pg-row": "Row lock",
+  "lock.hint.pg-row": "SELECT … FOR UPDATE",
   "lab.system.pg-row.about": "SELECT … FOR UPDATE holds a row until its transaction ends.",
   "lab.variant.pg-row.autocommit": "without BEGIN",
   "lab.take.pg-row":

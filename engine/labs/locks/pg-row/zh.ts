@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.pg-row": "PostgreSQL：行锁",
+  "lock.name.pg-row": "行锁",
+  "lock.hint.pg-row": "用 SELECT … FOR UPDATE",
   "lab.system.pg-row.about": "SELECT … FOR UPDATE 锁住一行，直到事务结束。",
   "lab.variant.pg-row.autocommit": "没有 BEGIN",
   "lab.take.pg-row": "工作很短，写的又是同一个数据库：事务里的写入与锁同进退。",

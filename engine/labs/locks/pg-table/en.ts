@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.pg-table": "PostgreSQL: lock table",
+  "lock.name.pg-table": "Lock table",
+  "lock.hint.pg-table": "owner and expiry",
   "lab.system.pg-table.about": "A row stores the holder and the expiry time.",
   "lab.take.pg-table":
     "When jobs are long, and the lock must outlast pools, restarts and failovers. Replicate synchronously, and promote only a replica that confirmed the write.",

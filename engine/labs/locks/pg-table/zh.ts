@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.pg-table": "PostgreSQL：锁表",
+  "lock.name.pg-table": "锁表",
+  "lock.hint.pg-table": "持有者与到期时间",
   "lab.system.pg-table.about": "用一行记下持有者和到期时间。",
   "lab.take.pg-table": "任务很长，锁要经得起连接池、重启和主从切换。请使用同步复制，并且只提升确认过写入的副本。",
   "lab.duty.pg-table": "轮询，续约，按时停下",

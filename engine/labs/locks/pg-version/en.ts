@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.pg-version": "PostgreSQL: version column",
+  "lock.name.pg-version": "Version column",
+  "lock.hint.pg-version": "a conditional UPDATE",
   "lab.system.pg-version.about": "UPDATE only where the version is still the one that was read.",
   "lab.variant.pg-version.unchecked": "without the check",
   "lab.take.pg-version":

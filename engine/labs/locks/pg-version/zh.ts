@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.pg-version": "PostgreSQL：版本列",
+  "lock.name.pg-version": "版本列",
+  "lock.hint.pg-version": "带条件的 UPDATE",
   "lab.system.pg-version.about": "只有版本仍是读到的那个，才执行 UPDATE。",
   "lab.variant.pg-version.unchecked": "不检查版本",
   "lab.take.pg-version": "数据就是一行，冲突不多，计算可以重做。谁也不用等，停顿也无害。",

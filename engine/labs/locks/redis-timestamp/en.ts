@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.redis-timestamp": "Redis: SETNX with a timestamp",
+  "lock.name.redis-timestamp": "SETNX",
+  "lock.hint.redis-timestamp": "expiry timestamp",
   "lab.system.redis-timestamp.about": "The value is the expiry time. GETSET takes over an expired lock.",
   "lock.ordered.redis-timestamp": "one key; this program polls",
   "lab.take.redis-timestamp":

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.redis-timestamp": "Redis：SETNX 与时间戳",
+  "lock.name.redis-timestamp": "SETNX 锁",
+  "lock.hint.redis-timestamp": "到期时间戳",
   "lab.system.redis-timestamp.about": "值里写着到期时间；GETSET 接管过期的锁。",
   "lock.ordered.redis-timestamp": "只有一个键；此程序靠轮询",
   "lab.take.redis-timestamp": "新代码不要用。它依赖每个客户端的时钟，而 SET NX PX 不需要。",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.redis-token": "Redis: SET NX PX with a token",
+  "lock.name.redis-token": "SET NX PX",
+  "lock.hint.redis-token": "random token",
   "lab.system.redis-token.about":
     "A random token, released by DELEX IFEQ (by a script before Redis 8.4). This program polls; Redisson waits on publish/subscribe, and its fair lock keeps a queue.",
   "lock.ordered.redis-token": "one key; this program polls",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.redis-token": "Redis：SET NX PX 与 token",
+  "lock.name.redis-token": "SET NX PX 锁",
+  "lock.hint.redis-token": "随机 token",
   "lab.system.redis-token.about":
     "随机 token，用 DELEX IFEQ 释放（Redis 8.4 之前用脚本）。此程序靠轮询；Redisson 则通过发布/订阅等待，它的公平锁还维护队列。",
   "lock.ordered.redis-token": "只有一个键；此程序靠轮询",

@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.redisson": "Redis: Redisson",
+  "lock.name.redisson": "Redisson",
+  "lock.hint.redisson": "watchdog renewal",
   "lab.system.redisson.about":
     "Java’s RLock. A hash counts its holder’s entries, a watchdog renews it, and waiters are woken by publish/subscribe.",
   "lock.ordered.redisson": "one hash; only the fair lock keeps a queue",

@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.redisson": "Redis：Redisson",
+  "lock.name.redisson": "Redisson 锁",
+  "lock.hint.redisson": "看门狗续约",
   "lab.system.redisson.about": "Java 的 RLock：用哈希记录重入次数，由看门狗续约，靠发布/订阅唤醒等待者。",
   "lock.ordered.redisson": "只有一个哈希；公平锁才排队",
   "lab.duty.redisson": "不传 leaseTime，加锁几次就解锁几次",

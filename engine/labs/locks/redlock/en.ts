@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.redlock": "Redlock over five servers",
+  "lock.name.redlock": "Redlock",
+  "lock.hint.redlock": "majority of servers",
   "lab.system.redlock.about":
     "A majority of independent servers, asked in parallel, within the validity time. redlock-py asks in turn; node-redlock’s acquire() does not check that validity is left.",
   "lock.ordered.redlock": "no queue: a majority of the servers",

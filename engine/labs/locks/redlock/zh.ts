@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.redlock": "五台服务器上的 Redlock",
+  "lock.name.redlock": "Redlock 算法",
+  "lock.hint.redlock": "多数服务器",
   "lab.system.redlock.about":
     "并行询问各独立服务器，在有效时间内取得多数。redlock-py 是逐台询问；node-redlock 的 acquire() 不检查是否还剩有效时间。",
   "lock.ordered.redlock": "没有队列：取得多数服务器",

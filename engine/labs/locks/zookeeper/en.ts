@@ -1,5 +1,7 @@
 export const EN = {
   "lab.system.zookeeper": "ZooKeeper: ephemeral and sequential",
+  "lock.name.zookeeper": "ZooKeeper lock",
+  "lock.hint.zookeeper": "ephemeral sequential nodes",
   "lab.system.zookeeper.about":
     "The node with the lowest sequence number holds the lock. This simulation replicates with Raft instead of ZAB.",
   "lock.order.zookeeper": "seq",

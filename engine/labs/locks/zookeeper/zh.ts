@@ -2,6 +2,8 @@ import type { EN } from "./en.ts";
 
 export const ZH: typeof EN = {
   "lab.system.zookeeper": "ZooKeeper：临时顺序节点",
+  "lock.name.zookeeper": "ZooKeeper 锁",
+  "lock.hint.zookeeper": "临时顺序节点",
   "lab.system.zookeeper.about": "编号最小的节点持有。这里用 Raft 代替 ZAB 复制。",
   "lock.order.zookeeper": "序号",
   "lock.ordered.zookeeper": "按顺序号排队",

@@ -1,0 +1,13 @@
+import { clientName, type LabClientView } from "../../../engine/index.ts";
+import { linesOf } from "./position.ts";
+
+/** A client's variables, with the queue as it last read it if its pseudo-code has that variable. */
+export function variablesOf({ program, variables, listed }: LabClientView): LabClientView["variables"] {
+  const isRead = linesOf(program, "pseudo").some(
+    ({ sentence, steps }) => sentence === "list" && steps.includes(listed?.step ?? ""),
+  );
+  if (listed === undefined || !isRead) return variables;
+  const names = listed.first.map((id) => (id === null ? "?" : clientName(id)));
+  const value = `[${[...names, ...(listed.length > names.length ? ["…"] : [])].join(",")}]`;
+  return [...variables, { name: "queue", value }];
+}

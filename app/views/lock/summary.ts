@@ -1,0 +1,53 @@
+/** Derives the facts for a lock run's headline, which `headline.tsx` renders. */
+import { type LabView, type Micros, type ProcessId, share } from "../../../engine/index.ts";
+import { type LockVerdictKind, verdictOf, waitersOf } from "../../playback/store/lock-facts.ts";
+import type { RunState } from "../../playback/store/run-state.ts";
+
+export interface LockSummary {
+  readonly verdict: LockVerdictKind;
+  readonly waiters: readonly ProcessId[];
+  /** Every waiter has an entry in the servers' queue, rather than polling. */
+  readonly areQueued: boolean;
+  /** The last time that two clients both thought they held the lock. */
+  readonly overlap: LabView["overlaps"][number] | null;
+  readonly fenced: boolean;
+  /** The number of lost updates, and of writes that the resource refused. */
+  readonly lost: number;
+  readonly refused: number;
+  readonly lab: string;
+}
+
+/** Every handover briefly passes through these states. */
+const PASSING: ReadonlySet<LockVerdictKind["is"]> = new Set(["free", "unaware"]);
+/** The wall time that such a state must last to be readable. */
+const READABLE: Micros = 300_000;
+const FASTEST = 10;
+
+/**
+ * Returns the same object while the summary is unchanged, because the view changes with every message. During playback
+ * it skips states that are too brief to read. Stepping or slow motion shows them all.
+ */
+export function lockSummarySelector(): (state: Pick<RunState, "view" | "playing" | "speed">) => LockSummary | null {
+  let last: LockSummary | null = null;
+  let since: Micros | null = null;
+  return ({ view: { lab, at }, playing, speed }) => {
+    const summary = lab && {
+      verdict: verdictOf(lab),
+      ...waitersOf(lab),
+      overlap: lab.overlaps.at(-1) ?? null,
+      fenced: lab.resource?.fenced ?? false,
+      lost: lab.resource?.lostUpdates ?? 0,
+      refused: lab.resource?.refused ?? 0,
+      lab: lab.lab,
+    };
+    const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;
+    if (playing && speed !== "auto" && isNews && PASSING.has(summary.verdict.is)) {
+      since ??= at;
+      const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
+      if (lasted >= 0 && lasted < READABLE) return last;
+    }
+    since = null;
+    last = share(last, summary);
+    return last;
+  };
+}
