@@ -88,7 +88,7 @@ export {
   SCENES_KEPT,
 } from "./trace/view.ts";
 export * from "./systems/all/views.ts";
-export { applyById, applyPart, type PartId, type PartsShown } from "./trace/part.ts";
+export { applyById, applyPart, type PartChanges, type PartId, type PartsShown } from "./trace/part.ts";
 export type { DiskFileView, DiskView, RecordCounts } from "./trace/disk-view.ts";
 export type { ProcessLiveness } from "./trace/liveness.ts";
 export type {

@@ -13,6 +13,7 @@ import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/comman
 import type { AsyncHost } from "../sim/host.ts";
 import type { LinkCondition } from "../sim/network.ts";
 import type { DiskView } from "../trace/disk-view.ts";
+import type { PartChanges } from "../trace/part.ts";
 import type { Delta } from "../trace/view.ts";
 import { type Branch, divergenceOf, positionOf } from "./branches.ts";
 import { Checkpoints } from "./checkpoints.ts";
@@ -119,6 +120,10 @@ export class Run implements DebugTarget {
 
   disks(): readonly DiskView[] {
     return this.#registry.disks?.(this.#live.sim) ?? [];
+  }
+
+  search(query: string): PartChanges {
+    return this.#live.fold.search(query);
   }
 
   /** What changed since the last call; a keyframe after a jump. */

@@ -40,11 +40,12 @@ export class TrackedMap<Id, Item extends { readonly id: Id }> {
   }
 
   /** Evicts the oldest items until at most `most` remain. */
-  limit(most: number): void {
+  limit(most: number, onEvict?: (item: Item) => void): void {
     if (this.#views.size <= most) return;
     let over = this.#views.size - most;
-    for (const id of this.#views.keys()) {
+    for (const [id, item] of this.#views) {
       if (over === 0) return;
+      onEvict?.(item);
       this.remove(id);
       over -= 1;
     }

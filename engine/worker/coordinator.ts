@@ -229,6 +229,7 @@ export function createCoordinator(
       }),
 
     disks: (runId) => enqueue(runId, ({ run }) => run.disks()),
+    search: (runId, query) => enqueue(runId, ({ run }) => run.search(query)),
 
     close: (runId) =>
       enqueue(runId, (opened) => {

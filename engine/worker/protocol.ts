@@ -22,6 +22,7 @@ import type { Excerpt } from "../story/excerpt.ts";
 import type { RecordedAction, Replay } from "../story/replay.ts";
 import type { Plot } from "../story/story-data.ts";
 import type { DiskView } from "../trace/disk-view.ts";
+import type { PartChanges } from "../trace/part.ts";
 import type { Delta, Note } from "../trace/view.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 
@@ -154,6 +155,8 @@ export interface Coordinator extends Partial<ExtendedApi> {
   recording(runId: RunId): Promise<RunRecording>;
   /** Parses the members' disks on each call, so call it at most a few times a second. */
   disks(runId: RunId): Promise<readonly DiskView[]>;
+  /** Finds items that the view omits to stay small, such as the older keys of a large store. */
+  search(runId: RunId, query: string): Promise<PartChanges>;
   /** Simulates a story's plot, and returns the commands that its steps produced. */
   commandsOf(plot: Plot): Promise<readonly Recorded[]>;
   close(runId: RunId): Promise<void>;

@@ -5,6 +5,7 @@ import type {
   DebugResult,
   DiskView,
   Micros,
+  PartChanges,
   Recorded,
   RunSpec,
   RunId,
@@ -37,6 +38,8 @@ export interface LivePlayback extends Playback {
   debug(request: DebugRequest): Promise<DebugResult | null>;
   /** The files on each member's disk. Members without files, and those of the Raft sandbox, are left out. */
   disks(): Promise<readonly DiskView[]>;
+  /** Finds items that the view omits to stay small, such as the older keys of a large store. */
+  search(query: string): Promise<PartChanges>;
   setBranches(branches: Branches): Promise<void>;
   /** Notes the open panel, which links include. */
   tabOpened(tab: string | undefined): void;

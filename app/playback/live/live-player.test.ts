@@ -146,6 +146,9 @@ class Scripted implements Coordinator {
     const at = this.#now(runId);
     return { spec: SPEC, commands: [], at, n: at, hash: this.hash };
   }
+  async search() {
+    return {};
+  }
   async disks() {
     return [];
   }

@@ -12,6 +12,7 @@ import {
   type DiskView,
   type Goal,
   type Micros,
+  type PartChanges,
   present,
   type Recorded,
   type RunRecording,
@@ -358,6 +359,11 @@ export class LivePlayer implements PlayerInternals {
 
   async disks(): Promise<readonly DiskView[]> {
     return (await this.connection.call((coordinator, key) => coordinator.disks(key))) ?? [];
+  }
+
+  async search(query: string): Promise<PartChanges> {
+    // The older engines that stored links run on have no search, which must not fail the run.
+    return (await this.connection.call((coordinator, key) => coordinator.search(key, query).catch(() => null))) ?? {};
   }
 
   async switchBranch(branch: number): Promise<void> {

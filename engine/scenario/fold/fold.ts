@@ -11,6 +11,7 @@ import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
 import type { PartFold, PartStates } from "../../systems/contract/fold.ts";
+import type { PartChanges } from "../../trace/part.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import {
   type Candidacy,
@@ -211,6 +212,10 @@ export class Fold {
       scenes: this.#sceneDetector.state().scenes,
       parts: fromEach(this.#parts, (fold) => fold.keyframe()),
     };
+  }
+
+  search(query: string): PartChanges {
+    return fromEach(this.#parts, (fold) => fold.search?.(query) ?? null);
   }
 
   state(): FoldState {

@@ -18,6 +18,8 @@ export interface PartFold<Shown> {
   delta(): PartChange<Shown> | null;
   /** The complete view, regardless of earlier deltas. */
   keyframe(): PartChange<Shown>;
+  /** The items that match `query` among those that the view omits to stay small. */
+  search?(query: string): PartChange<Shown>;
   /** A plain-data checkpoint from which another fold can resume. */
   state(): unknown;
 }

@@ -34,6 +34,8 @@ export const VALUE_SHOWN = 80;
 /** A view keeps this many keys (the ones that changed last), and this many changes of each. */
 export const KEYS_SHOWN = 300;
 export const CHANGES_SHOWN = 40;
+/** A search covers up to this many keys besides those in the view. */
+export const KEYS_SEARCHED = 20_000;
 
 export interface KeyView {
   readonly id: string;

@@ -155,6 +155,10 @@ export class EtcdFold implements PartFold<EtcdView> {
     };
   }
 
+  search(query: string): PartChange<EtcdView> {
+    return { fields: {}, tables: { keys: { changed: this.#keys.search(query) } } };
+  }
+
   #tables() {
     return Object.entries({
       keys: this.#keys.kept,

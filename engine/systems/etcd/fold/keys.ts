@@ -6,7 +6,7 @@ import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
 import type { MvccChange } from "../core/mvcc/history.ts";
 import { keyText, shortText } from "../key-text.ts";
-import { CHANGES_SHOWN, type KeyChange, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
+import { CHANGES_SHOWN, type KeyChange, KEYS_SEARCHED, KEYS_SHOWN, type KeyView, VALUE_SHOWN } from "../view.ts";
 
 export interface KeysState {
   readonly applied: number;
@@ -15,6 +15,8 @@ export interface KeysState {
   readonly revision: number;
   readonly compactRevision: number;
   readonly keys: readonly KeyView[];
+  /** The keys that were evicted from the view, oldest first. Absent if there are none. */
+  readonly evicted?: readonly KeyView[];
 }
 
 export const NO_KEYS: KeysState = { applied: 0, entries: [], revision: 1, compactRevision: -1, keys: [] };
@@ -29,8 +31,14 @@ export class KeyTracker {
   /** The index of the last entry reflected in the keyspace. */
   #applied: number;
   readonly #entries: Map<number, RequestKey>;
+  /** These keys are not sent to the page, but `search` finds them. */
+  readonly #evicted: Map<string, KeyView>;
+  /** Checkpoints share this list for as long as `#evicted` does not change. */
+  #evictedList: readonly KeyView[] | null;
 
-  constructor({ applied, entries, revision, compactRevision, keys }: KeysState) {
+  constructor({ applied, entries, revision, compactRevision, keys, evicted = [] }: KeysState) {
+    this.#evicted = new Map(evicted.map((key) => [key.id, key]));
+    this.#evictedList = evicted;
     this.kept = new TrackedMap(keys);
     this.#applied = applied;
     this.#entries = new Map(entries);
@@ -63,42 +71,72 @@ export class KeyTracker {
    */
   rewind(revision: number): readonly { readonly id: string; readonly lease: string | null }[] {
     const others: { readonly id: string; readonly lease: string | null }[] = [];
-    for (const key of this.kept.all()) {
+    for (const key of this.#all()) {
       const changes = key.changes.filter((change) => change.revision <= revision);
       if (changes.length === key.changes.length) continue;
       others.push({ id: key.id, lease: changes.at(-1)?.lease ?? null });
-      if (changes.length === 0) this.kept.remove(key.id);
-      else this.kept.put({ ...key, changes });
+      this.#replace({ ...key, changes });
     }
     return others;
   }
 
   put(change: MvccChange, at: Micros, client: ProcessId | null): KeyChange {
     const id = keyText(change.kv.key);
-    const before = this.kept.get(id);
+    const before = this.kept.get(id) ?? this.#evicted.get(id);
+    if (this.#evicted.delete(id)) this.#evictedList = null;
     const shown = changeView(change, at, client);
     const changes = [...(before?.changes ?? []), shown];
     const cut = (before?.cut ?? false) || changes.length > CHANGES_SHOWN;
     this.kept.putLast({ id, changes: changes.slice(-CHANGES_SHOWN), cut });
-    this.kept.limit(KEYS_SHOWN);
+    this.kept.limit(KEYS_SHOWN, (key) => this.#evict(key));
     return shown;
+  }
+
+  /** The evicted keys that contain `query`: an exact match first, and then the most recently changed. */
+  search(query: string): KeyView[] {
+    const exact = this.#evicted.get(query);
+    const others = [...this.#evicted.values()].filter((key) => key !== exact && key.id.includes(query));
+    return [...(exact === undefined ? [] : [exact]), ...others.reverse()].slice(0, KEYS_SHOWN);
+  }
+
+  #evict(key: KeyView): void {
+    this.#evicted.set(key.id, key);
+    this.#evictedList = null;
+    if (this.#evicted.size <= KEYS_SEARCHED) return;
+    // Finding a Map's first entry slows down after many deletions, so the oldest are dropped in batches.
+    for (const id of [...this.#evicted.keys()].slice(0, KEYS_SEARCHED / 10)) this.#evicted.delete(id);
+  }
+
+  #all(): KeyView[] {
+    return [...this.#evicted.values(), ...this.kept.values()];
+  }
+
+  /** Updates a key in place, or removes it if it has no changes left. */
+  #replace(key: KeyView): void {
+    if (this.#evicted.has(key.id)) {
+      this.#evictedList = null;
+      if (key.changes.length === 0) this.#evicted.delete(key.id);
+      else this.#evicted.set(key.id, key);
+    } else if (key.changes.length === 0) this.kept.remove(key.id);
+    else this.kept.put(key);
   }
 
   /** Drops each key's changes before its last one at or below the revision, and that one too if it is a delete. */
   compact(revision: number): void {
     this.compactRevision = Math.max(this.compactRevision, revision);
-    for (const key of this.kept.all()) {
+    for (const key of this.#all()) {
       const last = key.changes.findLastIndex((change) => change.revision <= revision);
       if (last < 0) continue;
       const from = key.changes[last]?.type === "delete" ? last + 1 : last;
-      if (from === key.changes.length) this.kept.remove(key.id);
-      else if (from > 0 || key.cut) this.kept.put({ ...key, changes: key.changes.slice(from), cut: false });
+      if (from > 0 || key.cut) this.#replace({ ...key, changes: key.changes.slice(from), cut: false });
     }
   }
 
   /** Resets the keyspace for a snapshot that is ahead of all applied entries. The snapshot's changes follow. */
   clear(revision: number, compactRevision: number): void {
     this.kept.clear();
+    this.#evicted.clear();
+    this.#evictedList = null;
     this.revision = revision;
     this.compactRevision = compactRevision;
   }
@@ -112,7 +150,15 @@ export class KeyTracker {
 
   state(): KeysState {
     const { revision, compactRevision } = this;
-    return { applied: this.#applied, entries: [...this.#entries], revision, compactRevision, keys: this.kept.all() };
+    this.#evictedList ??= [...this.#evicted.values()];
+    return {
+      applied: this.#applied,
+      entries: [...this.#entries],
+      revision,
+      compactRevision,
+      keys: this.kept.all(),
+      ...(this.#evicted.size > 0 && { evicted: this.#evictedList }),
+    };
   }
 }
 
