@@ -17,8 +17,10 @@ test("one click writes, and the page explains why a vote was denied", async ({ p
   await expect(page.getByText("Goes to n5, the leader")).toBeVisible();
   await press(page, "Write x=1");
   await expect(page.locator("[data-is=committed]", { hasText: "x=1" })).toHaveCount(4);
-  await expect(page.locator("[data-row=n2] [data-progress]")).toHaveText(["2", "3"]);
+  await expect(page.locator("[data-row=n2] [data-field]")).toHaveText(["2", "3"]);
   await expect(page.getByRole("button", { name: "Write x=2" })).toBeVisible();
+
+  await expect(page.locator("[data-row=n1]").getByRole("button", { name: "Restart n1" })).toBeVisible();
 
   await pause(page);
   await choose(page, "n2", "Time out now");

@@ -12,7 +12,7 @@ import { headlineSelector } from "../cluster/headline.ts";
 import { headlineDetails } from "../cluster/labels.ts";
 import { Stage } from "../cluster/stage.tsx";
 import { Card, Headline } from "../sandbox/parts.tsx";
-import { LogGrid } from "./log-grid.tsx";
+import { LiveLog } from "./live-log.tsx";
 import { RAFT_MESSAGES } from "./messages.ts";
 import css from "./raft.module.css";
 import { raftTitle } from "./title.ts";
@@ -70,7 +70,7 @@ export function RaftSubject() {
   const isRegister = useRunState(subjectOf) === "raft";
   return (
     <Card title={messages.log} panel="log" actions={isRegister ? <WriteButton /> : null}>
-      <LogGrid />
+      <LiveLog />
     </Card>
   );
 }

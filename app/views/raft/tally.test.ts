@@ -4,8 +4,10 @@ import { REGISTER_ONLY } from "../../../engine/scenario/registry.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../playback/store/mirror.ts";
+import { linksOf } from "../cluster/gesture.ts";
 import { raftLanes } from "./lanes.ts";
-import { explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
+import { logRows } from "./log-model.ts";
+import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
 const [N1, N5, C1] = ids("n1 n5 c1") as [ProcessId, ProcessId, ProcessId];
@@ -57,6 +59,30 @@ it("a pre-vote that is ignored because of the leader's lease says so", async () 
   const { candidacy, sentences } = await play({ type: "settings", settings }, { type: "time-out", process: N1 }, 850);
   expect(candidacy).toMatchObject({ candidate: N1, term: 2, pre: true });
   expect(sentences.join()).toContain("ignored the request: the leader, n5, was heard from");
+});
+
+it("an election that CheckQuorum made the voters ignore is still explained during the next one", async () => {
+  const settings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] } as const;
+  const steps = [
+    { type: "settings", settings },
+    { type: "time-out", process: N1 },
+  ] as const;
+  expect((await play(...steps, 830)).states).toEqual(["self", "ignored", "ignored", "ignored", "ignored"]);
+  const { view, candidacy } = await play(...steps, 1_500);
+  expect(explainIgnoredElection(languageOf("en"), candidacy, view.candidacies)).toMatch(/^Voters ignored n1 in term 2/);
+});
+
+it("the log's rows say why they differ from the leader's, and what a repair overwrote", async () => {
+  const rowOfN5 = async (...steps: readonly (Command | number)[]) =>
+    logRows((await play(...steps)).view, languageOf("en"), 1, () => {}).find(({ id }) => id === N5);
+  const links = linksOf(N5, ids("n1 n2 n3 n4"));
+  const isolate = [{ type: "write", client: C1, member: N5, value: "x=1" }, { type: "cut", links }, 2_000] as const;
+  expect(await rowOfN5(...isolate)).toMatchObject({
+    note: expect.stringMatching(/^conflicts with n[1-4]$/),
+    fields: [{ text: "0" }, { text: "2" }],
+  });
+  expect((await rowOfN5(...isolate, { type: "crash", process: N5 }, 2_001))?.action?.label).toBe("Restart");
+  expect((await rowOfN5(...isolate, { type: "mend", links }, 3_500))?.note).toMatch(/was x=1$/);
 });
 
 it("a leader that is told to time out says why it does not", async () => {

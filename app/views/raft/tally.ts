@@ -5,13 +5,16 @@ import { majority } from "../../playback/store/conf.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */
-const STATES = ["self", "granted", "in-flight", "denied", "no-reply"] as const;
+const STATES = ["self", "granted", "in-flight", "denied", "ignored", "no-reply"] as const;
 type SlotState = (typeof STATES)[number];
 type Traffic = Pick<SimulationView, "flights" | "members">;
 
 /** The latest candidacy of each candidate in the latest election, with the most relevant first. */
 export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {
-  const last = all.at(-1);
+  // A member can time out just after another has started a higher term. That election, not the later one, decides.
+  const isOvertaken = ({ term, from }: Candidacy): boolean =>
+    all.some((other) => other.term > term && other.outcome === "won" && !other.pre && (other.to ?? from) >= from);
+  const last = all.findLast((one) => !isOvertaken(one));
   const rivals = all.filter(({ term }) => term === last?.term);
   const latest = new Map(rivals.map((one) => [one.candidate, one]));
   const rank = ({ outcome, pre }: Candidacy): number => (outcome === "open" ? 2 : outcome === "won" && !pre ? 1 : 0);
@@ -21,7 +24,7 @@ export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] 
 function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId, view: Traffic): SlotState {
   const vote = votes[id];
   if (id === candidate) return vote?.counted === true || outcome !== "open" ? "self" : "in-flight";
-  if (vote?.answer === "denied") return "denied";
+  if (vote?.answer === "denied" || vote?.answer === "ignored") return vote.answer;
   if (vote?.counted === true) return "granted";
   for (const flight of view.flights.values()) {
     if (flight.lost !== null || flight.term !== term) continue;
@@ -56,13 +59,26 @@ export function explainVotes(language: Language, candidacy: Candidacy, view: Tra
   const groups = new Map<string, { ids: string[]; sentence: (ids: string) => string }>();
   for (const { id, state } of slotsOf(candidacy, voters, view)) {
     const vote = candidacy.votes[id];
-    if (vote === undefined || (state !== "denied" && state !== "no-reply")) continue;
+    if (vote === undefined || (state !== vote.answer && state !== "no-reply") || state === "granted") continue;
     const reason = vote.reason === null ? "" : describeReason(language, candidacy.candidate, vote.reason);
     const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
     const key = sentence("");
     groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), id], sentence });
   }
   return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
+}
+
+/**
+ * Explains an election that the voters ignored just before this one. Its higher term deposes the leader, so the next
+ * election replaces its tally within one timeout, which is too soon to read it.
+ */
+export function explainIgnoredElection(language: Language, shown: Candidacy, all: readonly Candidacy[]): string | null {
+  const isIgnored = ({ votes }: Candidacy): boolean =>
+    Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
+  // Split votes may lie in between, but no successful election.
+  const before = all.findLast((one) => one.term < shown.term && !one.pre && (one.outcome === "won" || isIgnored(one)));
+  if (before === undefined || before.outcome === "won" || isIgnored(shown)) return null;
+  return RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
 }
 
 function describeReason(language: Language, candidate: ProcessId, reason: Note["figures"]): string {

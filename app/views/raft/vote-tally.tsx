@@ -7,9 +7,9 @@ import type { Mirror } from "../../playback/store/mirror.ts";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 import css from "./raft.module.css";
-import { explainVotes, latestElection, slotsOf } from "./tally.ts";
+import { explainIgnoredElection, explainVotes, latestElection, slotsOf } from "./tally.ts";
 
-const SIGNS = { self: "✓", granted: "✓", "in-flight": "…", denied: "✕", "no-reply": "" } as const;
+const SIGNS = { self: "✓", granted: "✓", "in-flight": "…", denied: "✕", ignored: "", "no-reply": "" } as const;
 /** With more voters than this, the slots are too narrow for captions. */
 const CAPTIONED_MAX = 5;
 
@@ -30,9 +30,9 @@ export function VoteTally() {
           {shown.halves.map((_, half) => (
             <Half key={half} candidacy={shown} half={half} view={view} />
           ))}
-          {explainVotes(language, shown, view).map((sentence) => (
-            <p key={sentence}>{sentence}</p>
-          ))}
+          {[...explainVotes(language, shown, view), explainIgnoredElection(language, shown, view.candidacies)].map(
+            (sentence) => sentence && <p key={sentence}>{sentence}</p>,
+          )}
         </>
       )}
       {rivals.length < 2 ? null : (

@@ -10,17 +10,22 @@ import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { useConsole } from "../panels/etcd/use-console.ts";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
-import type { MenuTarget } from "./client-card.tsx";
+import type { CardModel } from "../stage/store/model.ts";
 import { isIsolated, isSimulatedClient } from "./clients.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 import { renewLine } from "./suggestions.ts";
+
+export interface MenuTarget extends Pick<CardModel, "client" | "lease" | "name"> {
+  readonly element: HTMLElement;
+  readonly byKey: boolean;
+}
 
 interface Props {
   readonly target: MenuTarget;
   readonly onClose: () => void;
 }
 
-export default function ClientMenu({ target: { client, lease, name, card, byKey }, onClose }: Props) {
+export default function ClientMenu({ target: { client, lease, name, element, byKey }, onClose }: Props) {
   const { menu } = useMessages(STORE_MESSAGES);
   const text = useText();
   const player = usePlayer();
@@ -41,9 +46,9 @@ export default function ClientMenu({ target: { client, lease, name, card, byKey 
       { id: "revoke", title: menu.revoke, onSelect: () => console.run(`lease revoke ${lease}`) },
     );
   entries.push({ id: "details", title: menu.details, onSelect: () => show(lease === null ? "watches" : "leases") });
-  const { x, bottom } = card.getBoundingClientRect();
+  const { x, bottom } = element.getBoundingClientRect();
   return (
-    <MenuAt {...{ entries, x, byKey, onClose }} y={bottom} label={menu.label(name)} title={name} returnTo={card} />
+    <MenuAt {...{ entries, x, byKey, onClose }} y={bottom} label={menu.label(name)} title={name} returnTo={element} />
   );
 }
 

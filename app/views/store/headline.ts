@@ -99,6 +99,11 @@ function nameOf(etcd: EtcdView, client: ProcessId | null, { lang }: Language): s
 }
 
 function shorten(text: string): string {
-  const characters = Array.from(text);
-  return characters.length > QUOTED_MAX ? `${characters.slice(0, QUOTED_MAX - 1).join("")}…` : text;
+  // A direction override in a key or value would reverse the rest of the sentence.
+  const escaped = text.replaceAll(
+    /\p{Bidi_Control}/gu,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+  const characters = Array.from(escaped);
+  return characters.length > QUOTED_MAX ? `${characters.slice(0, QUOTED_MAX - 1).join("")}…` : escaped;
 }

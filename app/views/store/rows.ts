@@ -1,6 +1,16 @@
 /** Chooses the rows that the store shows, and groups keys by their lease. */
-import type { EtcdView, KeyView, LeaseView, WatchView } from "../../../engine/index.ts";
+import {
+  type EtcdView,
+  KEYS_SEARCHED,
+  KEYS_SHOWN,
+  type KeyView,
+  type LeaseView,
+  type WatchView,
+} from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
 import { clientLabel } from "../panels/etcd/client-label.ts";
+import { keyCount } from "../panels/etcd/keyspace.ts";
+import { STORE_MESSAGES } from "./messages.ts";
 
 export const KEY_ROWS_MAX = 40;
 /** The number of leases that are shown although none of their keys has a row. */
@@ -9,7 +19,7 @@ const WATCH_ROWS_MAX = 12;
 
 const [NO_LEASE, DELETED] = ["no lease", "deleted"];
 
-export interface KeyGroup {
+interface LeaseGroup {
   /** The lease's id, if the group has one. */
   readonly id: string;
   readonly kind: "no-lease" | "lease" | "deleted";
@@ -19,7 +29,7 @@ export interface KeyGroup {
 }
 
 export interface KeyRows {
-  readonly groups: readonly KeyGroup[];
+  readonly groups: readonly LeaseGroup[];
   /** The number of keys that match the query, including those without a row. */
   readonly matches: number;
   readonly hiddenLeases: number;
@@ -28,7 +38,7 @@ export interface KeyRows {
 const ascending = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 const modRevision = ({ changes }: KeyView): number => changes.at(-1)?.revision ?? 0;
 
-/** The most recently changed keys whose name, lease id or lease holder contains `query`. */
+/** The most recently changed keys whose name, lease id or lease holder contains `query`. An exact match is always shown. */
 export function keyRows(etcd: EtcdView, query: string): KeyRows {
   const holder = (lease: LeaseView | undefined): string => (lease?.grantedTo ? clientLabel(etcd, lease.grantedTo) : "");
   const leaseMatches = (id: string): boolean => {
@@ -36,7 +46,9 @@ export function keyRows(etcd: EtcdView, query: string): KeyRows {
     return lease !== undefined && (id.endsWith(query) || holder(lease).includes(query));
   };
   const matches = [...etcd.keys.values()].filter((key) => key.id.includes(query) || leaseMatches(groupOf(key, etcd)));
-  const shown = matches.toSorted((a, b) => modRevision(b) - modRevision(a)).slice(0, KEY_ROWS_MAX);
+  const shown = matches
+    .toSorted((a, b) => Number(b.id === query) - Number(a.id === query) || modRevision(b) - modRevision(a))
+    .slice(0, KEY_ROWS_MAX);
   const byGroup = new Map<string, KeyView[]>();
   for (const key of shown.sort((a, b) => ascending(a.id, b.id)))
     byGroup.set(groupOf(key, etcd), [...(byGroup.get(groupOf(key, etcd)) ?? []), key]);
@@ -45,13 +57,38 @@ export function keyRows(etcd: EtcdView, query: string): KeyRows {
     .reverse()
     .sort((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null));
   for (const { id } of others.slice(0, OTHER_LEASES_MAX)) byGroup.set(id, []);
-  const groups = Array.from(byGroup, ([id, keys]): KeyGroup => {
+  const groups = Array.from(byGroup, ([id, keys]): LeaseGroup => {
     const kind = id === NO_LEASE ? "no-lease" : id === DELETED ? "deleted" : "lease";
     return { id, kind, lease: etcd.leases.get(id), keys };
   });
-  const rank = ({ kind }: KeyGroup): number => ["no-lease", "lease", "deleted"].indexOf(kind);
+  const rank = ({ kind }: LeaseGroup): number => ["no-lease", "lease", "deleted"].indexOf(kind);
   groups.sort((a, b) => rank(a) - rank(b) || ascending(holder(a.lease), holder(b.lease)) || ascending(a.id, b.id));
   return { groups, matches: matches.length, hiddenLeases: Math.max(0, others.length - OTHER_LEASES_MAX) };
+}
+
+/** Says which keys and leases have no row. It is empty if all have one. */
+export function omissions(
+  etcd: EtcdView,
+  { matches, hiddenLeases }: KeyRows,
+  query: string,
+  { lang, number }: Language,
+): string {
+  const messages = STORE_MESSAGES[lang];
+  const total = keyCount(etcd);
+  const notes =
+    query === ""
+      ? [
+          matches === 0 && total === 0 && messages.empty,
+          matches > KEY_ROWS_MAX && messages.someKeys(KEY_ROWS_MAX, number(total)),
+        ]
+      : [
+          matches === 0 && messages.noMatch,
+          // The engine returns at most KEYS_SHOWN matches.
+          matches > KEY_ROWS_MAX &&
+            messages.someMatches(KEY_ROWS_MAX, matches < KEYS_SHOWN ? `${matches}` : `${KEYS_SHOWN}+`),
+          total > KEYS_SEARCHED && messages.searched,
+        ];
+  return [...notes, hiddenLeases > 0 && messages.moreLeases(hiddenLeases)].filter(Boolean).join(" ");
 }
 
 function groupOf(key: KeyView, etcd: EtcdView): string {

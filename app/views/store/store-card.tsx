@@ -1,25 +1,27 @@
 /** The subject of the etcd sandbox: keys, leases and watches on one revision axis. */
-import { type ReactNode, Suspense, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, Suspense, use, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EtcdView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
 import type { Mirror } from "../../playback/store/mirror.ts";
 import { usePalette } from "../../shared/ui/palette.ts";
+import { ShowPanel } from "../../shared/ui/show-panel.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { lazyPanel } from "../boundary/lazy-panel.tsx";
 import Unstarted from "../cluster/recovery/unstarted.tsx";
+import { useSelectedKey } from "../panels/etcd/selected-key.ts";
+import { useKeySearch } from "../panels/etcd/use-key-search.ts";
 import { useThrottledView } from "../panels/use-throttled-view.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
-import { AxisBackground, AxisHeader } from "./axis-header.tsx";
+import { StoreGrid } from "../stage/store/store-grid.tsx";
 import { revisionAxis } from "./axis.ts";
-import type { MenuTarget } from "./client-card.tsx";
-import { KeyTable } from "./key-table.tsx";
-import { nextToExpire } from "./leases.ts";
+import type { MenuTarget } from "./client-menu.tsx";
+import css from "./controls.module.css";
 import { STORE_MESSAGES } from "./messages.ts";
-import { OmittedKeys } from "./omitted-keys.tsx";
-import { keyRows } from "./rows.ts";
-import css from "./store.module.css";
-import { WatchTable } from "./watch-table.tsx";
+import { Pager } from "./pager.tsx";
+import { keyRows, omissions, watchRows } from "./rows.ts";
+import { keyGroups, watchRow } from "./store-model.ts";
 
 const ClientMenu = lazyPanel(() => import("./client-menu.tsx"));
 /** The same element every time, so that it does not render again with the store. */
@@ -48,42 +50,67 @@ export function StoreCard({ children }: { readonly children?: ReactNode }) {
 }
 
 function Store({ view, etcd }: { readonly view: Mirror; readonly etcd: EtcdView }) {
+  const language = useLanguage();
+  const messages = useMessages(STORE_MESSAGES);
+  const show = use(ShowPanel);
   const [measure, size] = useSize();
   const { scale } = usePalette();
   const [query, setQuery] = useState("");
   // The newest revision on the axis while the user looks at earlier ones.
   const [pinned, setPinned] = useState<number | null>(null);
   const [menu, setMenu] = useState<MenuTarget | null>(null);
-  const last = Math.min(etcd.revision, pinned ?? etcd.revision);
-  const width = size?.width ?? 0;
-  const axis = useMemo(() => revisionAxis(last, width, scale), [last, width, scale]);
-  const rows = useMemo(() => keyRows(etcd, query), [etcd, query]);
-  const scroller = useRef<HTMLDivElement>(null);
-  // The user's own change is scrolled into view.
-  useLayoutEffect(() => {
-    const box = scroller.current;
-    const row = box?.querySelector(`[data-own-revision="${etcd.revision}"]`)?.getBoundingClientRect();
-    if (!box || row === undefined) return;
-    const { top, bottom } = box.getBoundingClientRect();
-    box.scrollTop += Math.max(0, row.bottom - bottom) + Math.min(0, row.top - top);
-  }, [etcd.revision]);
+  const { revision, compactRevision } = etcd;
+  const axis = revisionAxis(Math.min(revision, pinned ?? revision), (size?.width ?? 0) / (16 * scale));
+  const keys = useKeySearch(etcd, query);
+  const rows = useMemo(() => keyRows({ ...etcd, keys }, query), [etcd, keys, query]);
+  const watched = watchRows(etcd, query);
+  const source = { view, etcd, lang: language.lang };
+  const groups = keyGroups(rows, source);
+  const watches = watched.rows.map((watch) => watchRow(watch, source));
+  const scroller = useScrollToOwnChange(etcd);
   return (
-    <div
-      ref={measure}
-      className={css["store"]}
-      data-narrow={axis.isNarrow ? "" : undefined}
-      style={{ "--name": `${axis.name}px`, "--axis": `${axis.width}px`, "--next": `${axis.next}px` }}
-    >
-      <AxisHeader {...{ axis, etcd, query }} onQuery={setQuery} onPin={setPinned} />
-      <div className={css["plot"]}>
-        <AxisBackground axis={axis} etcd={etcd} hasNext={nextToExpire(view) !== undefined} />
-        <div ref={scroller} className={css["keys"]}>
-          <KeyTable {...{ view, etcd, axis }} groups={rows.groups} onMenu={setMenu} />
-          <OmittedKeys {...{ etcd, rows, query }} />
-        </div>
-        <WatchTable {...{ view, etcd, axis, query }} onMenu={setMenu} />
-      </div>
+    <div ref={measure} className={css["store"]}>
+      <StoreGrid
+        model={{ revision, compactRevision, axis, groups, watches }}
+        search={
+          <input
+            type="search"
+            value={query}
+            aria-label={messages.find}
+            placeholder={messages.find}
+            autoCapitalize="off"
+            spellCheck={false}
+            onChange={(event) => setQuery(event.target.value)}
+          />
+        }
+        pager={<Pager axis={axis} revision={revision} onPin={setPinned} />}
+        keysNote={omissions(etcd, rows, query, language)}
+        watchesNote={watched.hidden > 0 && messages.moreWatches(watched.hidden)}
+        scroller={scroller}
+        onKey={(key) => {
+          useSelectedKey.setState({ key });
+          show("history");
+        }}
+        onCard={(card, element, byKey) => setMenu({ ...card, element, byKey })}
+      />
       <Suspense>{menu && <ClientMenu target={menu} onClose={() => setMenu(null)} />}</Suspense>
     </div>
   );
+}
+
+/** Scrolls to the key that the user has just changed in the console. Returns a ref for the scrolling element. */
+function useScrollToOwnChange({ keys, revision, console }: EtcdView) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const own = [...keys.values()].find(({ changes }) => {
+    const last = changes.at(-1);
+    return last?.revision === revision && last.client === console?.id;
+  });
+  useLayoutEffect(() => {
+    const box = scroller.current;
+    const row = own && box?.querySelector(`[data-key="${CSS.escape(own.id)}"]`)?.getBoundingClientRect();
+    if (!box || row === undefined) return;
+    const { top, bottom } = box.getBoundingClientRect();
+    box.scrollTop += Math.max(0, row.bottom - bottom) + Math.min(0, row.top - top);
+  }, [own]);
+  return scroller;
 }

@@ -1,6 +1,6 @@
 /** The store's headline, rows, suggestions and lanes, checked against real runs of the sandbox. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { type Command, present, type ProcessId, type RunConfig, SECOND } from "../../../engine/index.ts";
+import { type Command, KEYS_SHOWN, present, type ProcessId, type RunConfig, SECOND } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
@@ -9,7 +9,8 @@ import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../playback/store/mirr
 import { leaderId } from "../../playback/store/selectors.ts";
 import { linksOf } from "../cluster/gesture.ts";
 import { keyCount } from "../panels/etcd/keyspace.ts";
-import { changeSpans, revisionAxis } from "./axis.ts";
+import { changeSpans } from "../stage/store/axis.ts";
+import { revisionAxis } from "./axis.ts";
 import { storeHeadline } from "./headline.ts";
 import { clientLanes } from "./lanes.ts";
 import { STORE_MESSAGES } from "./messages.ts";
@@ -125,6 +126,12 @@ describe("the store", () => {
     expect(watch?.receivedRevision).toBe(sandbox.etcd.revision);
   });
 
+  it("escapes direction overrides, which would reverse the headline", async () => {
+    const sandbox = await new Sandbox().until(5);
+    await sandbox.do("put \u202eabc v").until(6);
+    expect(sandbox.headline.title).toBe(String.raw`\u202eabc is now v.`);
+  });
+
   it("does not count an event as received while the watcher is paused", async () => {
     const sandbox = await new Sandbox().until(10);
     await sandbox.do({ type: "pause", process: id("proxy") }).until(16);
@@ -169,10 +176,33 @@ describe("the store", () => {
     expect(keyRows(etcd, "").groups.filter(({ lease }) => lease !== undefined)).toHaveLength(3);
     expect(shown("")).not.toContain("k/1/77");
     expect(shown("k/1/77")).toEqual(["k/1/77"]);
-    const axis = revisionAxis(10_000, 840, 1);
+    const axis = revisionAxis(10_000, 52);
     expect(axis.last - axis.first).toBeLessThan(10);
-    expect(changeSpans(etcd.keys.get("k/1/77")?.changes ?? [], axis)).toMatchObject([
-      { left: 0, width: axis.width, isClipped: true, isCurrent: true },
-    ]);
+    expect(
+      changeSpans(etcd.keys.get("k/1/77")?.changes ?? [], { axis, revision: 10_000, compactRevision: -1 }),
+    ).toMatchObject([{ style: { left: "0%", width: "100%" }, isClipped: true, isCurrent: true }]);
+  });
+
+  it("finds keys that the view has evicted, with their history, also after a seek and a compaction", async () => {
+    const sandbox = await new Sandbox().until(5);
+    const puts = (n: number) => Array.from({ length: 100 }, (_, i) => `put k/${n * 100 + i} v`).join("\n");
+    sandbox.do("put k/1 old");
+    for (const n of [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]) sandbox.do(`txn <<'END'\n\n${puts(n)}\n\n\nEND`);
+    const { etcd } = await sandbox.until(9);
+    const found = (query: string) => sandbox.run.search(query).etcd?.tables?.keys?.changed ?? [];
+    const values = () => found("k/1")[0]?.changes.map(({ value }) => value);
+    expect(etcd.keys.has("k/1")).toBe(false);
+    expect(values()).toEqual(["old", "v"]);
+    expect(found("k/")).toHaveLength(KEYS_SHOWN);
+    const keys = new Map(found("k/1").map((key) => [key.id, key]));
+    expect(keyRows({ ...etcd, keys }, "k/1").groups[0]?.keys[0]?.id).toBe("k/1");
+
+    await sandbox.do(`compaction ${etcd.revision}`).until(10);
+    expect(values()).toEqual(["v"]);
+    sandbox.run.seek(8.5 * SECOND);
+    expect(values()).toEqual(["old", "v"]);
+    await sandbox.do("del k/1").until(11);
+    expect(sandbox.etcd.keys.get("k/1")?.changes.map(({ type }) => type)).toEqual(["put", "put", "delete"]);
+    expect(found("k/1").map((key) => key.id)).not.toContain("k/1");
   });
 });

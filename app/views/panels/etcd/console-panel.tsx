@@ -2,16 +2,7 @@
  * The etcdctl console, with output, a prompt, history and completion. It uses ordinary elements instead of a terminal
  * emulator, so that it works with screen readers, text selection and phones.
  */
-import {
-  type ClipboardEvent,
-  type FormEvent,
-  type KeyboardEvent,
-  memo,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from "react";
+import { type ClipboardEvent, type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from "react";
 import {
   completions,
   EMPTY_HISTORY,
@@ -20,13 +11,14 @@ import {
   shownLine,
   walked,
 } from "../../../../engine/console.ts";
-import { CONSOLE_TEXT_MAX, type ConsoleLine } from "../../../../engine/index.ts";
+import { CONSOLE_TEXT_MAX } from "../../../../engine/index.ts";
 import { useLanguage, useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { memberIds, playingOf } from "../../../playback/store/selectors.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
+import { Transcript } from "../../stage/console/transcript.tsx";
 import { RequestScenes } from "../scenes/request-scenes.tsx";
 import css from "./console.module.css";
 import { lineText } from "./shell-messages.ts";
@@ -34,34 +26,27 @@ import { TryCommands } from "./try-commands.tsx";
 import { type ConsoleControls, useConsole } from "./use-console.ts";
 
 /** Offered while the console is empty. */
-const FIRST_COMMANDS = [
+const EXAMPLE_COMMANDS = [
   "put greeting hello",
   'get "" --prefix',
   "endpoint status --cluster -w table",
   "member list -w table",
 ];
-/** The lines of a table scroll sideways instead of wrapping. */
-const TABLE_LINE = /^[+|┌├│└]/;
 /** The number of pasted lines that are kept in the history. */
 const PASTED_KEPT = 50;
 /** With this many lines queued, the run switches to maximum speed. */
-const MANY = 20;
-const ALL = "";
+const QUEUED_FOR_MAX_SPEED = 20;
+const ALL_ENDPOINTS = "";
 
 export default function ConsolePanel() {
   const console = useConsole();
-  return console === null ? null : <Screen console={console} />;
+  return console === null ? null : <Terminal console={console} />;
 }
 
-function Screen({ console }: { readonly console: ConsoleControls }) {
-  const text = useText();
+function Terminal({ console }: { readonly console: ConsoleControls }) {
+  const { text, lang } = useLanguage();
   const { view } = console;
-  const output = useRef<HTMLDivElement>(null);
-  const last = view.lines.at(-1);
-  const latestCommand = view.lines.findLast(({ stream }) => stream === "typed")?.n ?? Number.POSITIVE_INFINITY;
-  useLayoutEffect(() => {
-    if (output.current !== null && last !== undefined) output.current.scrollTop = output.current.scrollHeight;
-  }, [last]);
+  const lines = useMemo(() => view.lines.map((line) => ({ ...line, text: lineText(line, lang) })), [view.lines, lang]);
   return (
     <section className={css["console"]} aria-label="etcdctl" data-panel="console" tabIndex={-1}>
       <header>
@@ -71,23 +56,10 @@ function Screen({ console }: { readonly console: ConsoleControls }) {
       {view.lines.length === 0 ? (
         <div className={css["hint"]}>
           <p>{text("console.hint")}</p>
-          <TryCommands commands={FIRST_COMMANDS} />
+          <TryCommands commands={EXAMPLE_COMMANDS} />
         </div>
       ) : null}
-      {/* A scrollable region must be focusable for keyboard scrolling. */}
-      <div
-        ref={output}
-        className={css["output"]}
-        data-busy={view.busy ? "" : undefined}
-        role="log"
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-        tabIndex={0}
-        aria-label={text("console.output")}
-      >
-        {view.lines.map((line) => (
-          <Line key={line.n} line={line} isLatest={line.n >= latestCommand} />
-        ))}
-      </div>
+      <Transcript model={{ lines, isBusy: view.busy }} label={text("console.output")} isInteractive />
       <details className={css["request"]}>
         <summary>{text("console.request")}</summary>
         <RequestScenes />
@@ -98,21 +70,6 @@ function Screen({ console }: { readonly console: ConsoleControls }) {
   );
 }
 
-const Line = memo(function Line({ line, isLatest }: { readonly line: ConsoleLine; readonly isLatest: boolean }) {
-  const { lang } = useLanguage();
-  return (
-    <div
-      data-stream={line.stream}
-      data-said={line.said?.rule}
-      data-table={TABLE_LINE.test(line.text) ? "" : undefined}
-      data-latest={isLatest ? "" : undefined}
-    >
-      {line.stream === "typed" ? <span aria-hidden="true">$ </span> : null}
-      {lineText(line, lang).replace(/\n$/, "")}
-    </div>
-  );
-});
-
 function Prompt({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const { busy, waiting, isOpen } = console.view;
@@ -121,19 +78,19 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
   const [typed, setTyped] = useState("");
   const [history, setHistory] = useState<ShellHistory>(EMPTY_HISTORY);
   /** The completions, or the reason that a line was rejected. */
-  const [offered, setOffered] = useState<readonly string[]>([]);
+  const [hints, setHints] = useState<readonly string[]>([]);
 
   const change = (to: string): void => {
     setTyped(to);
-    setOffered([]);
+    setHints([]);
   };
   const enter = (line: string): void => {
-    if (line.length > CONSOLE_TEXT_MAX) return setOffered([text("console.too-long", { max: CONSOLE_TEXT_MAX })]);
+    if (line.length > CONSOLE_TEXT_MAX) return setHints([text("console.too-long", { max: CONSOLE_TEXT_MAX })]);
     console.line(line);
     setHistory((before) => line.split("\n").slice(-PASTED_KEPT).reduce(entered, before));
     change("");
   };
-  const walk = (by: -1 | 1): void => {
+  const recall = (by: -1 | 1): void => {
     const to = walked(history, by, typed);
     setHistory(to);
     change(shownLine(to));
@@ -141,11 +98,11 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
   /** @returns whether there was anything to complete */
   const complete = (): boolean => {
     const found = busy || typed.trim() === "" ? [] : completions(typed, release);
-    const common = commonStart(found);
+    const common = commonPrefix(found);
     if (common === "") return false;
     const done = typed.slice(0, typed.search(/\S*$/)) + common;
     change(found.length === 1 && !common.endsWith("=") ? `${done} ` : done);
-    if (found.length > 1) setOffered(found);
+    if (found.length > 1) setHints(found);
     return true;
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
@@ -156,8 +113,8 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
       change("");
     } else if (ctrlKey && key === "d" && typed === "") {
       if (busy) console.eof();
-    } else if (key === "ArrowUp") walk(-1);
-    else if (key === "ArrowDown") walk(1);
+    } else if (key === "ArrowUp") recall(-1);
+    else if (key === "ArrowDown") recall(1);
     else if (key !== "Tab" || shiftKey || !complete()) return;
     event.preventDefault();
   };
@@ -166,7 +123,7 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
     const text = event.clipboardData.getData("text");
     if (!/[\r\n]/.test(text.trimEnd())) return;
     event.preventDefault();
-    // trailing empty lines are kept, because they end a transaction
+    // Trailing empty lines are kept, because they end a transaction.
     const { selectionStart, selectionEnd } = event.currentTarget;
     const [before, after] = [typed.slice(0, selectionStart ?? undefined), typed.slice(selectionEnd ?? typed.length)];
     enter(before + text.replace(/\r?\n$/, "") + after);
@@ -208,13 +165,13 @@ function Prompt({ console }: { readonly console: ConsoleControls }) {
         )}
       </form>
       {waiting === 0 ? null : (
-        <p className={css["offered"]} role="status">
+        <p className={css["hints"]} role="status">
           {text("console.waiting", { count: waiting })}
         </p>
       )}
-      {offered.length === 0 ? null : (
-        <p className={css["offered"]} role="status">
-          {offered.join("  ")}
+      {hints.length === 0 ? null : (
+        <p className={css["hints"]} role="status">
+          {hints.join("  ")}
         </p>
       )}
     </>
@@ -227,11 +184,11 @@ function useFullSpeed(waiting: number): void {
   const speed = useRunState((state) => state.speed);
   const before = useRef<Speed | null>(null);
   useEffect(() => {
-    if (waiting >= MANY && before.current === null && !isFastSpeed(speed)) {
+    if (waiting >= QUEUED_FOR_MAX_SPEED && before.current === null && !isFastSpeed(speed)) {
       before.current = speed;
       player.setSpeed("max");
     } else if (waiting === 0 && before.current !== null) {
-      // keep a speed that the user chose meanwhile
+      // A speed that the user chose in the meantime is kept.
       if (speed === "max") player.setSpeed(before.current);
       before.current = null;
     }
@@ -242,14 +199,14 @@ function useFullSpeed(waiting: number): void {
 function Endpoint({ console }: { readonly console: ConsoleControls }) {
   const text = useText();
   const members = useView(memberIds);
-  const [chosen, setChosen] = useState(ALL);
+  const [chosen, setChosen] = useState(ALL_ENDPOINTS);
   const options = [
-    { value: ALL, text: text("console.endpoint.all") },
+    { value: ALL_ENDPOINTS, text: text("console.endpoint.all") },
     ...members.map((id) => ({ value: String(id), text: `${id}:2379` })),
   ];
   const choose = (to: string): void => {
     setChosen(to);
-    const ids = to === ALL ? members : [to];
+    const ids = to === ALL_ENDPOINTS ? members : [to];
     console.run(`ETCDCTL_ENDPOINTS=${ids.map((id) => `${id}:2379`).join(",")}`);
   };
   return <Select bare label={text("console.endpoint")} value={chosen} options={options} onChange={choose} />;
@@ -260,7 +217,7 @@ function PausedNotice() {
   return useRunState(playingOf) ? null : <p className={css["still"]}>{text("console.still")}</p>;
 }
 
-function commonStart(words: readonly string[]): string {
+function commonPrefix(words: readonly string[]): string {
   let [common = ""] = words;
   for (const word of words) while (!word.startsWith(common)) common = common.slice(0, -1);
   return common;

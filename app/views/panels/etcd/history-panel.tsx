@@ -1,6 +1,6 @@
 /** The Key history panel: every change of one key, and the result of a read at any revision that is not compacted. */
 import { type ReactNode, useState } from "react";
-import type { EtcdView, KeyChange, KeyView } from "../../../../engine/index.ts";
+import type { EtcdView, KeyChange } from "../../../../engine/index.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Range } from "../../../shared/ui/field.tsx";
@@ -8,23 +8,25 @@ import { useSelectedKey } from "./selected-key.ts";
 import { useThrottledView } from "../use-throttled-view.ts";
 import css from "./etcd.module.css";
 import { changeAt, keyCount, keysInOrder } from "./keyspace.ts";
+import { useKeySearch } from "./use-key-search.ts";
 
 export default function HistoryPanel() {
-  const text = useText();
   const { etcd } = useThrottledView();
-  const selected = useSelectedKey(({ key }) => key);
   if (etcd === null) return null;
-  const key = selected === null ? undefined : etcd.keys.get(selected);
   return (
     <div className={css["pad"]}>
-      {key === undefined ? <p className={css["quiet"]}>{text("keys.hint")}</p> : <KeyHistory view={key} />}
+      <KeyHistory etcd={etcd} />
       <KeysAtRevision etcd={etcd} />
     </div>
   );
 }
 
-function KeyHistory({ view: { id, changes, cut } }: { readonly view: KeyView }) {
+function KeyHistory({ etcd }: { readonly etcd: EtcdView }) {
   const text = useText();
+  const selected = useSelectedKey(({ key }) => key) ?? "";
+  const key = useKeySearch(etcd, selected).get(selected);
+  if (key === undefined) return <Note>{text("keys.hint")}</Note>;
+  const { id, changes, cut } = key;
   return (
     <>
       <code className={css["key"]}>{id}</code>

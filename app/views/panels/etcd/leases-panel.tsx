@@ -1,15 +1,13 @@
-/** The Leases panel: each lease's remaining time, keys and client, and what last reset its TTL. */
+/** The Leases panel: each lease's full id, TTL, client and keys, and the cause of its last renewal. */
 import { memo } from "react";
 import type { LeaseView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer, useView } from "../../../playback/live/use.ts";
-import { SpanRing } from "../../../shared/ui/span-ring.tsx";
+import { useView } from "../../../playback/live/use.ts";
 import { clientLabel } from "./client-label.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
 
-const TO_TRY = ["lease grant 15"];
-const KEYS_SHOWN = 8;
+const KEYS_LISTED_MAX = 8;
 
 export default function LeasesPanel() {
   const { text } = useLanguage();
@@ -21,7 +19,6 @@ export default function LeasesPanel() {
   return (
     <div className={css["pad"]}>
       {listed.length === 0 ? <p className={css["quiet"]}>{text("leases.none")}</p> : null}
-      {alive.length === 0 ? <TryCommands commands={TO_TRY} /> : null}
       <ol className={css["cards"]}>
         {[...alive, ...ended].map((lease) => (
           <Lease key={lease.id} lease={lease} />
@@ -33,10 +30,9 @@ export default function LeasesPanel() {
 
 const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
   const { text, seconds } = useLanguage();
-  const player = usePlayer();
   const isOwn = useView(({ etcd }) => lease.grantedTo !== null && etcd?.console?.id === lease.grantedTo);
   const client = useView(({ etcd }) => etcd && lease.grantedTo && clientLabel(etcd, lease.grantedTo));
-  const { id, ttl, expiresAt, renewedAt, by, renewals, keys, state, endedAt } = lease;
+  const { id, ttl, renewedAt, by, renewals, keys, state, endedAt } = lease;
   return (
     <li className={css["card"]} data-state={state}>
       <p className={css["headline"]}>
@@ -57,16 +53,17 @@ const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
       </p>
       {keys.length === 0 ? null : (
         <p className={css["chips"]}>
-          {keys.slice(0, KEYS_SHOWN).map((key) => (
+          {keys.slice(0, KEYS_LISTED_MAX).map((key) => (
             <code key={key}>{key}</code>
           ))}
-          {keys.length > KEYS_SHOWN ? <span>{text("leases.more", { count: keys.length - KEYS_SHOWN })}</span> : null}
+          {keys.length > KEYS_LISTED_MAX ? (
+            <span>{text("leases.more", { count: keys.length - KEYS_LISTED_MAX })}</span>
+          ) : null}
         </p>
       )}
       {endedAt === null && isOwn ? (
         <TryCommands commands={[`lease keep-alive ${id}`, `put session on --lease=${id}`, `lease revoke ${id}`]} />
       ) : null}
-      {endedAt === null && expiresAt !== null ? <SpanRing frames={player} from={renewedAt} until={expiresAt} /> : null}
     </li>
   );
 });

@@ -8,9 +8,9 @@ export function quotaOf(typed: string): { readonly quotaBytes?: number } | null 
     .replaceAll(/\s|,(?=\d{3})/gu, "")
     .toLowerCase();
   if (text === "") return {};
-  const [, figure, unit = "k"] = /^(\d+(?:\.\d+)?)(b|[kmg]i?b?)?$/u.exec(text) ?? [];
+  const [, amount, unit = "k"] = /^(\d+(?:\.\d+)?)(b|[kmg]i?b?)?$/u.exec(text) ?? [];
   const quotaBytes = Math.round(
-    Number(figure) * (unit.includes("i") ? 1_024 : 1_000) ** "bkmg".indexOf(unit.charAt(0)),
+    Number(amount) * (unit.includes("i") ? 1_024 : 1_000) ** "bkmg".indexOf(unit.charAt(0)),
   );
   return quotaBytes >= QUOTA_KB.min * 1_000 && quotaBytes <= QUOTA_KB.max * 1_000 ? { quotaBytes } : null;
 }

@@ -19,17 +19,17 @@ export default function RequestsPanel() {
     listed[0];
   return (
     <div className={css["pad"]}>
-      {shown === undefined ? <Nothing /> : <Journey request={shown} />}
+      {shown === undefined ? <EmptyState /> : <RequestPath request={shown} />}
       <ol className={css["requests"]} aria-label={text("requests.list")}>
         {listed.map((request) => (
-          <Line key={request.id} request={request} shown={request === shown} onChoose={setChosen} />
+          <RequestRow key={request.id} request={request} shown={request === shown} onChoose={setChosen} />
         ))}
       </ol>
     </div>
   );
 }
 
-function Nothing() {
+function EmptyState() {
   const { text } = useLanguage();
   return (
     <>
@@ -40,11 +40,11 @@ function Nothing() {
 }
 
 /** Lists a request's steps, spaced roughly in proportion to their times. */
-function Journey({ request }: { readonly request: RequestView }) {
+function RequestPath({ request }: { readonly request: RequestView }) {
   const { text, millis } = useLanguage();
   const { steps, sentAt, client, member, label, method, entry, outcome, error, revision } = request;
   // Members may still be applying a request long after its response.
-  const answer = steps.find(({ stage }) => stage === "answered" || stage === "refused");
+  const response = steps.find(({ stage }) => stage === "answered" || stage === "refused");
   return (
     <section aria-label={text("requests.journey")}>
       <p className={css["headline"]}>
@@ -59,7 +59,7 @@ function Journey({ request }: { readonly request: RequestView }) {
         {method} · {client} → {member}
         {entry === null ? null : ` · ${text("requests.entry", { term: entry.term, index: entry.index })}`}
         {revision === null ? null : ` · ${text("requests.revision", { revision })}`}
-        {answer === undefined ? null : ` · ${millis(answer.at - sentAt)}`}
+        {response === undefined ? null : ` · ${millis(response.at - sentAt)}`}
       </p>
       {error === null ? null : <p className={css["danger"]}>{error}</p>}
       <ol className={css["steps"]}>
@@ -93,13 +93,13 @@ function Step({ step, since, start }: { readonly step: RequestStep; readonly sin
   );
 }
 
-interface LineProps {
+interface RequestRowProps {
   readonly request: RequestView;
   readonly shown: boolean;
   readonly onChoose: (id: string) => void;
 }
 
-const Line = memo(function Line({ request, shown, onChoose }: LineProps) {
+const RequestRow = memo(function RequestRow({ request, shown, onChoose }: RequestRowProps) {
   const { text, number } = useLanguage();
   const { id, client, label, outcome, sentAt } = request;
   return (

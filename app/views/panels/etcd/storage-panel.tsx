@@ -51,8 +51,8 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
   if (member === null) return null;
   const { diskBytes, durable, lastIndex, fsyncs, liveness } = member;
   const unsynced = Math.max(0, lastIndex - durable);
-  const line = (figures: readonly MemberFigure[]) => {
-    const parts = figures.flatMap((figure) => figure({ member, log, store, number })?.[lang] ?? []);
+  const metricsLine = (metrics: readonly MemberFigure[]) => {
+    const parts = metrics.flatMap((metric) => metric({ member, log, store, number })?.[lang] ?? []);
     return parts.length === 0 ? null : <p className={css["line"]}>{parts.join(" · ")}</p>;
   };
   return (
@@ -61,7 +61,7 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
         <b>{id}</b>
         <span>{text("storage.bytes", { kilobytes: number(diskBytes / 1_000, 1) })}</span>
       </p>
-      {line(LOG_FIGURES)}
+      {metricsLine(LOG_FIGURES)}
       <p className={css["line"]}>
         {isDown(liveness)
           ? text("storage.down")
@@ -71,7 +71,7 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
               ? text("storage.unsynced", { count: unsynced })
               : text("storage.synced")}
       </p>
-      {line(STORE_FIGURES)}
+      {metricsLine(STORE_FIGURES)}
       {files.length === 0 ? null : <DiskFiles files={files} bytesMax={bytesMax} />}
     </li>
   );
@@ -93,33 +93,33 @@ function QuotaLine() {
   );
 }
 
-/** Often enough to see a segment grow. Each poll makes the engine walk all files. */
-const EVERY_MS = 500;
+/** This is often enough to see a segment grow. Each poll makes the engine walk all files. */
+const POLL_MS = 500;
 
 /** The files on each member's disk, polled while the run changes. Null until the first result. */
 function useDisks(): readonly DiskView[] | null {
   const player = usePlayer();
   const [disks, setDisks] = useState<readonly DiskView[] | null>(null);
   useEffect(() => {
-    let left = false;
-    let asking = false;
-    let missed = false;
-    const ask = throttle(EVERY_MS, () => {
-      missed = asking;
-      if (asking) return;
-      asking = true;
+    let isStopped = false;
+    let isPolling = false;
+    let isStale = false;
+    const poll = throttle(POLL_MS, () => {
+      isStale = isPolling;
+      if (isPolling) return;
+      isPolling = true;
       void player.disks().then((latest) => {
-        asking = false;
-        if (left) return;
+        isPolling = false;
+        if (isStopped) return;
         setDisks((before) => share(before, latest));
-        if (missed) ask.call();
+        if (isStale) poll.call();
       });
     });
-    const off = player.onFrame(() => ask.call());
+    const unsubscribe = player.onFrame(() => poll.call());
     return () => {
-      left = true;
-      off();
-      ask.cancel();
+      isStopped = true;
+      unsubscribe();
+      poll.cancel();
     };
   }, [player]);
   return disks;
@@ -148,7 +148,7 @@ const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileVie
   const { text, number } = language;
   const { name, bytes, durableBytes, badBytes } = file;
   const [first = "", last = ""] = name.split("-");
-  const part = (of: number): string => `${(of / Math.max(1, bytes)) * 100}%`;
+  const percent = (count: number): string => `${(count / Math.max(1, bytes)) * 100}%`;
   return (
     <li className={css["file"]}>
       <p className={css["headline"]}>
@@ -159,8 +159,8 @@ const File = memo(function File({ file, bytesMax }: { readonly file: DiskFileVie
         <span>{text("storage.file.bytes", { bytes: number(bytes) })}</span>
       </p>
       <div className={css["extent"]} style={{ width: `max(0.75rem, ${(bytes / bytesMax) * 100}%)` }} aria-hidden>
-        <span className={css["durable"]} style={{ width: part(durableBytes) }} />
-        <span className={css["bad"]} style={{ width: part(badBytes) }} />
+        <span className={css["durable"]} style={{ width: percent(durableBytes) }} />
+        <span className={css["bad"]} style={{ width: percent(badBytes) }} />
       </div>
       <p className={css["line"]}>
         {contents(language, file)} ·{" "}

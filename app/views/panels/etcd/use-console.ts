@@ -11,7 +11,7 @@ export interface ConsoleControls {
   readonly run: (command: string) => void;
 }
 
-/** Null where a run has no console. */
+/** Returns null if the run has no console. */
 export function useConsole(): ConsoleControls | null {
   const player = usePlayer();
   const view = useView(({ etcd }) => etcd?.console ?? null);

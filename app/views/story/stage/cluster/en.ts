@@ -1,7 +1,6 @@
 /** English strings for stories without lock clients: requests, partitions and etcd's store. */
 export const CLUSTER_EN = {
   side: (has: number, of: number, decides: boolean) => `${has} of ${of}: ${decides ? "quorum" : "no quorum"}`,
-  snapshot: "snapshot",
   client: "client",
   write: (value: string) => `write “${value}”`,
   read: "read",
@@ -13,11 +12,7 @@ export const CLUSTER_EN = {
   yes: "yes",
   notYet: "not yet",
   deleted: "deleted",
-  compacted: "compacted",
   watcher: "watch",
-  sent: "sent",
-  lease: (seconds: number) => `Lease of ${seconds} s`,
   left: (seconds: string) => `${seconds} s left`,
-  uncounted: "no leader to count",
-  ended: "ended",
+  lease: (seconds: number) => `Lease of ${seconds} s`,
 };

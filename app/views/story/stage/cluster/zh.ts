@@ -2,7 +2,6 @@ import type { CLUSTER_EN } from "./en.ts";
 
 export const CLUSTER_ZH: typeof CLUSTER_EN = {
   side: (has, of, decides) => `${of} 台中的 ${has} 台：${decides ? "多数派" : "不足多数派"}`,
-  snapshot: "快照",
   client: "客户端",
   write: (value) => `写入“${value}”`,
   read: "读取",
@@ -14,11 +13,7 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   yes: "是",
   notYet: "还没有",
   deleted: "已删除",
-  compacted: "已压缩",
   watcher: "监听",
-  sent: "已通知",
-  lease: (seconds) => `${seconds} 秒的租约`,
   left: (seconds) => `还剩 ${seconds} 秒`,
-  uncounted: "没有领导者在计时",
-  ended: "已到期",
+  lease: (seconds) => `${seconds} 秒的租约`,
 };

@@ -1,0 +1,85 @@
+/** Builds the log grid's rows from a live run, with a note on each follower whose log differs from the leader's. */
+import { isDown, type MemberView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
+import type { Language } from "../../i18n/language.ts";
+import { cellAt } from "../../playback/store/entries.ts";
+import type { Mirror } from "../../playback/store/mirror.ts";
+import { confOf, leaderId, placeIn } from "../../playback/store/selectors.ts";
+import { linked } from "../cluster/headline.ts";
+import { roleLabel } from "../cluster/labels.ts";
+import type { LogRow } from "../stage/log/model.ts";
+import { isCutShort } from "./log-entries.ts";
+import { RAFT_MESSAGES } from "./messages.ts";
+
+type Notes = (typeof RAFT_MESSAGES)["en"]["notes"];
+
+/** How long a row mentions an overwritten entry once newer entries follow it. */
+const OVERWRITE_SHOWN: Micros = 2 * SECOND;
+
+/** @param first the first index on screen */
+export function logRows(view: Mirror, language: Language, first: number, restart: (id: ProcessId) => void): LogRow[] {
+  const { notes } = RAFT_MESSAGES[language.lang];
+  const members = view.memberIds.flatMap((id) => view.members.get(id) ?? []);
+  const leader = members.find(({ id }) => id === leaderId(view));
+  return members.map((member): LogRow => {
+    const { id, liveness, role, commit, lastIndex } = member;
+    const log = view.logs.get(id) ?? { firstIndex: 1, cells: [] };
+    const progress = leader === undefined || leader.id === id ? undefined : progressOf(id, leader, view);
+    const note = first > 1 && lastIndex < first ? notes.endsAt(lastIndex) : noteOn(member, leader, view, notes);
+    const place = placeIn(confOf(view), id);
+    return {
+      id,
+      role: isDown(liveness) ? "down" : role,
+      status: liveness === "running" ? roleLabel(language, role, place) : language.text(`liveness.${liveness}`),
+      commit,
+      firstIndex: log.firstIndex,
+      entries: log.cells,
+      hasSnapshot: !isCutShort(log),
+      fields: [progress?.match, progress?.next].map((index) => ({ text: String(index ?? "–") })),
+      ...(note !== null && { note }),
+      ...(isDown(liveness) && { action: { label: language.text("command.restart"), run: () => restart(id) } }),
+    };
+  });
+}
+
+/** The trace reports only changes, so a follower that has never replied still has its values from the election. */
+function progressOf(id: ProcessId, leader: MemberView, view: Mirror) {
+  const reported = leader.progress?.[id];
+  if (reported !== undefined || !leader.conf?.voters.includes(id)) return reported;
+  const { firstIndex = 1, cells = [] } = view.logs.get(leader.id) ?? {};
+  const start = cells.findIndex(({ term, kind }) => term === leader.term && kind === "no-op");
+  // A member that was added during this term started from a later index.
+  if (start < 0 || cells.findLastIndex(({ kind }) => kind === "config") > start) return undefined;
+  return { match: 0, next: firstIndex + start };
+}
+
+function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror, notes: Notes): string | null {
+  const { id, role, lastIndex } = member;
+  const overwritten = overwriteNote(member, view, notes);
+  if (overwritten !== null || leader === undefined || leader.id === id) return overwritten;
+  if (role === "leader") return notes.staleLeader;
+  const flights = [...view.flights.values()].filter(({ to, lost }) => to === id && lost === null);
+  if (flights.some(({ kind }) => kind === "snapshot")) return notes.snapshotInFlight;
+  const appends = flights.filter(
+    ({ kind, from, entryCount }) => kind === "append" && from === leader.id && entryCount > 0,
+  );
+  const upTo = Math.max(0, ...appends.map(({ figures, entryCount }) => Number(figures["prevIndex"]) + entryCount));
+  const from = Math.min(...appends.map(({ figures }) => Number(figures["prevIndex"]) + 1));
+  if (upTo > lastIndex) return notes.inFlight(Math.max(from, lastIndex + 1), upTo);
+  const [own, wanted] = [id, leader.id].map((owner) => cellAt(view.logs.get(owner), lastIndex));
+  if (own !== undefined && wanted !== undefined && own.term !== wanted.term) return notes.conflicts(leader.id);
+  if (!linked(view.cuts, leader.id, id)) return notes.cutOff(leader.id);
+  return leader.commit > lastIndex ? notes.behind(leader.commit - lastIndex) : null;
+}
+
+function overwriteNote({ id, lastIndex }: MemberView, view: Mirror, notes: Notes): string | null {
+  const truncation = view.notes.findLast(({ what, process }) => what === "truncated" && process === id);
+  if (truncation === undefined) return null;
+  const index = Number(truncation.figures["index"]);
+  if (lastIndex > index && view.at - truncation.at > OVERWRITE_SHOWN) return null;
+  // The log no longer has the old entry. Its value is known if exactly one other write was appended at that index.
+  const term = cellAt(view.logs.get(id), index)?.term;
+  const writes = [...view.clients.values()].flatMap((client) => client.writes);
+  const [lost, ...others] = writes.filter(({ entry }) => entry?.index === index && entry.term !== term);
+  if (lost === undefined || others.length > 0) return notes.overwritten(index);
+  return lastIndex === index ? notes.was(lost.value) : notes.indexWas(index, lost.value);
+}

@@ -1,0 +1,12 @@
+/** The view model of a terminal's transcript. */
+import type { ConsoleLine } from "../../../../engine/index.ts";
+
+export interface TranscriptModel {
+  readonly lines: readonly Pick<ConsoleLine, "n" | "stream" | "text">[];
+  /** The lines from this number on are highlighted. Default: those of the last command. */
+  readonly highlightFrom?: number | undefined;
+  /** A command is waiting for its response. */
+  readonly isBusy: boolean;
+  /** Shown before each command. Default: "$ " */
+  readonly prompt?: string;
+}
