@@ -1,11 +1,12 @@
 /** The terminals of a lock run's system. Their input is recorded as commands, so links replay it. */
-import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, type SyntheticEvent, useState } from "react";
 import type { LabConsole, ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
+import { Transcript } from "../../stage/console/transcript.tsx";
 import shared from "../etcd/console.module.css";
 import css from "./terminals.module.css";
 
@@ -39,11 +40,6 @@ function Terminal({ id, name, tool, examples }: Props) {
   const player = usePlayer();
   const { lines, prompt = tool.prompt } = useView(({ lab }) => lab?.terminals?.[id]) ?? {};
   const { text, setText, remember, onKeyDown } = useHistory();
-  const output = useRef<HTMLDivElement>(null);
-  const last = lines?.at(-1)?.event;
-  useEffect(() => {
-    if (last !== undefined) output.current?.scrollTo(0, output.current.scrollHeight);
-  }, [last]);
   const send = (input: { do: "line"; text: string } | { do: "interrupt" }): void =>
     void player.dispatch({ type: "console", client: id, input }).then(() => player.play());
   const enter = (line: string): void => {
@@ -56,21 +52,16 @@ function Terminal({ id, name, tool, examples }: Props) {
   };
   return (
     <div className={css["terminal"]}>
-      <div
-        ref={output}
-        className={shared["output"]}
-        role="log"
-        aria-label={`${name}: ${strings.output}`}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
-        tabIndex={0}
-        data-busy={prompt === null ? "" : undefined}
-      >
-        {lines?.map((line) => (
-          <div key={line.event} lang="en" data-stream={line.isEcho ? "typed" : "stdout"}>
-            {line.text}
-          </div>
-        ))}
-      </div>
+      <Transcript
+        model={{
+          lines:
+            lines?.map(({ event, isEcho, text }) => ({ n: event, stream: isEcho ? "typed" : "stdout", text })) ?? [],
+          isBusy: prompt === null,
+          prompt: "",
+        }}
+        label={`${name}: ${strings.output}`}
+        isInteractive
+      />
       <form className={shared["prompt"]} onSubmit={submit}>
         <span>{prompt ?? "…"}</span>
         {/* An input would join pasted lines, and a comment would then swallow the lines after it. */}
