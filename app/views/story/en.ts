@@ -118,8 +118,6 @@ export const EN = {
   cluster: CLUSTER_EN,
   logs: "Logs",
   applied: "applied",
-  uncommitted: "not committed",
-  logLegend: "Dashed: not committed. A dot is a no-op entry.",
 
   time: "Time",
   play: "Play",

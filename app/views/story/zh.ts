@@ -118,8 +118,6 @@ export const ZH: typeof EN = {
   cluster: CLUSTER_ZH,
   logs: "各自的日志",
   applied: "已应用",
-  uncommitted: "未提交",
-  logLegend: "虚线表示尚未提交，圆点是空条目。",
 
   time: "时间",
   play: "播放",
