@@ -31,10 +31,10 @@ test("thousands of pasted lines run in order at full speed, show how many are qu
   const { output } = await openConsole(page);
   const lines = Array.from({ length: 9_000 }, (_, i) => `put key${i} ${i}`);
   await paste(page, lines.join("\n"));
-  await expect(page.getByText(/lines wait for their turn/)).toBeVisible();
+  await expect(page.getByText(/lines are queued/)).toBeVisible();
   await expect(output).toContainText(/put key\d{3} /);
   await page.getByRole("button", { name: "Stop", exact: true }).click();
-  await expect(page.getByText(/lines wait for their turn/)).toBeHidden();
+  await expect(page.getByText(/lines are queued/)).toBeHidden();
   await expect(output).not.toContainText("put key8999 ");
 });
 

@@ -29,7 +29,7 @@ test("each member's WAL segment is listed with its records, and a manual snapsho
   await page.getByRole("menuitem", { name: "Take a snapshot" }).press("Enter");
   const snapshot = page.getByRole("listitem").filter({ hasText: /^[0-9a-f]{16}-[0-9a-f]{16}\.snap/ });
   await expect(snapshot).toHaveCount(1);
-  await expect(snapshot).toContainText(/all up to index [1-9]\d*, term 1 · fsynced$/);
+  await expect(snapshot).toContainText(/snapshot at index [1-9]\d*, term 1 · fsynced$/);
 
   // What the disk holds is what is left of a member that is down.
   await member(page, id).click();
