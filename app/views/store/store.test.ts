@@ -128,7 +128,7 @@ describe("the store", () => {
 
   it("escapes direction overrides, which would reverse the headline", async () => {
     const sandbox = await new Sandbox().until(5);
-    await sandbox.do("put \u202eabc v").until(6);
+    await sandbox.do("put '\u202eabc' v").until(6);
     expect(sandbox.headline.title).toBe(String.raw`\u202eabc is now v.`);
   });
 

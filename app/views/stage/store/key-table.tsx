@@ -75,7 +75,7 @@ function Values({ row: { changes }, model, isNext }: ValuesProps) {
   return (
     <td>
       <span className="sr-only">
-        {[...spans.flatMap(({ change }) => (change === last ? [] : change)), last].map(describe).join(", ")}
+        {[last, ...spans.flatMap(({ change }) => (change === last ? [] : change)).reverse()].map(describe).join(", ")}
       </span>
       <div className={css["track"]} aria-hidden>
         {spans.map(({ change, style, isCurrent, isClipped }) => (
